@@ -172,7 +172,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                     approval_queue,
                     memory,
                     lambda: known,
-                    partial(undo_steps, prefect),
+                    partial(undo_steps, prefect, api=api),
                 ),
             ),
             router=router,
@@ -259,6 +259,8 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     stack.push_async_callback(flows.stop)
     await services.watcher.start()
     stack.push_async_callback(services.watcher.stop)
+    stack.push_async_callback(gate.outbox.close, services.api)
+    await stack.enter_async_context(repeating(partial(gate.outbox.send, services.api), 1))
     stack.push_async_callback(gate.close)
     approvals = ApprovalRunner(gate, services.approval_queue, services.conversations.tell)
     await approvals.start()

@@ -7,14 +7,15 @@ from catalogue.parameters import Arg, Parameter
 
 PREFECT_USER = "a user of Prefect"
 _MACHINES = Arg("Names of machines or groups, or `machines` for all.", pattern=r"[\w.-]{1,253}")
-_ACCEPT = Arg("Accept only these kinds of loss, such as `quorum` or `job`.")
+_ACCEPT = Arg("Accept only these losses, such as `quorum` or `job:notes`.", most=10_000)
+_FORCE = Arg("Accept any loss that the guard does not refuse, except one of data.")
 _IDS = Arg("If given, only machines with these ids are changed.")
 
 
 def flow_signature(operation: Operation) -> tuple[Parameter, ...]:
     """The operation's own parameters, and those that every flow of the catalogue has."""
     common = (
-        Parameter("force", bool, Arg("Accept any loss that the guard does not refuse."), False),
+        Parameter("force", bool, _FORCE, False),
         Parameter("accept", list[str] | None, _ACCEPT, None),
         Parameter("requested_by", str, Arg("Who asked, for the timeline."), PREFECT_USER),
     )

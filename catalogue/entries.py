@@ -25,13 +25,23 @@ def _built_in() -> dict[str, Operation]:
     return {each.name: each for each in declared(Operation)}
 
 
-def operations(site: Path | None = None) -> dict[str, Operation]:
+def all_operations(site: Path | None = None) -> dict[str, Operation]:
     """Muster's operations by name, and with `site` also the owner's that can be read."""
     if site is None or not (site / "operations").is_dir():
         return dict(_built_in())
     from catalogue.site import read_operations  # noqa: PLC0415 - slow
 
     return _built_in() | read_operations(site, _built_in().values())[0]
+
+
+def operations(site: Path | None = None) -> dict[str, Operation]:
+    """The operations whose commands, forms and sentences are generated."""
+    return {name: each for name, each in all_operations(site).items() if not each.has_adapter}
+
+
+def deployed(site: Path | None = None) -> dict[str, Operation]:
+    """The operations whose flows and deployments are generated."""
+    return {name: each for name, each in all_operations(site).items() if each.has_generated_flow}
 
 
 def operation_of_tool(tool: str) -> Operation | None:

@@ -2,12 +2,15 @@
 
 import inspect
 from collections.abc import Callable, Generator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
+from functools import wraps
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
+from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
 from catalogue.parameters import Parameter, parameters_of
+from catalogue.state import Record, State, StateActor
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import Text, localized
 
@@ -17,8 +20,6 @@ if TYPE_CHECKING:
     from fleet.models import Machine
     from fleet.operations.models import MachineResult
     from fleet.settings import Settings
-    from flows.steps.actors import MachineActor
-    from flows.steps.cluster_actor import ClusterActor
 
 T = TypeVar("T")
 
@@ -39,6 +40,18 @@ class Change:
     disturbs: Disturbance | None = None
     seen: str = ""
     """Identifies what the preview shows, for an operation that `erases`."""
+    pins: Mapping[str, Any] = field(default_factory=dict)
+    """What the look has settled, by parameter: a full name, an id, a digest. It joins the exact
+    arguments, so the approval is void if a later look differs. Not for selected machines."""
+    others: Mapping[str, Disturbance] = field(default_factory=dict)
+    """What it disturbs on further machines, by name. Not for selected machines."""
+    is_needed: bool = True
+    """If not, the preview says why, and nothing is asked or started. Not for selected machines."""
+
+    def disturbances(self, expected: Disturbance, machine: str = "") -> dict[str, Disturbance]:
+        """All that it disturbs, by machine."""
+        own = self.disturbs or expected
+        return ({} if own == Disturbance() else {machine or own.machine: own}) | dict(self.others)
 
 
 @dataclass(frozen=True)
@@ -84,14 +97,16 @@ class Cluster:
         return members(self.fleet)
 
 
-Steps = Generator[Change, "MachineActor", "MachineResult"]
-ClusterSteps = Generator[Change, "ClusterActor", "MachineResult"]
+Steps = Generator[Change, MachineActor, "MachineResult"]
+ClusterSteps = Generator[Change, ClusterActor, "MachineResult"]
+StateSteps = Generator[Change, StateActor, "MachineResult"]
+AnySteps = Steps | ClusterSteps | StateSteps
 Values = Mapping[str, Any]
 
 
 @dataclass(frozen=True)
 class Operation:
-    """A change to machines or to the cluster.
+    """A change to machines, to the cluster or to Muster's own state.
 
     `steps` is a generator that yields once. Up to there it only looks, and raises `refusal` for a
     request that cannot work; that part is the preview. The flow runs it again under the lock, asks
@@ -104,8 +119,26 @@ class Operation:
     tool: str
     help: str
     parameters: tuple[Parameter, ...]
-    steps: Callable[..., Steps | ClusterSteps]
+    steps: Callable[..., AnySteps]
     risk: Risk = Risk.WRITE
+    """A destructive change is confirmed by typing a name. So is any loss of data."""
+    risk_for: Callable[[Values], Risk] | None = None
+    """The risk of one request, from its exact arguments, which include `Change.pins`."""
+    challenge: Callable[[Values], str | None] = lambda exact: exact.get("machine")
+    """The name to type. Without one, it is the command's first word."""
+    is_harmless: bool = False
+    """It is also reversible, so an operator's own click or command needs no confirmation."""
+    asks: bool | None = None
+    """Whether its command asks even without a loss. By default, one that `selects` does."""
+    by_hand: bool = False
+    """No model, MCP client or plan may ask for it."""
+    flow: Mapping[str, str] | None = None
+    """Its action is the flow of its name in prefect.yaml. This maps that flow's parameters to its
+    own, or to `accept` and `requested_by`. Its function only looks, and returns the `Change`."""
+    has_adapter: bool = False
+    """Its command, form and sentences are written by hand, so none are generated."""
+    can_wait: bool = True
+    """It can be scheduled, or be a plan's step. Off by default with `flow` or `in_process`."""
     disturbs: Callable[[Values], Disturbance] = lambda _: Disturbance()
     """What it is expected to disturb, without a look at a machine."""
     heading: Callable[[Values], Sequence[Text]] = lambda _: ()
@@ -125,7 +158,10 @@ class Operation:
     """It takes one machine at a time, and stops at the first failure."""
     button: Literal["on", "off"] | None = None
     """The page has a button for it while a machine or job is on, or off; else a menu item."""
-    on_cluster: bool = False
+    selects: bool = True
+    """It takes a selection of machines, and `steps` runs for each."""
+    in_process: bool = False
+    """It changes Muster's own state, at once. Only schedules and plans take it through Prefect."""
     is_own: bool = False
     """The owner has added it to the site folder."""
     is_broken: bool = False
@@ -134,6 +170,20 @@ class Operation:
     @property
     def deployment(self) -> str:
         return f"{self.name}/{self.name}"
+
+    @property
+    def on_cluster(self) -> bool:
+        """Whether `steps` runs once, on the cluster or on Muster's state."""
+        return not self.selects
+
+    @property
+    def has_generated_flow(self) -> bool:
+        return self.flow is None and (self.can_wait or not self.in_process)
+
+    @property
+    def filled(self) -> tuple[Parameter, ...]:
+        """The parameters that only `Change.pins` fills."""
+        return tuple(each for each in self.parameters if each.arg.filled)
 
     @property
     def summary(self) -> str:
@@ -147,27 +197,45 @@ class Operation:
 
 def operation(
     command: str, *, name: str = "", tool: str = "", **more: Any
-) -> Callable[[Callable[..., Steps | ClusterSteps]], Operation]:
+) -> Callable[[Callable[..., AnySteps | Change]], Operation]:
     """Declare a function as an operation; `more` are fields of `Operation`.
 
-    Its first parameter is a machine's `Shell`, or the `Cluster`. Its docstring is the help. The
-    deployment and the tool are named after it, unless `name` or `tool` say otherwise.
+    Its first parameter is its target: a machine's `Shell`, the `Cluster`, Muster's `State`, or a
+    machine's `Record` in it. Its docstring is the help. The deployment and the tool are named after
+    it, unless `name` or `tool` say otherwise.
     """
 
-    def declare(steps: Callable[..., Steps | ClusterSteps]) -> Operation:
-        first = next(iter(inspect.signature(steps).parameters.values()))
+    def declare(steps: Callable[..., Any]) -> Operation:
+        target = next(iter(inspect.signature(steps).parameters.values())).annotation
+        in_process, has_flow = target in {State, Record}, "flow" in more
+        more.setdefault("can_wait", not (in_process or has_flow))
+
+        @wraps(steps)
+        def only_look(*given: Any, **values: Any) -> Any:
+            yield steps(*given, **values)
+
         return Operation(
             name=name or steps.__name__.replace("_", "-"),
             command=command,
             tool=tool or steps.__name__,
             help=inspect.cleandoc(steps.__doc__ or ""),
             parameters=parameters_of(steps),
-            steps=steps,
-            on_cluster=first.annotation is Cluster,
+            steps=only_look if has_flow else steps,
+            selects=target not in {Cluster, State},
+            in_process=in_process,
             **more,
         )
 
     return declare
+
+
+def finish(steps: Generator[Change, T, "MachineResult"], actor: T) -> "MachineResult":
+    """Let an operation act that has yielded its change."""
+    try:
+        steps.send(actor)
+    except StopIteration as end:
+        return end.value
+    raise TypeError("an operation yields once")
 
 
 def refusal(key: str, /, **values: object) -> MusterError:

@@ -3,9 +3,9 @@
 import inspect
 import re
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from types import NoneType, UnionType
-from typing import Any, Literal, get_args, get_origin
+from typing import Annotated, Any, Literal, get_args, get_origin
 
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
@@ -42,6 +42,15 @@ class Arg:
     """Only the flow takes it."""
     rule: str = ""
     """The pattern in words, for a refusal."""
+    filled: bool = False
+    """With `internal`: tools have it too, because `Change.pins` fills it."""
+    schema: Mapping[str, Any] | None = field(default=None, hash=False)
+    """The JSON schema of a value of any other type. The operation checks such a value itself."""
+
+
+FILLED_IN = "Leave this out: it is filled in."
+FILLED = Arg(FILLED_IN, internal=True, filled=True)
+Pinned = Annotated[str, FILLED]
 
 
 @dataclass(frozen=True)
@@ -72,6 +81,8 @@ class Parameter:
 
     def schema(self, *, for_tool: bool = False) -> dict[str, Any]:
         """Its JSON schema. A tool's has no default, so an approval shows only what was said."""
+        if self.arg.schema is not None:
+            return {"description": self.arg.help, **self.arg.schema}
         arg, kind = self.arg, str if for_tool and self.arg.joined_as else self.kind
         limits: dict[type, dict[str, Any]] = {
             int: {"minimum": arg.least, "maximum": arg.most},
@@ -89,7 +100,7 @@ class Parameter:
     def checked(self, value: Any) -> Any:
         """The value, normalised. Raises InvalidRequest."""
         arg, kind = self.arg, self.kind
-        if value == self.default:
+        if value == self.default or arg.schema is not None:
             return value
         if isinstance(value, str) and arg.joined_as:
             value = list(dict.fromkeys(arg.clean(each.strip()) for each in value.split(",")))

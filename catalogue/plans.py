@@ -35,7 +35,7 @@ def results_of(number: int, results: "Sequence[MachineResult]") -> "list[Machine
 
 def may_enable(earlier: Operation, later: Operation) -> bool:
     """Whether a step that cannot work now may work after an earlier step on the same machine."""
-    if later.is_broken:
+    if later.is_broken or earlier.in_process:
         return False
     is_other_on_cluster = earlier.on_cluster and later.on_cluster and earlier.name != later.name
     is_declared = any(fnmatchcase(later.command, each) for each in earlier.enables)

@@ -4,24 +4,31 @@ import asyncio
 from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from catalogue import guard
+from catalogue.confirmation import consents
 from catalogue.operation import Change, Cluster, Disturbance, Operation, Values, refusal
 from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
+from catalogue.state import Record, State
 from clients.cluster.connection import present
+from clients.prefect.client import AsyncPrefect, Prefect
+from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
 from fleet.cluster.servers import members
 from fleet.errors import InvalidRequest, MusterError, Unreachable
-from fleet.messages import Detail, Text, has_message, join_and, translate
+from fleet.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
 from fleet.models import Machine
 from fleet.remote_text import sanitize, show_command
 from fleet.schedules import describe_when, dump_when, load_when, next_run, parse_when
 from fleet.selection import select
 from fleet.settings import Settings
+
+if TYPE_CHECKING:
+    from fleet.registry.database import Registry
 
 Arguments = Mapping[str, Any]
 """A tool's arguments. Commands and forms use them too."""
@@ -41,12 +48,19 @@ class Request:
     exact: dict[str, Any]
     losses: Sequence[guard.Loss]
     lines: Sequence[Text] = ()
+    is_needed: bool = True
+    values: Values = field(default_factory=dict, repr=False)
+    """The values of all parameters. Internal ones may be secret, and never leave this process."""
+
+    @property
+    def to_accept(self) -> list[guard.Loss]:
+        """The losses that an approval accepts. One of a schedule accepts no passing loss."""
+        return [each for each in self.losses if not (each.is_passing and "when" in self.exact)]
 
     @property
     def kinds(self) -> list[str]:
-        """The consents that an approval gives. One of a schedule accepts no passing loss."""
-        named = (x for x in self.losses if not (x.is_passing and "when" in self.exact))
-        return sorted({consent for loss in named for consent in loss.consents})
+        """Those losses as `accept` names them."""
+        return sorted({consent for each in self.to_accept for consent in each.consents})
 
     def warnings(self, language: str = "en") -> list[str]:
         return [loss.text.to(language) for loss in self.losses]
@@ -69,27 +83,34 @@ def examine(
     operation: Operation,
     given: Arguments,
     changed_before: Collection[str] = (),
+    *,
+    registry: "Registry | None" = None,
 ) -> Request:
     """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
 
     A caller's own `force` and `accept` are ignored. `changed_before` names the machines where
     earlier steps of a plan may enable it, and the cluster as "". What cannot work there yet is left
-    to the flow's own look. Call it from a thread.
+    to the flow's own look. An operation on the `State` needs the `registry`. Call it from a thread.
     """
     values = values_in(operation.parameters, given)
     operation.check(values, known)
     exact, lines = as_arguments(operation.parameters, values), list[Text]()
     if given.get("when", "now").strip().lower() not in {"", "now"}:
+        if not operation.can_wait:
+            raise refusal("change-only-now")
         when = parse_when(given["when"], datetime.now(settings.zone))
         exact["when"], first = dump_when(when), next_run(when, datetime.now(settings.zone))
         lines.append(Text("schedule-preview", first=f"{first:%F %H:%M}", zone=settings.zone.key))
     lines += operation.heading(values)
-    expected = operation.disturbs(values)
+    expected, is_needed = operation.disturbs(values), True
     if operation.on_cluster:
-        cluster = Cluster(settings, list(known))
-        change = _change(operation, cluster, values, is_early="" in changed_before)
-        disturbs = change.disturbs or expected
-        disturbances = {disturbs.machine: disturbs}
+        target: Cluster | State = Cluster(settings, list(known))
+        if operation.in_process:
+            assert registry is not None  # noqa: S101 - the agent asks the API instead
+            target = State(settings, list(known), registry)
+        change = _change(operation, target, values, is_early="" in changed_before)
+        disturbances, is_needed = change.disturbances(expected), change.is_needed
+        exact, values = exact | dict(change.pins), values | dict(change.pins)
         lines.append(change.preview)
     else:
         chosen = selected(given, known)
@@ -104,7 +125,7 @@ def examine(
         lines += [Text("preview-line", machine=n, change=c.preview) for n, c in changes.items()]
         if rest := chosen[_MOST_DETAILED:]:
             lines.append(Text("preview-rest", machines=", ".join(each.name for each in rest)))
-    request = replace(assess(settings, known, disturbances), exact=exact, lines=lines)
+    request = Request(exact, assess(settings, known, disturbances).losses, lines, is_needed, values)
     if request.kinds:
         exact |= {"force": True, "accept": ",".join(request.kinds)}
     if "when" in exact and any(loss.is_passing for loss in request.losses):
@@ -138,24 +159,14 @@ def _seen(changes: Mapping[str, Change], *, is_scheduled: bool) -> str:
     return change.seen
 
 
-def _change(operation: Operation, on: Shell | Cluster, values: Values, *, is_early: bool) -> Change:
+def _change(operation: Operation, on: object, values: Values, *, is_early: bool) -> Change:
     try:
         with closing(operation.steps(on, **values)) as steps:
             return next(steps)
     except InvalidRequest as error:
         if not is_early:
             raise
-        return Change(Text("plan-preview-not-yet", reason=_Detail(error)))
-
-
-class _Detail(Text):
-    """An error's detail as part of another message."""
-
-    def __init__(self, error: MusterError) -> None:
-        super().__init__(error.detail, **{code: t[0] for code, t in error.translations.items()})
-
-    def to(self, language: str) -> str:
-        return self.values.get(language, self.key)
+        return Change(Text("plan-preview-not-yet", reason=Detail(error)))
 
 
 def _look(
@@ -166,6 +177,8 @@ def _look(
     changed_before: Collection[str],
 ) -> dict[str, Change]:
     """The change on each machine. One that cannot be asked is left to the flow's own look."""
+    if operation.in_process:
+        return {m.name: _change(operation, Record(m), values, is_early=False) for m in machines}
 
     def look(machine: Machine) -> Change:
         shell = Shell(settings, machine, is_preview=True)
@@ -191,35 +204,59 @@ def _look(
 
 def flow_parameters(operation: Operation, exact: Arguments, requested_by: str) -> dict[str, Any]:
     """The flow's parameters for a request's exact arguments. Pure."""
-    parameters = values_in(operation.public, exact) | acceptance(exact)
+    parameters = values_in((*operation.public, *operation.filled), exact) | acceptance(exact)
     if operation.erases:
         parameters["seen"] = exact.get("seen", "")
     if not operation.on_cluster:
         parameters["machines"] = exact["machine"].split(",")
         parameters["machine_ids"] = exact["machine_id"].split(",")
-    return parameters | {"requested_by": requested_by}
+    parameters["requested_by"] = requested_by
+    if operation.flow is None:
+        return parameters
+    named = {theirs: parameters[ours] for theirs, ours in operation.flow.items()}
+    return {name: value for name, value in named.items() if value not in (None, "")}
+
+
+def launch(
+    prefect: Prefect | AsyncPrefect, deployment: str, parameters: Values, exact: Arguments, key: str
+) -> Any:
+    """Start a run, or with `when` schedule it; once for each key. Await it for an async client."""
+    if "when" in exact:
+        return prefect.create_schedule(deployment, parameters, load_when(exact["when"]), key=key)
+    name, tags = exact.get("machine", "")[:200], machine_tags(parameters.get("machines", ()))
+    return prefect.create_run(deployment, parameters, idempotency_key=key, name=name, tags=tags)
 
 
 def acceptance(exact: Arguments) -> dict[str, Any]:
     """The flow's parameters that say which losses were accepted. Pure."""
-    kinds = exact.get("accept", "")
-    return {"force": bool(exact.get("force")), "accept": kinds.split(",") if kinds else None}
+    return {"force": bool(exact.get("force")), "accept": consents(exact) or None}
 
 
 def arguments_of(operation: Operation, parameters: Mapping[str, Any]) -> dict[str, Any]:
     """The arguments that would ask for a run or a schedule with these parameters. Pure."""
+    if operation.flow is not None:
+        given = {ours: parameters.get(theirs) for theirs, ours in operation.flow.items()}
+        parameters = {name: value for name, value in given.items() if value is not None}
     machines = {} if operation.on_cluster else {"machine": ",".join(parameters.get("machines", ()))}
     return as_arguments(operation.parameters, parameters) | machines
+
+
+def titles(operation: Operation, given: Arguments) -> dict[str, str]:
+    """The title in each language, also for arguments that were refused. Pure."""
+    try:
+        return {code: title(operation, given, code) for code in LANGUAGES}
+    except (MusterError, LookupError, TypeError, ValueError, AttributeError):
+        return {"en": operation.summary}
 
 
 def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
     """A title such as "Install htop on lab-1 and lab-2, every day at 18:00". Pure."""
     words: dict[str, object] = {}
-    for each in operation.public:
+    for each in (*operation.public, *operation.filled):
         value = exact.get(each.tool_name, "" if each.is_required else each.default)
         if each.arg.joined_as and isinstance(value, str):
             value = join_and(value.split(","), language)
-        words[each.name] = show_command(value) if isinstance(value, list) else value
+        words[each.name] = show_command([*map(str, value)]) if isinstance(value, list) else value
     names = exact.get("machine", "").split(",")
     machines = subject = join_and(names, language)
     if names[1:] and len(machines) > _LONGEST_NAMES:

@@ -2,9 +2,9 @@
 
 import getpass
 import os
-import uuid
-from collections.abc import Mapping, Sequence
-from contextlib import closing
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager, closing
 from functools import partial
 from textwrap import indent
 from typing import Any
@@ -12,18 +12,91 @@ from typing import Any
 import typer
 
 from agent_app.plain_text import plain
-from catalogue.deployments import deployment_of
+from catalogue.audit_log import AuditLog
+from catalogue.confirmation import Need, Source, name_to_type
 from catalogue.operation import Operation
-from catalogue.requests import examine, flow_parameters, title
+from catalogue.requests import Request, flow_parameters, title
+from catalogue.submission import Submission, Submitted
 from cli.flow_run import RunFailed, follow
 from cli.output.render import print_json
-from cli.registry import known_machines, settings_for_machines
+from cli.registry import registry, settings_for_machines
 from clients.prefect.client import Prefect
-from clients.prefect.models import FlowRun, machine_tags
-from fleet.errors import InvalidRequest
+from clients.prefect.models import FlowRun
+from fleet import audit
+from fleet.errors import MusterError
 from fleet.operations.models import MachineResult, read_results
-from fleet.schedules import load_when
 from fleet.settings import Settings
+
+
+class Declined(typer.Abort):
+    """The answer to the question was no."""
+
+
+def requester() -> audit.Requester:
+    return audit.Requester(who=os.environ.get("SUDO_USER") or getpass.getuser(), entrance="cli")
+
+
+def audited(settings: Settings, action: str, what: str) -> AbstractContextManager[None]:
+    """Record the change of a command that is no entry of the catalogue."""
+
+    def record(report: audit.AuditReport) -> None:
+        try:
+            with registry(settings) as opened:
+                AuditLog(settings, opened).record(report)
+        except MusterError as error:
+            typer.echo(f"The audit log misses this change: {error.detail}", err=True)
+
+    return audit.audited(record, requester().asks(action, what))
+
+
+def submit(
+    operation: Operation,
+    given: Mapping[str, Any],
+    *,
+    plan: bool = False,
+    yes: bool = False,
+    force: bool = False,
+    as_json: bool = False,
+    show: Callable[[Request], None] | None = None,
+    question: str = "Go ahead?",
+) -> Submitted | None:
+    """Examine, confirm and submit; None with `plan`, or if there is nothing to do.
+
+    `show` prints the preview with its losses. Without it, standard output is left to the caller,
+    except for a plan. Raises MusterError, or Declined.
+    """
+    settings = settings_for_machines()
+    with registry(settings) as opened, closing(Prefect(settings)) as prefect:
+        submission = Submission(settings, opened, prefect, requester(), operation)
+        request = submission.examine(given, only_preview=plan)
+        is_over = plan or not request.is_needed
+        if show:
+            show(request)
+        elif is_over:
+            _show(operation, request, err=as_json or not plan)
+        if plan and as_json:
+            parameters = flow_parameters(operation, request.exact, str(submission.requester))
+            when = request.exact.get("when")
+            print_json({"parameters": parameters, "when": when, "preview": request.preview()})
+        if is_over:
+            return None
+        source = Source.TERMINAL if _has_terminal() else Source.SCRIPT
+        need = submission.need(request, source, yes=yes, force=force)
+        if not show and (request.losses or need is not Need.NOTHING):
+            _show(operation, request, err=True)
+        _ask(submission, request, need, question)
+        return submission.submit(request, force=force)
+
+
+def follow_log(done: Submitted | None, *, as_json: bool = False) -> dict[str | None, Any]:
+    """Print the log of an existing flow's run, and return its artifacts. Raises RunFailed."""
+    if done is None or done.run is None:
+        return {}
+    settings = settings_for_machines()
+    typer.echo(f"run {settings.flow_run_url(done.run.id)}", err=True)
+    with closing(Prefect(settings)) as prefect:
+        follow(settings, prefect, done.run, partial(typer.echo, err=as_json))
+        return {each.key: each.data for each in prefect.artifacts(done.run.id)}
 
 
 def operate(
@@ -35,47 +108,47 @@ def operate(
     as_json: bool,
     force: bool = False,
 ) -> None:
-    """Run the operation for a command's arguments. Raises RunFailed if any machine failed."""
-    settings = settings_for_machines()
-    request = examine(settings, known_machines(settings), operation, given)
-    exact, shown = request.exact, request.preview()
-    typer.echo(plain(f"{title(operation, exact)}\n{shown}"), err=as_json)
-    user = os.environ.get("SUDO_USER") or getpass.getuser()
-    parameters = flow_parameters(operation, exact, f"{user} (cli)")
+    """A generated command: submit, and print the results. Raises RunFailed if any has failed."""
+    show = partial(_show, operation, err=as_json)
+    done = submit(operation, given, plan=plan, yes=yes, force=force, as_json=as_json, show=show)
     if plan:
-        if as_json:
-            print_json({"parameters": parameters, "when": exact.get("when"), "preview": shown})
         return
-    has_loss = exact.get("force") and not force
-    if has_loss and yes:
-        raise InvalidRequest(
-            f"Nothing was started. {request.warnings()[0]}",
-            remedy="Run the command without --yes and confirm at the prompt, or add --force.",
-        )
-    # A command on the cluster names all that it does, so it asks only about a loss.
-    if not yes and (has_loss or not operation.on_cluster):
-        typer.confirm("Go ahead?", abort=True, err=True)
-    if force and not parameters["accept"]:  # it overrules a lock on the shutdown, but no new loss
-        parameters |= {"force": True, "accept": []}
-    key = uuid.uuid4().hex
-    with closing(Prefect(settings)) as prefect:
-        if operation.is_own:
-            prefect.declare(deployment_of(operation))
-        if "when" not in exact:
-            name, tags = (
-                exact.get("machine", "")[:200],
-                machine_tags(parameters.get("machines", ())),
-            )
-            run = prefect.create_run(
-                operation.deployment, parameters, idempotency_key=key, name=name, tags=tags
-            )
-            _follow(settings, prefect, run, as_json=as_json)
-            return
-        when = load_when(exact["when"])
-        schedule = prefect.create_schedule(operation.deployment, parameters, when, key=key)
-    typer.echo(f"Scheduled. To undo it: muster schedule cancel {schedule.short_id}", err=as_json)
-    if as_json:
-        print_json(schedule)
+    done = done or Submitted()
+    if schedule := done.schedule:
+        undo = f"muster schedule cancel {schedule.short_id}"
+        typer.echo(f"Scheduled. To undo it: {undo}", err=as_json)
+        if as_json:
+            print_json(schedule)
+    elif done.run:
+        settings = settings_for_machines()
+        with closing(Prefect(settings)) as prefect:
+            _follow(settings, prefect, done.run, as_json=as_json)
+    else:
+        (print_json if as_json else _print_results)(done.results)
+        if failed := [each.machine for each in done.results if each.status == "failed"]:
+            raise RunFailed(f"Failed on {', '.join(failed)}.")
+
+
+def _has_terminal() -> bool:
+    return all(stream and stream.isatty() for stream in (sys.stdin, sys.stderr))
+
+
+def _show(operation: Operation, request: Request, *, err: bool) -> None:
+    typer.echo(plain(f"{title(operation, request.exact)}\n{request.preview()}"), err=err)
+
+
+def _ask(submission: Submission, request: Request, need: Need, question: str) -> None:
+    try:
+        if need is Need.NAME:
+            name = name_to_type(submission.operation, request.exact)
+            prompt = f"To confirm this, type {name}"
+            typed = typer.prompt(prompt, default="", show_default=False, err=True)
+            submission.check_name(request, typed)
+        elif need is Need.YES and not typer.confirm(question, err=True):
+            raise Declined
+    except typer.Abort:
+        submission.deny(request)
+        raise
 
 
 def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool) -> None:

@@ -1,7 +1,9 @@
 """Client for Muster's own API: machines, their provisioning jobs and events."""
 
-from collections.abc import AsyncIterator, Sequence
-from contextlib import asynccontextmanager, suppress
+import json
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from contextlib import asynccontextmanager, contextmanager, suppress
+from contextvars import ContextVar
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -13,6 +15,7 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
 from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
+from fleet.audit import REQUESTER_HEADER, AuditEntry, AuditReport, Requester
 from fleet.backup.overview import BackupContents, BackupOverview
 from fleet.backup.repository import Repository
 from fleet.backup.volume_backups import BackupFolder
@@ -29,6 +32,7 @@ from fleet.health.models import Delivery, FleetRow, History, MachineHealth, Noti
 from fleet.messages import either, localized
 from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
 from fleet.names import near_names
+from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
 from fleet.settings import Settings
 
 _TIMEOUT_SECONDS = 15.0
@@ -36,6 +40,8 @@ _TIMEOUT_SECONDS = 15.0
 _STICK_SECONDS = 900.0
 # The API gives restic a minute.
 _RESTIC_SECONDS = 70.0
+# The guard may wait for machines that do not answer.
+_CHANGE_SECONDS = 120.0
 T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
@@ -114,7 +120,21 @@ _SETTINGS = TypeAdapter(tuple[Setting, ...])
 _PROPOSAL = TypeAdapter(Proposal)
 _DIFFERENCES = TypeAdapter(tuple[Difference, ...])
 _TITLES = TypeAdapter(tuple[str, ...])
+_PREVIEW = TypeAdapter(ChangePreview)
+_RECEIPT = TypeAdapter(ChangeReceipt)
+_AUDIT = TypeAdapter(tuple[AuditEntry, ...])
 _ANY = TypeAdapter[Any](Any)
+_requester: ContextVar[Requester | None] = ContextVar("requester", default=None)
+
+
+@contextmanager
+def on_behalf_of(requester: Requester) -> Iterator[None]:
+    """Tell the API who has asked for the requests of this block."""
+    token = _requester.set(requester)
+    try:
+        yield
+    finally:
+        _requester.reset(token)
 
 
 class MusterApi(Async):
@@ -366,6 +386,27 @@ class MusterApi(Async):
         """Report that an approval is no longer pending."""
         await self.run_steps(self.fetch("DELETE", _approval(approval_id)))
 
+    async def preview_change(self, tool: str, arguments: Mapping[str, Any]) -> ChangePreview:
+        """Examine an operation of the catalogue."""
+        asked = ChangeRequest(arguments=dict(arguments))
+        return await self._change(_PREVIEW, f"{tool}/preview", asked)
+
+    async def submit_change(self, tool: str, asked: ChangeRequest) -> ChangeReceipt:
+        """Submit an operation of the catalogue; once for each `on_behalf_of`."""
+        return await self._change(_RECEIPT, tool, asked)
+
+    async def audit(self, **which: int | str | None) -> tuple[AuditEntry, ...]:
+        """The audit log, newest first, by `limit`, `before` or `change`."""
+        return await self._get(_AUDIT, "/api/v1/audit", **{k: v for k, v in which.items() if v})
+
+    async def report_change(self, report: AuditReport) -> None:
+        """Add a change to the audit log, or update its outcome."""
+        await self.run_steps(self.fetch("POST", "/api/v1/audit", json=report.model_dump()))
+
+    async def _change(self, into: TypeAdapter[T], path: str, asked: ChangeRequest) -> T:
+        more = {"json": asked.model_dump(), "timeout": _CHANGE_SECONDS}
+        return await self.run_steps(self.ask(into, "POST", f"/api/v1/changes/{path}", **more))
+
     async def _get(self, into: TypeAdapter[T], path: str, **params: Any) -> T:
         return await self.run_steps(self.ask(into, "GET", path, params=params))
 
@@ -384,6 +425,8 @@ class MusterApi(Async):
         with suppress(OSError):
             if key := self._key_file.read_text(encoding="utf-8").strip():
                 request.headers["Authorization"] = f"Bearer {key}"
+        if requester := _requester.get():
+            request.headers[REQUESTER_HEADER] = json.dumps(requester.model_dump())
         return request
 
     def failure(self, answer: httpx.Response) -> MusterError:

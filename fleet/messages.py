@@ -6,7 +6,7 @@ Each file is parsed on first use, so a message can refer only to others in its o
 import re
 import sys
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -35,6 +35,16 @@ class Text:
 
     def to(self, language: str) -> str:
         return translate(self.key, language, **self.values)
+
+
+class Worded(Text):
+    """A text that a function words for each language."""
+
+    def __init__(self, word: Callable[[str], str]) -> None:
+        super().__init__("", word=word)
+
+    def to(self, language: str) -> str:
+        return self.values["word"](language)
 
 
 @dataclass(frozen=True)

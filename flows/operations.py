@@ -6,7 +6,7 @@ from typing import Any
 from prefect.flows import Flow
 
 from catalogue.deployments import flow_signature
-from catalogue.entries import operations
+from catalogue.entries import deployed
 from catalogue.operation import Operation
 from fleet.settings import load_settings
 from flows.runtime.hooks import lifecycle_flow
@@ -43,9 +43,9 @@ def flow_of(operation: Operation) -> Flow[..., str]:
 
 def __getattr__(name: str) -> Flow[..., str]:
     wanted = name.replace("_", "-")
-    found = operations().get(wanted)
+    found = deployed().get(wanted)
     if found is None and not name.startswith("_"):
-        found = operations(load_settings().site).get(wanted)
+        found = deployed(load_settings().site).get(wanted)
     if found is None:
         raise AttributeError(f"There is no operation {wanted}, or its file cannot be read.")
     return flow_of(found)

@@ -6,7 +6,7 @@ from typing import Any
 from prefect.logging import get_run_logger
 
 from catalogue.deployments import PREFECT_USER
-from catalogue.entries import operations
+from catalogue.entries import deployed
 from catalogue.operation import refusal
 from catalogue.plans import PLAN_FLOW, is_done, results_of
 from catalogue.requests import flow_parameters
@@ -33,7 +33,7 @@ def run_plan(
     run, log = current_run(), get_run_logger()
     label_run(machines or ())
     skip_if_missed("a plan")
-    known = {each.tool: each for each in operations(run.settings.site).values()}
+    known = {each.tool: each for each in deployed(run.settings.site).values()}
     changes = {number: step for number, step in enumerate(steps, 1) if not step.get("is_read")}
     for step in changes.values():
         if step["tool"] not in known:

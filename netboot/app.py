@@ -14,6 +14,7 @@ from fleet.web.boundary import Boundary
 from netboot.api import (
     backups,
     call_home,
+    changes,
     conditions,
     docs,
     first_steps,
@@ -106,6 +107,7 @@ def create_app(
         jobs,
         machines,
         new_pcs,
+        changes,
         monitoring,
         first_steps,
         conditions,

@@ -1,4 +1,4 @@
-"""The audit log: one row per tool call. Mutating calls are logged before they run."""
+"""The agent's own record of every tool call, reads too. Changes are recorded before they run."""
 
 import json
 import sqlite3

@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 
 from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.audit import Audit
+from agent_app.approvals.audit_outbox import AuditOutbox, requester_of
 from agent_app.approvals.call_log import CallRecord
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.outcomes import asking_text
@@ -39,7 +40,9 @@ from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from agent_app.tools.model import Arguments, Tool
+from catalogue.confirmation import Harm, Need, Source, needed
 from catalogue.plans import PLAN_TOOL
+from clients.muster_api import on_behalf_of
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
 from fleet.keys import Forbidden, KeyRole
@@ -90,6 +93,8 @@ class Gate:
         self.policy_file = policy_file
         self.redact = redact or AgentRedactor(settings)
         self.audit = Audit(store, self.redact)
+        self.outbox = AuditOutbox(self.redact)
+        approval_queue.on_change = self.outbox.decided
         self._approval_queue = approval_queue
         self._settings = settings
         self._record = CallRecord(self.audit, hub, debug, self.redact)
@@ -150,6 +155,8 @@ class Gate:
             if decision.verdict is not Verdict.ALLOW:
                 await self._check_may_ask(tool, given, decision)
         except MusterError as error:
+            if name in self.tools:
+                self.outbox.refused(caller, self.tools[name], arguments, error)
             await self._record.refused(name, arguments, caller, risk, error)
             raise self.clean(translated(error, caller.language)) from None
         if decision.verdict is Verdict.ASK:
@@ -164,6 +171,8 @@ class Gate:
         own = decide(tool=tool.name, risk=risk, arguments=given)
         if tool.by_hand and own.verdict is Verdict.ALLOW:
             return Decision(verdict=Verdict.ASK, why=CHANGES)
+        if own.why == CHANGES and _need(tool, given, risk, caller) is Need.NOTHING:
+            return Decision(verdict=Verdict.ALLOW, why="It is harmless, and was asked for by hand.")
         if PLAN_TOOL not in {tool.name, tool.name == "retry_run" and given.get("action")}:
             return own
         steps = [
@@ -209,14 +218,17 @@ class Gate:
         begun = time.perf_counter()
         number = await self._record.begun(tool, given, caller, risk)
         error: MusterError | None = None
-        result = None
+        result, requester = None, requester_of(caller)
         try:
-            ran = await self._within(tool, given, caller)
+            with on_behalf_of(requester):
+                ran = await self._within(tool, given, caller)
             result = shown(
                 visible_to(caller.role, ran), self.redact, self._settings.tool_output_limit
             )
         except MusterError as failure:
             error = self.clean(translated(failure, caller.language))
+        if risk is not Risk.READ and (end := result or error):
+            self.outbox.ended(requester, tool, given, end)
         self._note_taint(caller, tainted=result is None or result.untrusted)
         await self._record.ended(
             number,
@@ -282,6 +294,7 @@ class Gate:
     async def _ask(
         self, tool: Tool, given: Arguments, caller: Caller, risk: Risk, why: str
     ) -> ToolResult:
+        needs_name = _need(tool, given, risk, caller) is Need.NAME
         approval = await self._approval_queue.ask(
             tool.name,
             given,
@@ -289,7 +302,7 @@ class Gate:
             caller=caller,
             preview=PREPARING if tool.preview else plain_preview(tool, given, caller.language),
             actions=titles_of(tool.name, tool.titled, given),
-            challenge=tool.challenge(given) if risk is Risk.DESTRUCTIVE else None,
+            challenge=tool.challenge(given) if needs_name else None,
             prepared=tool.preview is None,
         )
         await self._record.asked(tool, given, caller, approval, why)
@@ -345,6 +358,11 @@ class Gate:
         self._tasks.discard(task)
         if not task.cancelled():
             task.exception()  # retrieved, so that asyncio does not warn about it
+
+
+def _need(tool: Tool, given: Arguments, risk: Risk, caller: Caller) -> Need:
+    is_click = caller.origin is Origin.PAGE and not caller.by_model
+    return needed(Harm(risk, tool.is_harmless(given)), Source.CLICK if is_click else Source.AGENT)
 
 
 def _require_operator(caller: Caller) -> None:

@@ -62,6 +62,7 @@ class ApprovalQueue(StoredApprovals):
         self._life = timedelta(seconds=settings.approval_life)
         self._redact = redact or (lambda text: text)
         self.changes = asyncio.Event()
+        self.on_change: Callable[[Approval], None] = lambda _: None
 
     async def ask(
         self,
@@ -308,5 +309,6 @@ class ApprovalQueue(StoredApprovals):
     def _told(self, approval: Approval) -> Approval:
         shown = masked(approval.model_dump(mode="json"), self._redact)
         self._hub.publish("approval", approval.conversation, **shown)
+        self.on_change(approval)
         self.changes.set()
         return approval

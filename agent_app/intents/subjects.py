@@ -140,7 +140,7 @@ def action_of(
             if name != "machine"
         },
         selects=selects,
-        schedules=isinstance(entry, Operation),
+        schedules=isinstance(entry, Operation) and entry.can_wait,
         risk=entry.risk,
     )
 

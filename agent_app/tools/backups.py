@@ -13,7 +13,7 @@ from typing import Any
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.machines.operations import ACCEPTANCE, preview_of
+from agent_app.tools.machines.operations import preview_of
 from agent_app.tools.model import (
     FILLED_IN,
     MACHINE,
@@ -28,6 +28,7 @@ from catalogue import restores
 from catalogue.guard import Disturbances
 from catalogue.operation import Disturbance
 from catalogue.requests import Request, acceptance, assess
+from catalogue.schemas import ACCEPTANCE
 from clients.cluster import volume_jobs
 from clients.cluster.connection import on_nomad
 from clients.muster_api import MusterApi, chosen_machine

@@ -19,14 +19,15 @@ from agent_app.errors import ToolRefused, translated
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import Ending
 from agent_app.runs.watched_runs import Watched
-from agent_app.tools.machines.operations import ACCEPTANCE, WHEN, OperationTools, preview_of
+from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.plan_text import plan_report, plan_title, step_title
-from catalogue.entries import facts, operations
+from catalogue.entries import deployed, facts
 from catalogue.operation import Operation
 from catalogue.parameters import values_in
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step, is_done, may_enable, results_of
-from catalogue.requests import Request, examine, selected
+from catalogue.requests import Request, selected
+from catalogue.schemas import ACCEPTANCE, WHEN
 from clients.cluster.workload import control_node
 from clients.muster_api import MusterApi
 from clients.prefect.models import FlowRun
@@ -134,9 +135,7 @@ class PlanTools:
                 return Request(dict(await self.gate.settled(tool, arguments)), ())
             earlier = [n for n, other in changes.items() if n < at and may_enable(other, operation)]
             changed = {name for n in earlier for name in touched[n]}
-            return await asyncio.to_thread(
-                examine, self.settings, known, operation, arguments, changed
-            )
+            return await self.operation_tools.examine(operation, arguments, changed)
 
         requests = await asyncio.gather(*map(look, range(len(steps))))
         exact = [
@@ -148,7 +147,7 @@ class PlanTools:
 
     async def _changes(self, steps: Calls, *, is_scheduled: bool) -> dict[int, Operation]:
         """The operations by their position. Raises ToolRefused for a step that has no place."""
-        known = await asyncio.to_thread(operations, self.settings.site)
+        known = await asyncio.to_thread(deployed, self.settings.site)
         by_tool, changes = {each.tool: each for each in known.values()}, {}
         for at, (tool, arguments) in enumerate(steps):
             if _is_read(tool, arguments):

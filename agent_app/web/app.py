@@ -13,6 +13,7 @@ from agent_app.web.api import (
     adding,
     app_address,
     approvals,
+    audit,
     backups,
     chat,
     cluster,
@@ -68,6 +69,7 @@ LIVE_MODULES = (
     settings,
     facts,
     backups,
+    audit,
 )
 ROUTE_MODULES = (
     page,

@@ -126,6 +126,7 @@ class Player:
         with patch.object(prefect, "create_run", change_and_run):
             await self._queue.approve(approval.id, by="bench", typed=approval.challenge)
             await _until(self._is_idle)
+        self._fleet.machines = self._fleet.listed()  # the API changes groups itself
 
     async def _is_idle(self) -> bool:
         return not (

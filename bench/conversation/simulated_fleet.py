@@ -195,7 +195,7 @@ class SimulatedFleet:
             session.flush()
             checks = [pc.check(at) for at in times for pc in self.pcs.values()]
             health.record_checks(session, checks, self._settings)
-        self.machines = self._listed()
+        self.machines = self.listed()
         for machine in self.machines:
             write_known_hosts(self._settings, machine)
 
@@ -212,7 +212,7 @@ class SimulatedFleet:
                 label = {value: "" if tool == "add_to_group" else None}
                 with self._registry.write() as session:
                     machines.label(session, name, label, now=datetime.now(UTC))
-                self.machines = self._listed()
+                self.machines = self.listed()
             elif tool == "flow_drain_machine":
                 undo = {"back": not given.get("back")}
             elif tool == "flow_scale_expert":
@@ -232,6 +232,6 @@ class SimulatedFleet:
                 step=number,
             )
 
-    def _listed(self) -> list[Machine]:
+    def listed(self) -> list[Machine]:
         with self._registry.read() as session:
             return list(machines.listing(session))

@@ -1,11 +1,11 @@
 """Groups of machines, to select them by one name."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Annotated
 
-from catalogue.operation import Change, Steps, Values, operation, refusal
+from catalogue.operation import Change, StateSteps, Values, operation, refusal
 from catalogue.parameters import Arg
-from clients.ssh.shell import Shell
+from catalogue.state import Record, StateActor
 from fleet.messages import Text
 from fleet.names import RESERVED_NAMES
 
@@ -32,31 +32,47 @@ def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
         raise refusal("group-is-machine", group=values["group"])
 
 
-@operation("group add", sets="group {group}", check=_is_no_machine, inverse="remove_from_group")
-def add_to_group(shell: Shell, group: Group) -> Steps:
+@operation(
+    "group add",
+    sets="group {group}",
+    check=_is_no_machine,
+    inverse="remove_from_group",
+    is_harmless=True,
+    can_wait=True,
+)
+def add_to_group(record: Record, group: Group) -> StateSteps:
     """Put machines into a group, which is created if needed. They may be switched off."""
-    machine = shell.machine
+    machine = record.machine
     is_in = bool(_labels_for(group, machine))
     if not is_in and (value := machine.labels.get(group)):
         raise refusal("group-has-value", label=f"{group}={value}", machine=machine.name)
     actor = yield Change(Text("group-plan-in" if is_in else "group-plan-add"))
     if is_in:
-        return actor.result("group-already-in", detail=group)
-    actor.label({group: ""})
-    return actor.result("group-added", detail=group, undo={})
+        return actor.result(record.machine.name, "group-already-in", detail=group)
+    _label(actor, record, {group: ""})
+    return actor.result(record.machine.name, "group-added", detail=group, undo={})
 
 
-@operation("group remove", sets="group {group}", inverse="add_to_group")
-def remove_from_group(shell: Shell, group: Group) -> Steps:
+@operation(
+    "group remove", sets="group {group}", inverse="add_to_group", is_harmless=True, can_wait=True
+)
+def remove_from_group(record: Record, group: Group) -> StateSteps:
     """Take machines out of a group. They may be switched off."""
-    labels = _labels_for(group, shell.machine)
-    if group in shell.machine.model_copy(update={"labels": {}}).groups and not labels:
-        raise refusal("group-not-a-label", group=group, machine=shell.machine.name)
+    labels = _labels_for(group, record.machine)
+    if group in record.machine.model_copy(update={"labels": {}}).groups and not labels:
+        raise refusal("group-not-a-label", group=group, machine=record.machine.name)
     actor = yield Change(Text("group-plan-remove" if labels else "group-plan-out"))
     if not labels:
-        return actor.result("group-not-in", detail=group)
-    actor.label(dict.fromkeys(labels))
-    return actor.result("group-removed", detail=group, undo={})
+        return actor.result(record.machine.name, "group-not-in", detail=group)
+    _label(actor, record, dict.fromkeys(labels))
+    return actor.result(record.machine.name, "group-removed", detail=group, undo={})
+
+
+def _label(actor: StateActor, record: Record, changes: Mapping[str, str | None]) -> None:
+    from fleet.registry import machines  # noqa: PLC0415 - slow
+
+    with actor.registry.write() as session:
+        machines.label(session, record.machine.id, changes, now=actor.now)
 
 
 def _labels_for(group: str, machine: "Machine") -> list[str]:

@@ -13,7 +13,7 @@ from fleet.operations import apt
 from fleet.remote_text import sanitize
 
 if TYPE_CHECKING:
-    from flows.steps.actors import MachineActor
+    from catalogue.actors import MachineActor
 
 _PACKAGES = Arg(
     "Debian packages.",

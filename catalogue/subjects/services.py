@@ -11,8 +11,8 @@ from fleet.operations import units
 from fleet.operations.units import Unit
 
 if TYPE_CHECKING:
+    from catalogue.actors import MachineActor
     from fleet.operations.models import MachineResult
-    from flows.steps.actors import MachineActor
 
 Service = Annotated[
     str, Arg("A systemd unit.", example="cron", pattern=units.SERVICE, rule=units.RULE)

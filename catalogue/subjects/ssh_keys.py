@@ -12,7 +12,7 @@ from fleet.messages import Text
 from fleet.public_keys import comment, described, fingerprint
 
 if TYPE_CHECKING:
-    from flows.steps.actors import MachineActor
+    from catalogue.actors import MachineActor
 
 
 def _key_or_name(text: str) -> str:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 from typing import Annotated
@@ -10,6 +10,7 @@ from typing import Annotated
 import typer
 
 from cli.commands import cluster_jobs
+from cli.commands.operations import Plan
 from cli.options import AsJson, Yes
 from cli.output.render import print_json, print_table
 from cli.registry import cluster_members, known_machines, settings_for_machines
@@ -114,26 +115,29 @@ def check() -> None:
 
 
 @app.command("recover")
-def recover(
-    yes: Yes = False,
-) -> None:
+def recover(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Recover the cluster after it lost its quorum, or all addresses changed.
 
     The reachable servers continue with the cluster's data. Recovery is not needed after a power
     cut: the cluster restarts by itself once a quorum of servers is up. A cluster that has a leader
     is left alone.
     """
-    import asyncio
+    from catalogue.subjects.cluster import recover_cluster
+    from cli.operation_run import Declined, follow_log, submit
 
-    from cli.flow_run import RECOVER_CLUSTER, run_to_end
-    from clients.cluster.recovery import survivors
-
-    loaded = settings_for_machines()
-    rest = asyncio.run(survivors(loaded, known_machines(loaded)))
-    for sentence in rest.sentences():
-        typer.echo(sentence)
-    if rest.is_needed and (yes or typer.confirm("Go on like this?")):
-        run_to_end(loaded, RECOVER_CLUSTER, {})
+    with suppress(Declined):
+        done = submit(
+            recover_cluster,
+            {},
+            plan=plan,
+            yes=yes,
+            as_json=as_json,
+            show=lambda request: typer.echo(request.preview(), err=as_json),
+            question="Go on like this?",
+        )
+        follow_log(done, as_json=as_json)
+        if as_json and not plan:
+            print_json({"run": done and done.run and done.run.id})
 
 
 @app.command("upgrade")

@@ -331,3 +331,22 @@ class EventRow(Base):
     # Never read. They make SQLAlchemy insert machine and job before the event.
     machine: Mapped[MachineRow | None] = relationship()
     job: Mapped[JobRow | None] = relationship()
+
+
+class AuditRow(Base):
+    __tablename__ = "audit"
+
+    id: Mapped[int] = mapped_column(Integer, primary_key=True, autoincrement=True)
+    at: Mapped[datetime] = mapped_column(UtcDateTime)
+    change: Mapped[str] = mapped_column(Text, index=True, unique=True)
+    who: Mapped[str] = mapped_column(Text)
+    entrance: Mapped[str] = mapped_column(Text)
+    api_key: Mapped[str] = mapped_column(Text)
+    action: Mapped[str] = mapped_column(Text)
+    what: Mapped[str] = mapped_column(Text)
+    outcome: Mapped[str] = mapped_column(Text, index=True)
+    detail: Mapped[str] = mapped_column(Text)
+    approved_by: Mapped[str] = mapped_column(Text)
+    run: Mapped[str] = mapped_column(Text, index=True)
+    titles: Mapped[dict[str, str]] = mapped_column(JSON)
+    results: Mapped[list[dict[str, Any]]] = mapped_column(JSON)

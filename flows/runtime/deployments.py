@@ -21,7 +21,7 @@ from prefect.exceptions import ObjectNotFound
 from prefect.workers.process import ProcessWorker
 
 from catalogue.deployments import deployment_of
-from catalogue.entries import operations
+from catalogue.entries import deployed
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
 from fleet.backup.schedule import cron_of
@@ -83,7 +83,7 @@ def deploy(settings: Settings) -> None:
     try:
         _deploy_all(settings)
         with closing(RetryingPrefect(settings)) as prefect:
-            for operation in operations(settings.site).values():
+            for operation in deployed(settings.site).values():
                 prefect.declare(deployment_of(operation))
             prefect.set_standing_schedule("backup-home", *cron_of(settings))
     finally:
@@ -189,7 +189,7 @@ def automation(recorder_id: UUID) -> AutomationCore:
 def recorded() -> list[str]:
     """The names of the deployments whose failures are recorded: all except the recorder."""
     written = yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
-    return sorted({*(each["name"] for each in written), *operations()} - {"record-failure"})
+    return sorted({*(each["name"] for each in written), *deployed()} - {"record-failure"})
 
 
 def _told(automation: AutomationCore) -> dict[str, object]:

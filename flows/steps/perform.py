@@ -12,11 +12,22 @@ from prefect.logging import get_run_logger
 
 from catalogue import guard
 from catalogue.deployments import flow_signature
-from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Operation, Steps, Values
+from catalogue.operation import (
+    Change,
+    Cluster,
+    ClusterSteps,
+    Disturbance,
+    Operation,
+    Steps,
+    Values,
+    finish,
+)
 from catalogue.parameters import Parameter, values_in
 from catalogue.situation import observe
+from catalogue.state import State, StateActor
 from clients.cluster.connection import answering
 from clients.cluster.workload import Snapshot
+from fleet.models import Machine
 from fleet.operations.models import MachineResult
 from fleet.remote_text import sanitize, show_command
 from flows.runtime.runs import Run, current_run, label_run
@@ -93,6 +104,8 @@ def _on_machines(
             steps = cast("Steps", operation.steps(target.shell, **values))
             return steps, next(steps)
 
+        if operation.in_process:
+            return _on_state(operation, values, accepted, target.requested_by, target.machine)
         if takes_turns:
             rolling.connect(target)
         steps, change = target.step("look", look, retry=target.is_expected_up)
@@ -100,7 +113,7 @@ def _on_machines(
         disturbs = expected if target.was_interrupted else disturbs
         if disturbs != Disturbance():
             cluster = target.step("guard", lambda: check(run, {target.name: disturbs}, accepted))
-        return _finish(steps, MachineActor.of(target, cluster, force=force))
+        return finish(steps, MachineActor.of(target, cluster, force=force))
 
     if takes_turns:
         rolling.roll(batch, act)
@@ -140,23 +153,34 @@ def _on_cluster(
         return steps, next(steps)
 
     is_exclusive = operation.rolling or guard.touches_cluster(expected)
-    with maintenance_lock(run) if is_exclusive else nullcontext():
-        steps, change = run_step("look", look, retry=True)
-        disturbs = change.disturbs or expected
-        if disturbs != Disturbance():
-            run_step("guard", lambda: check(run, {disturbs.machine: disturbs}, accepted))
-        result = _finish(steps, ClusterActor(run, log))
+    if operation.in_process:
+        result = _on_state(operation, values, accepted, given["requested_by"])
+        inventory.refresh(run.settings, run.records.fleet)
+    else:
+        with maintenance_lock(run) if is_exclusive else nullcontext():
+            steps, change = run_step("look", look, retry=True)
+            if disturbances := change.disturbances(expected):
+                run_step("guard", lambda: check(run, disturbances, accepted))
+            result = finish(steps, ClusterActor(run, log))
     publish([result])
     log_result(result)
     return result.sentence()
 
 
-def _finish(steps: Any, actor: object) -> MachineResult:
-    try:
-        steps.send(actor)
-    except StopIteration as end:
-        return end.value
-    raise TypeError("an operation yields once")
+def _on_state(
+    operation: Operation,
+    values: Values,
+    accepted: Collection[str],
+    requested_by: str,
+    machine: Machine | None = None,
+) -> MachineResult:
+    """A change of Muster's own state, as part of a schedule or a plan."""
+    from catalogue import in_process  # noqa: PLC0415 - slow
+
+    run = current_run()
+    state = State(run.settings, run.records.fleet(), run.records.registry)
+    actor = StateActor(state.registry, requested_by)
+    return in_process.change(operation, values, accepted, state, actor, machine)
 
 
 def _subject(operation: Operation, values: Values) -> str:

@@ -28,6 +28,10 @@ class Records:
     def __init__(self, registry: Registry) -> None:
         self._registry = registry
 
+    @property
+    def registry(self) -> Registry:
+        return self._registry
+
     def machine(self, machine_id: str) -> Machine:
         """The machine with this id. Raises UnknownMachine."""
         with self._registry.read() as session:

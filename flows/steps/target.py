@@ -1,7 +1,7 @@
 """An operation's target machine, with the context that its steps need."""
 
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
@@ -81,11 +81,6 @@ class Target:
         The playbook applies it from now on, also after a reinstallation.
         """
         self.run.records.remember(self.machine.id, name, value, key)
-        self.machine = self.run.records.machine(self.machine.id)
-
-    def label(self, changes: Mapping[str, str | None]) -> None:
-        """Set labels; None removes one. Raises InvalidRequest."""
-        self.run.records.change_labels(self.machine.id, changes)
         self.machine = self.run.records.machine(self.machine.id)
 
     def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult:

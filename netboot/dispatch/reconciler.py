@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 
 import psutil
 
+from catalogue.audit_log import AuditLog
 from clients.errors import ServiceUnreachable
 from clients.prefect import failures
 from clients.prefect.client import Prefect
@@ -108,6 +109,7 @@ class Reconciler(WorkerThread):
         self._registry = registry
         self._orchestrator = orchestrator
         self._seen: dict[str, str] = {}
+        self._ended: Sequence[FlowRun] = ()
         self._next_day = 0.0
         self._told_file = settings.home / "todo-told-until"
         self._told_before = self._read_told()
@@ -138,6 +140,7 @@ class Reconciler(WorkerThread):
             self._end_provisioning,
             self._record_failures,
             self._tick_gone,
+            self._complete_audit,
         ):
             try:
                 part()
@@ -145,6 +148,12 @@ class Reconciler(WorkerThread):
                 raise
             except Exception:
                 logger.exception("%s failed and will be retried", part.__name__.strip("_"))
+
+    def _complete_audit(self) -> None:
+        log, now = AuditLog(self._settings, self._registry), datetime.now(UTC)
+        log.follow_runs(self._orchestrator)
+        # The agent's report of a very short run may still be on its way.
+        log.add_runs([run for run in reversed(self._ended) if not is_for_its_hook(run, now)])
 
     def _forget_locks(self) -> None:
         locks.forget_ended_runs(self._settings.locks_dir)
@@ -267,7 +276,7 @@ class Reconciler(WorkerThread):
                 )
 
     def _record_failures(self) -> None:
-        runs = self._orchestrator.ended_runs()
+        runs = self._ended = self._orchestrator.ended_runs()
         self._seen = {run.id: self._seen[run.id] for run in runs if run.id in self._seen}
         for run in reversed(runs):
             if run.state is None or self._seen.get(run.id) == run.state.id:

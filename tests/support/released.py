@@ -15,7 +15,7 @@ from agent_app.assembly import own_tools
 from agent_app.tools.model import Tool
 from agent_app.tools.runs.flows import FlowTools
 from catalogue.deployments import deployment_of
-from catalogue.entries import operations
+from catalogue.entries import deployed
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Deployment
@@ -57,7 +57,7 @@ def routes(found: Iterable[Any]) -> Iterator[str]:
 def listed(prefect_yaml: Path) -> list[dict[str, Any]]:
     """The deployments of prefect.yaml and of the catalogue."""
     written = yaml.safe_load(prefect_yaml.read_text(encoding="utf-8"))["deployments"]
-    return [*written, *map(deployment_of, operations().values())]
+    return [*written, *map(deployment_of, deployed().values())]
 
 
 def deployments(prefect_yaml: Path) -> Iterator[str]:

@@ -20,7 +20,7 @@ async def undoing(
         return [{"tool": "cancel_schedule", "arguments": where}]
     if step := _setting(tool, arguments):
         return [step]
-    ids = {key: exchange.data[key] for key in ("run", "approval") if key in exchange.data}
+    ids = {key: exchange.data[key] for key in ("run", "approval", "change") if key in exchange.data}
     try:
         return await undoer(tool, arguments, **ids)
     except ServiceUnreachable:

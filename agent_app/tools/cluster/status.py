@@ -11,7 +11,6 @@ from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import machines_sentence
 from agent_app.tools.model import Arguments, Tool, tool
 from clients.cluster.connection import read_status
-from clients.cluster.recovery import survivors
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
 from fleet.settings import Settings
@@ -48,15 +47,8 @@ def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
     """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
     return {
         "build-cluster/build-cluster": partial(_choices, api),
-        "recover-cluster/recover-cluster": partial(_rest, api, settings),
         deploying.DEPLOY: partial(deploying.preview, api, settings),
     }
-
-
-async def _rest(api: MusterApi, settings: Settings, _: Arguments) -> Preview:
-    """Preview a recovery: which servers would keep the cluster's data. Raises InvalidRequest."""
-    rest = await survivors(settings, await api.machines())
-    return Preview.of(lambda language: "\n".join(rest.sentences(language)))
 
 
 async def _choices(api: MusterApi, given: Arguments) -> Preview:

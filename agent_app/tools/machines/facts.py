@@ -8,7 +8,6 @@ from typing import Any
 
 from agent_app.approvals.titles import machines_in
 from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.machines.operations import SELECTION
 from agent_app.tools.machines.ssh import check_pinned
 from agent_app.tools.model import Arguments, Tool, takes
 from catalogue.entries import facts
@@ -16,6 +15,7 @@ from catalogue.fact import Fact
 from catalogue.look import Answer, Redact, contents, failed, look, plain_rows, table
 from catalogue.parameters import as_arguments, values_in
 from catalogue.requests import selected
+from catalogue.schemas import SELECTION
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
 from fleet.messages import translate

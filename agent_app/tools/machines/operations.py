@@ -1,57 +1,36 @@
-"""The tools of the catalogue's operations. Each starts or schedules one flow run."""
+"""The tools of the catalogue's operations."""
 
 import asyncio
 import uuid
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
 from agent_app.approvals.canonical import canonical
 from agent_app.errors import translated
 from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines import ssh
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.tools.model import Arguments, Tool
 from catalogue.command_risk import judge_command
+from catalogue.confirmation import harm_of, loses_data, name_to_type
 from catalogue.deployments import deployment_of
-from catalogue.entries import operations
-from catalogue.operation import Operation
-from catalogue.requests import Request, examine, flow_parameters, selected, title
+from catalogue.entries import all_operations
+from catalogue.guard import Loss
+from catalogue.operation import Operation, refusal
+from catalogue.requests import Request, examine, flow_parameters, launch, selected, title
+from catalogue.schemas import tool_schema
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.models import machine_tags
-from fleet.errors import MusterError
-from fleet.messages import LANGUAGES, translate
+from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import LANGUAGES, Worded, translate
 from fleet.models import Machine
-from fleet.schedules import load_when
+from fleet.operations.changes import ChangePreview, ChangeRequest
 from fleet.settings import Settings
 
 _AT_ONCE = 16
 _SPARE_SECONDS = 30
-_FILLED_IN = "Leave this out: it is filled in."
-SELECTION = {
-    "machine": {
-        "type": "string",
-        "minLength": 1,
-        "description": "Names or groups, with commas, or `all`.",
-    },
-    "exclude": {"type": "string", "description": "Names or groups to leave out."},
-    "machine_id": {"type": "string", "description": _FILLED_IN},
-}
-WHEN = {
-    "type": "string",
-    "maxLength": 200,
-    "description": "Only to schedule it for later: the time in the user's words.",
-}
-ACCEPTANCE = {
-    "force": {"type": "boolean", "description": _FILLED_IN},
-    "accept": {"type": "string", "description": _FILLED_IN},
-}
-# Arguments that released tools took, beyond their declarations.
-_RELEASED = {
-    "flow_restart_job": {"requested_by": {"type": "string", "description": _FILLED_IN}},
-    "flow_scale_expert": {"group": {"type": ["string", "null"], "description": "The task group."}},
-}
 
 
 class OperationTools:
@@ -67,7 +46,7 @@ class OperationTools:
         self._latest: dict[tuple[str, str], Request] = {}
 
     def tools(self) -> list[Tool]:
-        made = {each.tool: self.tool(each) for each in operations().values()}
+        made = {each.tool: self.tool(each) for each in all_operations().values()}
         # The same tool runs a command that only reads at once, without a flow.
         made["ssh"] = replace(
             made["ssh"],
@@ -80,25 +59,26 @@ class OperationTools:
         )
         return [*made.values()]
 
-    async def examine(self, operation: Operation, given: Arguments) -> Request:
+    async def examine(
+        self, operation: Operation, given: Arguments, changed_before: Collection[str] = ()
+    ) -> Request:
+        if operation.in_process and not operation.selects:  # only the API has the registry
+            return request_of(await self._api.preview_change(operation.tool, given))
         known = await self._api.machines()
-        return await asyncio.to_thread(examine, self._settings, known, operation, given)
+        return await asyncio.to_thread(
+            examine, self._settings, known, operation, given, changed_before
+        )
 
     def tool(self, operation: Operation) -> Tool:
-        own = {each.tool_name: each.schema(for_tool=True) for each in operation.public}
-        required = [each.tool_name for each in operation.public if each.is_required]
-        own |= _RELEASED.get(operation.tool, {})
-        if operation.erases:
-            own["seen"] = {"type": "string", "description": _FILLED_IN}
-        if not operation.on_cluster:
-            own, required = SELECTION | own, ["machine", *required]
         return Tool(
             name=operation.tool,
             description=operation.help,
-            parameters=takes({**own, "when": WHEN, **ACCEPTANCE}, *required),
+            parameters=tool_schema(operation),
             run=partial(self._start, operation),
-            risk=lambda _: operation.risk,
-            challenge=lambda given: given.get("machine"),
+            risk=lambda given: harm_of(operation, given).risk,
+            is_harmless=lambda given: harm_of(operation, given).is_harmless,
+            challenge=partial(name_to_type, operation),
+            by_hand=operation.by_hand,
             titled=partial(title, operation),
             settle=partial(self._settle, operation),
             preview=partial(self._preview, operation),
@@ -107,6 +87,8 @@ class OperationTools:
 
     async def _settle(self, operation: Operation, given: Arguments) -> Arguments:
         request = await self.examine(operation, given)
+        if not request.is_needed:
+            raise refusal("change-not-needed", reason=Worded(request.preview))
         # The preview follows at once, and need not ask the machines again.
         self._latest = {(operation.name, canonical(request.exact)): request}
         return request.exact
@@ -116,40 +98,46 @@ class OperationTools:
         return preview_of(latest or await self.examine(operation, given))
 
     async def _start(self, operation: Operation, given: Arguments, caller: Caller) -> ToolResult:
+        if operation.in_process and "when" not in given:
+            return await self._make(operation, given, caller.language)
         parameters = flow_parameters(operation, given, f"{caller.requester} ({caller.origin})")
         if operation.is_own:
             await self._prefect.declare(deployment_of(operation))
         return await self.launch(operation.deployment, parameters, given, caller)
+
+    async def _make(self, operation: Operation, given: Arguments, language: str) -> ToolResult:
+        typed = name_to_type(operation, given)  # the gate has asked for it, if it is needed
+        asked = ChangeRequest(arguments=dict(given), typed=typed, language=language)
+        made = await self._api.submit_change(operation.tool, asked)
+        results = [each.model_dump(exclude_defaults=True) for each in made.results]
+        return ToolResult(
+            ok=all(each.status != "failed" for each in made.results),
+            text=results_text(made.results, language)
+            if results
+            else translate("change-nothing", language),
+            data={"change": made.change, "results": results},
+        )
 
     async def launch(
         self, deployment: str, parameters: Arguments, given: Arguments, caller: Caller
     ) -> ToolResult:
         """Start and watch a run, or schedule it; once for each approval."""
         key = caller.approval or uuid.uuid4().hex
+        made = await launch(self._prefect, deployment, parameters, given, key)
         if "when" in given:
-            schedule = await self._prefect.create_schedule(
-                deployment, parameters, load_when(given["when"]), key=key
-            )
-            text = translate("schedule-created", caller.language, id=schedule.short_id)
-            return ToolResult(ok=True, text=text, data={"schedule": schedule.id})
-        run = await self._prefect.create_run(
-            deployment,
-            parameters,
-            idempotency_key=key,
-            name=given.get("machine", "")[:200],
-            tags=machine_tags(parameters.get("machines", ())),
-        )
-        await self._watcher.watch_for(caller, run)
+            text = translate("schedule-created", caller.language, id=made.short_id)
+            return ToolResult(ok=True, text=text, data={"schedule": made.id})
+        await self._watcher.watch_for(caller, made)
         return ToolResult(
             ok=True,
             text=translate("operation-started", caller.language),
-            data={"run": run.id, "deployment": deployment},
-            link=self._settings.flow_run_url(run.id),
+            data={"run": made.id, "deployment": deployment},
+            link=self._settings.flow_run_url(made.id),
         )
 
     async def _command(self, given: Arguments, caller: Caller) -> ToolResult:
         if command_risk(given) is not Risk.READ:
-            return await self._start(operations()["run-command"], given, caller)
+            return await self._start(all_operations()["run-command"], given, caller)
         seconds = float(min(given.get("seconds", ssh.USUAL_SECONDS), ssh.LONGEST_SECONDS))
         read = partial(
             ssh.run_on_machine,
@@ -186,6 +174,20 @@ class OperationTools:
         )
 
 
+def request_of(preview: ChangePreview) -> Request:
+    """The request that the API has examined. Raises InvalidRequest with its refusal."""
+    if preview.refusal:
+        error = InvalidRequest(preview.refusal["en"][0], remedy=preview.refusal["en"][1])
+        error.translations = preview.refusal
+        raise error
+
+    def worded(texts: dict[str, str]) -> Worded:
+        return Worded(lambda language: texts.get(language, texts["en"]))
+
+    losses = [Loss(each.kind, worded(each.texts)) for each in preview.losses]
+    return Request(preview.arguments, losses, [*map(worded, preview.lines)], preview.is_needed)
+
+
 def preview_of(request: Request, more: Sequence[str] = ()) -> Preview:
     # Voice and notifications give only the title, which ends with the effects.
     effects = {code: " ".join(request.warnings(code)).rstrip(".") for code in LANGUAGES}
@@ -194,5 +196,5 @@ def preview_of(request: Request, more: Sequence[str] = ()) -> Preview:
 
 def command_risk(given: Arguments) -> Risk:
     """Classify a command's risk. Scheduling even a read-only command is a change. Pure."""
-    risk = judge_command(given["command"])
+    risk = Risk.DESTRUCTIVE if loses_data(given) else judge_command(given["command"])
     return Risk.WRITE if risk is Risk.READ and "when" in given else risk

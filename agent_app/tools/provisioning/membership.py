@@ -4,10 +4,11 @@ from collections.abc import Sequence
 
 from agent_app.errors import ToolFailed
 from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
+from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
 from agent_app.tools.provisioning.installation_text import pc_line
+from catalogue.schemas import ACCEPTANCE
 from catalogue.subjects.members import retire_machine
 from clients.muster_api import MusterApi
 from fleet.cluster import servers

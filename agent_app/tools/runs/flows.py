@@ -34,6 +34,7 @@ from agent_app.tools.runs.playbooks import (
     still_reached,
 )
 from agent_app.tools.schemas import inlined
+from catalogue.entries import all_operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW
@@ -93,7 +94,8 @@ class FlowTools:
     def made_of(self, deployments: Sequence[Deployment]) -> list[Tool]:
         """Build a tool for each deployment that is tagged for the agent."""
         # Operations have their own tools. A second name would bypass the policy's rules for them.
-        others = [each for each in deployments if "operation" not in each.tags]
+        own = {each.deployment for each in all_operations().values()}
+        others = [d for d in deployments if "operation" not in d.tags and d.path not in own]
         chosen = [(each, risk) for each in others if (risk := risk_of(each.tags))]
         names = tool_names([deployment for deployment, _ in chosen])
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
@@ -119,7 +121,7 @@ class FlowTools:
     @property
     def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
         on_cluster = dict.fromkeys(
-            (*PLANNED, "recover-cluster/recover-cluster", "backup-cluster/backup-cluster"),
+            (*PLANNED, "backup-cluster/backup-cluster"),
             self._settle_on_cluster,
         )
         own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}

@@ -13,16 +13,18 @@ from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
-from agent_app.tools.machines.operations import ACCEPTANCE, OperationTools, preview_of
+from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
 from agent_app.tools.model import Arguments, ToolSet, takes, tool
 from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
-from catalogue.entries import operations
+from catalogue.confirmation import harm_of
+from catalogue.entries import all_operations, deployed
 from catalogue.operation import Operation
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.requests import Request, acceptance, arguments_of, title
+from catalogue.schemas import ACCEPTANCE
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED, reason_of
 from clients.prefect.models import (
@@ -114,6 +116,8 @@ class RunTools(ToolSet):
             return {"run": run.id, "action": PLAN_TOOL, **plan}
         if ended and (found := await self._examined(run)):  # the operation's own rules apply
             operation, request = found
+            if harm_of(operation, request.exact).risk is Risk.DESTRUCTIVE:
+                raise localized(ToolRefused, "run-destructive")
             settled["action"] = operation.tool
             settled |= {k: v for k, v in request.exact.items() if k in {"reboot", *ACCEPTANCE}}
             # From Prefect's UI, so it may name groups.
@@ -128,7 +132,7 @@ class RunTools(ToolSet):
 
     async def _examined(self, run: FlowRun) -> tuple[Operation, Request] | None:
         """What an operation's retry would do now, on the machines that it has yet to change."""
-        operation = (await asyncio.to_thread(operations, self.settings.site)).get(run.deployment)
+        operation = (await asyncio.to_thread(deployed, self.settings.site)).get(run.deployment)
         if operation is None or self.operation_tools is None:
             return None
         given = arguments_of(operation, run.parameters)
@@ -152,7 +156,7 @@ class RunTools(ToolSet):
 
     async def _require_retryable(self, run: FlowRun) -> None:
         deployment = await self.prefect.deployment_of(run)
-        if deployment and risk_of(deployment.tags) is Risk.DESTRUCTIVE:
+        if deployment and _risk(deployment) is Risk.DESTRUCTIVE:
             raise localized(ToolRefused, "run-destructive")
         if not may_retry(deployment):
             raise localized(ToolRefused, "run-forbidden")
@@ -260,13 +264,19 @@ class RunTools(ToolSet):
         return self._done(run, "run-cancelling", caller.language)
 
 
+def _risk(deployment: Deployment) -> Risk | None:
+    """The tag of an existing flow may be milder than its entry in the catalogue."""
+    entry = all_operations().get(deployment.name)
+    return entry.risk if entry and entry.risk is Risk.DESTRUCTIVE else risk_of(deployment.tags)
+
+
 def may_retry(deployment: Deployment | None) -> bool:
     """Whether the agent may retry this deployment's runs. Pure."""
     if deployment is None:
         return False
     # The outbox starts calls home, and anybody may let one run again.
     is_call_home = deployment.name == "handle-call-home"
-    return is_call_home or risk_of(deployment.tags) in {Risk.READ, Risk.WRITE}
+    return is_call_home or _risk(deployment) in {Risk.READ, Risk.WRITE}
 
 
 def chosen_run(

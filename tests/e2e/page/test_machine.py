@@ -157,11 +157,9 @@ def test_groups(stand: Stand, page: Page) -> None:
     visit(page, f"machines/{ON}")
     press(page, "Add to a group")
     submit(page, group="attic")
-    approve(page, "attic")
     expect(page.get_by_role("group", name="Groups")).to_contain_text("attic")
     assert "attic" in stand.machine(ON).groups
     press(page, "Remove from the group attic")
-    approve(page, "attic")
     expect(page.get_by_role("group", name="Groups")).not_to_contain_text("attic")
     assert "attic" not in stand.machine(ON).groups
 

@@ -18,10 +18,12 @@ from clients.prefect.client import Prefect
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from fleet.errors import MusterError
+from fleet.messages import translate
 from fleet.redaction import Redactor
 from fleet.schedules import load_when
 from fleet.settings import CHECKOUT, Settings
 from tasks.nomad.deployment import deploy
+from tests.conftest import free_port
 from tests.support.command_line import run_muster
 from tests.support.nomad import dev_nomad
 
@@ -105,10 +107,12 @@ def test_a_preview_says_what_happens_and_only_musters_own_job_is_a_loss(ask):
     assert "muster" == ask("scale-expert", name="pipecatapp", count=0).exact["accept"]
 
 
-def test_a_command_asks_about_a_loss_and_reads_its_payload_from_a_file(agent, tmp_path):
+def test_a_script_is_told_of_a_loss_and_reads_its_payload_from_a_file(agent, tmp_path):
     variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
-    asked = run_muster("cluster", "stop", "pipecatapp", **variables)
-    assert (1, True) == (asked.returncode, "Go ahead?" in asked.stderr), asked
+    variables["MUSTER_PREFECT_PORT"] = str(free_port())
+    told = run_muster("cluster", "stop", "pipecatapp", **variables)
+    assert translate("loss-own-job", "en", job="pipecatapp") in told.stdout, told
+    assert (False, True) == ("Go ahead?" in told.stderr, "unreachable" in told.stderr), told
     (tmp_path / "payload").write_text("two\nlines")
     options = ("--meta", "word=hi", "--payload", str(tmp_path / "payload"), "--plan", "--json")
     planned = run_muster("cluster", "dispatch", "report", *options, **variables)

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from typer.testing import CliRunner
 
-from catalogue.entries import operations
+from catalogue.entries import all_operations, operations
 from catalogue.parameters import values_in
 from catalogue.requests import title
 from catalogue.site import read_operations
@@ -46,7 +46,7 @@ def test_the_command_line_imports_nothing_slow():
 
 
 def test_every_operation_has_a_title_and_names_of_its_own():
-    known = operations().values()
+    known = all_operations().values()
     assert [] == [each.name for each in known if not has_message(f"operation-{each.name}")]
     assert len(known) == len({each.tool for each in known}) == len({each.command for each in known})
 

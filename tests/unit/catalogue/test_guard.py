@@ -9,7 +9,7 @@ import pytest
 import yaml
 
 from catalogue import guard, requests, restores
-from catalogue.entries import operations
+from catalogue.entries import deployed, operations
 from catalogue.guard import Situation
 from catalogue.operation import Disturbance
 from catalogue.parameters import values_in
@@ -221,7 +221,7 @@ def test_what_an_operation_would_cost(name, given, machine_says, expected):
 
 
 def test_the_table_has_every_operation_and_every_kind_of_loss():
-    assert set(operations()) == {each.values[0] for each in TABLE}
+    assert set(deployed()) == {each.values[0] for each in TABLE}
     named = {kind.rstrip("!") for each in TABLE for kind in each.values[3]}
     assert set(guard.KINDS) == named | {"only-server"}
 

@@ -11,7 +11,7 @@ from typing import Any, cast
 import pytest
 import yaml
 
-from catalogue.entries import operations
+from catalogue.entries import deployed
 from clients.prefect.failures import (
     PREVIEW,
     entries_of,
@@ -290,7 +290,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "record-failure": ["internal"],
     }
     assert expected == tags
-    assert {*tags, *operations()} == {*recorded(), "record-failure"}
+    assert {*tags, *deployed()} == {*recorded(), "record-failure"}
     assert "record-failure" not in recorded()
 
 

@@ -39,6 +39,8 @@ def test_every_endpoint_says_what_it_does(app: FastAPI) -> None:
     assert {
         "/api/v1/backups/recovery-kit",
         "/api/v1/call-home",
+        "/api/v1/changes/{tool}",
+        "/api/v1/changes/{tool}/preview",
         "/api/v1/installs/inspection",
         "/api/v1/installs/report",
         "/api/v1/dismissals",

@@ -113,7 +113,6 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_deploy_expert",
             "flow_place_experts",
             "flow_provision_machine",
-            "flow_recover_cluster",
             "flow_run_playbook",
             "flow_serve_model",
             "flow_setup_backup",

@@ -439,7 +439,8 @@ def test_the_api_keeps_to_its_document(stage: WebStage, tmp_path: Path) -> None:
             # Errors below /v1 are OpenAI's, which the document does not tell of.
             # The others answer 503 here, because Prefect and Muster's API are not running.
             "--exclude-path-regex",
-            "^/v1/|^/api/(fleet|machines|cluster|runs|schedules|models/plan|notifications|conditions)",
+            "^/v1/|^/api/(fleet|machines|cluster|runs|schedules|models/plan|notifications"
+            "|conditions|audit)",
         ],
         cwd=tmp_path,
         text=True,

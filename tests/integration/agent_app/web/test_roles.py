@@ -57,7 +57,7 @@ ROUTES = {
         GET /api/facts | GET /api/facts/{}/{}
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
-        GET /api/first-steps | GET /api/app-address
+        GET /api/first-steps | GET /api/app-address | GET /api/audit
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits

@@ -72,7 +72,6 @@ WRITING = {
     "check_backup",
     "deploy_job",
     "build_cluster",
-    "recover_cluster",
     "provision",
     "run_playbook",
     "run_playbook_everywhere",
@@ -84,14 +83,13 @@ WRITING = {
     "add_machine",
     "use_language_model",
 }
-DESTROYING = {"install", "install_new", "remove"}
+DESTROYING = {"install", "install_new", "remove", "recover_cluster"}
 ASKING = WRITING | DESTROYING
 EXPECTED = {Risk.READ: READING, Risk.WRITE: WRITING, Risk.DESTRUCTIVE: DESTROYING}
 # Tools that the agent makes of the deployments.
 FLOWS = dict.fromkeys(
     (
         "flow_build_cluster",
-        "flow_recover_cluster",
         "flow_place_experts",
         "flow_serve_model",
         "flow_stop_model",

@@ -1,0 +1,95 @@
+"""Write and read the audit log, and complete it with the ends of flow runs."""
+
+import logging
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any
+
+from sqlalchemy.exc import SQLAlchemyError
+
+from catalogue.deployments import PREFECT_USER
+from catalogue.entries import all_operations
+from catalogue.requests import arguments_of, titles
+from clients.prefect.client import Prefect
+from clients.prefect.failures import PREVIEW, reason_of
+from clients.prefect.models import FlowRun
+from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
+from fleet.configuration.secrets import forms_of, read_secrets
+from fleet.errors import MusterError, SetupFailed
+from fleet.operations.models import MachineResult
+from fleet.redaction import Redactor
+from fleet.registry import audit
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+
+log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True)
+class AuditLog:
+    settings: Settings
+    registry: Registry
+
+    def store(self, report: AuditReport, results: Sequence[MachineResult] = ()) -> None:
+        """Store a report without its secrets. Raises the database's errors."""
+        redact = Redactor()
+        with suppress(SetupFailed, OSError):
+            redact = Redactor(forms_of(read_secrets(self.settings.secrets_file)))
+        results = [each.model_copy(update={"detail": redact(each.detail)}) for each in results]
+        with self.registry.write() as session:
+            audit.record(session, report.cleaned(redact), datetime.now(UTC), results)
+
+    def record(self, report: AuditReport, results: Sequence[MachineResult] = ()) -> None:
+        """Like `store`, but it only warns: a full disk must not stop the change that frees it."""
+        try:
+            self.store(report, results)
+        except SQLAlchemyError as error:
+            log.warning("The audit log misses %s: %s", report.action, type(error).__name__)
+
+    def read(self, prefect: Prefect, **which: Any) -> list[AuditEntry]:
+        """The newest entries, also while Prefect is down. `which` is as for `audit.listing`."""
+        with suppress(MusterError):
+            self.follow_runs(prefect)
+        with self.registry.read() as session:
+            return audit.listing(session, **which)
+
+    def follow_runs(self, prefect: Prefect) -> None:
+        """Record the outcome of each flow run that has ended. Raises ServiceUnreachable."""
+        with self.registry.read() as session:
+            waiting = audit.running(session)
+        runs = prefect.runs(each.run for each in waiting)
+        for each in waiting:
+            if (run := runs.get(each.run)) is None:
+                self.record(each.ended("failed", "Prefect no longer has its run."))
+            elif run.has_ended:
+                self.record(each.ended(*_end_of(run)))
+
+    def add_runs(self, ended: Sequence[FlowRun]) -> None:
+        """Record the runs that a schedule or Prefect's own page has started, or retried."""
+        with self.registry.read() as session:
+            known = audit.outcomes(session, [run.id for run in ended])
+        for run in filter(_is_requested_change, ended):
+            outcome, detail = _end_of(run)
+            if known & {(run.id, outcome), (run.id, "started")}:
+                continue
+            who = str(run.parameters.get("requested_by", PREFECT_USER))
+            by = Requester(who=who, entrance="prefect", change=f"{run.id}-{outcome}")
+            report = by.asks(run.deployment.replace("-", "_"), f"{run.deployment} ({run.name})")
+            if entry := all_operations(self.settings.site).get(run.deployment):
+                report = by.asks(entry.tool, titles(entry, arguments_of(entry, run.parameters)))
+            self.record(report.ended(outcome, detail, run=run.id))
+
+
+def _is_requested_change(run: FlowRun) -> bool:
+    """Previews, and Muster's own hourly and nightly runs, are not."""
+    is_routine = PREVIEW in run.tags or "auto-scheduled" in run.tags
+    return run.is_operation or (run.deployment in all_operations() and not is_routine)
+
+
+def _end_of(run: FlowRun) -> tuple[Outcome, str]:
+    if run.state_type == "COMPLETED":
+        return "ok", ""
+    reason = reason_of(run.state.message if run.state else None, "")
+    return "cancelled" if run.state_type == "CANCELLED" else "failed", reason

@@ -1,0 +1,44 @@
+"""What an operation on Muster's own state looks at, and acts with. Importing this is cheap."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from fleet.models import Machine
+    from fleet.operations.models import MachineResult
+    from fleet.registry.database import Registry
+    from fleet.settings import Settings
+
+
+@dataclass(frozen=True)
+class State:
+    """The registry and the home. Before its `yield`, an operation only reads them."""
+
+    settings: Settings
+    fleet: list[Machine]
+    registry: Registry
+
+
+@dataclass(frozen=True)
+class Record:
+    """The registry's record of one of the selected machines."""
+
+    machine: Machine
+
+
+@dataclass
+class StateActor:
+    registry: Registry
+    requested_by: str
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))
+    value: Any = None
+    """What the operation hands to a command or route, such as a new token. It is never stored."""
+
+    def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
+        """A success. `subject` is `$machine` in the message `result-OUTCOME`."""
+        from fleet.operations.models import MachineResult  # noqa: PLC0415 - slow
+
+        return MachineResult(machine=subject, status="ok", outcome=outcome, **more)

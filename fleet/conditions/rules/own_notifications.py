@@ -1,0 +1,23 @@
+"""Rules for Muster's notifications and heartbeat. Pure."""
+
+from collections.abc import Iterator
+
+from fleet.conditions.finding import Finding
+from fleet.conditions.rule import Before, known, rule
+from fleet.conditions.rules.own_state import Own
+
+
+@rule("warning")
+def notification_failing(own: Own, _: Before) -> Iterator[Finding]:
+    """A notification URL is invalid, hangs or has failed twice in a row; ends on a delivery."""
+    for each in own.routes:
+        if each.is_failing:
+            values = {"number": each.number, "recipient": each.recipient, "service": each.service}
+            yield Finding(subject=each.id, values=values)
+
+
+@rule("warning")
+def heartbeat_failing(own: Own, _: Before) -> Iterator[Finding]:
+    """Two calls of `heartbeat_url` in a row have failed; ends when one succeeds."""
+    if error := known(own.heartbeat_error):
+        yield Finding(values={"reason": error})

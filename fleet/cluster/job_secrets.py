@@ -4,13 +4,13 @@ import hashlib
 import json
 import re
 import string
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import lru_cache
-from itertools import takewhile
+from itertools import count, takewhile
 from pathlib import Path
 from typing import Any
 
+from fleet.configuration.job_variables import is_secret_name
 from fleet.errors import InvalidRequest
 from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
@@ -27,6 +27,13 @@ _ROTATED = str.maketrans("".join(_ALPHABETS) + "0", "".join(a[1:] + a[0] for a i
 _KEY_BODY = re.compile(r"PRIVATE KEY-----\n(.*?)-----END", re.DOTALL)
 # These only name a secret.
 _REFERENCE = re.compile(r'[^=]*=\s*("?\$\{(var|local)\.[\w-]+\}"?|(var|local)\.[\w-]+)[\s}]*')
+# Masking a password such as `postgres` here would only give it away.
+_IMAGE = re.compile(r'\s*image\s*=\s*"[\w./:@-]+"\s*')
+# NAME = "text" in HCL or JSON, or NAME=text in a template.
+_ASSIGNMENT = re.compile(
+    r'(?<![\w-])([\w-]+)(?:"?\s*[=:]\s*"((?:[^"\\]|\\.)+)|=(?![{$=])([^\s"\\]+))'
+)
+_ANY_MASK = re.compile(r"\[redacted(?::[\d.]+)?\]")
 
 
 class Secrets(Frozen):
@@ -120,38 +127,66 @@ def _shared(one: str, other: str) -> int:
 
 
 def masked(source: str, hide: Hide, redact: Hide) -> str:
-    """A job file without its secrets, line for line, so that `unmasked` can restore it. Pure."""
-    hide_keys = Redactor(line.strip() for key in _KEY_BODY.findall(source) for line in key.split())
-    return "\n".join(
-        line if _REFERENCE.fullmatch(line) else redact(hide_keys(hide(line)))
-        for line in source.split("\n")
-    )
+    """A job file without its secrets, so that `unmasked` can restore it. Pure.
 
-
-def unmasked(edited: str, shown: str, source: str) -> str:
-    """Restore the lines of `source` that are in `edited` as they were `shown`. Pure.
-
-    Raises InvalidRequest for any other line with a mask.
+    A mask names the line that it came from: `[redacted:12]`, and then `[redacted:12.2]`.
     """
-    originals = defaultdict[str, list[str]](list)
-    for seen, original in zip(shown.split("\n"), source.split("\n"), strict=True):
-        if MASK in seen:
-            originals[seen].append(original)
+    hide_keys = Redactor(line.strip() for key in _KEY_BODY.findall(source) for line in key.split())
+
+    def mask(number: int, line: str) -> str:
+        if _REFERENCE.fullmatch(line) or _IMAGE.fullmatch(line):
+            return line
+        names = (f"[redacted:{number}{f'.{n}' * (n > 1)}]" for n in count(1))
+        hidden = _ASSIGNMENT.sub(_hide_by_name, redact(hide_keys(hide(line))))
+        return _ANY_MASK.sub(lambda _: next(names), hidden)
+
+    return "\n".join(mask(*each) for each in enumerate(source.split("\n"), 1))
+
+
+def _hide_by_name(match: re.Match[str]) -> str:
+    value = match[2] or match[3]
+    return match[0].removesuffix(value) + MASK if is_secret_name(match[1]) else match[0]
+
+
+def unmasked(edited: str, shown: str, source: str, mask: Hide = str) -> str:
+    """Put the secrets of `source` back where `edited` has their masks from `shown`. Pure.
+
+    Raises InvalidRequest for an unknown mask, and for an edited line in which `mask`, which made
+    `shown`, would no longer hide the secret.
+    """
+    unchanged = dict(zip(shown.split("\n"), source.split("\n"), strict=True))
+    secrets = {name: text for pair in unchanged.items() for name, text in _hidden(*pair).items()}
     lines = edited.split("\n")
-    for seen, found in originals.items():
-        # Lines that look alike can be told apart only by their order.
-        places = [at for at, line in enumerate(lines) if line == seen]
-        if len(set(found)) == 1:
-            found[:] = found[:1] * len(places)
-        if len(found) != len(places):
-            _refuse(places)
-        for at, original in zip(places, found, strict=False):
-            lines[at] = original
-    edits = enumerate(edited.split("\n"))
-    _refuse(at for at, line in edits if MASK in line and line not in originals)
-    return "\n".join(lines)
+    restored = "\n".join(
+        unchanged.get(line) or _ANY_MASK.sub(lambda found: secrets.get(found[0], found[0]), line)
+        for line in lines
+    )
+    for number, (line, again) in enumerate(zip(lines, mask(restored).split("\n"), strict=True), 1):
+        written, visible = _ANY_MASK.sub("\n", line), _ANY_MASK.sub("\n", again)
+        for name in () if line in unchanged else _ANY_MASK.findall(line):
+            # Masking it again may hide more, but must show nothing that the editor did not.
+            if name not in secrets or any(part not in written for part in visible.split("\n")):
+                raise localized(InvalidRequest, "job-file-masked", line=str(number), mask=name)
+    return restored
 
 
-def _refuse(places: Iterable[int]) -> None:
-    for at in places:
-        raise localized(InvalidRequest, "job-file-masked", line=str(at + 1), mask=MASK)
+def _hidden(shown: str, line: str) -> dict[str, str]:
+    """The text behind each mask of a line; nothing if the line can be divided in several ways."""
+    around = _ANY_MASK.split(shown)
+    texts = _between(around, line)
+    backwards = _between([part[::-1] for part in reversed(around)], line[::-1])
+    is_clear = texts == [text[::-1] for text in reversed(backwards)]
+    return dict(zip(_ANY_MASK.findall(shown), texts, strict=False)) if is_clear else {}
+
+
+def _between(parts: list[str], line: str) -> list[str]:
+    """The texts between these parts of a line, each as short as possible; none if they differ."""
+    if not (parts[1:] and line.startswith(parts[0]) and line.endswith(parts[-1])):
+        return []
+    rest, texts = line.removeprefix(parts[0]).removesuffix(parts[-1]), list[str]()
+    for part in parts[1:-1]:
+        if (at := rest.find(part)) < 0:
+            return []
+        texts.append(rest[:at])
+        rest = rest[at + len(part) :]
+    return [*texts, rest]

@@ -16,8 +16,11 @@ from fleet.names import near_names
 _PREFIX = "NOMAD_VAR_"
 _SECRET_NAME = re.compile(
     r"(password|passwd|passphrase|secret|token|credentials?|(\b|_)pass"
-    r"|(api|access|secret|private|encryption)[_-]?key)$",
+    r"|[_-](pwd?|psk|salt|key|key_base)|(api|app|access|master|secret|private|encryption)key)$",
     re.IGNORECASE,
+)
+_PLAIN_KEY = re.compile(
+    r"(\b|_)(pub|public|authorized|cache|sort|partition|routing|object|kv)[_-]key$", re.IGNORECASE
 )
 _STRING = re.compile(r'"(?:[^"\\\n]|\\.)*"')
 
@@ -50,7 +53,7 @@ class Variable(Frozen):
 
 
 def is_secret_name(name: str) -> bool:
-    return bool(_SECRET_NAME.search(name))
+    return bool(_SECRET_NAME.search(name)) and not _PLAIN_KEY.search(name)
 
 
 def declared(text: str) -> dict[str, bool]:

@@ -8,6 +8,7 @@ import io
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request
@@ -94,6 +95,7 @@ class _Deployed:
     shown: str
     values: Mapping[str, str]
     secrets: Secrets
+    mask: job_secrets.Hide
 
     def variables(self, text: str) -> list[Variable]:
         found = job_variables.described(text)
@@ -194,8 +196,9 @@ async def _deployed(web: Web, name: str, version: int | None) -> _Deployed:
         # A job that Nomad's own tools have deployed has its secrets among its variables.
         own = JobFile(text=source.text, variables=source.variables).secrets()
         secrets = own.then(job_secrets.read(web.services.settings.home, source.job))
-        shown = job_secrets.masked(source.text, secrets.hider(), web.services.gate.redact)
-        return _Deployed(source, shown, job_variables.expressions(source.variables), secrets)
+        mask = partial(job_secrets.masked, hide=secrets.hider(), redact=web.services.gate.redact)
+        values = job_variables.expressions(source.variables)
+        return _Deployed(source, mask(source.text), values, secrets, mask)
 
     return await web.cluster.on_nomad(lambda nomad: read(JobDetails(nomad, history(web))))
 
@@ -209,8 +212,10 @@ def _refuse_musters(job: str, volumes: Iterable[str]) -> None:
 
 
 def _uploaded(wish: Wish, base: _Deployed | None) -> JobFile:
-    shown, source = (base.shown, base.source.text) if base else ("", "")
-    file = job_files.uploaded(job_secrets.unmasked(job_files.pasted(wish.text), shown, source))
+    shown, source, mask = (base.shown, base.source.text, base.mask) if base else ("", "", str)
+    file = job_files.uploaded(
+        job_secrets.unmasked(job_files.pasted(wish.text), shown, source, mask)
+    )
     declared, kept = job_variables.described(file.text), base.secrets.values if base else {}
     unset = [v.name for v in declared if v.is_required and v.name not in {*wish.values, *kept}]
     if unset:

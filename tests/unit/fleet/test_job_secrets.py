@@ -1,5 +1,7 @@
 """Secrets of jobs stay hidden in diffs and definitions, and added volumes reach the role."""
 
+import random
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
@@ -26,17 +28,53 @@ c2VjcmV0
 EOT
 url = "db://hunter22@host"
 """
+mask = partial(masked, hide=Secrets(texts=("hunter22", "postgres")).hider(), redact=Redactor())
 
 
 def test_a_definition_hides_secrets_and_gets_them_back() -> None:
-    shown = masked(SOURCE, Secrets(texts=("hunter22",)).hider(), Redactor())
+    shown = mask(SOURCE)
     assert [] == [word for word in ("first", "second", "c2VjcmV0", "hunter22") if word in shown]
     assert "password = var.password" in shown
     assert f"# new\n{SOURCE}" == unmasked(f"# new\n{shown}", shown, SOURCE)
-    with pytest.raises(InvalidRequest, match="line 9"):
-        unmasked(shown.replace("@host", "@other"), shown, SOURCE)
-    with pytest.raises(InvalidRequest, match="line 1"):  # which of the two is left?
-        unmasked(shown.partition("\n")[2], shown, SOURCE)
+
+
+@pytest.mark.parametrize("seed", range(5))
+def test_secrets_follow_their_lines_when_these_are_moved_copied_or_indented(seed) -> None:
+    chance = random.Random(seed)
+    lines = [f'PASSWORD = "{"".join(chance.choices("ab:= []1", k=8))}"' for _ in range(30)]
+    shown, order = mask(source := "\n".join(lines)), chance.choices(range(30), k=30)
+    edited, expected = (
+        "\n".join(" " * (n % 2) + each[n] for n in order) for each in (shown.split("\n"), lines)
+    )
+    assert expected == unmasked(edited, shown, source, mask)
+
+
+@pytest.mark.parametrize(
+    ("source", "shown"),
+    [
+        ('image = "postgres:16"', 'image = "postgres:16"'),
+        ('url = "postgres://db-16/hunter22"', 'url = "[redacted:1]://db-16/[redacted:1.2]"'),
+        ('APP_KEY = "abc" # 16', 'APP_KEY = "[redacted:1]" # 16'),
+        ("DB_PWD=abc PORT=16", "DB_PWD=[redacted:1] PORT=16"),
+    ],
+)
+def test_the_text_around_a_secret_can_be_edited(source, shown) -> None:
+    assert shown == mask(source)
+    assert source.replace("16", "17") == unmasked(shown.replace("16", "17"), shown, source, mask)
+
+
+@pytest.mark.parametrize(
+    "line", ['note = "[redacted:1]"', 'a_token = "[redacted]"', 'a_token = "[redacted:99]"']
+)
+def test_an_unknown_mask_or_an_edit_that_reveals_a_secret_is_refused(line) -> None:
+    with pytest.raises(InvalidRequest, match="line 2"):
+        unmasked(f"\n{line}", mask(SOURCE), SOURCE, mask)
+
+
+def test_secrets_are_known_by_their_names() -> None:
+    secret = ["app_key", "master_key", "db_pwd", "SECRET_KEY_BASE", "apiKey", "private-key"]
+    plain = ["ssh_public_key", "sort_key", "key", "monkey", "PWD", "key_file"]
+    assert secret == [*filter(job_variables.is_secret_name, secret + plain)]
 
 
 def test_what_is_computed_from_a_secret_is_one_too() -> None:

@@ -46,6 +46,8 @@ def output(pc: SimulatedPc, argv: list[str]) -> str:
     """What a command prints. An unknown command succeeds silently."""
     lines: list[str] = []
     match argv:
+        case ["sh", "-c", *_, "-I", "-", folders, _] if folders.startswith("["):  # a deletion
+            lines = [json.dumps({"mounts": [], "paths": []})]
         case ["sh", "-c", *rest] if "python3" in rest and "-I" in rest:
             lines = [json.dumps(_probe(pc, rest[rest.index("-I") + 2 :]))]
         case ["sh", "-c", script, *rest]:

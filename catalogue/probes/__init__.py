@@ -17,4 +17,5 @@ def command(script: str, *arguments: str, user: str) -> list[str]:
 
 def probe(shell: Shell, script: str, *arguments: str) -> Any:
     """Run a script of this folder, and return its result."""
-    return json.loads(output(shell, *command(script, *arguments, user=shell.user)))
+    printed = output(shell, *command(script, *arguments, user=shell.user))
+    return json.loads(printed.rstrip().rpartition("\n")[2])  # a login script may print first

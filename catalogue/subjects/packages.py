@@ -9,7 +9,7 @@ from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed, MirrorUnreachable
 from fleet.messages import Text
-from fleet.operations import apt
+from fleet.operations import apt, units
 from fleet.remote_text import sanitize
 
 if TYPE_CHECKING:
@@ -63,11 +63,12 @@ def install_packages(shell: Shell, packages: Wanted) -> Steps:
     actor.run.records.remember_packages(actor.machine.id, names)
     was_there = all(plan.state(name) == done.state(name) for name in names)
     new = [name for name in names if not plan.state(name).is_present]
+    notes = {"removed": ", ".join(plan.removes)} if plan.removes else {}
     return actor.result(
         "already-installed" if was_there and not done.changes else "installed",
         detail=", ".join(packages),
         count=len(packages),
-        notes={"removed": ", ".join(plan.removes)} if plan.removes else {},
+        notes=notes | _failing(shell, plan.installs),
         undo={"package": ",".join(new)} if new else None,
     )
 
@@ -137,12 +138,13 @@ def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
     state = "reboot-required" if needs_reboot() else "rebooted" if actor.has_rebooted else ""
     if state == "reboot-required" and reboot and actor.is_control_node:
         return actor.reboot_control_node().model_copy(update={"notes": notes})
+    failing = _failing(shell, plan.installs)
     if notes:
         notes |= {state: ""} if state else {}
         return actor.result(
-            "updated-partly" if kept else "updated-from-some", count=count, notes=notes
+            "updated-partly" if kept else "updated-from-some", count=count, notes=notes | failing
         )
-    return actor.result(f"updated-{state}" if state else "updated", count=count)
+    return actor.result(f"updated-{state}" if state else "updated", count=count, notes=failing)
 
 
 def plan_text(plan: apt.Report) -> Text:
@@ -195,6 +197,12 @@ def _apt(shell: Shell, command: Sequence[str]) -> apt.Report:
     if done.exit_code:
         raise apt.error_in(f"{done.stdout}\n{done.stderr}")
     return apt.report_in(done.stdout)
+
+
+def _failing(shell: Shell, packages: Sequence[str]) -> dict[str, str]:
+    """A note about their failing services. It is no failure: many need a configuration first."""
+    names = shell.run(units.failing(*packages)).stdout.split() if packages else []
+    return {"units-failing": sanitize(", ".join(names), 300)} if names else {}
 
 
 def _verify(shell: Shell, wrong: Sequence[str]) -> None:

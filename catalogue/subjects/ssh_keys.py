@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Annotated
 
+from catalogue import logins
 from catalogue.operation import Change, Risk, Steps, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
@@ -43,8 +44,9 @@ KeyOrName = Annotated[
 
 # It ends a key's comment, so that a preview can tell these keys from Muster's and the inventory's.
 MARK = " (muster ssh-key)"
-_LOOK = """
-admin=$(sed -n 's/ ALL=.*//p' /etc/sudoers.d/50-muster-admin 2>/dev/null)
+_ADMIN = "sed -n 's/ ALL=.*//p' /etc/sudoers.d/50-muster-admin 2>/dev/null"
+_LOOK = f"""
+admin=$({_ADMIN})
 cat /root/.ssh/authorized_keys; echo; cat "/home/$admin/.ssh/authorized_keys" 2>/dev/null; true
 """
 
@@ -71,9 +73,10 @@ def add_ssh_key(shell: Shell, key: Key) -> Steps:
     _apply(actor, lambda old: public_keys.merged(old, [f"{each}{MARK}" for each in keys]))
     if lacks := missing():
         raise ConfigurationFailed(f"authorized_keys lacks {described(lacks)} afterwards.")
+    notes = logins.require_accepted(shell, _users(shell), keys)
     if not new:
-        return actor.result("ssh-key-unchanged", count=len(keys))
-    return actor.result("ssh-key-added", count=len(new), undo={"key": "\n".join(new)})
+        return actor.result("ssh-key-unchanged", count=len(keys), notes=notes)
+    return actor.result("ssh-key-added", count=len(new), notes=notes, undo={"key": "\n".join(new)})
 
 
 @operation(
@@ -103,9 +106,15 @@ def remove_ssh_key(shell: Shell, key: KeyOrName) -> Steps:
     _apply(actor, lambda old: [line for line in old if not is_meant(line)])
     if left := [line for line in _authorized(shell) if is_meant(line)]:
         raise ConfigurationFailed(f"authorized_keys still has {described(left[:1])} afterwards.")
+    given = [line for line in key.splitlines() if fingerprint(line)]
+    logins.require_refused(shell, _users(shell), public_keys.merged(found, given))
     if not found:
         return actor.result("ssh-key-absent")
     return actor.result("ssh-key-removed", count=len(found), undo={"key": "\n".join(found)})
+
+
+def _users(shell: Shell) -> list[str]:
+    return ["root", *shell.run(["sh", "-c", _ADMIN]).stdout.split()[:1]]
 
 
 def _authorized(shell: Shell) -> list[str]:

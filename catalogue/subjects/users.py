@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import Annotated
 
+from catalogue import logins
 from catalogue.operation import Change, Disturbance, Risk, Steps, operation, refusal
 from catalogue.parameters import Arg
 from catalogue.stored_data import deletion
@@ -115,6 +116,9 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
         raise ConfigurationFailed(f"Still to do for {user}: {_joined(lacks).to('en')}")
     outcome = "user-unchanged" if not parts else "user-changed" if before.exists else "user-added"
     notes = {"user-no-key": ""} if not before.exists and not after.fingerprints else {}
+    notes |= logins.require_accepted(shell, [user], wanted)
+    if sudo:
+        logins.require_sudo(shell, user)
     return actor.result(outcome, detail=user, notes=notes, undo=None if before.exists else {})
 
 
@@ -176,6 +180,7 @@ def remove_user_key(shell: Shell, user: Name, key: Fingerprint) -> Steps:
         actor.apply("accounts")
     if key in _account(shell, user).fingerprints:
         raise refusal("user-key-foreign", user=user, machine=shell.machine.name)
+    logins.require_refused(shell, [user], gone)
     return actor.result("user-key-removed", detail=user)
 
 

@@ -44,6 +44,13 @@ journalctl -q -o cat -n 1 -u "$1" |
     grep -Eq "unmet condition|ondition check|'exec-condition'" && echo Skipped=yes
 true
 """
+_FAILING = r"""
+own=$(dpkg --listfiles "$@" 2>/dev/null | sed -n 's|.*/systemd/system/\([^/]*\.service\)$|\1|p')
+[ -n "$own" ] || exit 0
+sleep 2
+systemctl list-units --plain --no-legend --full --state=failed,auto-restart | cut -d ' ' -f 1 |
+    grep -Fx -e "$own"
+"""
 
 
 @dataclass(frozen=True)
@@ -110,6 +117,11 @@ def changed(verb: str, unit: str) -> list[str]:
 def watched(verb: str, unit: str) -> list[str]:
     """Start or restart a unit, and show it a moment later."""
     return ["sh", "-c", _WATCHED, "sh", unit, verb]
+
+
+def failing(*packages: str) -> list[str]:
+    """List the services of these packages that have failed or keep restarting, a moment later."""
+    return ["sh", "-c", _FAILING, "sh", *packages]
 
 
 def last_log_lines(unit: str) -> list[str]:

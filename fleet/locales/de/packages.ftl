@@ -60,3 +60,4 @@ result-note-kept-other = Von apt zurückgehalten: { $detail }.
 result-note-rebooted = Der Rechner ist neu gestartet.
 result-note-reboot-required = Ein Neustart steht noch aus.
 result-note-removed = Dabei wurde entfernt: { $detail }.
+result-note-units-failing = Derzeit fehlgeschlagen: { $detail }.

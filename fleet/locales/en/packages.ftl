@@ -60,3 +60,4 @@ result-note-kept-other = Kept back by apt: { $detail }.
 result-note-rebooted = It has rebooted.
 result-note-reboot-required = It needs a reboot.
 result-note-removed = That removed { $detail }.
+result-note-units-failing = Failing now: { $detail }.

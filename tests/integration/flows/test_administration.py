@@ -8,14 +8,17 @@ from pathlib import Path
 
 import pytest
 
+from catalogue import logins
 from catalogue.entries import operations
 from catalogue.fact import size_text
 from catalogue.requests import examine
+from clients.ssh.shell import Shell
 from fleet import owner_keys
 from fleet.configuration.site import ansible_environment
-from fleet.errors import InvalidRequest
+from fleet.errors import ConfigurationFailed, InvalidRequest
 from fleet.health.models import Health
 from fleet.host.ssh_options import ssh_options
+from fleet.operations import units
 from fleet.registry import machines
 from fleet.settings import CHECKOUT
 from lab import machine as laboratory
@@ -152,6 +155,53 @@ def test_a_kept_home_is_given_back_and_can_be_deleted(fleet: Operations, key: Pa
     assert not logs_in(fleet, key, "carl")
     assert ["user-removed"] == fleet.run("remove-user", PC, user="carl", delete_home=True).outcomes
     assert "carl" not in sh(fleet, "ls /home")
+
+
+def test_a_home_with_a_share_in_it_is_not_deleted(fleet: Operations) -> None:
+    sh(fleet, "useradd --create-home media; mkdir /srv/share /home/media/tv; touch /srv/share/film")
+    sh(fleet, "mount --bind /srv/share /home/media/tv")
+    with pytest.raises(InvalidRequest, match="mounted at /home/media/tv"):
+        preview(fleet, "remove-user", user="media", delete_home=True)
+    assert "/home/media/tv" in preview(fleet, "run-command", command=["rm", "-r", "/home/media"])
+    [result] = fleet.run("remove-user", PC, user="media", delete_home=True, force=True).results
+    assert "mounted at /home/media/tv" in result.detail
+    assert "film" == sh(fleet, "umount /home/media/tv; ls /srv/share")
+    assert "DELETES" in preview(fleet, "remove-user", user="media", delete_home=True)
+
+
+@pytest.mark.long
+def test_keys_and_sudo_are_tried(fleet: Operations, key: Path) -> None:
+    shell, keys = Shell(fleet.settings, fleet.machine(PC)), [key.read_text().strip()]
+    sh(fleet, "useradd --create-home dora; mkdir ~dora/.ssh")
+    sh(fleet, f"echo '{keys[0]}' >~dora/.ssh/authorized_keys2")
+    assert {} == logins.require_accepted(shell, ["dora"], keys)
+    with pytest.raises(ConfigurationFailed, match="still logs in as dora"):
+        logins.require_refused(shell, ["dora"], keys)
+
+    sh(fleet, "chmod 777 ~dora")
+    with pytest.raises(ConfigurationFailed, match="bad ownership or modes"):
+        logins.require_accepted(shell, ["dora"], keys)
+    sh(
+        fleet,
+        "chmod 700 ~dora; echo 'AllowUsers root dora@192.0.2.*' >/etc/ssh/sshd_config.d/0.conf",
+    )
+    try:
+        assert {"key-untested": ""} == logins.require_accepted(shell, ["dora"], keys)
+    finally:
+        sh(fleet, "rm /etc/ssh/sshd_config.d/0.conf")
+
+    sh(fleet, "printf 'dora ALL=(ALL) %s: ALL\\n' NOPASSWD PASSWD >/etc/sudoers.d/dora")
+    with pytest.raises(ConfigurationFailed, match="password is required"):
+        logins.require_sudo(shell, "dora")
+
+
+@pytest.mark.long
+def test_a_packages_failing_service_is_found(fleet: Operations) -> None:
+    shell, unit = Shell(fleet.settings, fleet.machine(PC)), "dpkg-db-backup.service"
+    sh(fleet, f"printf '[Service]\\nType=oneshot\\nExecStart=false\\n' >/run/systemd/system/{unit}")
+    sh(fleet, f"systemctl daemon-reload; ! systemctl start {unit}")
+    assert [unit, ""] == [shell.run(units.failing(name)).stdout for name in ("dpkg", "sed")]
+    sh(fleet, f"rm /run/systemd/system/{unit}; systemctl daemon-reload; systemctl reset-failed")
 
 
 def test_the_owners_key(fleet: Operations, key: Path) -> None:

@@ -70,13 +70,17 @@ def _simple_commands(argv: Sequence[str]) -> Iterator[list[str]]:
                 yield [posixpath.basename(program), *(w for w in operands if w[:1] != "-")]
 
 
-def _heading(values: Values) -> list[Text]:
+def _risk(values: Values) -> Risk:
     from catalogue.command_risk import judge_command  # noqa: PLC0415 - slow
 
+    return judge_command(values["command"])
+
+
+def _heading(values: Values) -> list[Text]:
     argv = values["command"]
     if not argv[0].strip():
         raise refusal("command-without-program")
-    return [Text(f"preview-command-{judge_command(argv)}", command=show_command(argv))]
+    return [Text(f"preview-command-{_risk(values)}", command=show_command(argv))]
 
 
 @operation(
@@ -85,6 +89,7 @@ def _heading(values: Values) -> list[Text]:
     risk=Risk.DESTRUCTIVE,
     disturbs=lambda values: disturbance_of(values["command"]),
     heading=_heading,
+    risk_for=_risk,
     enables=("*",),
 )
 def run_command(shell: Shell, command: Command, seconds: Seconds = 30) -> Steps:

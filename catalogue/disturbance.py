@@ -32,6 +32,8 @@ class Disturbance:
     """Muster gives the machine up, and with it the data that it stores."""
     wipes: bool = False
     """It is installed anew, which erases a disk other than its data disk."""
+    prunes: tuple[str, ...] = ()
+    """Settings that will keep fewer backups."""
     deletes: tuple[str, ...] = ()
     """Folders that are deleted. `stored_data.deletion` looks what that would reach."""
     mounts: tuple[str, ...] = ()

@@ -197,6 +197,8 @@ def _on_machine(name: str, change: Disturbance, situation: Situation) -> Iterato
 
 
 def _of_data(name: str, change: Disturbance, stored: Sequence[StoredData]) -> Iterator[Loss]:
+    if change.prunes:
+        yield Loss(DATA, Text("settings-delete-backups"), subjects=change.prunes)
     if change.mounts:
         mounts = sanitize(", ".join(change.mounts), 300)
         text = Text("loss-mounts", machine=name, mounts=mounts)

@@ -162,6 +162,14 @@ class Operation:
     """It takes a selection of machines, and `steps` runs for each."""
     in_process: bool = False
     """It changes Muster's own state, at once. Only schedules and plans take it through Prefect."""
+    is_local: bool = False
+    """The API's route for any change of Muster's own state refuses it."""
+    needs_fleet: bool = True
+    """If not, `State.fleet` is empty and the inventory is left alone, which is quicker."""
+    has_tool: bool = True
+    """Its tool is generated. If not, it has none, or one that first resolves a person's words."""
+    title_words: Callable[[Values], Values] = lambda _: {}
+    """Further variables of its title, from its arguments."""
     is_own: bool = False
     """The owner has added it to the site folder."""
     is_broken: bool = False

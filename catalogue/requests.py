@@ -268,6 +268,7 @@ def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
         said = ", ".join(f"{name}: {sanitize(str(value), 60)}" for name, value in words.items())
         key = "operation-own"
         words = {"what": operation.summary.rstrip("."), "values": said or "none"}
+    words |= operation.title_words(exact)
     words |= {f"has_{name}": bool(value) for name, value in words.items()}
     action = translate(key, language, **{"machines": machines, "subject": subject} | words)
     when = exact.get("when")

@@ -120,7 +120,8 @@ class Submission:
             results = [in_process.change_record(*work, each) for each in chosen]
         else:
             results = [in_process.change(*work)]
-        in_process.refresh_inventory(state)
+        if self.operation.needs_fleet:
+            in_process.refresh_inventory(state)
         return Submitted(results=results, value=actor.value)
 
     def _launch(self, request: Request, *, force: bool) -> Submitted:
@@ -135,6 +136,8 @@ class Submission:
         return Submitted(schedule=made) if "when" in exact else Submitted(run=made)
 
     def _state(self) -> State:
+        if not self.operation.needs_fleet:
+            return State(self.settings, [], self.registry)
         with self.registry.read() as session:
             fleet = machines.listing(session)
         return State(self.settings, with_inventory_groups(self.settings, fleet), self.registry)

@@ -42,9 +42,8 @@ class ChangePreview(Frozen):
 
 
 class ChangeReceipt(Frozen):
-    """A change's id in the audit log, with its flow run, its schedule, or its results."""
+    """A change's id in the audit log, with its schedule or its results."""
 
     change: str
-    run: str | None = None
     schedule: str | None = None
     results: list[MachineResult] = Field(default_factory=list)

@@ -1,4 +1,7 @@
-"""API routes that preview and submit any operation of the catalogue, and the audit log."""
+"""API routes that preview and submit any change of Muster's own state, and the audit log.
+
+A key of the API cannot start operations on machines or on the cluster, such as a command as root.
+"""
 
 import hashlib
 from typing import Annotated, Any
@@ -16,6 +19,7 @@ from catalogue.schemas import tool_schema
 from catalogue.submission import Submission, Submitted
 from fleet.audit import CHANGE_ID, REQUESTER_HEADER, AuditEntry, AuditReport, Requester
 from fleet.errors import InvalidRequest, MusterError
+from fleet.keys import Forbidden
 from fleet.messages import LANGUAGES, Text
 from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest, NamedLoss
 from fleet.redaction import Redactor
@@ -65,9 +69,9 @@ def submit(
     return submission.submit(request) if request.is_needed else Submitted()
 
 
-@router.post("/changes/{tool}/preview", responses=documented(400, 404, *_ALWAYS))
+@router.post("/changes/{tool}/preview", responses=documented(400, 403, 404, *_ALWAYS))
 def preview_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -> ChangePreview:
-    """What an operation would do and cost, or why it is refused. Nothing is changed."""
+    """What a change of Muster's own state would do and cost, or why it is refused."""
     operation = _operation(tool, body.arguments)
     try:
         request = _submission(services, by, operation).examine(body.arguments, only_preview=True)
@@ -85,9 +89,9 @@ def preview_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -
     )
 
 
-@router.post("/changes/{tool}", responses=documented(400, 404, 409, 502, 503, *_ALWAYS))
+@router.post("/changes/{tool}", responses=documented(400, 403, 404, 409, 502, 503, *_ALWAYS))
 def submit_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -> ChangeReceipt:
-    """Change Muster's own state at once, or start or schedule an operation's flow."""
+    """Change Muster's own state. Operations on machines or on the cluster are refused."""
     submission = _submission(services, by, _operation(tool, body.arguments))
     with services.registry.read() as session:
         earlier = audit.listing(session, change=by.change)
@@ -101,7 +105,6 @@ def submit_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) ->
         raise
     return ChangeReceipt(
         change=by.change,
-        run=done.run.id if done.run else None,
         schedule=done.schedule.id if done.schedule else None,
         results=list(done.results),
     )
@@ -149,11 +152,16 @@ def _submission(services: Services, by: Requester, operation: Operation) -> Subm
 
 
 def _operation(tool: str, given: dict[str, Any]) -> Operation:
-    """The tool's operation, if the arguments fit it."""
+    """The tool's operation, if a key may ask for it and the arguments fit it."""
     from jsonschema import Draft202012Validator  # noqa: PLC0415 - slow
 
     if (operation := operation_of_tool(tool)) is None:
         raise HTTPException(404)
+    if not operation.in_process or operation.is_local:
+        raise Forbidden(
+            f"A key of the API may not ask for {tool}.",
+            remedy=f"Use the command line: muster {operation.command}",
+        )
     schema = tool_schema(operation)
     for error in Draft202012Validator(schema).iter_errors(given):
         # Not the error's message, which quotes the value.

@@ -6,6 +6,7 @@ from typing import Any
 
 from clients.errors import Refused, ServiceUnreachable
 from fleet import errors
+from fleet.keys import Forbidden
 from fleet.web.problems import (
     MEDIA_TYPE,
     REQUEST_ID,
@@ -61,6 +62,7 @@ STATUS: Mapping[type[errors.MusterError], int] = {
     KeyNeeded: 401,
     errors.TokenRefused: 403,
     HttpsNeeded: 403,
+    Forbidden: 403,
     errors.UnknownMachine: 404,
     errors.UnknownJob: 404,
     errors.NoScreen: 404,

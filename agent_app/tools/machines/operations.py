@@ -26,7 +26,7 @@ from clients.prefect.client import AsyncPrefect
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import LANGUAGES, Worded, translate
 from fleet.models import Machine
-from fleet.operations.changes import ChangePreview, ChangeRequest
+from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
 from fleet.settings import Settings
 
 _AT_ONCE = 16
@@ -46,7 +46,7 @@ class OperationTools:
         self._latest: dict[tuple[str, str], Request] = {}
 
     def tools(self) -> list[Tool]:
-        made = {each.tool: self.tool(each) for each in all_operations().values()}
+        made = {each.tool: self.tool(each) for each in all_operations().values() if each.has_tool}
         # The same tool runs a command that only reads at once, without a flow.
         made["ssh"] = replace(
             made["ssh"],
@@ -63,7 +63,7 @@ class OperationTools:
         self, operation: Operation, given: Arguments, changed_before: Collection[str] = ()
     ) -> Request:
         if operation.in_process and not operation.selects:  # only the API has the registry
-            return request_of(await self._api.preview_change(operation.tool, given))
+            return await examined(self._api, operation, given)
         known = await self._api.machines()
         return await asyncio.to_thread(
             examine, self._settings, known, operation, given, changed_before
@@ -106,9 +106,7 @@ class OperationTools:
         return await self.launch(operation.deployment, parameters, given, caller)
 
     async def _make(self, operation: Operation, given: Arguments, language: str) -> ToolResult:
-        typed = name_to_type(operation, given)  # the gate has asked for it, if it is needed
-        asked = ChangeRequest(arguments=dict(given), typed=typed, language=language)
-        made = await self._api.submit_change(operation.tool, asked)
+        made = await submitted(self._api, operation, given, language)
         results = [each.model_dump(exclude_defaults=True) for each in made.results]
         return ToolResult(
             ok=all(each.status != "failed" for each in made.results),
@@ -172,6 +170,20 @@ class OperationTools:
             data={"machines": {name: each.data for name, each in results}},
             untrusted=True,
         )
+
+
+async def examined(api: MusterApi, operation: Operation, given: Arguments) -> Request:
+    """Examine a change of Muster's own state. Raises InvalidRequest with its refusal."""
+    return request_of(await api.preview_change(operation.tool, given))
+
+
+async def submitted(
+    api: MusterApi, operation: Operation, given: Arguments, language: str
+) -> ChangeReceipt:
+    """Make a change of Muster's own state that has passed the gate."""
+    typed = name_to_type(operation, given)  # the gate has asked for it, if it is needed
+    asked = ChangeRequest(arguments=dict(given), typed=typed, language=language)
+    return await api.submit_change(operation.tool, asked)
 
 
 def request_of(preview: ChangePreview) -> Request:

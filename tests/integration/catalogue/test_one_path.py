@@ -116,6 +116,15 @@ def test_musters_own_state_changes_at_once_without_prefect(alone, sqlite_api, mo
     assert ["test test", f"{ME.requester} "] == logged(alone, "who", "approved_by")[2:4]
 
 
+def test_an_api_key_can_change_only_musters_own_state(alone, sqlite_api):
+    given = {"machine": "lab-1", "command": ["true"]}
+    assert 403 == post(sqlite_api, "ssh", arguments=given, typed="lab-1").status_code
+    for each in entries.all_operations().values():
+        if not each.in_process or "key" in each.command:
+            paths = each.tool, f"{each.tool}/preview"
+            assert {403} == {post(sqlite_api, path).status_code for path in paths}, each.tool
+
+
 def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, monkeypatch):  # noqa: F811
     async def fake_answering(*_):
         return {"node-1"}
@@ -126,8 +135,6 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
         enrol(sqlite_api, name, **{servers.LABEL: "server"})
     preview = muster(site, "cluster recover --plan").stdout.strip()
     assert "node-2, node-3 must stay off" in preview
-    assert preview == post(sqlite_api, "flow_recover_cluster/preview").json()["lines"][0]["en"]
-    assert 422 == post(sqlite_api, "flow_recover_cluster").status_code
     assert [0, 0] == [muster(site, "cluster recover", each).exit_code for each in ("n\n", "y\n")]
     monkeypatch.setattr("cli.operation_run._has_terminal", lambda: True)
     assert [1, 0] == [muster(site, "cluster recover", x).exit_code for x in ("y\n", "cluster\n")]
@@ -149,7 +156,7 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
     with closing(Prefect(site)) as client:
         AuditLog(site, sqlite_api.registry).add_runs([client.run(run)] * 2)
     assert (
-        "api refused, cli denied, cli started, cli refused, cli started, chat failed, prefect ok"
+        "cli denied, cli started, cli refused, cli started, chat failed, prefect ok"
     ) == ", ".join(logged(site, "entrance", "outcome"))
     assert 1 == len(set(logged(site, "action", "what")))
 

@@ -166,7 +166,8 @@ def follow(
             tell(text)
     has_failed = current.state_type != "COMPLETED"
     reason = reason_of(current.state.message if current.state else None, "see its log")
-    results = read_results(prefect.artifacts(run.id)) if has_failed and prints_results else ()
+    has_results = has_failed and prints_results and current.is_operation
+    results = read_results(prefect.artifacts(run.id)) if has_results else ()
     printed = " ".join(f"{each.machine} {each.detail}" for each in results)
     for text in progress.failures_missing_from(f"{reason} {printed}"):
         tell(text)

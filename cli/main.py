@@ -42,6 +42,7 @@ _COMMANDS = {
     "schedule": "commands.schedule.app",
     "job": "commands.job.app",
     "runs": "commands.runs.app",
+    "audit": "commands.audit.audit",
     "alert": "commands.alert.app",
     "completion": "completion.completion",
     "cluster": "commands.cluster.app",

@@ -48,7 +48,7 @@ class TopGroup(Group):
 
 def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:
     """The owner's commands, and the errors of the files that are no operations."""
-    from catalogue.entries import operations
+    from catalogue.entries import all_operations
     from catalogue.site import read_operations
     from cli.commands.operations import command_of
     from fleet.settings import load_settings
@@ -57,7 +57,7 @@ def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:
         site = ctx.params.get("site") or load_settings().site
     except (MusterError, ValueError):  # the next real command reports it
         return {}, {}
-    found, errors = read_operations(Path(site), operations().values())
+    found, errors = read_operations(Path(site), all_operations().values())
     own = typer.Typer(rich_markup_mode=None)
     for name, operation in found.items():
         own.command(name, cls=Command)(command_of(operation))

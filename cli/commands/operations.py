@@ -43,6 +43,8 @@ def command_of(operation: Operation) -> Callable[..., None]:
         ]
     when = keyword("when", Annotated[str | None, typer.Option("--when", help=_WHEN)], None)
     flags = [keyword(name, kind, False) for name, kind in _FLAGS.items()]
+    if operation.can_wait:
+        flags.insert(0, when)
 
     def command(**given: Any) -> None:
         from cli.operation_run import operate
@@ -54,7 +56,7 @@ def command_of(operation: Operation) -> Callable[..., None]:
         operate(operation, arguments, **chosen)
 
     command.__doc__ = operation.help
-    command.__signature__ = inspect.Signature([*own, *selection, when, *flags])  # pyright: ignore[reportFunctionMemberAccess]
+    command.__signature__ = inspect.Signature([*own, *selection, *flags])  # pyright: ignore[reportFunctionMemberAccess]
     return command
 
 

@@ -73,6 +73,8 @@ def show(run: Run = "last", as_json: AsJson = False) -> None:
     if as_json:
         print_json(facts | {"results": results})
         return
+    if any(each.status == "failed" for each in results):
+        del facts["error"]  # it repeats the first of them
     heading, *rows = [*facts.items(), *((each.machine, each.sentence()) for each in results)]
     print_table(heading, [(name, _cell(value)) for name, value in rows if value])
 
@@ -140,10 +142,13 @@ def retry(
 @app.command("cancel")
 def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
     """Cancel a run. What it has already changed stays."""
+    from cli.operation_run import audited
+
     with _opened(run) as (loaded, prefect, found):
         _require(found, "waiting", "running")
         if _agrees("Cancel", loaded, found, plan=plan, yes=yes, as_json=as_json):
-            prefect.cancel(found.id)
+            with audited(loaded, "cancel_run", _title("Cancel", loaded, found)):
+                prefect.cancel(found.id)
             after = prefect.run(found.id)
             state = after.state_type.lower() if after.has_ended else "being cancelled"
             print_result(_facts(loaded, after), f"The run is {state}.", as_json)
@@ -169,23 +174,29 @@ def _require(run: "FlowRun", *states: State) -> None:
         )
 
 
+def _title(verb: str, loaded: "Settings", run: "FlowRun") -> str:
+    facts = _facts(loaded, run)
+    where = f" on {_cell(facts['machines'])}" if facts["machines"] else ""
+    return f"{verb} run {facts['run']}: {_cell(facts['what'])}{where}"
+
+
 def _agrees(
     verb: str, loaded: "Settings", run: "FlowRun", *, plan: bool, yes: bool, as_json: bool
 ) -> bool:
     """Name the run and ask. False after a mere preview; raises Abort on "no"."""
-    facts = _facts(loaded, run)
-    where = f" on {_cell(facts['machines'])}" if facts["machines"] else ""
-    typer.echo(f"{verb} run {facts['run']}: {_cell(facts['what'])}{where}", err=as_json)
+    typer.echo(_title(verb, loaded, run), err=as_json)
     if plan and as_json:
-        print_json(facts)
+        print_json(_facts(loaded, run))
     return not plan and (yes or typer.confirm("Go ahead?", abort=True, err=True))
 
 
 def _resume(loaded: "Settings", prefect: "Prefect", run: "FlowRun", *, as_json: bool) -> None:
     from cli.flow_run import follow
+    from cli.operation_run import audited
 
     earlier = len(prefect.logs(run.id))
-    prefect.retry(run.id)
+    with audited(loaded, "retry_run", _title("Retry", loaded, run)):
+        prefect.retry(run.id)
     follow(loaded, prefect, run, partial(typer.echo, err=True), prints_results=False, skip=earlier)
     print_result(_facts(loaded, prefect.run(run.id)), "The run has completed.", as_json)
 

@@ -4,7 +4,7 @@ OVERVIEW = """\
 Usage: muster [--site FOLDER] [--verbose] COMMAND [ARGS]...
 
 Every day
-  up | status | sign-in | chat [TEXT] | talk | doctor [PC]
+  up | status | sign-in | chat [TEXT] | talk | doctor [PC] | audit (all changes)
   alert     list | test | mute NAME [--until 2h] | unmute NAME | dismiss ID
   runs      list | show, logs, retry, cancel RUN          (what Muster has done)
   schedule  list | cancel ID

@@ -25,7 +25,8 @@ class Panel:
     """Without a `tab`, the fact is a form under "Look up", and is read only on request."""
 
     tab: str = ""
-    """The tab on which it stays current. Its title is the message `page-tab_TAB`."""
+    """The section in which it stays current. Its title is the message `page-tab_TAB`. A new one
+    is under "System", unless `TABS` in views/machine.js has it elsewhere."""
     every: float = 10
     """Seconds between two reads."""
     filters: Mapping[str, Sequence[str]] = field(default_factory=dict)
@@ -44,5 +45,5 @@ class Panel:
 
     @property
     def place(self) -> int:
-        """Its tab's place in the row. New tabs come last."""
+        """Its section's place among the facts. New sections come last."""
         return [*_FIRST_TABS, self.tab].index(self.tab)

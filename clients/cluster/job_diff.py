@@ -13,7 +13,7 @@ _SIGNS = {"Added": "+", "Deleted": "-", "Edited": " "}
 _KINDS = {"Objects": "", "TaskGroups": "group", "Tasks": "task"}
 # Nomad fills these blocks with defaults. When one is added or removed, one line is enough.
 _BRIEF = re.compile("(Re(start|schedule)Policy|EphemeralDisk|LogConfig|Identity|Migrate|Update)")
-_DURATION = re.compile("(Deadline|Time|Timeout|Interval|Delay|Stagger)$")
+_DURATION = re.compile("(Deadline|Time|Timeout|Interval|Delay|Splay|Stagger)$")
 _UNSET = {"", "0", "false"}
 
 

@@ -32,7 +32,7 @@ ON_PURPOSE = {"Killing", "Restart Signaled", "Signaling"}
 # Colour codes, and control characters other than tab and newline.
 _CONTROL = re.compile(r"\x1b\[[0-9;]*[A-Za-z]|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 _LONGEST_TROUBLE = 1000
-_TIMES = ("Deadline", "Time", "Timeout", "Interval", "Delay")
+_TIMES = ("Deadline", "Time", "Timeout", "Interval", "Delay", "Splay", "Stagger")
 # Nomad 1.6 also omits `Migrate`.
 _UNLISTED = ("Spreads", "Lifecycle", "CSIPluginConfig", "Migrate")
 _SIGNS = {"Added": "+", "Deleted": "-", "Edited": "~"}

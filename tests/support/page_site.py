@@ -16,6 +16,7 @@ from typing import Any
 
 import pytest
 from playwright.sync_api import Browser, Locator, Page, WebSocketRoute, expect
+from sqlalchemy import update
 
 from agent_app.web.api.cluster import Cluster
 from clients.prefect.client import Prefect
@@ -26,6 +27,7 @@ from fleet.cluster.status import Member
 from fleet.editable.editing import edit_now
 from fleet.editable.models import Edit
 from fleet.registry.database import Registry, open_registry
+from fleet.registry.tables import MachineRow
 from fleet.settings import Settings
 from tests.conftest import forget_settings, free_port, shared_server
 from tests.support.agent import agent_settings
@@ -61,7 +63,7 @@ VIEWS = (
     "models",
     "connect-app",
     "backups",
-    *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "log")),
+    *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "audit", "log")),
     "approvals",
     "manual",
     "manual/mission-control",
@@ -79,6 +81,18 @@ class Site:
     prefect: PrefectStage
     nomad: DevNomad
     failed_run: str = ""
+
+    @contextmanager
+    def joined(self, machine: str) -> Iterator[None]:
+        """Give an invented machine an address and a host key, without which tools refuse it."""
+        change = update(MachineRow).filter_by(name=machine)
+        with self.registry.write() as session:
+            session.execute(change.values(address="127.0.0.1", ssh_host_keys=["ssh-ed25519 AAAA"]))
+        try:
+            yield
+        finally:
+            with self.registry.write() as session:
+                session.execute(change.values(address=None, ssh_host_keys=[]))
 
     def add_run(self, flow: str, state: str, cause: str = "", **parameters: Any) -> str:
         """A run in the state that a worker would leave."""

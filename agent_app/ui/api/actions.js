@@ -1,4 +1,4 @@
-// Every button that changes the fleet calls a tool, so it passes the same policy and approval as the chat.
+// Every button that changes the fleet calls a tool, so it passes the same policy and guard as the chat.
 
 import { language } from "../lib/texts.js";
 import { postponed, requested } from "./approvals.js";

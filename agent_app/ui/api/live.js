@@ -66,7 +66,7 @@ export function useLive(address) {
 }
 
 /** A list that comes in pages, each of which is a live document.
- * @template {{id: string}} T
+ * @template {{id: string | number}} T
  * @param {string} address
  * @returns {Loaded<T[]>} */
 export function useLivePages(address) {

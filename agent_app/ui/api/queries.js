@@ -101,6 +101,8 @@ export const useLimits = () => useLive("api/limits");
 /** @type {(machine?: string) => Loaded<Get<"/api/runs">>} */
 export const useRuns = machine =>
   useLivePages(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true");
+/** @type {() => Loaded<Get<"/api/audit">>} */
+export const useAudit = () => useLivePages("api/audit?limit=50");
 /** @type {() => Loaded<Get<"/api/manual">>} */
 export const useManual = () => useResource("api/manual", 3600);
 /** @type {(name: string) => Loaded<Get<"/api/manual/{name}">>} */

@@ -7,7 +7,7 @@ import { label } from "../lib/texts.js";
 import { button } from "./controls.js";
 import { dialog, toast } from "./overlays.js";
 
-/** Call a tool and show its answer. An approval has its card, and a run its progress.
+/** Call a tool and show its answer. A harmless change is done by then; an approval has its card, and a run its progress.
  * @param {ToolName} tool @param {object} values */
 export async function act(tool, values) {
   const { ok, text, data = {} } = await requestTool(tool, values);

@@ -10,7 +10,7 @@ import { now, useStore } from "../lib/store.js";
 import { label, language, t } from "../lib/texts.js";
 import { button, field } from "./controls.js";
 import { errorNote } from "./layout.js";
-import { diff, markdown } from "./markdown.js";
+import { preview, titleParts } from "./preview.js";
 
 const SETTLE_MS = 500;
 const CHECK_MS = 50;
@@ -65,31 +65,15 @@ function Countdown({ until }) {
 
 /** @param {{approval: Api["Approval"]}} props */
 function Preview({ approval }) {
-  const element = useRef(/** @type {HTMLDivElement | null} */ (null));
-  const [reserved] = useState(!approval.prepared);
-  const [clipped, setClipped] = useState(false);
-  const [expanded, setExpanded] = useState(false);
-  const text = approval.previews?.[language.value] || approval.preview || JSON.stringify(approval.arguments, null, 2);
+  const [reserved, setReserved] = useState(!approval.prepared);
+  // A card that is alone moves no other when it takes its natural height.
   useLayoutEffect(() => {
-    if (element.current) setClipped(element.current.scrollHeight > element.current.clientHeight + 4);
-  }, [text, approval.prepared]);
-  const format = approval.preview_format === "markdown" ? markdown : diff;
-  return div(
-    "preview-frame",
-    h(
-      "div",
-      {
-        ref: element,
-        class: "preview prose",
-        tabIndex: 0,
-        role: "group",
-        "aria-label": t("would-change"),
-        "data-reserved": reserved,
-        "data-expanded": expanded,
-      },
-      approval.prepared ? format(text) : div("loading", t("looking")),
-    ),
-    (clipped || expanded) && button(t(expanded ? "show-less" : "show-all"), () => setExpanded(!expanded)),
+    if (approval.prepared && approvals.value.length === 1) setReserved(false);
+  }, [approval.prepared]);
+  return h(
+    "div",
+    { class: "preview prose", tabIndex: 0, role: "group", "aria-label": t("would-change"), "data-reserved": reserved },
+    approval.prepared ? preview(approval) : div("loading", t("looking")),
   );
 }
 
@@ -127,7 +111,7 @@ function ApprovalCard({ approval }) {
       "aria-labelledby": `title-${id}`,
       onSubmit: submitted(({ typed }) => prepared && send("approve", { typed, digest })),
     },
-    h("h2", { id: `title-${id}` }, approvalTitle(approval)),
+    h("h2", { id: `title-${id}` }, visible(titleParts(approval).action) || approvalTitle(approval)),
     div(
       "about",
       span(`badge ${risk === "destructive" ? "bad" : "warn"}`, t(`risk.${risk}`)),
@@ -160,13 +144,14 @@ export function ApprovalTray() {
   const own = useStore(approvals).filter(approval => approval.conversation === name);
   const shown = own.filter(({ id }) => !hidden.includes(id));
   if (!shown.length) return null;
+  const count = shown.filter(isOpen).length;
   return h(
     "div",
     { id: "tray" },
     div("tray-cards", approvalCards(shown)),
     div(
       "card-foot",
-      t("waiting-more", { count: shown.length }),
+      span("grow", count > 0 && t("waiting-more", { count })),
       button(t("later"), () => postponed.set(own.map(({ id }) => id)), "quiet"),
     ),
   );

@@ -2,13 +2,14 @@
 
 import { useConditions, useOperations } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { div, h } from "../lib/dom.js";
+import { h } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
 import { href } from "../lib/router.js";
-import { label, t } from "../lib/texts.js";
+import { has, label, t } from "../lib/texts.js";
 import { act, action, choice } from "./actions.js";
 import { button, link } from "./controls.js";
-import { Age, card, errorNote, Item } from "./layout.js";
+import { Age, card, errorNote, folded, Item } from "./layout.js";
+import { startOperation } from "./operations.js";
 import { dialog } from "./overlays.js";
 import { entryButtons, entryTitle } from "./runs.js";
 import { RestoreButtons } from "./volume_backups.js";
@@ -22,31 +23,41 @@ const LOOKS = /** @type {const} */ ({
   request: { name: "activity", tone: "warn" },
 });
 
-/** A link to the view that does what the remedy's command does. @param {Condition} condition */
-function remedyLink({ remedy = "", machine, subject }) {
-  /** @param {string} name */
-  const option = name => new RegExp(`--${name} (\\S+)`).exec(remedy)?.[1] ?? "";
-  /** @param {string} name */
-  const tab = (name, query = {}) => [href(["machines", machine ?? "", name], query), label("tab", name)];
-  const views = {
-    "look journal": tab("journal", { unit: option("unit"), priority: option("priority") }),
-    "look processes": tab("processes"),
-    "look space": tab("look-up"),
-    "run --on": tab("command"),
-    "cluster jobs": [href(["cluster", subject]), t("details")],
-    "cluster status": [href(["cluster"]), t("nav.cluster")],
-    "backup setup": [href(["settings", "backup"]), t("set-up")],
-    backup: [href(["backups"]), t("nav.backups")],
-    "volume list": [href(["backups"]), t("nav.backups")],
-    limit: [href(["settings", "limits"]), t("tab.limits")],
-    notify: [href(["settings", "notifications"]), t("tab.notifications")],
-  };
-  const view = Object.entries(views).find(([command]) => remedy.includes(`muster ${command}`))?.[1];
-  return view && isOperator() && h("a", { href: view[0], class: "button quiet" }, view[1]);
+/** A button for a remedy that needs a terminal. @param {string} instructions */
+function howToFix(instructions) {
+  const title = t("how-to-fix");
+  const body = [h("p", { class: "dim" }, t("needs-terminal")), h("p", null, visible(instructions.replaceAll("`", "")))];
+  return isOperator() && button(title, () => dialog.set({ title, body }));
+}
+
+/** The remedy's buttons. The last is the one to try first.
+ * @param {Condition} condition @param {Api["OperationForm"][]} operations */
+function remedyButtons({ machine, subject, fix, remedies: { buttons, restores, instructions } }, operations = []) {
+  /** @param {ToolName} tool */
+  const operationOf = tool => operations.find(each => each.tool === tool);
+  /** @param {Api["RemedyCall"]} remedy */
+  function start({ tool, arguments: given, label: title }) {
+    const operation = operationOf(tool);
+    return machine && operation?.parameters.some(({ name, required }) => required && !(name in given))
+      ? startOperation({ ...operation, title }, { ...given, machine })
+      : act(tool, given);
+  }
+  const key = `fix.${fix?.tool.replaceAll("_", "-")}`;
+  return [
+    buttons.map(each =>
+      "tool" in each
+        ? button(each.label, () => start(each))
+        : h("a", { href: href(each.path, each.query), class: "button" }, each.label),
+    ),
+    restores && h(RestoreButtons, { machine, name: subject }),
+    instructions && howToFix(instructions),
+    fix &&
+      action(fix.tool, fix.arguments ?? {}, "primary", has(key) ? t(key, fix.arguments) : operationOf(fix.tool)?.title),
+  ];
 }
 
 /** @param {Condition} condition */
-function askToMute({ id, machine, text }) {
+function askToMute({ id, machine, summary }) {
   const scopes = [
     ["condition", t("mute-condition")],
     ...(machine ? [["machine", t("mute-machine", { machine })]] : []),
@@ -54,7 +65,7 @@ function askToMute({ id, machine, text }) {
   dialog.set({
     title: label("action", "mute"),
     body: [
-      h("p", null, visible(dotted(machine, text))),
+      h("p", null, visible(dotted(machine, summary))),
       choice(t("what"), "scope", scopes),
       choice(
         t("mute-for"),
@@ -68,9 +79,10 @@ function askToMute({ id, machine, text }) {
 
 /** @param {{condition: Condition}} props */
 function ConditionItem({ condition }) {
-  const { id, machine, text, since, evidence, remedy, fix, entry, muted_until: until } = condition;
+  const { id, machine, text, summary, since, evidence, remedies, entry, muted_until: until } = condition;
   const operations = useOperations().data;
-  const fixTitle = operations?.find(each => each.tool === fix?.tool)?.title;
+  const advice = entry ? summary.replace(`${entry.step}: `, "") : remedies.advice;
+  const raw = [summary !== text && text, evidence].filter(Boolean).join("\n");
   return h(
     Item,
     {
@@ -79,24 +91,16 @@ function ConditionItem({ condition }) {
       title: [
         entry
           ? entryTitle(entry, operations)
-          : [machine && [link(["machines", machine], machine), ": "], visible(text)],
+          : [machine && [link(["machines", machine], machine), ": "], visible(summary)],
         " ",
         h("small", null, until ? t("muted-until", { until: moment(until) }) : since && h(Age, { at: since })),
       ],
-      detail: (entry ? [text.replace(`${entry.step}: `, "")] : [evidence, remedy]).map(
-        line => line && div("", visible(line)),
-      ),
+      detail: [visible(advice), raw && folded(t("evidence"), h("pre", { tabIndex: 0 }, visible(raw)))],
     },
-    entry ? entryButtons(entry) : remedyLink(condition),
-    // Not the condition's fix: that would be to connect or replace the disk.
-    condition.kind === "disk_gone" && action("forget_disk", { machine, disk: condition.subject }, "quiet"),
-    remedy?.includes("muster volume restore") && h(RestoreButtons, { machine, name: condition.subject }),
-    ["volume_shrunk", "volume_unmounted", "volume_incomplete"].includes(condition.kind) &&
-      action("backup_volume_as_is", { volume: condition.subject, source: machine }, "quiet"),
     until
       ? action("unmute", { condition: id }, "quiet")
       : !entry && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),
-    fix && action(fix.tool, fix.arguments ?? {}, undefined, fixTitle),
+    entry ? entryButtons(entry) : isOperator() && remedyButtons(condition, operations),
   );
 }
 

@@ -11,8 +11,8 @@ import { icon } from "./icon.js";
 const TONES = {
   good: /^(online|ready|completed|done|healthy|passed|serving|delivered)$/,
   bad: /^(offline|failed|crashed|failing|down|lost|unreachable)$/,
-  warn: /^(discovered|open|degraded|draining|paused|late)$/,
-  info: /^(approved|installing|installed|called-home|configuring|running|pending|starting|fetching|building)$/,
+  warn: /^(discovered|open|degraded|draining|paused|late|refused)$/,
+  info: /^(approved|installing|installed|called-home|configuring|running|pending|started|starting|fetching|building)$/,
 };
 
 /** @param {string} state @param {string} [tone] */
@@ -70,6 +70,10 @@ export const facts = entries =>
 /** @param {Maybe<string>} text */
 export const errorNote = text => (text ? h("p", { class: "note bad", role: "alert" }, text) : null);
 
+/** @type {(summary: Children, ...content: Children[]) => VNode} */
+export const folded = (summary, ...content) =>
+  h("details", { class: "folded" }, h("summary", null, summary), ...content);
+
 // In a narrow view the tabs scroll sideways, and the current one is brought into sight.
 const CURRENT_TAB = {
   "aria-current": "page",
@@ -80,20 +84,38 @@ const CURRENT_TAB = {
 };
 
 /** Links to the tabs of a view, and the current tab; the first is the default.
+ * `groups` joins several views under one tab. Each keeps its own address.
  * @template {object} P
  * @param {string[]} base @param {string | undefined} wanted
- * @param {Record<string, import("preact").FunctionComponent<P>>} views @param {P} props */
-export function tabs(base, wanted, views, props) {
+ * @param {Record<string, import("preact").FunctionComponent<P>>} views @param {P} props
+ * @param {Record<string, string[]>} [groups] */
+export function tabs(base, wanted, views, props, groups) {
   const names = Object.keys(views);
   const current = names.find(name => name === wanted) ?? names[0];
+  const shown = Object.entries(groups ?? Object.fromEntries(names.map(name => [name, [name]])))
+    .map(([title, all]) => ({ title, own: all.filter(name => names.includes(name)) }))
+    .filter(({ own }) => own.length);
+  const open = shown.find(({ own }) => own.includes(current));
+  /** @param {string} title @param {string[]} own */
+  const tab = (title, own) =>
+    h(
+      "a",
+      { href: href([...base, own[0]]), ...(own.includes(current) && CURRENT_TAB) },
+      t(`tab.${own.length > 1 ? title : own[0]}`),
+    );
   return [
     h(
       "nav",
       { class: "tabs", "aria-label": t("sections") },
-      names.map(name =>
-        h("a", { href: href([...base, name]), ...(name === current && CURRENT_TAB) }, t(`tab.${name}`)),
-      ),
+      shown.map(({ title, own }) => tab(title, own)),
     ),
+    open &&
+      open.own.length > 1 &&
+      h(
+        "nav",
+        { class: "segments", "aria-label": t(`tab.${open.title}`) },
+        open.own.map(name => tab(name, [name])),
+      ),
     h(views[current], props),
   ];
 }

@@ -12,6 +12,15 @@ import { dialog } from "./overlays.js";
 /** @typedef {Api["OperationForm"]} Operation */
 /** @typedef {{machine: string} | {name: string}} Target the arguments that name the machines, or the job */
 
+/** @type {Operation["group"][]} */
+const GROUPS = ["software", "power", "services", "users", "storage", "jobs", "system", "own"];
+
+/** @param {Operation[]} operations */
+const grouped = operations =>
+  GROUPS.map(name => ({ title: t(`menu.${name}`), own: operations.filter(({ group }) => group === name) })).filter(
+    ({ own }) => own.length,
+  );
+
 /** A line's words. Quotes hold a word together, as in a shell. @param {string} text */
 export const splitCommand = text =>
   text.match(/(?:"[^"]*"|'[^']*'|\S)+/g)?.map(word => word.replace(/"([^"]*)"|'([^']*)'/g, "$1$2"));
@@ -64,7 +73,10 @@ function openForm(operation, target, isLater = false) {
   const when = isLater ? t("when") : t("optional", { label: t("when") });
   dialog.set({
     title: operation.title,
-    body: [operation.parameters.map(input), field(when, "when", { required: isLater, placeholder: t("when-example") })],
+    body: [
+      operation.parameters.map(input),
+      operation.can_wait && field(when, "when", { required: isLater, placeholder: t("when-example") }),
+    ],
     onSubmit: fields => act(operation.tool, { ...target, ...argumentsOf(operation, fields) }),
   });
 }
@@ -78,17 +90,18 @@ export function startOperation(operation, target) {
 
 /** A button that lists operations. @param {string} text @param {Operation[]} operations @param {Target} target */
 function menu(text, operations, target, isLater = false) {
-  const choices = operations.map(each =>
-    each.is_broken ? errorNote(each.title) : button(each.title, () => openForm(each, target, isLater)),
-  );
-  return button(text, () => dialog.set({ title: isLater ? text : t("actions"), body: div("menu", choices) }));
+  /** @param {Operation} each */
+  const item = each =>
+    each.is_broken ? errorNote(each.title) : button(each.title, () => openForm(each, target, isLater), "quiet");
+  const groups = grouped(operations).map(({ title, own }) => h("section", null, h("h3", null, title), own.map(item)));
+  return button(text, () => dialog.set({ title: isLater ? text : t("actions"), body: div("menu", groups) }));
 }
 
 /** `known` has what the target says about a field, such as its choices; null leaves the field out.
  * @param {{target: Target, applies: Record<"on" | "off", boolean>, known?: Record<string, Partial<Api["FormField"]> | null>}} props */
 function Actions({ target, applies, known = {} }) {
   const operations = useOperations()
-    .data?.filter(each => ("name" in target ? each.on_cluster && each.parameters[0].name === "name" : !each.on_cluster))
+    .data?.filter(each => ("name" in target ? each.group === "jobs" : !each.on_cluster))
     .map(each => ({
       ...each,
       parameters: each.parameters
@@ -99,14 +112,23 @@ function Actions({ target, applies, known = {} }) {
   const shown = /** @type {const} */ (["off", "on"]).flatMap(state =>
     operations.filter(each => applies[state] && each.button === state),
   );
-  // Only the menu offers an everyday operation's options.
-  const others = operations.filter(each => !shown.includes(each) || each.parameters.some(one => !one.required));
   /** @param {Operation} each */
   const start = each => (each.parameters.some(one => one.required) ? openForm(each, target) : act(each.tool, target));
   return [
-    shown.map(each => button(each.title, () => start(each), each.button === "off" ? "primary" : undefined)),
-    menu(t("schedule"), operations, target, true),
-    menu(t("more-actions"), others, target),
+    grouped(shown).map(({ title, own }) =>
+      h(
+        "div",
+        { class: `joined ${own[0].group}`, role: "group", "aria-label": title },
+        own.map(each => button(each.title, () => start(each), each.button === "off" ? "primary" : undefined)),
+      ),
+    ),
+    menu(
+      t("schedule"),
+      operations.filter(each => each.can_wait),
+      target,
+      true,
+    ),
+    menu(t("more-actions"), operations, target),
   ];
 }
 

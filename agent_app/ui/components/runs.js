@@ -15,7 +15,7 @@ export const machineNames = names =>
 
 /** Who asked or decided, from a stored form such as "operator:anna (voice)". @param {unknown} stored */
 export function requester(stored) {
-  const [, key = "", via] = /^(.*?)(?: \((page|chat|voice|mcp|cli)\))?$/s.exec(String(stored ?? "")) ?? [];
+  const [, key = "", via] = /^(.*?)(?: \((page|chat|voice|mcp|cli|api)\))?$/s.exec(String(stored ?? "")) ?? [];
   const isOwner = ["owner", "local", session.value.me?.owner_id].includes(key);
   const name = isOwner ? t("owner") : key.replace(/^operator:/, "");
   return via ? t(`via.${via}`, { name }) : name;

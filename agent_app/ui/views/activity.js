@@ -14,6 +14,7 @@ import { div, h, span, useLayoutEffect, useState } from "../lib/dom.js";
 import { dotted, moment, visible } from "../lib/format.js";
 import { label, local, t } from "../lib/texts.js";
 import { Decisions } from "./approvals.js";
+import { Audit } from "./audit.js";
 
 const ENTRIES_PER_PAGE = 50;
 const LEVELS = ["warning", "error", "critical"];
@@ -140,7 +141,13 @@ export const Activity = ({ path: [tab] }) => [
   tabs(
     ["activity"],
     tab,
-    { runs: Runs, schedules: Schedules, todo: Todo, ...(isOperator() ? { decisions: Decisions } : {}), log: Log },
+    {
+      runs: Runs,
+      schedules: Schedules,
+      todo: Todo,
+      ...(isOperator() ? { audit: Audit, decisions: Decisions } : {}),
+      log: Log,
+    },
     { machine: "" },
   ),
 ];

@@ -26,6 +26,16 @@ import { Health } from "./machine_health.js";
 
 const EVENTS_PER_PAGE = 100;
 const CLUSTER_GROUPS = ["cluster", "cluster_server", "cluster_client"];
+/** The tabs and their sections. Any other section of the catalogue is under "system". */
+const TABS = {
+  health: ["health"],
+  services: ["services", "processes", "ports", "jobs"],
+  journal: ["journal"],
+  system: ["updates", "users"],
+  hardware: ["hardware", "disks"],
+  tools: ["command", "look-up"],
+  history: ["timeline", "runs", "installation"],
+};
 
 /** @param {TabProps} props */
 function Hardware({ machine, record: { hardware } }) {
@@ -128,7 +138,7 @@ const isNew = record =>
   (record.booted_at && !record.ready_at);
 
 /** @param {Api["Machine"]} record @param {Api["FactPanel"][]} [panels] @returns {Record<string, (props: TabProps) => Children>} */
-function tabsOf(record, panels) {
+function sectionsOf(record, panels) {
   if (isNew(record)) return { installation: Installation, timeline: Timeline, runs: Runs };
   return {
     health: Health,
@@ -144,7 +154,12 @@ function tabsOf(record, panels) {
 }
 
 /** @param {TabProps} props */
-const Tabs = props => tabs(["machines", props.machine], props.tab, tabsOf(props.record, props.panels), props);
+function Tabs(props) {
+  const sections = sectionsOf(props.record, props.panels);
+  const others = Object.keys(sections).filter(name => !Object.values(TABS).flat().includes(name));
+  const groups = isNew(props.record) ? undefined : { ...TABS, system: [...TABS.system, ...others] };
+  return tabs(["machines", props.machine], props.tab, sections, props, groups);
+}
 
 /** Only operators may read facts. @param {TabProps} props */
 function TabsWithFacts(props) {

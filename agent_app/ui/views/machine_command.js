@@ -19,8 +19,8 @@ const transcript = new Store(
   /** @type {{id: number, machine: string, line: string, result: Api["ToolResult"]}[]} */ ([]),
 );
 
-/** @param {{machine: string, record: Api["Machine"]}} props */
-export function Command({ machine, record: { health } }) {
+/** A remedy's link fills in the command; it never runs it. @param {import("./machine.js").TabProps} props */
+export function Command({ machine, record: { health }, query }) {
   const [{ busy, error }, setState] = useState({ busy: false, error: "" });
   const entries = useStore(transcript).filter(each => each.machine === machine);
   const onSubmit = submitted(async ({ line, seconds }, form) => {
@@ -44,7 +44,10 @@ export function Command({ machine, record: { health } }) {
       { class: "stack padded", onSubmit },
       div(
         "row bottom",
-        div("command", field(t("parameter.command"), "line", { placeholder: "df -h" })),
+        div(
+          "command",
+          field(t("parameter.command"), "line", { key: query.line, placeholder: "df -h", defaultValue: query.line }),
+        ),
         field(t("parameter.seconds"), "seconds", {
           required: false,
           type: "number",

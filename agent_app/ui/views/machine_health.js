@@ -2,7 +2,7 @@ import { useHistory, useReadings } from "../api/queries.js";
 import { Chart } from "../components/chart.js";
 import { meter } from "../components/charts.js";
 import { select } from "../components/controls.js";
-import { Age, badge, card, facts, loaded } from "../components/layout.js";
+import { Age, badge, card, facts, folded, loaded } from "../components/layout.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
 import { ago, bytes, celsius, dotted, loadAverage, MISSING, number, percent } from "../lib/format.js";
@@ -135,7 +135,7 @@ export function Health({ machine, record: { health }, query }) {
   const kinds = useReadings();
   const { readings } = health;
   return [
-    health.detail && h("p", { class: "note warn" }, health.detail),
+    health.detail && folded(t("check-failed"), h("pre", { tabIndex: 0 }, health.detail)),
     div(
       "row",
       h("small", { class: "grow" }, readings.at ? h(Age, { at: readings.at, text: "measured" }) : t("no-samples")),

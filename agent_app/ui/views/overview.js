@@ -6,9 +6,10 @@ import { action } from "../components/actions.js";
 import { approvalTitle } from "../components/approval.js";
 import { conditionItem, muteItem } from "../components/conditions.js";
 import { button, link } from "../components/controls.js";
+import { useFaults } from "../components/faults.js";
 import { FirstSteps } from "../components/first_steps.js";
 import { emptyFleet, fleetColumns, loadStat } from "../components/fleet.js";
-import { Age, card, errorNote, heading, Item, loaded, stat, updated } from "../components/layout.js";
+import { Age, card, errorNote, folded, heading, Item, loaded, stat, updated } from "../components/layout.js";
 import { awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { table } from "../components/table.js";
 import { div, h, useState } from "../lib/dom.js";
@@ -62,6 +63,20 @@ function pcItems(all) {
   ];
 }
 
+/** @param {Api["Fault"]} fault */
+const faultItem = ({ kind, detail }) =>
+  h(
+    Item,
+    {
+      key: kind,
+      name: "warning",
+      tone: "warn",
+      title: t(`fault.${kind}`),
+      detail: folded(t("evidence"), detail.replaceAll("`", "")),
+    },
+    kind === "model" ? link(["models"], t("nav.models"), "button") : link(["activity", "log"], t("tab.log"), "button"),
+  );
+
 /** @param {Api["NeedsYou"]} conditions */
 function muted({ muted: hidden, idle_mutes: idle }) {
   const items = [...hidden.map(conditionItem), ...idle.map(muteItem)];
@@ -84,10 +99,14 @@ function NeedsYou() {
   const error = [useStore(approvalsError), unknown].find(Boolean);
   const isStale = useStore(now) - (at ?? Infinity) > STALE_MS;
   const conditions = data?.attention ?? [];
+  // "prefect_down" and "model_down" say more than the agent's faults of these names.
+  const kinds = [...conditions, ...(data?.muted ?? [])].map(({ kind }) => kind);
+  const faults = useFaults().broken.filter(({ kind }) => !kinds.includes(`${kind}_down`));
   const lists = [
     useStore(approvals).filter(isOpen).map(approvalItem),
     pcItems(pcs.data ?? []),
     conditions.map(conditionItem),
+    faults.map(faultItem),
   ];
   const count = lists.flat().length;
   const isClear = !count && !error && !isStale;

@@ -9,6 +9,7 @@ from agent_app.control_node import failed_requests_by_id
 from agent_app.tools.machines.conditions import concerned, covers, is_approval
 from agent_app.web.api.todo import TodoEntry, described
 from agent_app.web.context import Use
+from agent_app.web.remedies import Remedies, remedies_of, without_ssh_output
 from fleet.conditions.model import Condition, Mute
 from fleet.models import Frozen
 
@@ -16,8 +17,13 @@ router = APIRouter(tags=["status"])
 
 
 class ShownCondition(Condition):
-    """`concerns` has the machines and subjects that it affects. A failed request has an `entry`."""
+    """`concerns` has the machines and subjects that it affects. A failed request has an `entry`.
 
+    `summary` is its text without the output of ssh.
+    """
+
+    summary: str
+    remedies: Remedies
     concerns: list[str]
     entry: TodoEntry | None
 
@@ -45,7 +51,12 @@ async def conditions(
 
     def shown(condition: Condition) -> ShownCondition:
         texts = {key: services.gate.redact(getattr(condition, key)) for key in ("text", "evidence")}
-        more = {"concerns": sorted(concerned(condition)), "entry": entries.get(condition.id)}
+        more = {
+            "concerns": sorted(concerned(condition)),
+            "entry": entries.get(condition.id),
+            "summary": without_ssh_output(texts["text"]),
+            "remedies": remedies_of(condition, language),
+        }
         return ShownCondition.model_validate(vars(condition) | texts | more)
 
     return NeedsYou(

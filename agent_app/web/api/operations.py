@@ -17,6 +17,18 @@ from fleet.models import Frozen
 
 router = APIRouter(tags=["tools"])
 Kind = Literal["text", "number", "flag", "list", "names", "command", "pairs", "file", "files"]
+Group = Literal["software", "power", "services", "users", "storage", "jobs", "system", "own"]
+# By the name of the operation's module in catalogue/subjects.
+_GROUPS: dict[str, Group] = {
+    "packages": "software",
+    "power": "power",
+    "services": "services",
+    "users": "users",
+    "ssh_keys": "users",
+    "disks": "storage",
+    "space": "storage",
+    "jobs": "jobs",
+}
 
 
 class FormField(Frozen):
@@ -37,7 +49,7 @@ class FormField(Frozen):
 
 
 class OperationForm(Frozen):
-    """An operation. Its tool also takes `when`, and `machine` unless it is `on_cluster`.
+    """An operation. Its tool takes `when` if it `can_wait`, and `machine` unless it is `on_cluster`.
 
     `button` says whether the page shows it for a machine or job that is on, or off, or in a menu.
     If it `is_broken`, the title says what is wrong with the owner's file.
@@ -46,7 +58,9 @@ class OperationForm(Frozen):
     name: str
     tool: str
     title: str
+    group: Group
     on_cluster: bool
+    can_wait: bool
     is_broken: bool
     button: Literal["on", "off"] | None
     parameters: list[FormField]
@@ -63,12 +77,15 @@ async def listing(
 
 def form_of(operation: Operation, matcher: Matcher, language: str) -> OperationForm:
     """An operation's form in a language. Pure."""
+    subject = operation.steps.__module__.rpartition(".")[2]
     return OperationForm(
         name=operation.name,
         tool=operation.tool,
         title=_label(operation, "action", operation.name, language)
         or _help(operation, matcher, language),
+        group="own" if operation.is_own else _GROUPS.get(subject, "system"),
         on_cluster=operation.on_cluster,
+        can_wait=operation.can_wait,
         is_broken=operation.is_broken,
         button=operation.button,
         parameters=[

@@ -10,7 +10,7 @@ from agent_app.models import Caller, Origin, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
+from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey, UseWeb
 from fleet.messages import LANGUAGES
 from fleet.models import Frozen
 
@@ -42,7 +42,7 @@ async def tools(services: Use, key: UseKey) -> list[ToolDescription]:
 
 @router.post("/api/tools/{name}")
 async def call_tool(
-    name: str, services: Use, key: UseKey, call: ToolCall | None = None
+    name: str, web: UseWeb, key: UseKey, call: ToolCall | None = None
 ) -> ToolResult:
     """Call a tool. If it needs an approval, nothing runs yet and `data.approval` is its id."""
     call = call or ToolCall()
@@ -55,4 +55,7 @@ async def call_tool(
         origin=Origin(call.origin),
         language=language if language in LANGUAGES else "en",
     )
-    return await services.on_main(services.gate.call(name, call.arguments, caller))
+    result = await web.services.on_main(web.services.gate.call(name, call.arguments, caller))
+    if caller.origin is Origin.PAGE:  # a harmless change has no approval or run to signal it
+        web.feeds.refresh()
+    return result

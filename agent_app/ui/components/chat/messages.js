@@ -72,6 +72,17 @@ function choices(message) {
   );
 }
 
+/** The messages to show. The page shows what its buttons achieve; failures stay here too, for whoever was away.
+ * @param {Api["Message"][]} messages */
+function current(messages) {
+  const keys = new Set(messages.map(({ meta }) => meta?.key));
+  // The notice "run-waits:ID" holds until the outcome "run:ID", and likewise for an approval.
+  const isOver = (/** @type {string} */ key) => key.includes("-waits:") && keys.has(key.replace("-waits:", ":"));
+  return messages.filter(
+    ({ meta }) => meta?.button !== "ok" && meta?.button !== "denied" && !isOver(String(meta?.key)),
+  );
+}
+
 export function Messages() {
   const { messages, answers, runs, errors, earlier } = useStore(chat);
   const follow = useFollow();
@@ -86,8 +97,7 @@ export function Messages() {
     if (box) fromEnd.current = box.scrollHeight - box.scrollTop;
     return loadMessages(earlier);
   }
-  // The page shows what its buttons achieve. Failures stay here too, for whoever was away.
-  const shown = messages.filter(({ meta }) => meta?.button !== "ok" && meta?.button !== "denied");
+  const shown = current(messages);
   const isNew = earlier === null && !shown.length && !answers.length;
   return h(
     "div",

@@ -7,6 +7,8 @@ import { setQuery } from "../../lib/router.js";
 import { useStore } from "../../lib/store.js";
 import { has, t } from "../../lib/texts.js";
 import { fileInput, iconButton, pickFile, select } from "../controls.js";
+import { useFaults } from "../faults.js";
+import { folded } from "../layout.js";
 import { Camera } from "./camera.js";
 import { Messages } from "./messages.js";
 import { Microphone, VoicePanel } from "./voice.js";
@@ -89,8 +91,9 @@ export function preparing({ kind, what, percent: value, seconds_left: seconds })
 
 function AgentStatus() {
   const status = useStatus().data;
+  const { broken, limits } = useFaults();
   if (!status) return null;
-  const { faults, small_model: small } = status;
+  const small = status.small_model;
   const awaitsModel =
     status.preparing.some(({ kind }) => kind.startsWith("model-")) && !status.experts.some(({ usable }) => usable);
   return div(
@@ -98,13 +101,8 @@ function AgentStatus() {
     status.preparing.map(preparing),
     awaitsModel && h("small", null, t("meanwhile")),
     small && h("small", { title: small }, t("small-model")),
-    faults.length > 0 &&
-      h(
-        "details",
-        { id: "faults", class: "note warn" },
-        h("summary", null, faults.length === 1 ? t(`fault.${faults[0].kind}`) : t("faults", { count: faults.length })),
-        faults.map(({ detail }) => h("p", null, detail.replaceAll("`", ""))),
-      ),
+    limits.map(({ kind, detail }) => folded(t(`limit.${kind}`), detail.replaceAll("`", ""))),
+    broken.map(({ kind, detail }) => div("note warn", folded(t(`fault.${kind}`), detail.replaceAll("`", "")))),
   );
 }
 

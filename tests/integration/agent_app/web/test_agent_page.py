@@ -202,6 +202,8 @@ def test_an_approval_by_keyboard_alone(page: Page, stage: WebStage, faults: list
     sign_in(page, stage, "keys")
     say(page, "change lab-1")
     asked = card(page, "Run “change” for lab-1")
+    asked.get_by_text("Show the diff").press("Enter")
+    expect(asked.locator("pre")).to_be_visible()
     expect(asked.locator("pre .del")).to_have_text("-muster_motd: old\n")
     expect(asked.locator("pre .add")).to_have_text("+muster_motd: new\n")
     expect(asked.locator(".left")).to_have_text(re.compile(r"1[45]:\d\d"))
@@ -217,8 +219,8 @@ def test_an_approval_shows_every_letter(page: Page, stage: WebStage) -> None:
     """Letters that turn the order of a text, or are not seen, cannot hide what would run."""
     sign_in(page, stage, "letters")
     say(page, "wipe a\u202eb\u200bc")
-    expect(card(page, "Machines: a").locator("pre")).to_have_text(
-        "Machines: a\\u{202e}b\\u{200b}c\n"
+    expect(card(page, "Machines: a").locator(".preview")).to_have_text(
+        "Machines: a\\u{202e}b\\u{200b}c"
     )
 
 
@@ -613,6 +615,16 @@ def test_tools_and_runs_appear_in_words(page: Page, stage: WebStage) -> None:
     expect(page.locator("#log")).to_contain_text("Explain a run: refused")
     expect(page.locator(".m .t")).to_have_text("Started. View run")
     expect(page.locator(".m a")).to_have_attribute("href", f"#/runs/{run}?chat=words")
+
+
+def test_a_notice_of_waiting_goes_when_the_wait_has_ended(page: Page, stage: WebStage) -> None:
+    for key in "approval-waits:1", "run-waits:2:noon", "approval-waits:3":
+        stage.do(stage.conversations.tell("waits", key, {"key": key}))
+    sign_in(page, stage, "waits")
+    expect(page.locator(".m")).to_have_count(3)
+    stage.do(stage.conversations.tell("waits", "Done.", {"key": "approval:1", "button": "ok"}))
+    stage.do(stage.conversations.tell("waits", "It ran.", {"key": "run:2:noon"}))
+    expect(page.locator(".m .t")).to_have_text(["approval-waits:3", "It ran."])
 
 
 def test_a_choice_is_a_button_until_it_is_answered(page: Page, stage: WebStage) -> None:

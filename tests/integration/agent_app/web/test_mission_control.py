@@ -244,7 +244,7 @@ def test_a_plans_card_and_its_run_show_each_step(page: Page, site: Site) -> None
     ]
     post(site.settings, "tools/run_plan", arguments={"steps": steps}, conversation="plan")
     visit(page, "overview?chat=plan")
-    shown = page.get_by_label("Approvals").locator("pre")
+    shown = page.get_by_label("Approvals").locator(".preview")
     expect(shown).to_contain_text(re.compile(r"1\. .*is replaced.*2\. .*attic-2 ends", re.DOTALL))
     page.get_by_role("button", name="Deny").press("Enter")
     expect(page.get_by_label("Approvals")).to_have_count(0)
@@ -263,7 +263,8 @@ def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
     page, other = open_page(), open_page(360, locale="de")
     visit(page, "overview?chat=conditions")
     offline = needs_you(page, "classroom-3: offline")
-    expect(offline).to_contain_text("muster machine downtime classroom-3")
+    expect(offline).to_contain_text("Check its power and network.")
+    expect(offline).not_to_contain_text("muster ")
     expect(needs_you(other, "classroom-3: offline")).to_contain_text("Stummschalten")
     # Its approval would arrive among those of the mutes.
     page.route("**/api/tools/wake_machine", lambda route: route.abort())
@@ -463,6 +464,8 @@ def test_all_clear_needs_a_fresh_answer(page: Page) -> None:
                 event = {"kind": "data", "path": event["path"], **answer}
             elif event.get("path") == "/api/new-pcs" and "data" in event:
                 event["data"] = []
+            elif event.get("path") == "/api/status" and "data" in event:
+                event["data"]["faults"] = []  # a busy Prefect would be one
             socket.send(json.dumps(event))
 
         socket.connect_to_server().on_message(forward)

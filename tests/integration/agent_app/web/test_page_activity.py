@@ -45,11 +45,19 @@ def test_the_page_shows_a_buttons_progress_and_the_chat_only_failures(
     assert [] == serious_violations(page)
     take_screenshot(page, "views/progress")
     site.prefect.set_state(run, "COMPLETED")
-    expect(shown).to_contain_text([HOSTILE, "is done"])
+    expect(shown).to_have_text([re.compile("is done.*1 failed")])
+    page.set_viewport_size({"width": 360, "height": 800})
+    expect(page.locator("#chat")).to_be_hidden()
+    assert page.evaluate("actions.offsetHeight < 50 && actions.scrollWidth <= innerWidth")
+    take_screenshot(page, "views/progress-phone")
+    shown.get_by_role("button", name="Show all").click()
+    expect(shown).to_contain_text(["is done", HOSTILE])
+    take_screenshot(page, "views/progress-unfolded")
+    page.set_viewport_size({"width": 1440, "height": 930})
     expect(chat).to_have_count(1)
     assert 0 == page.locator("#actions img").count()
 
-    press(shown.first, "Hide")
+    press(shown.last, "Hide")
     press(shown.first, "View run")
     expect(page.locator("main .heading")).to_contain_text("Owner, on the page")
     page.reload()
@@ -126,3 +134,19 @@ def test_the_audit_names_the_owner(page: Page, site: Site) -> None:
     expect(page.locator("main tbody tr").first).to_contain_text(re.compile("by Owner.*Owner ·"))
     expect(page.locator(".account")).to_contain_text("Owner")
     assert site.settings.flow_run_url("x") == f"{site.settings.agent_url}/#/runs/x"
+
+
+def test_a_harmless_click_just_happens_and_is_in_the_audit_log(page: Page, site: Site) -> None:
+    visit(page, "machines/attic-3")
+    groups = page.get_by_role("group", name="Groups")
+    press(groups, "Add to a group")
+    page.locator("dialog [name=group]").fill("loft")
+    with site.joined("attic-3"):
+        press(page, "Continue")
+        expect(page.locator("#toast")).to_contain_text("loft")
+        take_screenshot(page, "views/harmless")
+        press(groups, "Remove from the group loft")
+        expect(groups).not_to_contain_text("loft")
+    visit(page, "activity/audit")
+    expect(row(page, "loft")).to_have_text([re.compile("attic-3.*Owner, on the page.*Done")] * 2)
+    take_screenshot(page, "views/audit")

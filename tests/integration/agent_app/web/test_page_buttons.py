@@ -7,9 +7,12 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
+from agent_app.web.remedies import remedies_of
+from fleet.conditions.finding import Finding, Fix
+from fleet.conditions.model import conditions
 from fleet.local_expert import ModelOffer
-from fleet.messages import translate
 from fleet.registry import events, machines
+from tests.support.browser import take_screenshot
 from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
 from tests.support.page_site import WAIT_MS, Site, edit_documents, fake_cluster_members, sent_by
 from tests.support.sample_fleet import add_new_pc
@@ -58,8 +61,12 @@ def test_a_long_preview_unfolds_and_its_card_is_left_for_later(page: Page, site:
     steps = [{"tool": "flow_restart_job", "arguments": {"name": "wiki"}}] * 8
     asked = post(site.settings, "tools/run_plan", arguments={"steps": steps}, conversation="later")
     visit(page, "manual?chat=later")
-    press(page, "Show all")
-    expect(page.locator(".preview")).to_have_attribute("data-expanded", "true")
+    last = page.locator(".preview").get_by_text("8. Restart")
+    expect(page.locator(".preview").get_by_text("1. Restart")).to_be_visible()
+    expect(last).to_be_hidden()
+    take_screenshot(page, "views/approval-plan")
+    page.locator(".preview summary").click()
+    expect(last).to_be_visible()
     press(page, "Decide later")
     expect(page.locator("#tray")).to_have_count(0)
     post(site.settings, f"approvals/{asked['data']['approval']}/deny")
@@ -175,41 +182,65 @@ def test_a_snapshot_is_chosen_and_a_key_copied(open_page) -> None:
     assert page.inner_text("dialog code") == page.evaluate("navigator.clipboard.readText()")
 
 
-def test_a_remedy_links_to_the_view_that_replaces_its_command(page: Page) -> None:
-    views = {
-        "unit-failed": "machines/attic-1/journal?unit=a%26b",
-        "filesystem-unusable": "machines/attic-1/journal?priority=err",
-        "memory-full": "machines/attic-1/processes",
-        "disk-full": "machines/attic-1/look-up",
-        "raid-degraded": "machines/attic-1/command",
-        "job-down": "cluster/a%26b",
-        "member-away": "cluster",
-        "backup-missing": "settings/backup",
-        "backup-old": "backups",
-        "volume-backup-old": "backups",
-        "overheating": "settings/limits",
-        "notification-failing": "settings/notifications",
-    }
-    about = {"machine": "attic-1", "subject": "a&b"}
-    conditions = [
-        about
-        | {"id": kind + language, "kind": kind, "text": f"[{kind} {language}]"}
+def show_conditions(page: Page, *findings: Finding, language: str = "en") -> None:
+    """Put these in place of the site's conditions; real ones need real faults."""
+    shown = [
+        each.model_dump(mode="json")
         | {
-            "severity": "warning",
-            "remedy": translate(f"condition-{kind}-remedy", language, **about),
+            "summary": each.text,
+            "concerns": [],
+            "remedies": remedies_of(each, language).model_dump(),
         }
-        for kind in views
-        for language in ("en", "de")
+        for each in conditions(findings, [], datetime.now(UTC), language)
     ]
-    edit_documents(page, {"/api/conditions": lambda real: real | {"attention": conditions}})
-    press(page.locator("#todo"), "Show more")
-    for each in conditions:
-        link = needs_you(page, each["text"]).locator("a.button")
-        expect(link).to_have_attribute("href", f"#/{views[each['kind']]}")
+    edit_documents(page, {"/api/conditions": lambda real: real | {"attention": shown}})
 
 
-def test_a_disk_that_is_gone_can_be_forgotten(page: Page) -> None:
-    gone = {"id": "gone", "kind": "disk_gone", "severity": "critical", "text": "disk S1 is gone"}
-    gone |= {"machine": "attic-1", "subject": "S1"}
-    edit_documents(page, {"/api/conditions": lambda real: real | {"attention": [gone]}})
-    assert {"machine": "attic-1", "disk": "S1"} == sent_by(page, "forget_disk", "Forget disk")
+def test_remedies_are_buttons_without_commands_or_raw_errors(open_page) -> None:
+    on, raw = "attic-1", "kex_exchange_identification: Connection closed"
+    start = Fix(tool="start_service", arguments={"machine": on, "service": "consul"})
+    stopped = {"state": "stopped", "verb": "start"}
+    findings = (
+        Finding(kind="offline", machine=on, evidence=raw, fix=Fix(tool="wake_machine")),
+        Finding(kind="agent_down", machine=on, subject="consul", values=stopped, fix=start),
+        Finding(kind="unit_failed", machine=on, subject="a&b", values={"state": "failed"}),
+        Finding(kind="tmpfs_full", machine=on, subject="/a b", values={"percent": 99}),
+        Finding(kind="disk_gone", machine=on, subject="S1", values={"disk": "sdb"}),
+        Finding(kind="ssh_login_failing", machine=on, values={"reason": "key"}),
+    )
+    phone, page = open_page(360, locale="de"), open_page()
+    for each, language in (phone, "de"), (page, "en"):
+        show_conditions(each, *findings, language=language)
+        expect(needs_you(each, "sdb")).to_be_visible()
+        take_screenshot(each, f"views/remedies-{language}")
+        assert [] == re.findall("muster |kex_", each.inner_text("#todo"))
+        assert each.evaluate("view.scrollWidth <= view.clientWidth")
+    needs_you(page, raw).get_by_text("Technical details").click()
+    expect(page.get_by_text(raw)).to_be_visible()
+    assert start.arguments == sent_by(page, "start_service", "Start consul")
+    assert {"machine": on, "disk": "S1"} == sent_by(page, "forget_disk", "Forget disk")
+    press(page, "How to fix it")
+    expect(page.get_by_role("dialog")).to_contain_text(f"muster machine token {on}")
+    press(page.get_by_role("dialog"), "Close")
+    journal = needs_you(page, "a&b").get_by_role("link", name="Read journal")
+    expect(journal).to_have_attribute("href", f"#/machines/{on}/journal?unit=a%26b")
+    press(page, "See what fills it")
+    expect(page.get_by_label("Command, without a shell")).to_have_value("du -xh -d 2 '/a b'")
+
+
+def test_nothing_needs_you_never_stands_beside_a_fault(page: Page) -> None:
+    faults = [{"kind": kind, "detail": "Why."} for kind in ("model", "memory")]
+    edits = {
+        "/api/conditions": lambda real: real | {"attention": []},
+        "/api/new-pcs": lambda _: [],
+        "/api/status": lambda real: real | {"faults": faults, "experts": []},
+    }
+    edit_documents(page, edits)
+    expect(page.locator("#chat")).to_contain_text("No language model is set up")
+    expect(page.locator("main")).to_contain_text("Nothing needs you")
+    expect(page.locator("#chat .warn")).to_have_count(0)
+    take_screenshot(page, "views/all-clear")
+    faults.append({"kind": "policy", "detail": "Line 3."})
+    expect(page.locator("#chat .warn")).to_contain_text("rules have a fault")
+    expect(needs_you(page, "rules have a fault")).to_be_visible()
+    expect(page.locator("main")).not_to_contain_text("Nothing needs you")

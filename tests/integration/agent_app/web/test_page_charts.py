@@ -56,6 +56,7 @@ def test_a_disk_shows_what_changed(site: Site, page: Page) -> None:
     days = (disk(40, reallocated=0, celsius=31), disk(20, reallocated=8, celsius=44))
     record(site, "charts-worn", *days, disk(0, reallocated=8, celsius=35, wear_percent=7))
     visit(page, "machines/charts-worn")
+    press(page, "Hardware")
     press(page, "Disks")
     expect(page.get_by_role("heading", name=f"sda · {HOSTILE}")).to_be_visible()
     expect(row(page, "Reallocated sectors").locator("td").nth(3)).to_have_text("8")

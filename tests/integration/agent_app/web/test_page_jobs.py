@@ -145,6 +145,8 @@ def test_upload_deploy_edit_and_never_see_a_secret_again(page: Page, site: Site)
     take_screenshot(page, "views/job-plan")
     press(page, "Deploy")
     expect(page.get_by_label("Approvals")).to_contain_text("Env[GREETING]: Grüß dich")
+    expect(page.locator(".preview").get_by_text("diary is a new job")).to_be_visible()
+    expect(page.locator(".preview .diff")).to_be_hidden()
     take_screenshot(page, "views/job-approval")
     received.append(carry_out(page, site))
 

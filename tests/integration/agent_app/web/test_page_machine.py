@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 from playwright.sync_api import Locator, Page, WebSocketRoute, expect
-from sqlalchemy import update
 
 from agent_app.web.api.facts import reading_of
 from catalogue.entries import facts
@@ -18,7 +17,7 @@ from catalogue.subjects.journal import Entry
 from catalogue.subjects.system import Service
 from fleet.messages import Text
 from fleet.registry import events, machines
-from fleet.registry.tables import MachineRow
+from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site
 from tests.support.sample_fleet import add_machine
@@ -148,21 +147,17 @@ def test_each_button_calls_its_tool_with_its_row(page: Page) -> None:
 def test_a_machine_that_is_down_says_so_and_its_failure_is_red(page: Page, site: Site) -> None:
     visit(page, f"machines/{OFF}/services?chat=cellar")
     expect(page.locator("main .empty")).to_contain_text(f"{OFF} is offline.")
-    press(page.get_by_label("Sections"), "Timeline")
+    press(page.get_by_label("Sections"), "History")
     expect(page.locator(".timeline li.bad").filter(has_text="no space")).to_be_visible()
 
-    with site.registry.write() as session:
-        joined = {"address": "127.0.0.1", "ssh_host_keys": ["ssh-ed25519 AAAA"]}
-        session.execute(update(MachineRow).filter_by(name=OFF).values(joined))
-    press(page.get_by_label("Sections"), "Look up")
+    press(page, "Tools")
+    press(page, "Look up")
     backups = page.locator("main section").filter(has_text="Newest backups")
-    press(backups, "Look")
-    expect(backups.locator("tbody")).to_contain_text("Home")
-    with site.registry.write() as session:
-        unknown = {"address": None, "ssh_host_keys": []}
-        session.execute(update(MachineRow).filter_by(name=OFF).values(unknown))
+    with site.joined(OFF):
+        press(backups, "Look")
+        expect(backups.locator("tbody")).to_contain_text("Home")
 
-    press(page.get_by_label("Sections"), "Command")
+    press(page, "Command")
     page.route("**/api/tools/ssh", lambda route: route.fulfill(json=_FAILED))
     page.get_by_label("Command, without a shell").fill("cat 'a b'")
     with page.expect_request("**/api/tools/ssh") as request:
@@ -170,6 +165,33 @@ def test_a_machine_that_is_down_says_so_and_its_failure_is_red(page: Page, site:
     assert ["cat", "a b"] == (request.value.post_data_json or {})["arguments"]["command"]
     expect(page.locator(".transcript pre")).to_have_text(HOSTILE)
     expect(page.locator(".transcript")).to_contain_text("Exit code 1")
+
+
+@pytest.mark.usefixtures("cellar")
+def test_seven_tabs_hold_every_section_at_its_own_address(page: Page) -> None:
+    sections = {
+        "Health": ["health"],
+        "Services": ["services", "processes", "ports", "jobs"],
+        "Journal": ["journal"],
+        "System": ["updates", "users"],
+        "Hardware": ["hardware", "disks"],
+        "Tools": ["command", "look-up"],
+        "History": ["timeline", "runs"],
+    }
+    current = page.locator("main nav [aria-current=page]")
+    for tab, names in sections.items():
+        for name in names:
+            visit(page, f"machines/{OFF}/{name}")
+            expect(current.first).to_have_text(tab)
+            expect(current.last).to_have_attribute("href", f"#/machines/{OFF}/{name}")
+    expect(page.get_by_label("Sections").get_by_role("link")).to_have_text([*sections])
+
+    visit(page, "machines/attic-1/hardware")
+    expect(page.get_by_role("group", name="Power")).to_contain_text("Reboot")
+    take_screenshot(page, "views/machine")
+    press(page, "More…")
+    expect(page.locator("dialog section", has_text="Storage")).to_contain_text("Free disk space")
+    take_screenshot(page, "views/machine-actions")
 
 
 _FAILED = {"ok": False, "text": "", "data": {"exit_code": 1, "stderr": HOSTILE}}

@@ -3,10 +3,11 @@
 import re
 from dataclasses import replace
 from pathlib import Path
+from typing import get_args
 
 import pytest
 
-from agent_app.web.api.operations import form_of
+from agent_app.web.api.operations import Group, form_of
 from catalogue.entries import operations
 from catalogue.site import own_operations
 from tests.support.agent_matcher import MATCHER
@@ -59,3 +60,10 @@ def test_a_broken_file_is_listed_with_its_error(tmp_path: Path, name: str) -> No
     assert (True, True) == (form.is_broken, f"{name} is no operation" in form.title)
     assert broken.name not in operations()
     assert re.fullmatch("[a-z][a-z0-9_]*", broken.tool)
+
+
+def test_operations_are_grouped_by_their_subject() -> None:
+    forms = [form_of(each, MATCHER, "en") for each in operations().values()]
+    assert {*get_args(Group)} - {"own"} == {each.group for each in forms}
+    # A job's page offers this group, and fills in the name.
+    assert {"name"} == {each.parameters[0].name for each in forms if each.group == "jobs"}

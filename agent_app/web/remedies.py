@@ -1,0 +1,133 @@
+"""A condition's remedy as the page shows it: advice without commands, and buttons. Pure."""
+
+import re
+import shlex
+from collections.abc import Sequence
+from typing import Any
+
+from fleet.conditions.model import Condition
+from fleet.messages import has_message, translate
+from fleet.models import Frozen
+
+_SSH_OUTPUT = re.compile(r"(over SSH(?: at \S+)?|via ssh): .*", re.DOTALL)
+
+
+class RemedyCall(Frozen):
+    """A button that calls a tool. The page asks for an operation's missing arguments."""
+
+    label: str
+    tool: str
+    arguments: dict[str, Any]
+
+
+class RemedyLink(Frozen):
+    """A button that opens a view."""
+
+    label: str
+    path: tuple[str, ...]
+    query: dict[str, str]
+
+
+class Remedies(Frozen):
+    """What the page offers beside a condition's `fix`.
+
+    `instructions` is a remedy that needs a terminal. `restores` adds a button for each volume.
+    """
+
+    advice: str
+    buttons: Sequence[RemedyCall | RemedyLink]
+    instructions: str
+    restores: bool
+
+
+def remedies_of(condition: Condition, language: str) -> Remedies:
+    """A kind with neither a fix nor buttons keeps its remedy, as instructions."""
+    buttons = _buttons(condition, language)
+    key = f"condition-{condition.kind.replace('_', '-')}-advice"
+    return Remedies(
+        advice=translate(key, language) if has_message(key) else "",
+        buttons=buttons,
+        instructions="" if buttons or condition.fix else condition.remedy,
+        restores=condition.kind in {"volume_shrunk", "volume_incomplete"}
+        or "muster volume restore" in condition.remedy,
+    )
+
+
+def without_ssh_output(text: str) -> str:
+    """An error's text up to where it quotes ssh."""
+    return _SSH_OUTPUT.sub(r"\1.", text)
+
+
+def _buttons(condition: Condition, language: str) -> Sequence[RemedyCall | RemedyLink]:
+    machine, subject = condition.machine or "", condition.subject
+
+    def call(name: str, tool: str, **arguments: object) -> RemedyCall:
+        label = translate(f"remedy-{name}", language)
+        return RemedyCall(label=label, tool=tool, arguments=arguments)
+
+    def view(name: str, *path: str, **query: str) -> RemedyLink:
+        return RemedyLink(label=translate(f"remedy-{name}", language), path=path, query=query)
+
+    def tab(name: str, **query: str) -> RemedyLink:
+        return view(name, "machines", machine, name, **query)
+
+    def command(name: str, *words: str) -> RemedyLink:
+        return view(name, "machines", machine, "command", line=shlex.join(words))
+
+    backups, cluster = view("backups", "backups"), view("cluster", "cluster")
+    limits = view("limits", "settings", "limits")
+    back_up, check = call("back-up", "flow_backup_home"), call("check-backup", "flow_check_backup")
+    check_cluster = call("check-cluster", "flow_check_cluster")
+    as_is = call("as-is", "backup_volume_as_is", volume=subject, source=machine)
+    configure = call("configure", "provision", machine=machine)
+    counter = "prometheus-node-exporter-apt"
+    # A key lists kinds, or a kind with its subject.
+    table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
+        "todo": [view("todo", "activity", "todo")],
+        "failed": [tab("timeline"), configure],
+        "maintenance_overdue": [tab("runs")],
+        "run_stalled": [view("run", "runs", condition.run or "")],
+        "disk_full disk_filling": [view("space", "machines", machine, "look-up")],
+        "inodes_full": [command("space", "du", "--inodes", "-x", "-d", "2", subject)],
+        "tmpfs_full": [command("space", "du", "-xh", "-d", "2", subject)],
+        "filesystem_missing": [tab("disks"), command("mount", "mount", "--all")],
+        "filesystem_unusable filesystem_read_only": [tab("journal", priority="err")],
+        "raid_degraded": [command("raid", "mdadm", "--detail", f"/dev/{subject}")],
+        "disk_gone": [call("forget-disk", "forget_disk", machine=machine, disk=subject)],
+        "disk_failing disk_bad_sectors disk_degrading disk_worn": [tab("disks"), backups],
+        "disk_unreadable disk_hot": [tab("disks")],
+        "disks_unwatched": [configure],
+        "readings_missing": [tab("journal", unit="muster-health")],
+        "readings_stale:updates": [
+            call("count-updates", "start_service", machine=machine, service=f"{counter}.timer")
+        ],
+        "readings_stale:package_lists": [command("refresh-lists", "apt-get", "update")],
+        "updates_unknown": [tab("journal", unit=counter)],
+        "memory_full kernel_table_full": [tab("processes")],
+        "overheating over_limit": [limits],
+        "network_errors": [tab("health")],
+        "unit_failed": [
+            tab("journal", unit=subject),
+            command("reset-unit", "systemctl", "reset-failed", "--", subject),
+        ],
+        "no_leader": [call("recover-cluster", "flow_recover_cluster")],
+        "cluster_unreachable member_away member_drained": [cluster],
+        "agent_down": [tab("journal", unit=subject), check_cluster],
+        "certificate_expiring:member": [check_cluster],
+        "job_down job_failed model_down": [view("job", "cluster", subject)],
+        "backup_failed backup_copy_failed backup_old": [backups, back_up],
+        "volume_backup_failed volume_backup_old": [backups, back_up],
+        "backup_unreadable backup_copy_unreadable": [backups, check],
+        "backup_missing backup_repository_missing": [view("set-up-backup", "settings", "backup")],
+        "volume_unmounted": [as_is, back_up],
+        "volume_shrunk volume_incomplete": [as_is],
+        "volume_backup_damaged": [
+            view("manual", "manual", "volume-backups", section="damage"),
+            check,
+        ],
+        "notification_failing heartbeat_failing": [
+            view("notifications", "settings", "notifications")
+        ],
+    }
+    names = {condition.kind, f"{condition.kind}:{subject}"}
+    return next((found for kinds, found in table.items() if names.intersection(kinds.split())), ())

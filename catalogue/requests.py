@@ -1,6 +1,5 @@
 """A request for an operation, from any entrance: its check, preview, title and flow parameters."""
 
-import asyncio
 from collections.abc import Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
@@ -10,15 +9,13 @@ from typing import TYPE_CHECKING, Any
 
 from catalogue import guard
 from catalogue.confirmation import consents
-from catalogue.operation import Change, Cluster, Disturbance, Operation, Values, refusal
+from catalogue.operation import Change, Cluster, Operation, Values, refusal
 from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
 from catalogue.state import Record, State
-from clients.cluster.connection import present
 from clients.prefect.client import AsyncPrefect, Prefect
 from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
-from fleet.cluster.servers import members
 from fleet.errors import InvalidRequest, MusterError, Unreachable
 from fleet.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
 from fleet.models import Machine
@@ -140,14 +137,6 @@ def assess(
     losses = guard.losses(changes, observe(settings, known, changes, own_run))
     guard.enforce(losses)
     return Request({}, losses)
-
-
-def require_spare(settings: Settings, known: Sequence[Machine], leaving: Machine) -> None:
-    """Raise InvalidRequest if the cluster needs a machine that is to leave without a drain."""
-    if asyncio.run(present(settings, members([leaving]))):  # it does without a silent one already
-        change = Disturbance(stops=("consul", "nomad"))
-        for loss in assess(settings, known, {leaving.name: change}).losses:
-            raise refusal("loss-of-member", loss=loss.text, machine=leaving.name)
 
 
 def _seen(changes: Mapping[str, Change], *, is_scheduled: bool) -> str:

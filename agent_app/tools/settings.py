@@ -5,18 +5,21 @@ from dataclasses import dataclass
 from functools import partial
 
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.models import Caller, Preview, ToolResult
+from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.model import FILLED_IN, Arguments, ToolSet, takes, tool
 from agent_app.tools.runs.flows import MakePreview
+from catalogue.confirmation import harm_of
+from catalogue.requests import title
+from catalogue.schemas import ACCEPTANCE
+from catalogue.subjects.settings import change_settings
 from clients.muster_api import MusterApi
 from fleet.editable.editing import REPOSITORY
 from fleet.editable.listing import label
 from fleet.editable.models import Change, Difference
-from fleet.messages import Text, has_message, join_and, localized, translate
+from fleet.messages import Text, has_message, localized, translate
 from fleet.settings import EDITABLE
 
-# The kind of loss of a shorter retention, and the word that the owner types to approve it.
-_BACKUPS = "backups"
 _ARGUMENTS = {
     "changes": {
         "type": "object",
@@ -26,20 +29,13 @@ _ARGUMENTS = {
     },
     "draft": {"type": "string", "pattern": "^[0-9a-f-]{36}$", "description": "Only for the page."},
     "settings": FILLED_IN,
-    "accept": FILLED_IN,
+    **ACCEPTANCE,
 }
 
 
 def _change(given: Arguments) -> Change:
     changes = {name: str(value) for name, value in given.get("changes", {}).items()}
     return Change(changes=changes, draft=given.get("draft"))
-
-
-def _title(given: Arguments, language: str) -> str:
-    labels = [label(name).to(language) for name in given.get("settings", ()) if name in EDITABLE]
-    return translate(
-        "settings-title", language, count=len(labels), names=join_and(labels, language)
-    )
 
 
 def _described(differences: Sequence[Difference], language: str) -> str:
@@ -57,27 +53,31 @@ class SettingTools(ToolSet):
 
     async def _settled(self, given: Arguments) -> Arguments:
         """Check the values, and name the settings that change, for the title and the policy."""
-        found = await self.api.preview_settings(_change(given))
-        if not found:
+        wanted = _change(given).model_dump(exclude_defaults=True)
+        exact = (await examined(self.api, change_settings, wanted)).exact
+        if not exact["settings"]:
             raise localized(ToolRefused, "settings-unchanged")
-        own = {key: value for key, value in given.items() if key != "accept"}
-        own |= {"accept": [_BACKUPS]} if any(each.deletes_backups for each in found) else {}
-        return own | {"settings": sorted(each.name for each in found)}
+        return exact
 
     async def _preview(self, given: Arguments) -> Preview:
-        return Preview.of(partial(_described, await self.api.preview_settings(_change(given))))
+        return preview_of(await examined(self.api, change_settings, given))
 
     @tool(
         takes(_ARGUMENTS),
-        lambda given: Risk.DESTRUCTIVE if "accept" in given else Risk.WRITE,
+        lambda given: harm_of(change_settings, given).risk,
+        # A secret that was removed cannot be put back from the page.
+        is_harmless=lambda given: (
+            "draft" not in given and harm_of(change_settings, given).is_harmless
+        ),
         settle=_settled,
         preview=_preview,
-        challenge=lambda given: _BACKUPS if "accept" in given else None,
-        titled=_title,
+        challenge=change_settings.challenge,
+        titled=partial(title, change_settings),
     )
     async def change_settings(self, given: Arguments, caller: Caller) -> ToolResult:
         """Change Muster's own settings. Secret ones, such as notification URLs, need the page."""
-        made = await self.api.change_settings(_change(given))
+        made = await self.api.preview_settings(_change(given))
+        await submitted(self.api, change_settings, given, caller.language)
         lines = [each.words[caller.language] for each in made]
         text = translate("settings-saved", caller.language, changes="; ".join(lines))
         return ToolResult(ok=True, text=text)

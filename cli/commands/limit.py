@@ -4,9 +4,11 @@ from typing import Annotated
 
 import typer
 
-from cli.options import AsJson
+from catalogue.subjects import alerts
+from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
-from cli.registry import known_machines, registry, settings
+from cli.own_state import change, user
+from cli.registry import registry, settings
 
 app = typer.Typer(help="Your own limits for disks, memory, heat and more.", no_args_is_help=True)
 
@@ -21,22 +23,17 @@ def set_limit(
     value: Annotated[str, typer.Argument(help="In percent, °C, hours of uptime, or a number.")],
     target: Target = "all",
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Warn from this value on. A machine's limit overrides its groups', and those the fleet's."""
-    import getpass
-    import os
-
-    from fleet.health.limits import new_limit
-    from fleet.registry import limits
-
     try:
         number = float(value.rstrip("%°Ch "))
     except ValueError:
         raise typer.BadParameter(f"{value[:80]!r} is not a number, such as 70.") from None
-    loaded, user = settings(), os.environ.get("SUDO_USER") or getpass.getuser()
-    limit = new_limit(reading, number, target, known_machines(loaded), user)
-    with registry(loaded) as opened, opened.write() as session:
-        limits.put(session, limit)
+    given = {"reading": reading, "value": number, "machine": target, "by": user()}
+    limit = change(alerts.set_limit, given, plan, yes, as_json)[0]
     text = f"The limit for {limit.reading} on {target} is {number:g}, from the next check on."
     print_result(limit, text, as_json)
 
@@ -62,10 +59,15 @@ def list_limits(as_json: AsJson = False) -> None:
 
 
 @app.command("remove")
-def remove_limit(reading: ReadingName, target: Target = "all", as_json: AsJson = False) -> None:
+def remove_limit(
+    reading: ReadingName,
+    target: Target = "all",
+    as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
+) -> None:
     """Remove a limit, so that the group's or the default applies again."""
-    from fleet.registry import limits
-
-    with registry() as opened, opened.write() as session:
-        limit = limits.remove(session, reading, target)
+    given = {"reading": reading, "machine": target}
+    limit = change(alerts.remove_limit, given, plan, yes, as_json)[0]
     print_result(limit, f"Removed the limit for {limit.reading} on {target}.", as_json)

@@ -3,15 +3,18 @@
 import sys
 from contextlib import redirect_stdout
 from datetime import UTC, datetime
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 from urllib.parse import urlsplit
 
 import typer
 
+from catalogue.subjects import machines as records
 from cli.commands import machine_install
 from cli.groups import Group
-from cli.options import AsJson, Reference, Yes
+from cli.options import AsJson, Plan, Reference, Yes
 from cli.output.render import print_json, print_result, print_table, since
+from cli.own_state import change
 from cli.registry import registry, settings, settings_for_machines
 from fleet.careful import ALLOWED, PASTED_LINE, Setting, preview
 from fleet.host.listening import is_loopback
@@ -88,8 +91,7 @@ def show_machine(
 ) -> None:
     """Show one machine with its health and its timeline: the newest thousand events."""
     from cli.output import health_text
-    from fleet.registry import events, grants, health_history, machines
-    from netboot.api import approval
+    from fleet.registry import approval, events, grants, health_history, machines
 
     loaded, now = settings(), datetime.now(UTC)
     with registry(loaded) as opened, opened.read() as session:
@@ -131,22 +133,16 @@ def label_machine(
         typer.Argument(metavar="LABEL…", help="KEY or KEY=VALUE sets a label, KEY- removes it."),
     ],
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Label a machine: `server` puts it into Ansible's group server, `rack=attic` into rack_attic.
 
     You can limit a playbook run to a group, and set group variables in the inventory.
     """
-    from fleet import groups
-    from fleet.registry import machines
-    from tasks import inventory
-
-    loaded = settings()
-    changes = groups.parse_changes(labels)
-    with registry(loaded) as opened:
-        with opened.write() as session:
-            machine = machines.label(session, reference, changes, now=datetime.now(UTC))
-        with opened.read() as session:
-            inventory.refresh(loaded, lambda: machines.listing(session))
+    given = {"machine": reference, "labels": labels}
+    machine = change(records.label_machine, given, plan, yes, as_json)
     print_result(
         machine, f"{machine.name} is in the groups: {', '.join(machine.groups) or 'none'}.", as_json
     )
@@ -187,7 +183,7 @@ def add_machine(
             help="With USER@HOST: if sshd admits only USER, give USER sudo without a password.",
         ),
     ] = False,
-    plan: Annotated[bool, typer.Option("--plan", help="With USER@HOST: only preview.")] = False,
+    plan: Plan = False,
     yes: Yes = False,
 ) -> None:
     """Add a machine: over your own SSH login, or by a command that you run on it as root.
@@ -205,34 +201,28 @@ def add_machine(
         request = Request(name, options, called, frozenset(allow or ()), allow_sudo, no_cluster)
         adopt(settings_for_machines(), request, plan=plan, yes=yes, as_json=as_json)
         return
-    if called or port or ssh_option or allow_sudo or plan:
-        raise typer.BadParameter("--name, --port, -o, --allow-sudo and --plan need USER@HOST.")
-    from fleet.groups import NO_CLUSTER
-    from fleet.registry import machines
-    from netboot.api.enrol import enrol
+    if called or port or ssh_option or allow_sudo:
+        raise typer.BadParameter("--name, --port, -o and --allow-sudo need USER@HOST.")
+    from netboot.api.enrol import enrolments
 
-    loaded = settings()
-    with registry(loaded) as opened:
-        enrolment = enrol(opened, loaded, name, careful=careful, allow=allow or ())
-        if no_cluster:
-            with opened.write() as session:
-                machines.label(
-                    session, enrolment.machine_id, {NO_CLUSTER: ""}, now=datetime.now(UTC)
-                )
-    _print_enrolment(enrolment, as_json)
+    enrolment = enrolments(loaded := settings())
+    given = {"name": name, "careful": careful, "allow": allow, "no_cluster": no_cluster}
+    _print_enrolment(enrolment(*change(records.add_machine, given, plan, yes, as_json)), as_json)
     if careful or allow:
         typer.echo(f"\n{preview(allow or (), [PASTED_LINE], joins=not no_cluster)}", err=True)
     _tell_if_unreachable(loaded.api_url, name)
 
 
 @app.command("token")
-def renew_machine_token(reference: Reference, as_json: AsJson = False) -> None:
+def renew_machine_token(
+    reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
+) -> None:
     """Create a new enrolment token for a machine and revoke its earlier ones."""
-    from netboot.api.enrol import renew_token
+    from netboot.api.enrol import enrolments
 
-    loaded = settings()
-    with registry(loaded) as opened:
-        _print_enrolment(renew_token(opened, loaded, reference), as_json)
+    enrolment = enrolments(loaded := settings())
+    made = change(records.renew_token, {"machine": reference}, plan, yes, as_json)
+    _print_enrolment(enrolment(*made), as_json)
     _tell_if_unreachable(loaded.api_url, reference)
 
 
@@ -241,20 +231,16 @@ def rename_machine(
     reference: Reference,
     name: Annotated[str, typer.Argument(help="Its new name: a hostname such as node-3.")],
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Rename a machine. The playbook then updates its hostname.
 
     A cluster member keeps its name, because the other members identify it by name.
     """
-    from fleet.registry import machines
-    from netboot.api.naming import rename
-    from tasks import inventory
-
-    loaded = settings()
-    with registry(loaded) as opened:
-        old, machine = rename(opened, reference, name)
-        with opened.read() as session:
-            inventory.refresh(loaded, lambda: machines.listing(session))
+    given = {"machine": reference, "name": name}
+    old, machine = change(records.rename_machine, given, plan, yes, as_json)
     then = f"To give it this hostname: muster ansible playbook playbook.yaml --limit {name}"
     if machine.careful and Setting.HOSTNAME not in machine.variables.get(ALLOWED, ()):
         then = "The careful mode keeps its hostname."
@@ -266,12 +252,13 @@ def readdress_machine(
     reference: Reference,
     address: Annotated[str, typer.Argument(help="Its new IP address.")],
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Change a machine's address, as after a new DHCP lease. Its host keys stay pinned."""
-    from fleet.registry import machines
-
-    with registry() as opened, opened.write() as session:
-        machine = machines.readdress(session, reference, address, now=datetime.now(UTC))
+    given = {"machine": reference, "address": address}
+    machine = change(records.set_address, given, plan, yes, as_json)
     print_result(machine, f"{machine.name} is reached at {machine.address}.", as_json)
 
 
@@ -280,22 +267,15 @@ def plan_downtime(
     reference: Reference,
     end: Annotated[bool, typer.Option("--end", help="Expect the machine to answer again.")] = False,
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Mark a manual shutdown as planned downtime, so that nobody is notified.
 
     The downtime ends when the machine is back online, or if it is still on after 15 minutes.
     """
-    import getpass
-
-    from fleet.registry import health, machines
-
-    now = datetime.now(UTC)
-    with registry() as opened, opened.write() as session:
-        if end:
-            health.end_downtime(session, reference, now=now)
-        else:
-            health.plan_downtime(session, reference, "off", by=getpass.getuser(), now=now)
-        machine = machines.get(session, reference)
+    machine = change(records.plan_downtime, {"machine": reference, "end": end}, plan, yes, as_json)
     state = "is expected to be online" if end else "counts as off on purpose until it is back"
     print_result(machine, f"{machine.name} {state}.", as_json)
 
@@ -305,13 +285,13 @@ def forget_disk(
     reference: Reference,
     disk: Annotated[str, typer.Argument(help="Its serial number, or its last name such as sdb.")],
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Confirm that you removed a disk, so that it is no longer reported as gone."""
-    from fleet.registry import health, machines
-
-    with registry() as opened, opened.write() as session:
-        health.forget_disk(session, reference, disk)
-        machine = machines.get(session, reference)
+    given = {"machine": reference, "disk": disk}
+    machine = change(records.forget_removed_disk, given, plan, yes, as_json)
     print_result(machine, f"{machine.name} no longer expects the disk {disk}.", as_json)
 
 
@@ -323,11 +303,13 @@ def retire_machine(
         bool, typer.Option("--force", help="Accept the losses that the preview names.")
     ] = False,
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
 ) -> None:
     """Retire a machine: its tokens are revoked and its name is free again.
 
     A cluster member first leaves the cluster: its jobs move, and another server takes its place.
-    The command asks if that costs the quorum or a job's last instance.
+    At a terminal, you type its name. A script needs --force if the machine stores data.
     """
 
     from catalogue.subjects import members
@@ -335,21 +317,20 @@ def retire_machine(
     from fleet.cluster import servers
     from fleet.registry import machines
 
-    loaded = settings_for_machines()
-    with registry(loaded) as opened:
-        with opened.read() as session:
-            machine = machines.get(session, reference)
-        if servers.LABEL in machine.labels:
-            with redirect_stdout(sys.stderr):
-                given = {"machine": machine.name}
-                operate(
-                    members.retire_machine, given, plan=False, yes=yes, force=force, as_json=False
-                )
-            with opened.read() as session:
-                machine = machines.get(session, machine.id)
-        else:
-            with opened.write() as session:
-                machine = machines.retire(session, machine.id, now=datetime.now(UTC))
+    with registry() as opened, opened.read() as session:
+        machine = machines.get(session, reference)
+    if servers.LABEL not in machine.labels:
+        given = {"machine": machine.name, "machine_id": machine.id}
+        machine = change(records.remove_machine, given, plan, yes, as_json, force=force)
+    else:
+        leave = partial(operate, members.retire_machine, {"machine": machine.name}, yes=yes)
+        if plan:
+            leave(plan=True, as_json=as_json)
+            return
+        with redirect_stdout(sys.stderr):
+            leave(plan=False, force=force, as_json=False)
+        with registry() as opened, opened.read() as session:
+            machine = machines.get(session, machine.id)
     print_result(machine, f"{machine.name} is retired.", as_json)
 
 

@@ -6,9 +6,11 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AsJson, Reference
+from catalogue.subjects import installations
+from cli.options import AsJson, Plan, Reference, Yes
 from cli.output.disks import disk_content, disk_size
 from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import registry, settings, settings_for_machines
 from fleet.errors import InvalidRequest
 
@@ -17,9 +19,6 @@ if TYPE_CHECKING:
     from fleet.models import DiskSelector, Grant, Machine
 
 app = typer.Typer()
-
-
-BY = "the command line"
 
 
 @app.command("approve")
@@ -45,18 +44,22 @@ def approve_machine(
         bool, typer.Option("--wipe", help="All that is on that disk may be destroyed.")
     ] = False,
     name: Annotated[str | None, typer.Option("--name", help="Call it so from now on.")] = None,
-    force: Annotated[bool, typer.Option("--force", help="Even if the cluster needs it.")] = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Even if it stores data, or the cluster needs it.")
+    ] = False,
     as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Let a PC wipe one disk and install Debian on it; with --waiting, several PCs.
 
     A waiting PC starts at once, any other at its next boot within MUSTER_GRANT_LIFE. If the disk is
     missing, removable or not the only match, the installer stops and writes nothing.
     """
-    if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, force, as_json)):
+    if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, as_json)):
         from cli.commands.machine_waiting import approve_waiting
 
-        approve_waiting(BY)
+        approve_waiting(plan=plan, yes=yes, force=force)
         return
     if waiting or reference is None:
         raise InvalidRequest(
@@ -65,15 +68,15 @@ def approve_machine(
             "`muster machine approve --waiting`.",
         )
 
-    from fleet.registry import installs
+    from fleet.registry import approval, installs
     from fleet.registry.grant_rules import health_warning, resolve_disk
-    from netboot.api import approval
 
     loaded, selector = settings_for_machines(), _selector(disk, disk_by_id, smallest_disk)
+    given = {"machine": reference, "name": name} | installations.disk_arguments(
+        selector, wipe=wipe or plan
+    )
+    machine = change(installations.approve_install, given, plan, yes, as_json, force=force)
     with registry(loaded) as opened:
-        machine = approval.approve_install(
-            opened, loaded, reference, selector, wipe=wipe, by=BY, name=name, force=force
-        )
         granted = approval.history(opened, machine.id)[0]
         status = approval.status(opened, loaded, machine.id, now=datetime.now(UTC))
         with opened.read() as session:
@@ -96,13 +99,11 @@ def approve_machine(
 
 
 @app.command("inspect")
-def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
+def inspect_machine(
+    reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
+) -> None:
     """Let a PC's next network boot report its hardware; nothing is written to its disks."""
-    from netboot.api import approval
-
-    loaded = settings()
-    with registry(loaded) as opened:
-        granted = approval.approve_inspection(opened, loaded, reference, by=BY)
+    granted = change(installations.inspect_machine, {"machine": reference}, plan, yes, as_json)
     print_result(
         granted,
         f"The next boot of {granted.machine_name} from the network reports its parts and reboots, "
@@ -114,19 +115,19 @@ def inspect_machine(reference: Reference, as_json: AsJson = False) -> None:
 
 
 @app.command("revoke")
-def revoke_grants(reference: Reference, as_json: AsJson = False) -> None:
+def revoke_grants(
+    reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
+) -> None:
     """Revoke a PC's approval to install or inspect, so that it boots its own disk.
 
     This does not stop a running installer: switch that PC off.
     """
     from fleet.registry import machines
     from fleet.states import MachineState
-    from netboot.api import approval
 
-    with registry() as opened:
-        revoked = approval.revoke(opened, reference, by=BY)
-        with opened.read() as session:
-            machine = machines.get(session, reference)
+    revoked = change(installations.revoke_grants, {"machine": reference}, plan, yes, as_json)
+    with registry() as opened, opened.read() as session:
+        machine = machines.get(session, reference)
     if as_json:
         print_json(revoked)
         return
@@ -203,8 +204,7 @@ def show_log(
     whole: Annotated[bool, typer.Option("--all", help="All lines, not only the last.")] = False,
 ) -> None:
     """Show the last lines that a PC's installer logged."""
-    from fleet.registry import machines
-    from netboot.api import approval
+    from fleet.registry import approval, machines
     from netboot.boot import log_files
 
     loaded = settings()

@@ -5,19 +5,21 @@ from datetime import UTC, datetime
 
 import typer
 
+from catalogue.subjects.installations import approve_installs
 from cli.output.disks import disk_content, disk_size
 from cli.output.render import print_table
+from cli.own_state import change
 from cli.registry import registry, settings_for_machines
 from fleet.disk_choice import DiskChoice, InstallRequest, NewPc
 from fleet.errors import InvalidName, InvalidRequest
 from fleet.models import InstallStage
 from fleet.names import check_name
-from netboot.api import approval
+from fleet.registry import approval
 
 _DISK_COLUMNS = ("model", "size", "serial or id", "what is on it", "health")
 
 
-def approve_waiting(by: str) -> None:
+def approve_waiting(*, plan: bool, yes: bool, force: bool) -> None:
     """Show the PCs that await an approval, ask for each one's disk and name, and confirm once."""
     loaded = settings_for_machines()
     with registry(loaded) as opened:
@@ -36,14 +38,15 @@ def approve_waiting(by: str) -> None:
         rows = [(pc.machine.name, name or "", *_cells(disk)) for pc, disk, name in chosen]
         typer.echo("\nEVERYTHING ON THESE DISKS IS LOST:")
         print_table(("PC", "new name", *_DISK_COLUMNS), rows)
-        typer.confirm("Erase them and install Debian?", abort=True)
         requests = [
             InstallRequest(
                 machine=pc.machine.id, disk=disk.selector, disks_seen=pc.disks_seen or "", name=name
             )
             for pc, disk, name in chosen
         ]
-        for machine in approval.approve_installs(opened, loaded, requests, by=by):
+        given = {"pcs": [each.model_dump(mode="json") for each in requests]}
+        more = {"force": force, "question": "Erase them and install Debian?"}
+        for machine in change(approve_installs, given, plan, yes, as_json=False, **more):
             typer.echo(approval.status(opened, loaded, machine.id, now=datetime.now(UTC)).said())
     typer.echo("To follow them: muster machine list")
 

@@ -5,8 +5,10 @@ from typing import Annotated, Literal
 
 import typer
 
-from cli.options import AsJson
+from catalogue.subjects.settings import change_settings
+from cli.options import AsJson, Force, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import settings
 
 app = typer.Typer(help="Show or change the settings that apply without a restart.")
@@ -39,21 +41,43 @@ def show(context: typer.Context, as_json: AsJson = False) -> None:
 
 
 @app.command("set")
-def set_setting(name: Name, value: Value = None, as_json: AsJson = False) -> None:
-    """Change a setting."""
-    _edit(name, "set", _given(value), as_json)
+def set_setting(
+    name: Name,
+    value: Value = None,
+    as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
+    force: Force = False,
+) -> None:
+    """Change a setting. Keeping fewer backups needs a confirmation, or --force in a script."""
+    _edit(name, "set", _given(value), as_json, plan=plan, yes=yes, force=force)
 
 
 @app.command("unset")
-def unset_setting(name: Name, as_json: AsJson = False) -> None:
+def unset_setting(
+    name: Name,
+    as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
+    force: Force = False,
+) -> None:
     """Restore a setting's default."""
-    _edit(name, "set", "", as_json)
+    _edit(name, "set", "", as_json, plan=plan, yes=yes, force=force)
 
 
 @app.command("add")
-def add_entry(name: Name, value: Value = None, as_json: AsJson = False) -> None:
+def add_entry(
+    name: Name,
+    value: Value = None,
+    as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
+) -> None:
     """Add a URL to notify_urls."""
-    _edit(name, "add", _given(value), as_json)
+    _edit(name, "add", _given(value), as_json, plan=plan, yes=yes)
 
 
 @app.command("remove")
@@ -61,9 +85,12 @@ def remove_entry(
     name: Name,
     number: Annotated[int, typer.Argument(help="The URL's number in `muster settings`.")],
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Remove a URL from notify_urls."""
-    _edit(name, "remove", str(number), as_json)
+    _edit(name, "remove", str(number), as_json, plan=plan, yes=yes)
 
 
 def _given(value: str | None) -> str:
@@ -75,12 +102,11 @@ def _given(value: str | None) -> str:
     return value
 
 
-def _edit(name: str, action: Literal["set", "add", "remove"], value: str, as_json: bool) -> None:
-    from fleet.backup.contents import refuse_unfinished_restore
-    from fleet.editable.editing import edit_now
+def _edit(
+    name: str, action: Literal["set", "add", "remove"], value: str, as_json: bool, **flags: bool
+) -> None:
     from fleet.editable.models import Edit
 
-    loaded = settings()
-    refuse_unfinished_restore(loaded)
-    made = edit_now(loaded, Edit.model_construct(name=name, action=action, value=value))
+    edit = Edit.model_construct(name=name, action=action, value=value)
+    made = change(change_settings, {"edit": edit}, as_json=as_json, **flags)
     print_result(made, "\n".join(e.words["en"] for e in made) or "Nothing changed.", as_json)

@@ -4,8 +4,10 @@ from typing import Annotated
 
 import typer
 
+from catalogue.subjects import alerts
 from cli.groups import Group
-from cli.options import AsJson
+from cli.options import AsJson, Plan, Yes
+from cli.own_state import change, user
 
 app = typer.Typer(cls=Group, invoke_without_command=True)
 
@@ -54,16 +56,16 @@ def dismiss(
         list[str] | None, typer.Argument(help="From `muster todo`.", show_default=False)
     ] = None,
     everything: Annotated[bool, typer.Option("--all", help="Every failed request.")] = False,
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Tick failed requests that you will not retry. An outage ends only with its cause."""
-    from cli.commands.mute import conditions_at_hand
-    from fleet.conditions import silencing
+    from cli.output.render import print_result
 
     if bool(ids) == everything:
         raise typer.BadParameter("Give either ids or --all.")
-    with conditions_at_hand() as (session, loaded, found, user):
-        done = silencing.dismiss(session, loaded, found, None if everything else ids, user)
-    for entry in done:
-        typer.echo(f"Dismissed: {entry.title}")
-    if not done:
-        typer.echo("There are no failed requests.")
+    done = change(alerts.dismiss, {"requests": ids or None, "by": user()}, plan, yes, as_json)
+    text = "\n".join(f"Dismissed: {each.title}" for each in done)
+    print_result([each.title for each in done], text or "There are no failed requests.", as_json)

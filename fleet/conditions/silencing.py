@@ -26,10 +26,10 @@ def mute(session: Session, found: Snapshot, wanted: Mute) -> None:
     mutes.put(session, wanted, found.at)
 
 
-def dismiss(
-    session: Session, settings: Settings, found: Snapshot, wanted: Collection[str] | None, by: str
+def named_requests(
+    settings: Settings, found: Snapshot, wanted: Collection[str] | None
 ) -> list[todo.Listed]:
-    """Tick the entries of failed requests, and return them. None means all.
+    """The open entries of these failed requests. None means all.
 
     Each is named by its condition's id, or by the start of its run's id. Raises InvalidRequest.
     """
@@ -44,9 +44,18 @@ def dismiss(
             key = "dismiss-condition" if name in groups else "dismiss-unknown"
             raise localized(InvalidRequest, key, name=name[:200])
         chosen |= named
+    return [each for each in entries if each in chosen]
+
+
+def dismiss(
+    session: Session, settings: Settings, found: Snapshot, wanted: Collection[str] | None, by: str
+) -> list[todo.Listed]:
+    """Tick the entries that `named_requests` finds, and return them."""
+    chosen = named_requests(settings, found, wanted)
     note = f"dismissed {found.at:%F %T}Z by {by}"
     # An entry from a clock that ran ahead can be dismissed too.
     at = max([found.at, *(each.at for each in chosen if each.at)])
     todo.update(settings.todo_file, resolves=todo.Resolution(chosen.__contains__, at, note))
-    alerts.forget(session, {key_of(findings[each]) for each in chosen})  # nothing was resolved
-    return [each for each in entries if each in chosen]
+    keys = {key_of(failed_requests([each])[0]) for each in chosen}
+    alerts.forget(session, keys)  # nothing was resolved
+    return chosen

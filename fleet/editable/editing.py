@@ -46,6 +46,13 @@ def preview(settings: Settings, change: Change) -> list[Difference]:
     return _differences(settings, _new_values(settings, _edits_of(settings, change)))
 
 
+def preview_of_storing(settings: Settings, wanted: Change | Edit) -> list[Difference]:
+    """What `apply` or `edit_now` would do. Raises InvalidRequest as they would."""
+    edits = [_pinned(settings, wanted)] if isinstance(wanted, Edit) else _edits_of(settings, wanted)
+    _refuse_repository(edits)
+    return _differences(settings, _new_values(settings, edits))
+
+
 def apply(settings: Settings, change: Change) -> list[Difference]:
     """Store all of the change or none, and use up its draft. Raises MusterError."""
     made = _store(settings, _edits_of(settings, change))
@@ -73,9 +80,13 @@ def refuse_overridden(settings: Settings, name: str) -> None:
         raise localized(InvalidRequest, "setting-overridden", label=label(name), reason=reason)
 
 
-def _store(settings: Settings, edits: Sequence[Edit]) -> list[Difference]:
+def _refuse_repository(edits: Sequence[Edit]) -> None:
     if any(each.name == REPOSITORY for each in edits):
         raise localized(InvalidRequest, "setting-repository-needs-setup")
+
+
+def _store(settings: Settings, edits: Sequence[Edit]) -> list[Difference]:
+    _refuse_repository(edits)
     with _writing(settings):
         new, stored = _new_values(settings, edits), store.read(settings.home)
         made = _differences(settings, new)

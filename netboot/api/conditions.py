@@ -4,16 +4,15 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, ConfigDict, Field
-from sqlalchemy.orm import Session
 
-from fleet.conditions import current, silencing
+from catalogue.subjects import alerts
+from fleet.conditions import current
 from fleet.conditions.model import Mute, Status
 from fleet.registry import mutes
-from fleet.remote_text import sanitize
-from fleet.schedules import parse_until
 from netboot.api.access import ForOperators
+from netboot.api.changes import By, submit
 from netboot.api.problems import documented
-from netboot.services import Services, Use, utc_now
+from netboot.services import Use, utc_now
 
 router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])
 
@@ -54,7 +53,9 @@ def show_status(
 ) -> Status:
     """What needs you, and the fleet. `machines` limits the list to the most urgent ones."""
     with services.registry.read() as session:
-        found = _snapshot(services, session)
+        found = current.snapshot(
+            session, services.settings, utc_now(), started_at=services.started_at
+        )
         return current.status(session, services.settings, found, language, machines)
 
 
@@ -66,32 +67,21 @@ def list_mutes(services: Use) -> list[Mute]:
 
 
 @router.post("/mutes", responses=documented(400, *_ALWAYS))
-def mute(body: MuteRequest, services: Use) -> Mute:
+def mute(body: MuteRequest, services: Use, by: By) -> Mute:
     """Keep a machine's conditions, a kind or one condition out of the status and notifications."""
-    until = parse_until(body.until, utc_now().astimezone(services.settings.zone))
-    wanted = Mute(target=body.target, until=until, by=sanitize(body.by))
-    with services.registry.write() as session:
-        silencing.mute(session, _snapshot(services, session), wanted)
-    return wanted
+    return submit(services, by, alerts.mute, body.model_dump()).value
 
 
 @router.delete("/mutes", status_code=204, responses=documented(*_ALWAYS))
 def unmute(
-    target: Annotated[str, Query(max_length=_MAX_NAME, pattern=_PRINTABLE)], services: Use
+    target: Annotated[str, Query(max_length=_MAX_NAME, pattern=_PRINTABLE)], services: Use, by: By
 ) -> None:
     """End a mute, if there is one."""
-    with services.registry.write() as session:
-        mutes.remove(session, target)
+    submit(services, by, alerts.unmute, {"targets": [target]})
 
 
 @router.post("/dismissals", responses=documented(400, *_ALWAYS))
-def dismiss(body: Dismissal, services: Use) -> list[str]:
+def dismiss(body: Dismissal, services: Use, by: By) -> list[str]:
     """Tick failed requests in TODO.md; returns their entries' titles."""
-    with services.registry.write() as session:
-        found = _snapshot(services, session)
-        done = silencing.dismiss(session, services.settings, found, body.ids, sanitize(body.by))
-    return [each.title for each in done]
-
-
-def _snapshot(services: Services, session: Session) -> current.Snapshot:
-    return current.snapshot(session, services.settings, utc_now(), started_at=services.started_at)
+    done = submit(services, by, alerts.dismiss, {"requests": body.ids, "by": body.by})
+    return [each.title for each in done.value]

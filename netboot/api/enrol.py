@@ -1,20 +1,14 @@
-"""Enrol a machine: add it to the registry, create its token and the command to run on it.
+"""The command that enrols a machine."""
 
-Both `POST /api/v1/machines` and `muster machine add` use this module.
-"""
-
-from collections.abc import Collection
+from collections.abc import Callable
 from datetime import UTC, datetime
 
 from pydantic import BaseModel
 
-from fleet.careful import Setting
-from fleet.errors import IllegalTransition
-from fleet.models import example
-from fleet.registry import adoption, machines, tokens
+from fleet.models import Machine, example
+from fleet.registry import approval, machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
-from fleet.states import MachineState
 from netboot.first_boot.installer import enrolling
 
 
@@ -33,43 +27,27 @@ class Enrolment(BaseModel, frozen=True):
     command: str
 
 
-def enrol(
-    registry: Registry,
-    settings: Settings,
-    name: str,
-    *,
-    careful: bool = False,
-    allow: Collection[Setting] = (),
-) -> Enrolment:
-    """Add a machine called `name`. `allow` implies the careful mode, and names its exceptions.
+def enrolments(settings: Settings) -> Callable[[Machine, str], Enrolment]:
+    """A function from a machine and its new token to the enrolment.
 
-    Raises InvalidName, NameTaken, SetupFailed (no usable URL).
+    Call it before the token is made: it raises SetupFailed without a usable URL.
     """
     command = enrolling(settings)
-    now = datetime.now(UTC)
+    return lambda machine, token: Enrolment(
+        machine_id=machine.id, token=token, command=command(token, careful=machine.careful)
+    )
+
+
+def enrol(registry: Registry, settings: Settings, name: str) -> Enrolment:
+    """Add a machine of the laboratory. Raises InvalidName, NameTaken or SetupFailed."""
+    enrolment = enrolments(settings)
     with registry.write() as session:
-        machine = machines.add(session, name, now=now)
-        if careful or allow:
-            machine = adoption.make_careful(session, machine.id, allow)
-        token = tokens.mint(session, machine, now=now, life=settings.token_life)
-    line = command(token, careful=machine.careful)
-    return Enrolment(machine_id=machine.id, token=token, command=line)
+        machine = machines.add(session, name, now=datetime.now(UTC))
+        return enrolment(*approval.new_token(session, settings, machine.id))
 
 
 def renew_token(registry: Registry, settings: Settings, reference: str) -> Enrolment:
-    """Create a new enrolment token for a machine (id or name) and revoke its earlier ones.
-
-    Raises UnknownMachine, IllegalTransition (retired), SetupFailed (no usable URL).
-    """
-    command = enrolling(settings)
-    now = datetime.now(UTC)
+    """Create a new token for a machine of the laboratory. Raises MusterError."""
+    enrolment = enrolments(settings)
     with registry.write() as session:
-        machine = machines.get(session, reference)
-        if machine.state is MachineState.RETIRED:
-            raise IllegalTransition(
-                f"Machine {machine.name} is retired and cannot be enrolled.",
-                remedy=f"Add a new machine instead: muster machine add {machine.name}",
-            )
-        token = tokens.mint(session, machine, now=now, life=settings.token_life)
-    line = command(token, careful=machine.careful)
-    return Enrolment(machine_id=machine.id, token=token, command=line)
+        return enrolment(*approval.new_token(session, settings, reference))

@@ -7,17 +7,19 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel, Field, StrictBool
 from starlette.responses import PlainTextResponse
 
+from catalogue.subjects import installations
+from catalogue.subjects import machines as records
 from fleet.careful import Setting
 from fleet.hardware import Hardware
 from fleet.host.inventory_groups import with_inventory_groups
 from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine, example
 from fleet.names import RFC1123_LABEL
-from fleet.registry import events, grants, installs, machines
+from fleet.registry import approval, events, grants, installs, machines
 from fleet.states import MachineState
 from fleet.web.pages import link_next_page
-from netboot.api import approval, enrol, naming
 from netboot.api.access import ForOperators
-from netboot.api.enrol import Enrolment
+from netboot.api.changes import By, submit
+from netboot.api.enrol import Enrolment, enrolments
 from netboot.api.problems import documented
 from netboot.boot import log_files
 from netboot.services import REFERENCE, MachineReference, Use, utc_now
@@ -53,7 +55,7 @@ class MachineToAdd(NewMachine):
 
 class Approval(BaseModel, extra="forbid"):
     """`disk` names the only disk that may be wiped, and requires `wipe` to be true. Without `disk`,
-    no disk is written. `name` renames the machine. `force` accepts a loss of the quorum or a job.
+    no disk is written. `name` renames the machine. `force` accepts losing quorum, jobs or data.
     With `disks_seen` from the list of new PCs, it is refused if the disks have changed since.
     """
 
@@ -102,11 +104,10 @@ def list_machines(
 
 
 @router.post("", status_code=201, responses=documented(400, 409, 503, *_ALWAYS))
-def add_machine(body: MachineToAdd, services: Use) -> Enrolment:
+def add_machine(body: MachineToAdd, services: Use, by: By) -> Enrolment:
     """Add a machine and create its enrolment token. The token is shown only once."""
-    return enrol.enrol(
-        services.registry, services.settings, body.name, careful=body.careful, allow=body.allow
-    )
+    enrolment = enrolments(services.settings)
+    return enrolment(*submit(services, by, records.add_machine, body.model_dump(mode="json")).value)
 
 
 @router.get("/{machine}", responses=documented(404, *_ALWAYS))
@@ -140,40 +141,30 @@ def show_timeline(
 
 @router.post("/{machine}/approve", responses=documented(400, 404, 409, *_ALWAYS))
 def approve_machine(
-    machine: MachineReference, services: Use, body: Approval | None = None
+    machine: MachineReference, services: Use, by: By, body: Approval | None = None
 ) -> Machine:
     """Approve a machine for installation if the body names a disk, else for enrolment.
 
     An approval to install is valid for one network boot, within MUSTER_GRANT_LIFE.
     """
     asked = body or Approval()
+    given = {"machine": machine, "name": asked.name, "disks_seen": asked.disks_seen}
     if asked.disk is None:
-        return approval.approve(services.registry, machine, name=asked.name)
-    return approval.approve_install(
-        services.registry,
-        services.settings,
-        machine,
-        asked.disk,
-        wipe=asked.wipe,
-        force=asked.force,
-        disks_seen=asked.disks_seen,
-        name=asked.name,
-        by="an operator of the API",
-    )
+        return submit(services, by, installations.approve_enrolment, given).value
+    given |= installations.disk_arguments(asked.disk, wipe=asked.wipe)
+    return submit(services, by, installations.approve_install, given, force=asked.force).value
 
 
 @router.post("/{machine}/inspect", status_code=201, responses=documented(404, 409, *_ALWAYS))
-def inspect_machine(machine: MachineReference, services: Use) -> Grant:
+def inspect_machine(machine: MachineReference, services: Use, by: By) -> Grant:
     """Let the machine's next network boot report its hardware without writing to any disk."""
-    return approval.approve_inspection(
-        services.registry, services.settings, machine, by="an operator of the API"
-    )
+    return submit(services, by, installations.inspect_machine, {"machine": machine}).value
 
 
 @router.post("/{machine}/revoke", responses=documented(404, 409, *_ALWAYS))
-def revoke_grants(machine: MachineReference, services: Use) -> list[Grant]:
+def revoke_grants(machine: MachineReference, services: Use, by: By) -> list[Grant]:
     """Revoke the machine's open boot grants and return them."""
-    return approval.revoke(services.registry, machine, by="an operator of the API")
+    return submit(services, by, installations.revoke_grants, {"machine": machine}).value
 
 
 @router.get("/{machine}/grants", responses=documented(404, *_ALWAYS))
@@ -236,21 +227,22 @@ def show_inspection(machine: MachineReference, services: Use) -> Inspected:
 
 
 @router.post("/{machine}/rename", responses=documented(400, 404, 409, *_ALWAYS))
-def rename_machine(machine: MachineReference, body: NewMachine, services: Use) -> Machine:
+def rename_machine(machine: MachineReference, body: NewMachine, services: Use, by: By) -> Machine:
     """Rename a machine that is not in the cluster. The next playbook run sets its hostname."""
-    return naming.rename(services.registry, machine, body.name)[1]
+    given = {"machine": machine, "name": body.name}
+    return submit(services, by, records.rename_machine, given).value[1]
 
 
 @router.post("/{machine}/retire", responses=documented(404, 409, *_ALWAYS))
-def retire_machine(machine: MachineReference, services: Use, force: bool = False) -> Machine:
-    """Revoke a machine's tokens and free its name. One that the cluster needs takes `force`."""
-    if not force:
-        approval.guard_departure(services.registry, services.settings, machine)
-    with services.registry.write() as session:
-        return machines.retire(session, machine, now=utc_now())
+def retire_machine(
+    machine: MachineReference, services: Use, by: By, force: bool = False
+) -> Machine:
+    """Revoke a machine's tokens and free its name. Losing quorum, jobs or data takes `force`."""
+    return submit(services, by, records.remove_machine, {"machine": machine}, force=force).value
 
 
 @router.post("/{machine}/token", status_code=201, responses=documented(404, 409, 503, *_ALWAYS))
-def renew_token(machine: MachineReference, services: Use) -> Enrolment:
+def renew_token(machine: MachineReference, services: Use, by: By) -> Enrolment:
     """Create a new enrolment token for a machine and revoke its earlier ones."""
-    return enrol.renew_token(services.registry, services.settings, machine)
+    enrolment = enrolments(services.settings)
+    return enrolment(*submit(services, by, records.renew_token, {"machine": machine}).value)

@@ -5,10 +5,12 @@ from typing import Annotated, Literal
 from fastapi import APIRouter
 from pydantic import BaseModel, Field
 
+from catalogue.subjects.installations import approve_installs
 from fleet.disk_choice import InstallRequest, NewPc
 from fleet.models import Machine, example
-from netboot.api import approval
+from fleet.registry import approval
 from netboot.api.access import ForOperators
+from netboot.api.changes import By, submit
 from netboot.api.problems import documented
 from netboot.services import Use, utc_now
 
@@ -43,8 +45,6 @@ def list_new_pcs(services: Use) -> list[NewPc]:
 
 
 @router.post("/approve", responses=documented(400, 404, 409, *_ALWAYS))
-def approve_new_pcs(body: Approvals, services: Use) -> list[Machine]:
+def approve_new_pcs(body: Approvals, services: Use, by: By, force: bool = False) -> list[Machine]:
     """Approve all of these installations, or none. A PC whose disks have changed is refused."""
-    return approval.approve_installs(
-        services.registry, services.settings, body.pcs, by="an operator of the API"
-    )
+    return submit(services, by, approve_installs, body.model_dump(mode="json"), force=force).value

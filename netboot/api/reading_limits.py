@@ -5,11 +5,11 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, ConfigDict, Field
 
-from fleet.health.limits import ALL, Limit, new_limit
-from fleet.host.inventory_groups import with_inventory_groups
-from fleet.registry import limits, machines
-from fleet.remote_text import sanitize
+from catalogue.subjects import alerts
+from fleet.health.limits import ALL, Limit
+from fleet.registry import limits
 from netboot.api.access import ForOperators
+from netboot.api.changes import By, submit
 from netboot.api.conditions import Name
 from netboot.api.problems import documented
 from netboot.services import Use
@@ -41,21 +41,16 @@ def list_limits(services: Use) -> list[Limit]:
 
 
 @router.post("", responses=documented(400, 404, *_ALWAYS))
-def set_limit(body: LimitRequest, services: Use) -> Limit:
+def set_limit(body: LimitRequest, services: Use, by: By) -> Limit:
     """Set a limit. It applies from the next health check on."""
-    with services.registry.read() as session:
-        fleet = machines.listing(session)
-    fleet = with_inventory_groups(services.settings, fleet)
-    limit = new_limit(body.reading, body.value, body.target, fleet, sanitize(body.by))
-    with services.registry.write() as session:
-        limits.put(session, limit)
-    return limit
+    given = body.model_dump() | {"machine": body.target}
+    return submit(services, by, alerts.set_limit, given).value[0]
 
 
 @router.delete("", responses=documented(*_ALWAYS))
 def remove_limit(
-    reading: Annotated[Name, Query()], services: Use, target: Annotated[Name, Query()] = ALL
+    reading: Annotated[Name, Query()], services: Use, by: By, target: Annotated[Name, Query()] = ALL
 ) -> Limit:
     """Remove a limit, and return it."""
-    with services.registry.write() as session:
-        return limits.remove(session, reading, target)
+    given = {"reading": reading, "machine": target}
+    return submit(services, by, alerts.remove_limit, given).value[0]

@@ -4,10 +4,12 @@ from typing import Annotated
 
 from fastapi import APIRouter, Body
 
+from catalogue.subjects import settings
 from fleet.editable import editing
 from fleet.editable.listing import listing
 from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
 from netboot.api.access import ForOperators
+from netboot.api.changes import By, submit
 from netboot.api.problems import documented
 from netboot.services import Use
 
@@ -40,6 +42,8 @@ def preview_settings(change: NewValues, services: Use) -> list[Difference]:
 
 
 @router.post("", responses=_WITH_BODY)
-def change_settings(change: NewValues, services: Use) -> list[Difference]:
-    """Change settings, all or none. They apply at once, in all of Muster's processes."""
-    return editing.apply(services.settings, change)
+def change_settings(
+    change: NewValues, services: Use, by: By, force: bool = False
+) -> list[Difference]:
+    """Change settings, all or none. They apply at once. Keeping fewer backups takes `force`."""
+    return submit(services, by, settings.change_settings, change.model_dump(), force=force).value

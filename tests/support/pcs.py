@@ -26,7 +26,7 @@ from cli.up.migrate_registry import make_registry
 from fleet.errors import MusterError
 from fleet.host import processes, qmp
 from fleet.models import DiskSelector, Event, Machine
-from fleet.registry import events, installs, machines
+from fleet.registry import approval, events, installs, machines
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import CHECKOUT, Settings
 from lab import network, pc, pxe
@@ -35,7 +35,6 @@ from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import PcRecord, load_pc, save_pc
 from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
-from netboot.api import approval
 from tasks.assets.asset_pins import accept
 from tasks.assets.netboot_build import build_assets, find_unpinned
 from tasks.assets.udebs import UnpinnedPackages
@@ -115,16 +114,16 @@ class PcStand:
     def allow_inspection(self, name: str) -> None:
         found = self.machine(name)
         assert found is not None
-        approval.approve_inspection(self.registry, self.settings, found.id, by="the test")
+        with self.registry.write() as session:
+            approval.approve_inspection(session, self.settings, found.id, by="the test")
 
     def allow_install(self, name: str, serial: str) -> None:
         """Grant an installation on the disk of this serial, as `machine approve` does."""
         found = self.machine(name)
         assert found is not None
         selector = DiskSelector(by="serial", value=serial)
-        approval.approve_install(
-            self.registry, self.settings, found.id, selector, wipe=True, by="the test"
-        )
+        with self.registry.write() as session:
+            approval.approve_install(session, self.settings, found.id, selector, by="the test")
 
     def serial(self, name: str) -> str:
         """The PC's serial output, without the cursor movements that a BIOS puts into words."""

@@ -3,18 +3,19 @@
 from dataclasses import dataclass
 
 from agent_app.models import Caller, Risk, ToolResult
+from agent_app.tools.machines.operations import submitted
 from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
+from catalogue.subjects import alerts
 from clients.muster_api import MusterApi
 from fleet.health.limits import ALL, new_limit, reading_named
 from fleet.health.readings import LIMITED, Reading
-from fleet.messages import Text, translate, word_list
+from fleet.messages import translate, word_list
 
 _WHICH = {
     "reading": {"type": "string", "maxLength": 63, "description": ", ".join(LIMITED)},
     "machine": MACHINE | {"description": "Machines or groups, with commas. Default: all"},
     "machines": FILLED_IN,
 }
-_UNITS = {"percent": " %", "celsius": " °C", "hours": " h"}
 
 
 def _reading(given: Arguments) -> Reading:
@@ -24,15 +25,8 @@ def _reading(given: Arguments) -> Reading:
 
 
 def _sentence(key: str, given: Arguments, language: str) -> str:
-    reading = _reading(given)
-    return translate(
-        key,
-        language,
-        reading=Text("query-label", attribute=reading.name),
-        value=f"{given.get('value', 0):g}{_UNITS.get(reading.unit, '')}",
-        side="high" if reading.sign > 0 else "low",
-        target=Text("titles-all-machines") if given["machine"] == ALL else given["machine"],
-    )
+    words = alerts.limit_words({**given, "reading": _reading(given).name})
+    return translate(key, language, **words)
 
 
 @dataclass(frozen=True)
@@ -56,7 +50,7 @@ class LimitTools(ToolSet):
         """List the limits that the owner has set for readings."""
         limits = [each.model_dump(exclude={"by"}) for each in await self.api.limits()]
         lines = [
-            _sentence("limits-line", each | {"machine": each["target"]}, caller.language)
+            _sentence("operation-set-limit", each | {"machine": each["target"]}, caller.language)
             for each in limits
         ]
         text = "\n".join(f"- {each}" for each in lines) or translate("limits-none", caller.language)
@@ -66,22 +60,26 @@ class LimitTools(ToolSet):
         takes(_WHICH | {"value": {"type": "number"}}, "reading", "value"),
         Risk.WRITE,
         settle=_settled,
-        titled=lambda given, language: _sentence("limits-line", given, language),
+        is_harmless=lambda _: alerts.set_limit.is_harmless,
+        titled=lambda given, language: _sentence("operation-set-limit", given, language),
     )
     async def set_limit(self, given: Arguments, caller: Caller) -> ToolResult:
         """Warn the owner when a reading reaches a value, in percent, °C or as a count."""
-        for target in given["machine"].split(","):
-            await self.api.set_limit(given["reading"], given["value"], target, caller.requester)
+        limit = {name: given[name] for name in ("reading", "value", "machine")}
+        await submitted(
+            self.api, alerts.set_limit, limit | {"by": caller.requester}, caller.language
+        )
         return ToolResult(ok=True, text=_sentence("limits-set", given, caller.language))
 
     @tool(
         takes(_WHICH, "reading"),
         Risk.WRITE,
         settle=_settled,
-        titled=lambda given, language: _sentence("limits-remove", given, language),
+        is_harmless=lambda _: alerts.remove_limit.is_harmless,
+        titled=lambda given, language: _sentence("operation-remove-limit", given, language),
     )
     async def remove_limit(self, given: Arguments, caller: Caller) -> ToolResult:
         """Remove one of the owner's limits, so that the default applies again."""
-        for target in given["machine"].split(","):
-            await self.api.remove_limit(given["reading"], target)
+        limit = {name: given[name] for name in ("reading", "machine")}
+        await submitted(self.api, alerts.remove_limit, limit, caller.language)
         return ToolResult(ok=True, text=_sentence("limits-removed", given, caller.language))

@@ -12,7 +12,9 @@ from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
 from agent_app.tools.machines.conditions import covers
+from agent_app.tools.machines.operations import submitted
 from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
+from catalogue.subjects import alerts
 from clients.muster_api import MusterApi
 from fleet.conditions.finding import id_of
 from fleet.conditions.model import Condition
@@ -66,6 +68,7 @@ class SilencingTools(ToolSet):
     @tool(
         takes(_REQUESTS),
         Risk.WRITE,
+        is_harmless=lambda _: alerts.dismiss.is_harmless,
         settle=_requests,
         preview=_preview,
         titled=lambda given, language: _title("dismiss", given.get("requests", ()), language),
@@ -91,6 +94,7 @@ class SilencingTools(ToolSet):
     @tool(
         takes(_WHICH | {"until": _UNTIL}),
         Risk.WRITE,
+        is_harmless=lambda _: alerts.mute.is_harmless,
         settle=_to_mute,
         titled=lambda given, language: _title(
             "mute", [_target(given)], language, until=given.get("until", "")
@@ -122,13 +126,13 @@ class SilencingTools(ToolSet):
     @tool(
         takes(_WHICH | {"targets": FILLED_IN}),
         Risk.WRITE,
+        is_harmless=lambda _: alerts.unmute.is_harmless,
         settle=_to_unmute,
         titled=lambda given, language: _title("unmute", given.get("targets", ()), language),
     )
     async def unmute(self, given: Arguments, caller: Caller) -> ToolResult:
         """End the mutes of a machine or a condition, or else all mutes."""
-        for target in given["targets"]:
-            await self.api.unmute(target)
+        await submitted(self.api, alerts.unmute, {"targets": given["targets"]}, caller.language)
         return _result("unmute", given["targets"], caller)
 
     async def _find(self, words: str, machine: str | None, *, muted: bool = False) -> Condition:
@@ -170,7 +174,7 @@ def _text(key: str, names: Iterable[str], language: str, **values: str) -> str:
 
 
 def _title(name: str, names: Iterable[str], language: str, **values: str) -> str:
-    return _text(f"silencing-title-{name}", names, language, **values)
+    return _text(f"operation-{name}", names, language, **values)
 
 
 def _result(name: str, names: Iterable[str], caller: Caller, **values: str) -> ToolResult:

@@ -1,8 +1,8 @@
 """Tools to list, inspect, install and diagnose PCs that boot from the network."""
 
-import asyncio
 import re
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from pydantic import ValidationError
@@ -10,15 +10,16 @@ from pydantic import ValidationError
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
-    inspection_plan,
     inspection_text,
-    install_plan,
     waiting_text,
 )
-from catalogue.requests import require_spare
+from catalogue.requests import title
+from catalogue.schemas import ACCEPTANCE
+from catalogue.subjects import installations
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.disk_choice import fingerprint
 from fleet.errors import MusterError
@@ -55,12 +56,13 @@ _INSTALLATION = _THIS_PC | {
 
 class InstallationTools(ToolSet):
     def __init__(self, api: MusterApi, settings: Settings) -> None:
-        self._api, self._settings = api, settings
+        self._api = api
         self._minutes = settings.grant_life // 60
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = check_has_booted(await self._meant(given))
-        return {**given, "machine": machine.name, "machine_id": machine.id}
+        named = {"machine": machine.id}
+        return (await examined(self._api, installations.inspect_machine, named)).exact
 
     async def _settle_install(self, given: Arguments) -> Arguments:
         machine = check_has_booted(await self._meant(given))
@@ -68,25 +70,17 @@ class InstallationTools(ToolSet):
         selector = settled_disk(machine.name, given["disk"], given.get("disk_by"), facts)
         if (name := given.get("name")) is not None:
             check_name(name)
-        await asyncio.to_thread(require_spare, self._settings, await self._api.machines(), machine)
         chosen = {"disk": selector.value or SMALLEST, "disk_by": selector.by}
         if facts is not None:
             chosen["disks_seen"] = same_disks(machine.name, given, fingerprint(facts))
-        return {**given, "machine": machine.name, "machine_id": machine.id} | chosen
+        named = {**given, "machine": machine.name, "machine_id": machine.id} | chosen
+        return (await examined(self._api, installations.approve_install, named)).exact
 
     async def _preview_inspection(self, given: Arguments) -> Preview:
-        machine = await self._meant(given)
-        return Preview.of(lambda language: inspection_plan(machine, self._minutes, language))
+        return preview_of(await examined(self._api, installations.inspect_machine, given))
 
     async def _preview_install(self, given: Arguments) -> Preview:
-        machine = await self._meant(given)
-        facts = (await self._api.inspection(machine.id)).facts
-        selector = settled_disk(machine.name, given["disk"], given["disk_by"], facts)
-        name = given.get("name")
-        minutes = None if (await self._api.install_status(machine.id)).is_waiting else self._minutes
-        return Preview.of(
-            lambda language: install_plan(machine, selector, facts, minutes, name, language)
-        )
+        return preview_of(await examined(self._api, installations.approve_install, given))
 
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()
@@ -129,7 +123,13 @@ class InstallationTools(ToolSet):
             text = f"{one_line(status.said(caller.language), 600)}\n{text}"
         return ToolResult(ok=True, text=text, data=found.model_dump(mode="json"), untrusted=True)
 
-    @tool(takes(_THIS_PC, "machine"), Risk.WRITE, settle=_settle, preview=_preview_inspection)
+    @tool(
+        takes(_THIS_PC, "machine"),
+        Risk.WRITE,
+        settle=_settle,
+        preview=_preview_inspection,
+        titled=partial(title, installations.inspect_machine),
+    )
     async def inspect_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Let a PC's next boot from the network report its parts. Nothing is written to its
         disks.
@@ -145,25 +145,20 @@ class InstallationTools(ToolSet):
         )
 
     @tool(
-        takes(_INSTALLATION, "machine"),
+        takes(_INSTALLATION | ACCEPTANCE, "machine"),
         Risk.DESTRUCTIVE,
         challenge=lambda given: given["machine"],
         settle=_settle_install,
         preview=_preview_install,
+        titled=partial(title, installations.approve_install),
     )
     async def approve_install(self, given: Arguments, caller: Caller) -> ToolResult:
         """Install Debian on a PC at its next boot from the network. Everything on the disk is lost.
         `name` is the machine's new name.
         """
-        machine = await self._meant(given)
-        disk = DiskSelector(
-            by=given["disk_by"], value="" if given["disk_by"] == SMALLEST else given["disk"]
-        )
-        approved = await self._api.approve_install(
-            machine.id, disk, name=given.get("name"), disks_seen=given.get("disks_seen")
-        )
-        text = (await self._api.install_status(machine.id)).said(caller.language)
-        return ToolResult(ok=True, text=text, data={"machine": approved.name})
+        await submitted(self._api, installations.approve_install, given, caller.language)
+        text = (await self._api.install_status(given["machine_id"])).said(caller.language)
+        return ToolResult(ok=True, text=text, data={"machine": given.get("name", given["machine"])})
 
 
 def same_disks(name: str, given: Arguments, now: str) -> str:

@@ -3,15 +3,17 @@
 from collections.abc import Sequence
 
 from agent_app.errors import ToolFailed
-from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.tools.machines.operations import OperationTools, preview_of
+from agent_app.models import Caller, Origin, Preview, Risk, ToolResult
+from agent_app.tools.machines.operations import OperationTools, preview_of, submitted
 from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
-from agent_app.tools.provisioning.installation_text import pc_line
+from catalogue.requests import Request
 from catalogue.schemas import ACCEPTANCE
+from catalogue.subjects.machines import remove_machine
 from catalogue.subjects.members import retire_machine
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
+from fleet.install_plans import pc_line
 from fleet.messages import localized, translate
 from fleet.models import Machine
 from fleet.names import check_name
@@ -33,11 +35,14 @@ class MemberTools(ToolSet):
 
     async def _settle(self, given: Arguments) -> Arguments:
         machine = await self._meant(given)
-        request = await self._operations.examine(retire_machine, {"machine": machine.name})
-        return {**request.exact, "machine_id": machine.id}
+        return {**(await self._examine(machine)).exact, "machine_id": machine.id}
 
     async def _preview(self, given: Arguments) -> Preview:
-        return preview_of(await self._operations.examine(retire_machine, given))
+        return preview_of(await self._examine(await self._meant(given)))
+
+    async def _examine(self, machine: Machine) -> Request:
+        entry = retire_machine if servers.LABEL in machine.labels else remove_machine
+        return await self._operations.examine(entry, {"machine": machine.name})
 
     async def _meant(self, given: Arguments) -> Machine:
         known = await self._api.machines()
@@ -55,21 +60,22 @@ class MemberTools(ToolSet):
     @tool(
         takes({"name": {**MACHINE, "maxLength": 63}, "careful": _CAREFUL}, "name"),
         Risk.WRITE,
-        titled=titled("member-add-title"),
+        titled=titled("operation-add-machine"),
         settle=_settle_name,
     )
     async def add_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Make a name known for a machine that runs Debian already."""
         name = (await self._api.add(given["name"], careful=given.get("careful", False))).name
         # The reply names a command instead of the token, which no conversation may hold.
-        text = translate("member-added", caller.language, name=name)
+        key = "state-added" if caller.origin is Origin.PAGE else "member-added"
+        text = translate(key, caller.language, name=name)
         return ToolResult(ok=True, text=text, data={"machine": name})
 
     @tool(
         takes(THIS_MACHINE | ACCEPTANCE, "machine"),
         Risk.DESTRUCTIVE,
         challenge=lambda given: given["machine"],
-        titled=titled("member-remove-title"),
+        titled=titled("operation-remove-machine"),
         settle=_settle,
         preview=_preview,
     )
@@ -78,7 +84,7 @@ class MemberTools(ToolSet):
         machine = await self._meant(given)
         if servers.LABEL in machine.labels:
             return await self._operations.tool(retire_machine).run(given, caller)
-        await self._api.retire(machine.id)
+        await submitted(self._api, remove_machine, given, caller.language)
         text = translate("member-removed", caller.language, machine=machine.name)
         return ToolResult(ok=True, text=text)
 

@@ -1,18 +1,21 @@
 """The tool that approves the installation of several new PCs with one confirmation."""
 
-import asyncio
 from collections.abc import Sequence
+from functools import partial
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.model import FILLED_IN, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.provisioning.installation import DISKS_SEEN, resolve_machine, same_disks
-from agent_app.tools.provisioning.installation_text import installs_plan
-from catalogue.requests import require_spare
+from catalogue.requests import title
+from catalogue.schemas import ACCEPTANCE
+from catalogue.subjects.installations import approve_installs
 from clients.muster_api import MusterApi
 from fleet.disk_choice import DiskChoice, InstallRequest, NewPc
-from fleet.messages import LANGUAGES, localized, translate
+from fleet.install_plans import installs_plan
+from fleet.messages import LANGUAGES, localized
 from fleet.models import Machine
 from fleet.names import check_name
 from fleet.settings import Settings
@@ -27,14 +30,14 @@ _PC = THIS_MACHINE | {
 _PCS = {"type": "array", "minItems": 1, "maxItems": 50, "items": takes(_PC, "machine", "disk")}
 
 
-def _challenge(given: Arguments) -> str:
-    first, *others = given["pcs"]
-    return f"{len(given['pcs'])} PCs" if others else first["machine"]
-
-
-def _title(given: Arguments, language: str) -> str:
-    pcs = given["pcs"]
-    return translate("installs-title", language, count=len(pcs), machines=pcs[0]["machine"])
+def _for_entry(chosen: Sequence[Chosen]) -> dict[str, object]:
+    requests = (
+        InstallRequest(
+            machine=pc.machine.id, disk=choice.selector, disks_seen=pc.disks_seen or "", name=name
+        )
+        for pc, choice, name in chosen
+    )
+    return {"pcs": [each.model_dump(mode="json") for each in requests]}
 
 
 class NewPcTools(ToolSet):
@@ -48,8 +51,7 @@ class NewPcTools(ToolSet):
         longest = max(len(installs_plan(chosen, 1000, each).encode()) for each in LANGUAGES)
         if longest > self._settings.tool_output_limit:
             raise localized(ToolRefused, "installs-too-many", count=len(chosen))
-        for pc, _, _ in chosen:
-            await asyncio.to_thread(require_spare, self._settings, known, pc.machine)
+        request = await examined(self._api, approve_installs, _for_entry(chosen))
         pcs = [
             {
                 "machine": pc.machine.name,
@@ -60,39 +62,33 @@ class NewPcTools(ToolSet):
             | ({"name": name} if name else {})
             for pc, choice, name in chosen
         ]
-        # The policy reads the machines of a call from `machines`.
-        return {"pcs": pcs, "machines": [pc["machine"] for pc in pcs]}
+        return request.exact | {"pcs": pcs}
 
     async def _chosen(self, given: Arguments) -> list[Chosen]:
         return choose(given["pcs"], await self._api.machines(), await self._api.new_pcs())
 
     async def _preview(self, given: Arguments) -> Preview:
-        chosen, minutes = await self._chosen(given), self._settings.grant_life // 60
-        return Preview.of(lambda language: installs_plan(chosen, minutes, language))
+        return preview_of(
+            await examined(self._api, approve_installs, _for_entry(await self._chosen(given)))
+        )
 
     @tool(
-        takes({"pcs": _PCS, "machines": FILLED_IN}, "pcs"),
+        takes({"pcs": _PCS, "machines": FILLED_IN} | ACCEPTANCE, "pcs"),
         Risk.DESTRUCTIVE,
-        challenge=_challenge,
-        titled=_title,
+        challenge=approve_installs.challenge,
+        titled=partial(title, approve_installs),
         settle=_settle,
         preview=_preview,
     )
     async def approve_installs(self, given: Arguments, caller: Caller) -> ToolResult:
         """Install Debian on several new PCs. Everything on each named disk is lost."""
-        approved = await self._api.approve_installs(
-            [
-                InstallRequest(
-                    machine=pc.machine.id,
-                    disk=choice.selector,
-                    disks_seen=pc.disks_seen or "",
-                    name=name,
-                )
-                for pc, choice, name in await self._chosen(given)
-            ]
+        chosen = await self._chosen(given)
+        await submitted(
+            self._api, approve_installs, {**given, **_for_entry(chosen)}, caller.language
         )
-        lines = [(await self._api.install_status(m.id)).said(caller.language) for m in approved]
-        data = {"machines": [machine.name for machine in approved]}
+        statuses = [await self._api.install_status(pc.machine.id) for pc, _, _ in chosen]
+        lines = [each.said(caller.language) for each in statuses]
+        data = {"machines": [name or pc.machine.name for pc, _, name in chosen]}
         return ToolResult(ok=True, text="\n".join(lines), data=data)
 
 

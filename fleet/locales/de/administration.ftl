@@ -9,6 +9,7 @@ admin-title-set_debug =
 admin-title-revoke_key = Den Schlüssel { $name } widerrufen
 admin-title-test_notifications = Eine Testnachricht senden
 admin-title-rename_machine = { $machine } in { $name } umbenennen
+operation-rename-machine = { admin-title-rename_machine }
 admin-snapshots =
     { $count ->
         [0] Es gibt keine Snapshots.

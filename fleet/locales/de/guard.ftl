@@ -51,5 +51,3 @@ loss-refused-remedy = { $kind ->
     }
 loss-not-accepted = { $loss }
 loss-not-accepted-remedy = Um das hinzunehmen, frage neu und bestätige die Warnung, oder nutze --force. In Prefect gehört `{ $kind }` in `accept`.
-loss-of-member = { $loss }
-loss-of-member-remedy = Lass ihn zuerst den Cluster verlassen: muster machine retire { $machine }. Oder nimm den Verlust mit `force` hin, auf der Kommandozeile oder in der API.

@@ -73,7 +73,7 @@ installs-twice = { $name } kommt zweimal vor. Nichts wurde freigegeben.
 installs-twice-remedy = Nenne jeden PC einmal, und gib jedem einen eigenen Namen.
 installs-too-many = { $count } PCs passen nicht in eine Bestätigung. Nichts wurde freigegeben.
 installs-too-many-remedy = Gib weniger auf einmal frei.
-installs-title = { $count ->
+operation-approve-installs = { $count ->
         [one] Eine Festplatte von { $machines } löschen und Debian darauf installieren
        *[other] Auf { $count } PCs je eine Festplatte löschen und Debian installieren
     }

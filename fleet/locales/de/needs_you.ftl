@@ -16,7 +16,8 @@ needs-you-since = { $text } (Beginn { $ago }).
 needs-you-muted = stumm bis { $until }
 needs-you-unknown = Ich kann nicht sagen, was dich braucht. { $error }
 
-silencing-title-dismiss = { $count ->
+operation-dismiss = { $count ->
+        [0] Die fehlgeschlagenen Aufträge
         [one] Einen fehlgeschlagenen Auftrag
        *[other] { $count } fehlgeschlagene Aufträge
     } verwerfen
@@ -24,9 +25,9 @@ silencing-done-dismiss = { $count ->
         [one] Der fehlgeschlagene Auftrag ist
        *[other] { $count } fehlgeschlagene Aufträge sind
     } verworfen.
-silencing-title-mute = { $names } bis { $until } stummschalten
+operation-mute = { $names } bis { $until } stummschalten
 silencing-done-mute = { $names } ist bis { $until } stummgeschaltet.
-silencing-title-unmute = Stummschaltung von { $names } aufheben
+operation-unmute = Stummschaltung von { $names } aufheben
 silencing-done-unmute = Nicht mehr stummgeschaltet: { $names }.
 silencing-no-request = Einen solchen fehlgeschlagenen Auftrag gibt es nicht.
 silencing-no-request-remedy = Andere Meldungen enden, wenn ihre Ursache behoben ist. Du kannst sie stummschalten.
@@ -47,9 +48,9 @@ limits-from = { $reading } { $value } { $side ->
         [low] oder weniger
        *[high] oder mehr
     } für { $target }
-limits-line = Warnen bei { limits-from }
+operation-set-limit = Warnen bei { limits-from }
 limits-set = Ab der nächsten Prüfung warne ich dich bei { limits-from }.
-limits-remove = Grenzwert für { $reading } entfernen ({ $target })
+operation-remove-limit = Grenzwert für { $reading } entfernen ({ $target })
 limits-removed = Der Grenzwert für { $reading } ist entfernt ({ $target }).
 limits-none = Du hast keinen Grenzwert gesetzt. Sag zum Beispiel „warne mich ab 70 % Platte“.
 limits-readings = platte=disk_used, festplatte=disk_used, plattenbelegung=disk_used, speicher=memory_used, arbeitsspeicher=memory_used, temperatur=temperature, grad=temperature, last=load, akku=battery

@@ -68,7 +68,7 @@ setting-volume = { $name } auf { $machine }
 setting-difference = { $label }: { $old } → { $new }
 setting-repository-account = { $machine } bekommt ein Konto, das Sicherungen speichert und keine Shell hat.
 setting-repository-same = Das Sicherungsziel bleibt gleich. Muster legt dort jetzt eine Sicherung an.
-settings-title = { $count ->
+operation-change-settings = { $count ->
         [1] Die Einstellung { $names } ändern
        *[other] Die Einstellungen { $names } ändern
     }

@@ -1,8 +1,8 @@
 title-provision = { $machines } einrichten
 title-flow-provision-machine = { $machines } einrichten
 title-ssh = „{ $command }“ auf { $machines } ausführen
-title-inspect-machine = Beim nächsten Start nachsehen, was in { $machines } steckt
-title-approve-install = Eine Festplatte von { $machines } löschen und Debian darauf installieren
+operation-inspect-machine = Beim nächsten Start nachsehen, was in { $machines } steckt
+operation-approve-install = Eine Festplatte von { $machines } löschen und Debian darauf installieren
 title-retry-run = Die letzte Aufgabe für { $machines } wiederholen
 title-cancel-run = Die laufende Aufgabe für { $machines } abbrechen
 title-flow-build-cluster = Aus allen bereiten Computern einen Cluster machen

@@ -9,6 +9,7 @@ admin-title-set_debug =
 admin-title-revoke_key = Revoke the key { $name }
 admin-title-test_notifications = Send a test notification
 admin-title-rename_machine = Rename { $machine } to { $name }
+operation-rename-machine = { admin-title-rename_machine }
 admin-snapshots =
     { $count ->
         [0] There are no snapshots.

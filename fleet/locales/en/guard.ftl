@@ -51,5 +51,3 @@ loss-refused-remedy = { $kind ->
     }
 loss-not-accepted = { $loss }
 loss-not-accepted-remedy = To accept that, ask again and approve the warning, or add --force. In Prefect, add `{ $kind }` to `accept`.
-loss-of-member = { $loss }
-loss-of-member-remedy = Let it leave the cluster first: muster machine retire { $machine }. Or accept the loss with `force`, on the command line or in the API.

@@ -73,7 +73,7 @@ installs-twice = { $name } is named twice. Nothing was approved.
 installs-twice-remedy = Name each PC once, and give each a name of its own.
 installs-too-many = { $count } PCs do not fit into one confirmation. Nothing was approved.
 installs-too-many-remedy = Approve fewer at a time.
-installs-title = { $count ->
+operation-approve-installs = { $count ->
         [one] Erase a disk of { $machines } and install Debian on it
        *[other] Erase a disk of each of { $count } PCs and install Debian on them
     }

@@ -16,7 +16,8 @@ needs-you-since = { $text } (began { $ago }).
 needs-you-muted = muted until { $until }
 needs-you-unknown = I cannot tell what needs you. { $error }
 
-silencing-title-dismiss = Dismiss { $count ->
+operation-dismiss = Dismiss { $count ->
+        [0] the failed requests
         [one] a failed request
        *[other] { $count } failed requests
     }
@@ -24,9 +25,9 @@ silencing-done-dismiss = { $count ->
         [one] The failed request is
        *[other] { $count } failed requests are
     } dismissed.
-silencing-title-mute = Mute { $names } until { $until }
+operation-mute = Mute { $names } until { $until }
 silencing-done-mute = { $names } is muted until { $until }.
-silencing-title-unmute = Unmute { $names }
+operation-unmute = Unmute { $names }
 silencing-done-unmute = No longer muted: { $names }.
 silencing-no-request = There is no such failed request.
 silencing-no-request-remedy = Other conditions end when their cause is gone. You can mute them.
@@ -49,9 +50,9 @@ limits-from = { $reading } { $value } { $side ->
         [low] or less
        *[high] or more
     } on { $target }
-limits-line = Warn at { limits-from }
+operation-set-limit = Warn at { limits-from }
 limits-set = From the next check on, I warn you at { limits-from }.
-limits-remove = Remove the limit for { $reading } on { $target }
+operation-remove-limit = Remove the limit for { $reading } on { $target }
 limits-removed = The limit for { $reading } on { $target } is removed.
 limits-none = You have set no limit. Say, for example, “warn me above 70 % disk”.
 # Other words for the readings' names.

@@ -73,7 +73,7 @@ setting-volume = { $name } on { $machine }
 setting-difference = { $label }: { $old } → { $new }
 setting-repository-account = { $machine } gets an account that stores backups and has no shell.
 setting-repository-same = The backup repository stays the same. Muster makes a backup there now.
-settings-title = { $count ->
+operation-change-settings = { $count ->
         [1] Change the setting { $names }
        *[other] Change the settings { $names }
     }

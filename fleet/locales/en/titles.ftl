@@ -1,8 +1,8 @@
 title-provision = Configure { $machines }
 title-flow-provision-machine = Configure { $machines }
 title-ssh = Run “{ $command }” on { $machines }
-title-inspect-machine = Look at the parts of { $machines } when it starts next
-title-approve-install = Erase a disk of { $machines } and install Debian on it
+operation-inspect-machine = Look at the parts of { $machines } when it starts next
+operation-approve-install = Erase a disk of { $machines } and install Debian on it
 title-retry-run = Repeat the last task for { $machines }
 title-cancel-run = Stop the running task for { $machines }
 title-flow-build-cluster = Make one cluster of all computers that are ready

@@ -51,6 +51,7 @@ def post(api, path, **body):
 def logged(settings, *fields):
     (command := Typer()).command()(show_audit)
     found = json.loads(CliRunner().invoke(command, "--json", env=settings.to_environment()).stdout)
+    found = [each for each in found if each["action"] != "add_machine"]  # of the fixtures
     return [" ".join(each[name] for name in fields) for each in reversed(found)]
 
 

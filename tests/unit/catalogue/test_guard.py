@@ -1,14 +1,13 @@
 """Every operation against every kind of loss."""
 
 import re
-from contextlib import nullcontext
 from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 import yaml
 
-from catalogue import guard, requests, restores
+from catalogue import guard, leaving, requests, restores
 from catalogue.entries import deployed, operations
 from catalogue.guard import Situation
 from catalogue.operation import Disturbance
@@ -290,11 +289,12 @@ def test_retiring_or_reinstalling_without_a_drain(monkeypatch, name, answers, is
     async def fake_present(settings, machines):
         return machines if answers else []
 
-    monkeypatch.setattr(requests, "present", fake_present)
-    monkeypatch.setattr(requests, "members", list)
+    monkeypatch.setattr(leaving, "present", fake_present)
+    monkeypatch.setattr(leaving, "members", list)
     monkeypatch.setattr(requests, "observe", lambda *_: WORST)
-    with pytest.raises(InvalidRequest, match="quorum") if is_refused else nullcontext():
-        requests.require_spare(None, [], SimpleNamespace(name=name))
+    for leave in (leaving.retirement, leaving.reinstallation):
+        request = requests.assess(None, [], {name: leave(None, SimpleNamespace(name=name))})
+        assert is_refused == ("quorum" in request.kinds)
 
 
 @pytest.mark.parametrize("name", ["drain-machine", "retire-machine"])

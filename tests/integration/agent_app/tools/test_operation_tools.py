@@ -23,6 +23,7 @@ from fleet.cluster.plan_digest import digest_of
 from fleet.errors import InvalidRequest, MusterError
 from fleet.keys import Forbidden, KeyRole
 from fleet.registry import machines
+from fleet.registry.machines import locked
 from flows.runtime.runs import Run
 from flows.steps import perform
 from flows.steps.records import Records
@@ -174,14 +175,18 @@ def test_the_api_keeps_a_member_that_the_cluster_may_need(site, sqlite_api, monk
     async def no_snapshot(settings, found):
         raise ServiceUnreachable("The cluster has no leader.")
 
-    monkeypatch.setattr("catalogue.requests.present", fake_present)
+    monkeypatch.setattr("catalogue.leaving.present", fake_present)
     monkeypatch.setattr("clients.cluster.workload.snapshot", no_snapshot)
     enrol(sqlite_api, "server-1", cluster="server")
     post = partial(sqlite_api.http.post, headers=sqlite_api.as_operator)
     path, install = "/api/v1/machines/server-1", {"disk": {"by": "smallest"}, "wipe": True}
+    assert "never booted" in post(f"{path}/approve", json=install | {"force": True}).text
+    with sqlite_api.registry.write() as session:
+        row = locked(session, "server-1")
+        row.mac, row.smbios_uuid, row.architecture = "52:54:00:00:00:01", "1", "x86_64"
+        row.state = "ready"
     for answer in (post(f"{path}/retire"), post(f"{path}/approve", json=install)):
         assert (422, True) == (answer.status_code, "has no leader" in answer.text), answer.text
-    assert "never booted" in post(f"{path}/approve", json=install | {"force": True}).text
     assert "retired" == post(f"{path}/retire?force=true").json()["state"]
 
 

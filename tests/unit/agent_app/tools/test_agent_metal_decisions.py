@@ -14,13 +14,12 @@ from agent_app.tools.provisioning.installation import (
 )
 from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
-    disk_line,
     inspection_text,
-    install_plan,
     waiting_text,
 )
 from clients.muster_api import Diagnosis, Finding, Inspection
 from fleet.hardware import Disk, Hardware, Partition
+from fleet.install_plans import disk_line, install_plan
 from fleet.models import DiskSelector, Machine
 from fleet.states import MachineState
 from tests.unit.tasks.test_inventory_view import machine

@@ -1,0 +1,34 @@
+operation-renew-token = Ein neues Token für { $machine } erzeugen
+operation-label-machine = Die Labels von { $machine } ändern: { $labels }
+operation-set-address = { $machine } unter { $address } erreichen
+operation-plan-downtime = { $end ->
+        [1] Die geplante Auszeit von { $machine } beenden
+       *[other] { $machine } als absichtlich ausgeschaltet markieren
+    }
+operation-forget-removed-disk = Die ausgebaute Platte { $disk } von { $machine } vergessen
+operation-approve-enrolment = { $machine } zur Aufnahme freigeben
+operation-revoke-grants = Die Freigabe zum Installieren oder Untersuchen von { $machine } zurückziehen
+
+state-plan-add = Er bekommt ein Token, das für eine Aufnahme gilt.
+state-plan-token = Seine früheren Token gelten nicht mehr.
+state-plan-label = Seine Gruppen ändern sich sofort. Ihre Variablen gelten ab dem nächsten Playbook-Lauf.
+state-plan-rename = Muster verwendet den neuen Namen sofort. Sein Hostname ändert sich frühestens beim nächsten Playbook-Lauf.
+state-plan-address = Bisherige Adresse: { $old }. Muster akzeptiert weiterhin nur seine bekannten Host-Schlüssel.
+state-plan-enrol = Auf seine Platten wird nichts geschrieben.
+state-plan-revoke = Er startet von seiner eigenen Platte. Eine laufende Installation wird nicht gestoppt.
+state-plan-mute = Bis { $until } erscheint das weder im Status noch in Benachrichtigungen.
+state-plan-unmute = Das erscheint wieder im Status und in Benachrichtigungen.
+state-plan-limit = Das gilt ab der nächsten Prüfung.
+
+result-state-changed = Erledigt.
+result-address-set = Muster verwendet die neue Adresse von { $machine }.
+result-downtime-planned = { $machine } gilt als absichtlich ausgeschaltet, bis er zurück ist.
+result-downtime-ended = { $machine } sollte wieder erreichbar sein.
+state-added = { $name } ist angelegt.
+
+state-member-keeps-name = { $machine } gehört unter diesem Namen zum Cluster und lässt sich deshalb nicht umbenennen.
+state-member-keeps-name-remedy = Nimm ihn als neuen Rechner auf: muster machine retire { $machine }, dann muster machine add { $name }
+state-wipe-unconfirmed = Eine Installation löscht alles ({ $disk }), und das wurde nicht bestätigt.
+state-wipe-unconfirmed-remedy = Bestätige es mit --wipe auf der Kommandozeile oder mit `wipe`: true in der API.
+state-disk-invalid = Die Auswahl der Platte ist ungültig.
+state-disk-invalid-remedy = Nenne sie so, wie GET /api/v1/new-pcs sie aufführt.

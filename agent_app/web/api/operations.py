@@ -49,7 +49,7 @@ class FormField(Frozen):
 
 
 class OperationForm(Frozen):
-    """An operation. Its tool takes `when` if it `can_wait`, and `machine` unless it is `on_cluster`.
+    """An operation. Its tool takes `when` if it `can_wait`, and `machine` unless `on_cluster`.
 
     `button` says whether the page shows it for a machine or job that is on, or off, or in a menu.
     If it `is_broken`, the title says what is wrong with the owner's file.

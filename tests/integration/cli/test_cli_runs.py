@@ -1,0 +1,52 @@
+"""`muster runs` against Prefect. There is no worker, so the tests set the runs' states."""
+
+import json
+from contextlib import closing
+
+import pytest
+from typer.testing import CliRunner
+
+from cli.flow_run import RunFailed, follow
+from cli.main import make_app
+from clients.prefect.client import Prefect
+from fleet.operations.models import RESULTS
+from tests.integration.agent_app.tools.test_operation_tools import site
+
+__all__ = ["site"]
+
+
+@pytest.fixture
+def runs(site):
+    return lambda line, answer="": CliRunner().invoke(
+        make_app("runs"), f"runs {line}", input=answer, env=site.to_environment()
+    )
+
+
+def create(prefect, name, **parameters):
+    deployment = prefect.api("GET", f"/deployments/name/{name}/{name}")["id"]
+    body = {"parameters": parameters}
+    return prefect.api("POST", f"/deployments/{deployment}/create_flow_run", body)["id"]
+
+
+def test_a_failed_operation_is_explained_once_and_retried_where_it_failed(site, prefect, runs):
+    run = create(prefect, "run-command", machines=["lab-1", "lab-2"], command=["date"])
+    rows = [
+        {"machine": "lab-1", "status": "ok", "outcome": "ran"},
+        {"machine": "lab-2", "status": "failed", "outcome": "failed", "detail": "No space left"},
+    ]
+    table = {"key": RESULTS, "type": "table", "data": json.dumps(rows), "flow_run_id": run}
+    prefect.api("POST", "/artifacts/", table)
+    prefect.log(run, "FAILED: lab-2: Copy it: No space left")
+    prefect.set_state(run, "FAILED", "Failed on lab-2: No space left")
+    assert run == json.loads(runs("list --state failed --on classroom --json").stdout)[0]["id"]
+    assert run[-8:] in runs("list").stdout
+    assert run not in [each["id"] for each in json.loads(runs("list --on db-1 --json").stdout)]
+    assert 1 == runs("show lab-2").stdout.count("No space left")
+    assert "Copy it" in runs(f"logs {run[-8:]}").stdout
+    assert ["lab-2"] == json.loads(runs("retry failed --plan --json").stdout)["parameters"][
+        "machines"
+    ]
+    told = []
+    with closing(Prefect(site)) as client, pytest.raises(RunFailed) as failure:
+        follow(site, client, client.run(run), told.append, 0)
+    assert ([], "The run ended as failed: Failed on lab-2.") == (told, failure.value.detail)

@@ -13,11 +13,12 @@ _SSH_OUTPUT = re.compile(r"(over SSH(?: at \S+)?|via ssh): .*", re.DOTALL)
 
 
 class RemedyCall(Frozen):
-    """A button that calls a tool. The page asks for an operation's missing arguments."""
+    """A button that calls a tool. `asks` has the labels of the arguments to ask for first."""
 
     label: str
     tool: str
     arguments: dict[str, Any]
+    asks: dict[str, str]
 
 
 class RemedyLink(Frozen):
@@ -61,9 +62,10 @@ def without_ssh_output(text: str) -> str:
 def _buttons(condition: Condition, language: str) -> Sequence[RemedyCall | RemedyLink]:
     machine, subject = condition.machine or "", condition.subject
 
-    def call(name: str, tool: str, **arguments: object) -> RemedyCall:
+    def call(name: str, tool: str, *asked: str, **arguments: object) -> RemedyCall:
         label = translate(f"remedy-{name}", language)
-        return RemedyCall(label=label, tool=tool, arguments=arguments)
+        asks = {each: translate(f"remedy-field-{each}", language) for each in asked}
+        return RemedyCall(label=label, tool=tool, arguments=arguments, asks=asks)
 
     def view(name: str, *path: str, **query: str) -> RemedyLink:
         return RemedyLink(label=translate(f"remedy-{name}", language), path=path, query=query)
@@ -83,6 +85,10 @@ def _buttons(condition: Condition, language: str) -> Sequence[RemedyCall | Remed
     counter = "prometheus-node-exporter-apt"
     # A key lists kinds, or a kind with its subject.
     table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
+        "offline": [
+            call("downtime", "plan_downtime", machine=machine),
+            call("new-address", "set_address", "address", machine=machine),
+        ],
         "todo": [view("todo", "activity", "todo")],
         "failed": [tab("timeline"), configure],
         "maintenance_overdue": [tab("runs")],

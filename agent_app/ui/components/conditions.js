@@ -7,9 +7,8 @@ import { dotted, moment, visible } from "../lib/format.js";
 import { href } from "../lib/router.js";
 import { has, label, t } from "../lib/texts.js";
 import { act, action, choice } from "./actions.js";
-import { button, link } from "./controls.js";
+import { button, field, link } from "./controls.js";
 import { Age, card, errorNote, folded, Item } from "./layout.js";
-import { startOperation } from "./operations.js";
 import { dialog } from "./overlays.js";
 import { entryButtons, entryTitle } from "./runs.js";
 import { RestoreButtons } from "./volume_backups.js";
@@ -30,18 +29,18 @@ function howToFix(instructions) {
   return isOperator() && button(title, () => dialog.set({ title, body }));
 }
 
+/** @param {Api["RemedyCall"]} remedy */
+function start({ tool, arguments: given, asks, label: title }) {
+  const body = Object.entries(asks).map(([name, text]) => field(text, name));
+  return body.length
+    ? dialog.set({ title, body, onSubmit: fields => act(tool, { ...given, ...fields }) })
+    : act(tool, given);
+}
+
 /** The remedy's buttons. The last is the one to try first.
  * @param {Condition} condition @param {Api["OperationForm"][]} operations */
 function remedyButtons({ machine, subject, fix, remedies: { buttons, restores, instructions } }, operations = []) {
-  /** @param {ToolName} tool */
-  const operationOf = tool => operations.find(each => each.tool === tool);
-  /** @param {Api["RemedyCall"]} remedy */
-  function start({ tool, arguments: given, label: title }) {
-    const operation = operationOf(tool);
-    return machine && operation?.parameters.some(({ name, required }) => required && !(name in given))
-      ? startOperation({ ...operation, title }, { ...given, machine })
-      : act(tool, given);
-  }
+  const operation = operations.find(({ tool }) => tool === fix?.tool);
   const key = `fix.${fix?.tool.replaceAll("_", "-")}`;
   return [
     buttons.map(each =>
@@ -51,8 +50,7 @@ function remedyButtons({ machine, subject, fix, remedies: { buttons, restores, i
     ),
     restores && h(RestoreButtons, { machine, name: subject }),
     instructions && howToFix(instructions),
-    fix &&
-      action(fix.tool, fix.arguments ?? {}, "primary", has(key) ? t(key, fix.arguments) : operationOf(fix.tool)?.title),
+    fix && action(fix.tool, fix.arguments ?? {}, "primary", has(key) ? t(key, fix.arguments) : operation?.title),
   ];
 }
 

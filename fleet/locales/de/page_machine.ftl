@@ -43,3 +43,5 @@ page-menu_storage = Speicherplatz
 page-menu_jobs = Job
 page-menu_system = System
 page-menu_own = Eigene
+page-action_set-address = Adresse ändern
+page-action_plan-downtime = Auszeit planen

@@ -43,3 +43,5 @@ page-menu_storage = Storage
 page-menu_jobs = Job
 page-menu_system = System
 page-menu_own = Your own
+page-action_set-address = Change address
+page-action_plan-downtime = Plan downtime

@@ -67,7 +67,6 @@ def test_a_failure_is_dismissed(stand: Stand, page: Page) -> None:
     )
     failure = needs_you(page, "").filter(has=page.locator(f'a[href*="{run.id}"]'))
     press(failure, "Dismiss")
-    press(page, "Approve")
     expect(failure).to_have_count(0)
     entries = todo.read(stand.settings.todo_file)
     assert [False] == [each.open for each in entries if each.flow_run_id == run.id]

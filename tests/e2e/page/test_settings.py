@@ -36,7 +36,8 @@ def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Sta
         press(page, "Add a limit")
         page.get_by_label("Reading").select_option("disk_used")
         page.get_by_label("Applies to").select_option(name)
-        submit(page, "Limit", "1")
+        page.get_by_label("Limit", exact=True).fill("1")
+        press(page, "Continue")
 
         def alerts() -> list[str]:
             texts = map(" ".join, zip(receiver.titles, receiver.messages, strict=False))
@@ -44,7 +45,7 @@ def test_a_new_target_gets_the_test_and_then_a_real_alert(page: Page, stand: Sta
 
         wait_until(alerts, "the alert", WAIT_SECONDS, stand.explain)
         press(row(page, name), "Remove")
-        approve(page)
+        expect(row(page, name)).to_have_count(0)
         save_setting(page, "limits", "Grace period", "")
         save_setting(page, "notifications", "Delay", "")
         press(page.locator("main li"), "Remove")

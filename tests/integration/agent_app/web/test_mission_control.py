@@ -266,7 +266,6 @@ def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
     expect(offline).to_contain_text("Check its power and network.")
     expect(offline).not_to_contain_text("muster ")
     expect(needs_you(other, "classroom-3: offline")).to_contain_text("Stummschalten")
-    # Its approval would arrive among those of the mutes.
     page.route("**/api/tools/wake_machine", lambda route: route.abort())
     with page.expect_request("**/api/tools/wake_machine") as sent:
         press(offline, "Wake")
@@ -277,12 +276,10 @@ def test_a_condition_is_fixed_muted_and_unmuted(open_page, site: Site) -> None:
         page.get_by_label("For how long").select_option("1w")
         assert [] == serious_violations(page)
         press(page, "Continue")
-        press(page, "Approve")
         expect(needs_you(other, "classroom-3")).to_have_count(0)
         page.get_by_text("Muted (1)").click()
         visit(page, f"{view}?chat=conditions")
         press(page.locator("main li", has_text="muted until"), "Unmute")
-        press(page, "Approve")
         expect(needs_you(other, "classroom-3")).to_have_count(1)
         visit(page, "overview?chat=conditions")
 
@@ -444,11 +441,9 @@ def test_a_dozen_conditions_stay_text_and_failed_requests_are_dismissed(
         assert page.evaluate("view.scrollWidth <= view.clientWidth && !view.querySelector('img')")
         take_screenshot(page, f"views/conditions-{width}")
     press(needs_you(page, "failed · office-1"), "Dismiss")
-    press(page, "Approve")
     expect(needs_you(page, "office-1")).to_have_count(0)
     press(page, "Dismiss all failed requests")
-    expect(page.get_by_label("Approvals")).to_contain_text("No package 3-citta")
-    press(page, "Approve")
+    expect(page.locator("#toast")).to_contain_text("failed requests are dismissed")
     expect(needs_you(page, "failed ·")).to_have_count(0)
 
 

@@ -15,7 +15,7 @@ from fleet.registry import events, machines
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
 from tests.support.page_site import WAIT_MS, Site, edit_documents, fake_cluster_members, sent_by
-from tests.support.sample_fleet import add_new_pc
+from tests.support.sample_fleet import add_machine, add_new_pc
 
 pytestmark = pytest.mark.timeout(900)
 
@@ -226,6 +226,20 @@ def test_remedies_are_buttons_without_commands_or_raw_errors(open_page) -> None:
     expect(journal).to_have_attribute("href", f"#/machines/{on}/journal?unit=a%26b")
     press(page, "See what fills it")
     expect(page.get_by_label("Command, without a shell")).to_have_value("du -xh -d 2 '/a b'")
+
+
+def test_an_offline_machine_gets_a_new_address_or_planned_downtime(page: Page, site: Site) -> None:
+    with site.registry.write() as session:
+        add_machine(session, site.settings, "shed-1", hours=1, offline=True)
+    visit(page, "machines/shed-1")
+    press(page, "Change address")
+    page.get_by_label("Its new IP address").fill("127.0.0.9")
+    press(page, "Continue")
+    expect(page.get_by_label("Approvals")).to_contain_text("127.0.0.9")
+    take_screenshot(page, "views/offline")
+    press(page, "Deny")
+    press(page, "Off on purpose")
+    expect(page.locator("h1 .badge")).to_have_text("Off")
 
 
 def test_nothing_needs_you_never_stands_beside_a_fault(page: Page) -> None:

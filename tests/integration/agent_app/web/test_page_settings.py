@@ -1,4 +1,4 @@
-"""The settings' tabs: each change is approved, applies at once, and leaks no secret."""
+"""The settings' tabs: each change applies at once, and leaks no secret."""
 
 from contextlib import closing
 
@@ -137,14 +137,11 @@ def test_a_limit_is_added_changed_and_removed(page: Page) -> None:
     page.get_by_label("Applies to").select_option("attic-1")
     expect(submit(page, "Limit", "500").get_by_role("alert")).to_contain_text("at most 120")
     submit(page, "Limit", "95")
-    approve(page, "95 °C")
     expect(row(page, "attic-1")).to_contain_text("95 °C or more")
     press(row(page, "attic-1"), "Change")
     submit(page, "Limit (°C)", "99")
-    approve(page, "99 °C")
     expect(row(page, "attic-1")).to_contain_text("99 °C or more")
     press(row(page, "attic-1"), "Remove")
-    approve(page)
     expect(row(page, "attic-1")).to_have_count(0)
 
 

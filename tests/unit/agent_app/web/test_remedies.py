@@ -13,7 +13,7 @@ from fleet.messages import LANGUAGES, LOCALES
 TEXTS = "".join(each.read_text("utf-8") for each in (LOCALES / "en").glob("conditions*.ftl"))
 KINDS = {each.replace("-", "_") for each in re.findall(r"condition-(\S+)-remedy =", TEXTS)}
 # Their rules always name a fix. An approval has its card.
-FIXED = "approval boot_files_missing clock_wrong dpkg_interrupted offline wrong_vote"
+FIXED = "approval boot_files_missing clock_wrong dpkg_interrupted wrong_vote"
 # Muster itself is broken or locked out, or the command needs root on its computer.
 NEED_A_TERMINAL = """
     backup_restore_unfinished backup_timer_failed certificate_expiring home_disk_full page_down

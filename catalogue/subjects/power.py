@@ -49,7 +49,9 @@ def power_off_machines(shell: Shell, only_if_idle: OnlyIfIdle = False) -> Steps:
     return actor.power_off(sleep=only_if_idle)
 
 
-@operation("wake", tool="wake_machine", sets="power", button="off", inverse="power_off")
+@operation(
+    "wake", tool="wake_machine", sets="power", button="off", inverse="power_off", is_harmless=True
+)
 def wake_machines(shell: Shell) -> Steps:
     """Switch machines on, by Wake-on-LAN or their wake command."""
     actor = yield Change(_state(shell, "wake"))

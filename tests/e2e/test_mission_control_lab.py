@@ -64,7 +64,6 @@ def test_see_a_machine_go_offline_and_wake_it(stand: Stand, pages: list[Page]) -
     laboratory.crash(stand.settings, "lab-2")
     expect(row(other, "lab-2")).to_contain_text("Offline")
     press(needs_you(page, "lab-2: offline"), "Wake")
-    press(other, "Approve")
     for each in pages:
         expect(row(each, "lab-2")).to_contain_text("Online")
 

@@ -1,6 +1,7 @@
 """The API and the agent as processes, and what browser tests of the page share."""
 
 import os
+import re
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -128,8 +129,14 @@ def submit(page: Page, label: str, value: str) -> None:
 def save_setting(page: Page, tab: str, label: str, value: str) -> None:
     visit(page, f"settings/{tab}")
     page.get_by_label(label, exact=True).fill(value)
+    save(page, label)
+
+
+def save(page: Page, *texts: str) -> None:
+    """Save settings that lose nothing, which needs no approval."""
     press(page, "Save")
-    approve(page)
+    said = re.compile("".join(f"(?=.*{re.escape(each)})" for each in ("Saved.", *texts)))
+    expect(page.locator("#toast")).to_contain_text(said)
 
 
 def row(page: Page, text: str) -> Locator:

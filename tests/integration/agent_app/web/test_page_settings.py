@@ -9,7 +9,7 @@ from clients.prefect.client import Prefect
 from fleet.editable import editing
 from fleet.editable.models import Change
 from tests.support.health import URL_SECRET, receiving
-from tests.support.mission_control import post, press, row, type_to_approve, visit
+from tests.support.mission_control import post, press, row, save, type_to_approve, visit
 from tests.support.page_site import Site
 from tests.support.waiting import wait_for
 
@@ -98,8 +98,7 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     watts = page.locator(".setting").filter(has_text="Power per machine")
     expect(watts.get_by_role("alert")).to_have_text("Enter a number above 0.")
     page.get_by_label("Power per machine").fill("25")
-    press(page, "Save")
-    approve(page, "this computer's → Asia/Tokyo", "40 W → 25 W", "Recurring schedules")
+    save(page, "this computer's → Asia/Tokyo", "40 W → 25 W")
     expect(page.get_by_label("Time zone")).to_have_value("Asia/Tokyo")
     assert "JST" in post(site.settings, "tools/current_time")["text"]
 
@@ -107,8 +106,7 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     page.get_by_label("Backup time", exact=True).fill("3:30")
     page.get_by_label("Backup interval").select_option(label="every 12 hours")
     page.get_by_label("Backup reminder").uncheck()
-    press(page, "Save")
-    approve(page, "02:47 UTC → 03:30", "once a day → every 12 hours", "on → off")
+    save(page, "02:47 UTC → 03:30", "once a day → every 12 hours", "on → off")
 
     wanted = ("30 3,15 * * *", "Asia/Tokyo")
     wait_for("the new schedule", lambda: schedule_of(site, "backup-home") == wanted, 60)

@@ -16,6 +16,7 @@ import typer
 from sqlalchemy.orm import Session
 
 from cli.commands.job import follow_job
+from cli.operation_run import audited
 from cli.output.render import print_json, print_result
 from cli.registry import open_prefect, registry
 from clients.ssh import client
@@ -76,7 +77,11 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
                     return
                 if not yes:
                     typer.confirm("Go ahead?", abort=True, err=True)
-                with _muster_login(settings, login, found.access, trial), opened.write() as session:
+                with (
+                    audited(settings, "adopt_machine", f"Add {machine.name} over {request.target}"),
+                    _muster_login(settings, login, found.access, trial),
+                    opened.write() as session,
+                ):
                     job = adoption.adopt(
                         session,
                         found.report,

@@ -1,11 +1,14 @@
 """`./muster ca`: the certificate authority for the API's HTTPS certificate."""
 
 from datetime import UTC, datetime
+from functools import partial
 
 import typer
 
-from cli.options import AsJson
-from cli.output.render import print_json, print_table
+from catalogue.subjects import own_host
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from fleet.errors import SetupFailed
 
 app = typer.Typer(help="The certificate authority for the API's HTTPS.", no_args_is_help=True)
@@ -47,7 +50,7 @@ def show(
 
 
 @app.command("issue")
-def issue() -> None:
+def issue(*, as_json: AsJson = False, plan: Plan = False, yes: Yes = False) -> None:
     """Create missing certificates, and renew the server's certificate if it is due."""
 
     from cli import registry
@@ -55,7 +58,7 @@ def issue() -> None:
 
     settings = registry.settings()
     names = server_names(settings)
-    changed = ensure(authority_of(settings), names, datetime.now(UTC))
-    typer.echo(
-        f"{'Made' if changed else 'Still good'}: the server's certificate for {', '.join(names)}."
-    )
+    work, name = partial(ensure, authority_of(settings), names, datetime.now(UTC)), ", ".join(names)
+    changed = change(own_host.issue_certificate, {"name": name, "work": work}, plan, yes, as_json)
+    text = f"{'Made' if changed else 'Still good'}: the server's certificate for {name}."
+    print_result({"changed": bool(changed), "names": list(names)}, text, as_json)

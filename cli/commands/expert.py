@@ -2,12 +2,15 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AsJson, Yes
+from catalogue.subjects import own_host
+from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import settings, settings_for_machines
 from fleet.errors import InvalidRequest
 
@@ -141,6 +144,10 @@ def plan_experts() -> None:
 @app.command("use")
 def use(
     name: Annotated[str, typer.Argument(help="A model of `expert list`, or `auto`.")],
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Choose the model that this host serves; `auto` leaves the choice to Muster.
 
@@ -157,9 +164,13 @@ def use(
             f"{loaded.local_expert_model}.",
             remedy="Change that setting, or remove it and run this command again.",
         )
-    choose_model(loaded.home, name, offers(loaded))
+    work = partial(choose_model, loaded.home, name, offers(loaded))
+    change(own_host.use_language_model, {"name": name, "work": work}, plan, yes, as_json)
     choice = wanted(loaded)
     offer = next(offer for offer in offers(loaded) if offer.name == choice.model.name)
+    if as_json:
+        print_json({"model": offer.name, "fetched": offer.fetched, "why": choice.why})
+        return
     typer.echo(choice.why)
     if not offer.fetched:
         typer.echo(f"Its download is {gigabytes(choice.model.download_bytes)}.")
@@ -172,15 +183,24 @@ def add(
     source: Annotated[str, typer.Argument(help="The address or the path of a GGUF file.")],
     name: Annotated[str, typer.Option(help="Its name here; by default that of its file.")] = "",
     sha256: Annotated[str, typer.Option(help="The SHA-256 that it must have.")] = "",
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Add your own model to the catalogue, from the Internet or from a file."""
     from tasks.models import own_models
 
-    loaded = settings()
-    with _progress(_reporter(), name or "model") as progress:
-        model = own_models.add(loaded, source, progress, name=name, digest=sha256.lower())
-    typer.echo(f"{model.name} is in the list (SHA-256 {model.sha256}).")
-    typer.echo(f"Serve it: ./muster expert use {model.name}")
+    def work() -> object:
+        with _progress(_reporter(), name or "model") as progress:
+            return own_models.add(settings(), source, progress, name=name, digest=sha256.lower())
+
+    # The rest of an address may hold a token.
+    given = {"name": name or source.partition("?")[0].rpartition("/")[2], "work": work}
+    model = change(own_host.add_language_model, given, plan, yes, as_json)
+    text = f"{model.name} is in the list (SHA-256 {model.sha256})."
+    text += f"\nServe it: ./muster expert use {model.name}"
+    print_result({"name": model.name, "sha256": model.sha256}, text, as_json)
 
 
 @app.command("build")

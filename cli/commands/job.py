@@ -1,13 +1,16 @@
 """The hidden verbs of `muster job`, about provisioning jobs. See `cli/grammar.py`."""
 
 from datetime import UTC, datetime
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from catalogue.subjects import own_host
 from cli.groups import Group
-from cli.options import AsJson
-from cli.output.render import print_json, print_table, since
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json, print_result, print_table, since
+from cli.own_state import change
 from cli.registry import open_prefect, registry, settings
 from fleet.errors import InvalidRequest, UnknownJob, UnknownMachine
 
@@ -100,30 +103,37 @@ def print_log(
 
 
 @app.command("retry")
-def retry_job(job_id: JobId) -> None:
+def retry_job(
+    job_id: JobId, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+) -> None:
     """Run a failed or cancelled job again, from where it stopped."""
     from netboot.dispatch import job_control
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        job = job_control.retry(opened, prefect, _find(opened, job_id).id)
-    typer.echo(f"Job {job.id} of {job.machine_name} will run again.")
-    typer.echo(f"Follow it: muster job log -f {job.id[:_SHORT]}")
+        found = _find(opened, job_id).id
+        given = {"name": found, "work": partial(job_control.retry, opened, prefect, found)}
+        job = change(own_host.retry_provisioning, given, plan, yes, as_json)
+    text = f"Job {job.id} of {job.machine_name} will run again."
+    print_result(job, f"{text}\nFollow it: muster job log -f {job.id[:_SHORT]}", as_json)
 
 
 @app.command("cancel")
-def cancel_job(job_id: JobId) -> None:
+def cancel_job(
+    job_id: JobId, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+) -> None:
     """Cancel a job; if it is running, its Ansible processes are stopped too."""
     from fleet.states import JobState
     from netboot.dispatch import job_control
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        job = job_control.cancel(opened, prefect, _find(opened, job_id).id)
+        found = _find(opened, job_id).id
+        given = {"name": found, "work": partial(job_control.cancel, opened, prefect, found)}
+        job = change(own_host.cancel_provisioning, given, plan, yes, as_json)
     ended = job.state is JobState.CANCELLED
-    typer.echo(
-        f"Job {job.id} of {job.machine_name} is {'cancelled' if ended else 'being cancelled'}."
-    )
+    text = f"Job {job.id} of {job.machine_name} is {'cancelled' if ended else 'being cancelled'}."
+    print_result(job, text, as_json)
 
 
 def _find(registry: "Registry", job_id: str) -> "Job":

@@ -5,8 +5,10 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from cli.options import AsJson
-from cli.output.render import print_json, print_table
+from catalogue.subjects import own_host
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import settings
 
 if TYPE_CHECKING:
@@ -30,13 +32,14 @@ def new_key(
         ),
     ] = None,
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Create a key for the agent. It works immediately.
 
     Without NAME, only print an operator's key and its SHA-256 digest, for the settings.
     """
-    from fleet.keys import Keyring, KeyRole
-
     if name is None:
         if role is not None:
             raise typer.BadParameter(
@@ -45,7 +48,7 @@ def new_key(
         _print_unnamed_key(as_json)
         return
     settings = _settings()
-    key = Keyring(settings).create(name, KeyRole(role or "viewer"), by="command line")
+    key = change(own_host.create_key, {"name": name, "role": role or "viewer"}, plan, yes, as_json)
     if as_json:
         print_json(key)
     else:
@@ -72,11 +75,17 @@ def list_keys(as_json: AsJson = False) -> None:
 
 
 @app.command("revoke")
-def revoke(name: Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")]) -> None:
+def revoke(
+    name: Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")],
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
+) -> None:
     """Revoke a key, and sign out the browsers that use it."""
-    from fleet.keys import Keyring
-
-    typer.echo(f"Revoked the key {Keyring(_settings()).revoke(name).name}.")
+    _settings()
+    key = change(own_host.revoke_key, {"name": name}, plan, yes, as_json)
+    print_result(key, f"Revoked the key {key.name}.", as_json)
 
 
 def _settings() -> "Settings":

@@ -41,7 +41,6 @@ def restore(
     The backup is verified first, then Muster is stopped. The replaced state is kept in the home. A
     control node is started again, with its cluster. If the restore is interrupted, run it again.
     """
-    from cli.output.restore_report import report
     from fleet.host import control_node
 
     loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
@@ -50,11 +49,20 @@ def restore(
         _unpack(choose(), to.absolute(), as_json=as_json)
     elif control_node.addresses():
         done = _restore_control_node(loaded, choose, backup, yes=yes, as_json=as_json)
-        report(loaded, done, as_json=as_json)
+        _report(loaded, done, as_json=as_json)
     else:
         done = _replace(loaded, choose, backup, yes=yes, as_json=as_json)
-        report(loaded, done, as_json=as_json)
+        _report(loaded, done, as_json=as_json)
         _check_settings(loaded, done.plan.site)
+
+
+def _report(settings: "Settings", done: "Restored", *, as_json: bool) -> None:
+    """An audit entry from before the restore would have been replaced with the registry."""
+    from cli.operation_run import audited
+    from cli.output.restore_report import report
+
+    with audited(settings, "restore_home", "Replace Muster's home with a backup"):
+        report(settings, done, as_json=as_json)
 
 
 def _replace(

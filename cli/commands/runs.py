@@ -8,8 +8,10 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
+from catalogue.subjects import own_host
 from cli.options import AsJson, Force, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import known_machines, open_prefect, settings
 from fleet.errors import InvalidRequest
 
@@ -115,8 +117,7 @@ def retry(
     with _opened(run) as (loaded, prefect, found):
         _require(found, "failed", "cancelled")
         if found.deployment in _RESUMED:
-            if _agrees("Retry", loaded, found, plan=plan, yes=yes, as_json=as_json):
-                _resume(loaded, prefect, found, as_json=as_json)
+            _resume(loaded, prefect, found, plan=plan, yes=yes, as_json=as_json)
             return
         results = read_results(prefect.artifacts(found.id))
     operation = operations(loaded.site).get(found.deployment)
@@ -134,24 +135,22 @@ def retry(
         given["machine"] = ",".join(name for name in names if name not in done)
         if not given["machine"]:
             raise InvalidRequest("This run has no machine left to retry.")
-    elif not plan:  # its own command asks nothing, but there the user names the job
-        _agrees("Retry", loaded, found, plan=False, yes=yes, as_json=as_json)
+    elif not (plan or yes):  # its own command asks nothing, but there the user names the job
+        typer.echo(f"Retry run {_title(loaded, found)}", err=as_json)
+        typer.confirm("Go ahead?", abort=True, err=True)
     operate(operation, given, plan=plan, yes=yes, force=force, as_json=as_json)
 
 
 @app.command("cancel")
 def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
     """Cancel a run. What it has already changed stays."""
-    from cli.operation_run import audited
-
     with _opened(run) as (loaded, prefect, found):
         _require(found, "waiting", "running")
-        if _agrees("Cancel", loaded, found, plan=plan, yes=yes, as_json=as_json):
-            with audited(loaded, "cancel_run", _title("Cancel", loaded, found)):
-                prefect.cancel(found.id)
-            after = prefect.run(found.id)
-            state = after.state_type.lower() if after.has_ended else "being cancelled"
-            print_result(_facts(loaded, after), f"The run is {state}.", as_json)
+        given = {"name": _title(loaded, found), "work": partial(prefect.cancel, found.id)}
+        change(own_host.cancel_run, given, plan, yes, as_json)
+        after = prefect.run(found.id)
+        state = after.state_type.lower() if after.has_ended else "being cancelled"
+        print_result(_facts(loaded, after), f"The run is {state}.", as_json)
 
 
 @contextmanager
@@ -174,29 +173,20 @@ def _require(run: "FlowRun", *states: State) -> None:
         )
 
 
-def _title(verb: str, loaded: "Settings", run: "FlowRun") -> str:
+def _title(loaded: "Settings", run: "FlowRun") -> str:
     facts = _facts(loaded, run)
     where = f" on {_cell(facts['machines'])}" if facts["machines"] else ""
-    return f"{verb} run {facts['run']}: {_cell(facts['what'])}{where}"
+    return f"{facts['run']}: {_cell(facts['what'])}{where}"
 
 
-def _agrees(
-    verb: str, loaded: "Settings", run: "FlowRun", *, plan: bool, yes: bool, as_json: bool
-) -> bool:
-    """Name the run and ask. False after a mere preview; raises Abort on "no"."""
-    typer.echo(_title(verb, loaded, run), err=as_json)
-    if plan and as_json:
-        print_json(_facts(loaded, run))
-    return not plan and (yes or typer.confirm("Go ahead?", abort=True, err=True))
-
-
-def _resume(loaded: "Settings", prefect: "Prefect", run: "FlowRun", *, as_json: bool) -> None:
+def _resume(
+    loaded: "Settings", prefect: "Prefect", run: "FlowRun", *, plan: bool, yes: bool, as_json: bool
+) -> None:
     from cli.flow_run import follow
-    from cli.operation_run import audited
 
     earlier = len(prefect.logs(run.id))
-    with audited(loaded, "retry_run", _title("Retry", loaded, run)):
-        prefect.retry(run.id)
+    given = {"name": _title(loaded, run), "work": partial(prefect.retry, run.id)}
+    change(own_host.retry_run, given, plan, yes, as_json)
     follow(loaded, prefect, run, partial(typer.echo, err=True), prints_results=False, skip=earlier)
     print_result(_facts(loaded, prefect.run(run.id)), "The run has completed.", as_json)
 

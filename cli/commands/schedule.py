@@ -1,12 +1,15 @@
 """`./muster schedule`: the operations that were scheduled with `--when` or in the chat."""
 
+from functools import partial
 from typing import Annotated
 
 import typer
 
+from catalogue.subjects import own_host
 from cli.groups import Group
-from cli.options import AsJson
-from cli.output.render import print_json, print_table
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import open_prefect, settings
 
 app = typer.Typer(
@@ -43,6 +46,10 @@ def list_schedules(as_json: AsJson = False) -> None:
 @app.command("cancel")
 def cancel(
     reference: Annotated[str, typer.Argument(metavar="ID", help="The id from `schedule list`.")],
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Cancel a schedule. A run that has already started continues."""
     from agent_app.tools.machines.schedules import schedule_text
@@ -52,5 +59,9 @@ def cancel(
         raise typer.BadParameter("The id must not be empty.")
     with open_prefect(settings()) as prefect:
         schedule = find_schedule(prefect.schedules(), reference)
-        prefect.cancel_schedule(schedule)
-    typer.echo(f"Cancelled: {schedule_text(schedule)}")
+        given = {
+            "name": schedule_text(schedule),
+            "work": partial(prefect.cancel_schedule, schedule),
+        }
+        change(own_host.cancel_schedule, given, plan, yes, as_json)
+    print_result(schedule, f"Cancelled: {given['name']}", as_json)

@@ -1,10 +1,12 @@
 """API routes for provisioning jobs: list, show, log, retry, cancel."""
 
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import PlainTextResponse
 
+from catalogue.subjects import own_host
 from clients.prefect.models import LogLine
 from fleet.models import Job
 from fleet.redaction import Redactor
@@ -12,6 +14,7 @@ from fleet.registry import jobs, machines
 from fleet.states import JobState, MachineState
 from fleet.web.pages import link_next_page
 from netboot.api.access import ForOperators, Reader, job_for_reader
+from netboot.api.changes import By, submit
 from netboot.api.problems import NoRunYet, documented
 from netboot.dispatch import job_control
 from netboot.services import REFERENCE, JobId, MachineFilter, Use, utc_now
@@ -98,11 +101,12 @@ def show_log(
     dependencies=[ForOperators],
     responses=documented(401, 404, 408, 409, 413, 422, 429, 500, 502, 503),
 )
-def retry_job(job_id: JobId, services: Use) -> Job:
+def retry_job(job_id: JobId, services: Use, by: By) -> Job:
     """Retry a failed or cancelled job, as Retry in Prefect's UI does."""
-    job = job_control.retry(services.registry, services.orchestrator, job_id)
+    work = partial(job_control.retry, services.registry, services.orchestrator, job_id)
+    done = submit(services, by, own_host.retry_provisioning, {"name": job_id, "work": work})
     services.wake_outbox()
-    return job
+    return done.value
 
 
 @router.post(
@@ -110,9 +114,10 @@ def retry_job(job_id: JobId, services: Use) -> Job:
     dependencies=[ForOperators],
     responses=documented(401, 404, 408, 409, 413, 422, 429, 500, 502, 503),
 )
-def cancel_job(job_id: JobId, services: Use) -> Job:
+def cancel_job(job_id: JobId, services: Use, by: By) -> Job:
     """Cancel a job. If it is running, its worker needs a moment to stop it."""
-    return job_control.cancel(services.registry, services.orchestrator, job_id)
+    work = partial(job_control.cancel, services.registry, services.orchestrator, job_id)
+    return submit(services, by, own_host.cancel_provisioning, {"name": job_id, "work": work}).value
 
 
 def _line(line: LogLine) -> str:

@@ -3,10 +3,11 @@
 import asyncio
 from typing import Annotated, Any
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel
 
 from agent_app.models import Signal
+from agent_app.web.api.audit import audited
 from agent_app.web.auth.roles import as_seen_by
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use, UseKey
@@ -36,9 +37,12 @@ async def read(services: Use, limit: Annotated[int, Query(ge=0, le=1_000)] = 100
 
 
 @router.put("/api/debug")
-async def switch(wanted: Switch, services: Use, requester: Requester) -> Switch:
+async def switch(wanted: Switch, services: Use, request: Request, requester: Requester) -> Switch:
     """Turn debug mode on or off at run time. The setting persists across restarts."""
-    await services.on_main(services.debug.switch(wanted.enabled, by=requester))
+    with audited(
+        request, requester, "set_debug", f"Turn debug mode {'on' if wanted.enabled else 'off'}"
+    ):
+        await services.on_main(services.debug.switch(wanted.enabled, by=requester))
     return Switch(enabled=services.debug.enabled)
 
 

@@ -7,6 +7,7 @@ from pydantic import BaseModel, Field
 
 from agent_app.memory.rows import Remembered
 from agent_app.models import Recalled
+from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
 from fleet.web.pages import link_next_page
@@ -80,27 +81,34 @@ async def recall(
 
 
 @router.post("/api/memory", status_code=201)
-async def add(new: NewMemory, services: Use, requester: Requester) -> Remembered:
+async def add(new: NewMemory, services: Use, request: Request, requester: Requester) -> Remembered:
     """Store a new memory."""
 
     async def work() -> Remembered:
         number = await services.memory.add(new.kind, new.text, f"{requester} by API", new.machine)
         return await services.memory.get(number)
 
-    return await services.on_main(work())
+    with audited(request, requester, "remember", "Add a memory"):
+        return await services.on_main(work())
 
 
 @router.patch("/api/memory/{memory_id}")
-async def edit(memory_id: MemoryId, new: NewText, services: Use) -> Remembered:
+async def edit(
+    memory_id: MemoryId, new: NewText, services: Use, requester: Requester, request: Request
+) -> Remembered:
     """Replace a memory's text. The result has a new id; the old version is kept as history."""
 
     async def work() -> Remembered:
         return await services.memory.get(await services.memory.update(memory_id, new.text))
 
-    return await services.on_main(work())
+    with audited(request, requester, "edit_memory", f"Edit memory {memory_id}"):
+        return await services.on_main(work())
 
 
 @router.delete("/api/memory/{memory_id}")
-async def forget(memory_id: MemoryId, services: Use) -> Forgotten:
+async def forget(
+    memory_id: MemoryId, services: Use, requester: Requester, request: Request
+) -> Forgotten:
     """Erase a memory and its earlier versions."""
-    return Forgotten(forgotten=await services.on_main(services.memory.forget(memory_id)))
+    with audited(request, requester, "forget", f"Forget memory {memory_id}"):
+        return Forgotten(forgotten=await services.on_main(services.memory.forget(memory_id)))

@@ -12,8 +12,9 @@ from fastapi.responses import FileResponse
 from pydantic import BaseModel, Field
 
 from agent_app.memory.snapshots import Snapshot
+from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import Use
+from agent_app.web.context import Requester, Use
 from agent_app.web.problems import BodyTooLarge, BodyTooSlow
 
 LARGEST_ARCHIVE = 1 << 30
@@ -45,15 +46,17 @@ async def snapshots(services: Use) -> list[Snapshot]:
 
 
 @router.post("/api/state/save")
-async def save(wanted: Named, services: Use) -> Snapshot:
+async def save(wanted: Named, services: Use, requester: Requester, request: Request) -> Snapshot:
     """Save all conversations and memories as a named snapshot."""
-    return await services.on_main(services.snapshots.save(wanted.name))
+    with audited(request, requester, "save_snapshot", f"Save the snapshot {wanted.name}"):
+        return await services.on_main(services.snapshots.save(wanted.name))
 
 
 @router.post("/api/state/load")
-async def load(wanted: Named, services: Use) -> Loaded:
+async def load(wanted: Named, services: Use, requester: Requester, request: Request) -> Loaded:
     """Restore a snapshot, after saving the current state. Refused while an approval is open."""
-    before = await services.on_main(services.snapshots.load(wanted.name))
+    with audited(request, requester, "load_snapshot", f"Load the snapshot {wanted.name}"):
+        before = await services.on_main(services.snapshots.load(wanted.name))
     services.hub.publish(
         "log", "", level="warning", text=f"State {wanted.name} was loaded.", snapshot=wanted.name
     )
@@ -61,9 +64,10 @@ async def load(wanted: Named, services: Use) -> Loaded:
 
 
 @router.delete("/api/state/{name}", status_code=204)
-async def delete(name: SnapshotName, services: Use) -> None:
+async def delete(name: SnapshotName, services: Use, requester: Requester, request: Request) -> None:
     """Delete a snapshot."""
-    await services.on_main(services.snapshots.delete(name))
+    with audited(request, requester, "delete_snapshot", f"Delete the snapshot {name}"):
+        await services.on_main(services.snapshots.delete(name))
 
 
 @router.get("/api/state/{name}/export", response_class=FileResponse)
@@ -88,6 +92,7 @@ async def export(name: SnapshotName, services: Use) -> FileResponse:
 async def import_archive(
     request: Request,
     services: Use,
+    requester: Requester,
     name: Annotated[str | None, Query(min_length=1, max_length=64)] = None,
 ) -> Snapshot:
     """Import an exported archive, sent as the request body, without loading it."""
@@ -96,7 +101,8 @@ async def import_archive(
     path = Path(written)
     try:
         await _receive(request, descriptor)
-        return await services.on_main(services.snapshots.import_(path, name))
+        with audited(request, requester, "import_snapshot", "Import a snapshot"):
+            return await services.on_main(services.snapshots.import_(path, name))
     finally:
         path.unlink(missing_ok=True)
 

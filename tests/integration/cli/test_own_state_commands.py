@@ -1,0 +1,55 @@
+"""The commands that change Muster's own state: a plan changes nothing, and a change is audited."""
+
+import json
+
+from typer.testing import CliRunner
+
+from cli.main import app
+from cli.registry import registry
+from fleet.registry import audit, machines
+from tests.support.sample_fleet import add_machine, add_new_pc
+
+ACTIONS = {
+    "machine add node-3 --allow hostname --no-cluster": "add_machine",
+    "machine token node-3": "renew_token",
+    "machine label pc-1 rack=attic": "label_machine",
+    "machine rename node-3 node-4": "rename_machine",
+    "machine address pc-1 192.0.2.9": "set_address",
+    "machine downtime pc-1": "plan_downtime",
+    "machine inspect new-1": "inspect_machine",
+    "machine approve new-1 --smallest-disk --wipe --name new-2": "approve_install",
+    "machine revoke new-2": "revoke_grants",
+    "machine retire node-4": "remove_machine",
+    "settings set backup_keep_daily 30": "change_settings",
+    "alert mute pc-1": "mute",
+    "alert unmute pc-1": "unmute",
+    "alert dismiss --all": "dismiss",
+    "limit set disk 70 --on pc-1": "set_limit",
+    "limit remove disk --on pc-1": "remove_limit",
+    "key create tablet": "create_key",
+    "key revoke tablet": "revoke_key",
+    "ca issue": "issue_certificate",
+    "model use auto": "use_language_model",
+}
+
+
+def test_each_has_a_plan_and_an_audit_entry_and_asks_a_script_nothing(settings):
+    def run(line):
+        done = CliRunner().invoke(app, line, env=settings.to_environment(), catch_exceptions=False)
+        assert 0 == done.exit_code, done.output
+        return json.loads(done.stdout)
+
+    def stored():
+        with registry(settings) as opened, opened.read() as session:
+            return audit.listing(session), machines.listing(session)
+
+    with registry(settings) as opened, opened.write() as session:
+        add_machine(session, settings, "pc-1", hours=1)
+        add_new_pc(session, "new-1")
+    for line, action in ACTIONS.items():
+        before = stored()
+        assert "preview" in run(f"{line} --plan --json")
+        assert before == stored(), line
+        run(f"{line} --json")
+        entry = stored()[0][0]
+        assert (action, "ok", {"en", "de"}) == (entry.action, entry.outcome, {*entry.titles})

@@ -14,6 +14,7 @@ from sqlalchemy.orm import Session
 from fleet import groups
 from fleet.errors import InvalidRequest, NameTaken, UnknownMachine
 from fleet.health.models import Health
+from fleet.messages import localized
 from fleet.models import GrantKind, Machine
 from fleet.names import check_name, did_you_mean, same_names
 from fleet.registry import events
@@ -113,7 +114,9 @@ def readdress(session: Session, reference: str, address: str, *, now: datetime) 
     try:
         plain = str(ipaddress.ip_address(address.strip()))
     except ValueError:
-        raise InvalidRequest(f"{address[:80]!r} is not an IP address.") from None
+        raise localized(
+            InvalidRequest, "state-address-invalid", address=repr(address[:80])
+        ) from None
     row = _row(session, reference, lock=True)
     old = row.address
     if old != plain:

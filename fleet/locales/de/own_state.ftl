@@ -56,3 +56,4 @@ state-plan-retry = Es geht dort weiter, wo es aufgehört hat.
 state-plan-cancel = Was schon geändert wurde, bleibt.
 state-plan-assets = Sie werden zuerst geprüft. Neue Installationen verwenden sie dann.
 state-plan-pin = Der nächste Bau der Startdateien nimmt sie auf.
+state-address-invalid = { $address } ist keine IP-Adresse.

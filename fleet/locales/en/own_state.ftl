@@ -56,3 +56,4 @@ state-plan-retry = It continues from where it stopped.
 state-plan-cancel = What it has already changed stays.
 state-plan-assets = They are verified first. New installations then use them.
 state-plan-pin = The next build of the boot files includes them.
+state-address-invalid = { $address } is not an IP address.

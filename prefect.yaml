@@ -1,6 +1,6 @@
 # What can be started, by whom, and where it runs. Applied by `python -m flows.runtime.register`.
 #
-# The catalogue's operations are not listed: their deployments are generated.
+# Of the catalogue's entries, only those with `flow` are listed: the others' deployments are generated.
 # Entrypoints are module paths: nothing is pulled or copied, the checkout's own code runs.
 # The tags `agent:read`, `agent:write` and `agent:destructive` say who may start a deployment.
 name: muster
@@ -129,7 +129,7 @@ deployments:
       - cron: "17 4 * * 0"
         timezone: UTC
 
-  # The restores get no generic tool: agent_app/tools/backups.py adds the guard, and keeps models out.
+  # The catalogue's entries for these keep models out.
   - name: restore-cluster
     entrypoint: flows.restore_cluster.restore_cluster
     description: Replace the cluster's jobs, variables, settings and tokens with a backup.

@@ -63,7 +63,8 @@ from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
 from agent_app.tools.provisioning.new_pcs import NewPcTools
 from agent_app.tools.query.tool import query_tool
-from agent_app.tools.runs.ansible import AnsibleTools, previews
+from agent_app.tools.runs.ansible import AnsibleTools
+from agent_app.tools.runs.flow_previews import FlowPreviews
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
@@ -229,20 +230,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     stack.push_async_callback(services.memory.close)
     await services.router.start()
     stack.push_async_callback(services.router.stop)
-    silent = unreachable_among(settings, services.api.machines)
-    flows = FlowTools(
-        services.prefect,
-        services.watcher,
-        services.api,
-        settings,
-        previews={
-            **previews(Playbooks(services.prefect, settings, silent=silent)),
-            **cluster_members.previews(services.api, settings),
-            **setting_tools.previews(services.api),
-        },
-        silent=silent,
-        approval=services.approval_queue.get,
-    )
+    flows = FlowTools(services.prefect, services.watcher, services.api, settings)
     gate.offer("own", own_tools(services))
     catalogue = OperationTools(services.api, services.prefect, services.watcher, settings)
 
@@ -279,6 +267,7 @@ def own_tools(services: Services) -> list[Tool]:
         services.prefect, settings, silent=unreachable_among(settings, api.machines)
     )
     catalogue = OperationTools(api, services.prefect, services.watcher, settings)
+    previews = FlowPreviews(playbooks, api, services.approval_queue)
     plans = PlanTools(services.gate, api, catalogue, settings)
     services.watcher.reports[PLAN_FLOW] = plans.report
     redact = services.gate.redact
@@ -305,7 +294,7 @@ def own_tools(services: Services) -> list[Tool]:
             plans=plans,
         ).tools(),
         *AnsibleTools(playbooks, api, services.watcher, settings).tools(),
-        *catalogue.tools(),
+        *map(previews.added_to, catalogue.tools()),
         plans.tool(),
         *FactTools(api, settings, redact).tools(),
         *ssh_reach.make_tools(api, settings),
@@ -322,9 +311,7 @@ def own_tools(services: Services) -> list[Tool]:
         *LimitTools(api).tools(),
         *setting_tools.SettingTools(api).tools(),
         *SilencingTools(api, settings).tools(),
-        *BackupTools(
-            api, services.prefect, services.watcher, settings, services.kit_grants
-        ).tools(),
+        *BackupTools(api, services.kit_grants).tools(),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),

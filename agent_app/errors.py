@@ -14,6 +14,9 @@ MusterError
 Those of the neighbours (API, Prefect, Consul) are in `clients/errors.py`.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+
 from fleet.errors import InvalidRequest, MusterError
 
 
@@ -82,3 +85,16 @@ def translated(error: MusterError, language: str) -> MusterError:
     if language in error.translations:
         error.detail, error.remedy = error.translations[language]
     return error
+
+
+@contextmanager
+def as_tool_refusal() -> Iterator[None]:
+    """Give the catalogue's refusals the problem type that the flows' tools were released with."""
+    try:
+        yield
+    except InvalidRequest as error:
+        if type(error) is not InvalidRequest:
+            raise
+        refused = ToolRefused(error.detail, remedy=error.remedy)
+        refused.translations = error.translations
+        raise refused from None

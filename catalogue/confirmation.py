@@ -65,6 +65,7 @@ def harm_of(operation: Operation, exact: Values, losses: Sequence[Loss] = ()) ->
         risk = Risk.DESTRUCTIVE
     is_plain = risk is not Risk.DESTRUCTIVE and not (consents(exact) or "when" in exact)
     asks = operation.selects if operation.asks is None else operation.asks
+    asks = asks(exact) if callable(asks) else asks
     return Harm(risk, operation.is_harmless and is_plain, asks, losses)
 
 

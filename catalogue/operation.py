@@ -16,6 +16,7 @@ from fleet.messages import Text, localized
 
 if TYPE_CHECKING:
     from clients.cluster.nomad_jobs import Jobs
+    from fleet.backup.overview import BackupOverview
     from fleet.cluster.deployments import JobState
     from fleet.models import Machine
     from fleet.operations.models import MachineResult
@@ -60,6 +61,31 @@ class Cluster:
 
     settings: "Settings"
     fleet: "list[Machine]"
+    read_backups: "Callable[[], BackupOverview] | None" = None
+    """The agent, which may lack the home, asks the API."""
+
+    def backups(self) -> "BackupOverview":
+        """The state of the backups. Only the API's has their list."""
+        from fleet.backup.overview import Listing, read  # noqa: PLC0415 - slow
+
+        return self.read_backups() if self.read_backups else read(self.settings, Listing())
+
+    def repository(self) -> str:
+        """The backup repository, without credentials. Raises InvalidRequest if none is usable."""
+        if (state := self.backups()).repository is None:
+            raise InvalidRequest(state.problem) if state.problem else refusal("backup-unset")
+        return state.repository
+
+    def require_members(self) -> "list[Machine]":
+        if not (members := self._members()):
+            raise refusal("flow-needs-cluster")
+        return members
+
+    def named(self, name: str) -> "Machine":
+        """Like `machine`, but in any case of letters. Raises NotFound, with similar names."""
+        from clients.muster_api import chosen_machine  # noqa: PLC0415 - slow
+
+        return chosen_machine(name, self.fleet)
 
     def jobs(self, work: "Callable[[Jobs], T]") -> T:
         """Call `work` with the client for Nomad's jobs."""
@@ -128,7 +154,7 @@ class Operation:
     """The name to type. Without one, it is the command's first word."""
     is_harmless: bool = False
     """It is also reversible, so an operator's own click or command needs no confirmation."""
-    asks: bool | None = None
+    asks: bool | Callable[[Values], bool] | None = None
     """Whether its command asks even without a loss. By default, one that `selects` does."""
     by_hand: bool = False
     """No model, MCP client or plan may ask for it."""
@@ -150,6 +176,8 @@ class Operation:
     approval passes `Change.seen` on to the internal parameter `seen`."""
     sets: str = ""
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
+    stage: "Callable[[Settings, Values], None]" = lambda *_: None
+    """Puts what its flow needs into the home, after the confirmation."""
     inverse: str = ""
     """The tool that undoes it. A result that changed something has the arguments in `undo`."""
     enables: tuple[str, ...] = ()
@@ -187,6 +215,11 @@ class Operation:
     @property
     def has_generated_flow(self) -> bool:
         return self.flow is None and (self.can_wait or not self.in_process)
+
+    @property
+    def has_plan_run(self) -> bool:
+        """Whether its flow's check run gives a plan, and a digest that binds the real run to it."""
+        return {"check", "digest"} <= set(self.flow or ())
 
     @property
     def filled(self) -> tuple[Parameter, ...]:

@@ -1,6 +1,6 @@
 """A request for an operation, from any entrance: its check, preview, title and flow parameters."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
 from dataclasses import dataclass, field
@@ -14,6 +14,7 @@ from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
 from catalogue.state import Record, State
 from clients.prefect.client import AsyncPrefect, Prefect
+from clients.prefect.failures import PREVIEW
 from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
 from fleet.errors import InvalidRequest, MusterError, Unreachable
@@ -25,6 +26,7 @@ from fleet.selection import select
 from fleet.settings import Settings
 
 if TYPE_CHECKING:
+    from fleet.backup.overview import BackupOverview
     from fleet.registry.database import Registry
 
 Arguments = Mapping[str, Any]
@@ -82,6 +84,7 @@ def examine(
     changed_before: Collection[str] = (),
     *,
     registry: "Registry | None" = None,
+    backups: "Callable[[], BackupOverview] | None" = None,
 ) -> Request:
     """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
 
@@ -101,7 +104,7 @@ def examine(
     lines += operation.heading(values)
     expected, is_needed = operation.disturbs(values), True
     if operation.on_cluster:
-        target: Cluster | State = Cluster(settings, list(known))
+        target: Cluster | State = Cluster(settings, list(known), backups)
         if operation.in_process:
             assert registry is not None  # noqa: S101 - the agent asks the API instead
             target = State(settings, list(known), registry)
@@ -212,7 +215,9 @@ def launch(
     """Start a run, or with `when` schedule it; once for each key. Await it for an async client."""
     if "when" in exact:
         return prefect.create_schedule(deployment, parameters, load_when(exact["when"]), key=key)
-    name, tags = exact.get("machine", "")[:200], machine_tags(parameters.get("machines", ()))
+    name = (exact.get("machine") or exact.get("limit", ""))[:200]
+    is_check = parameters.get("check") is True and "machines" not in parameters
+    tags = (PREVIEW,) if is_check else machine_tags(parameters.get("machines", ()))
     return prefect.create_run(deployment, parameters, idempotency_key=key, name=name, tags=tags)
 
 
@@ -246,13 +251,15 @@ def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
         if each.arg.joined_as and isinstance(value, str):
             value = join_and(value.split(","), language)
         words[each.name] = show_command([*map(str, value)]) if isinstance(value, list) else value
-    names = exact.get("machine", "").split(",")
+    names = str(exact.get("machine") or exact.get("limit", "")).split(",")
     machines = subject = join_and(names, language)
     if names[1:] and len(machines) > _LONGEST_NAMES:
         # Some languages inflect "40 machines" differently after a preposition.
         machines = translate("titles-machine-count", language, count=len(names))
         subject = translate("operation-machine-count", language, count=len(names))
     key = f"operation-{operation.name}"
+    if exact.get("check") is True and has_message(f"{key}-check"):
+        key = f"{key}-check"
     if operation.is_own or not has_message(key):
         said = ", ".join(f"{name}: {sanitize(str(value), 60)}" for name, value in words.items())
         key = "operation-own"

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
 from catalogue.operation import Disturbance
 from clients.cluster import workload
@@ -21,3 +22,8 @@ def of_members(members: Collection[str], jobs: Collection[str]) -> dict[str, Dis
     """Nomad restarts on each member, and any job may differ from the backup's. Pure."""
     restarts = dict.fromkeys(members, Disturbance(restarts=("nomad",)))
     return restarts | {"": Disturbance(interrupts=tuple(sorted(jobs)))}
+
+
+def shown_time(settings: Settings, at: datetime) -> str:
+    """A backup's time, as a preview names it."""
+    return f"{at.astimezone(settings.zone):%F %H:%M %Z}"

@@ -25,6 +25,13 @@ ACCEPTANCE = {
 }
 # Arguments that released tools took, beyond their declarations.
 _RELEASED = {
+    "flow_deploy_expert": {
+        "accept": {
+            "type": ["string", "array"],
+            "items": {"type": "string"},
+            "description": FILLED_IN,
+        }
+    },
     "flow_restart_job": {"requested_by": {"type": "string", "description": FILLED_IN}},
     "flow_scale_expert": {"group": {"type": ["string", "null"], "description": "The task group."}},
 }

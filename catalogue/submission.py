@@ -4,7 +4,7 @@ The command line and the API use it directly. The agent, which may have no regis
 the API for Muster's own state; it starts flows with the same `launch`, and reports them.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -12,7 +12,7 @@ from catalogue import in_process
 from catalogue.audit_log import AuditLog
 from catalogue.confirmation import Need, Source, consents, harm_of, name_to_type, needed
 from catalogue.deployments import deployment_of
-from catalogue.operation import Operation, refusal
+from catalogue.operation import Operation, Risk, refusal
 from catalogue.requests import (
     Arguments,
     Request,
@@ -25,7 +25,7 @@ from catalogue.requests import (
 from catalogue.state import State, StateActor
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun, Schedule
-from fleet.audit import AuditReport, Requester, english
+from fleet.audit import AuditReport, Requester, audited, english
 from fleet.errors import MusterError
 from fleet.host.inventory_groups import with_inventory_groups
 from fleet.operations.models import MachineResult
@@ -112,6 +112,15 @@ class Submission:
         self.log.record(report, done.results)
         return done
 
+    def perform(self, request: Request, work: Callable[[], Any]) -> Submitted:
+        """Do a confirmed flow's work in this process, for a command that cannot rely on Prefect."""
+        report = self._report(request.exact)
+        # Otherwise only its end is recorded, so that a backup does not hold itself as unfinished.
+        if self.operation.risk is Risk.DESTRUCTIVE:
+            self.log.record(report)
+        with audited(self.log.record, report):
+            return Submitted(value=work())
+
     def _make(self, request: Request) -> Submitted:
         state, actor = self._state(), StateActor(self.registry, str(self.requester))
         work = (self.operation, request.values, consents(request.exact), state, actor)
@@ -132,6 +141,7 @@ class Submission:
             parameters |= {"force": True, "accept": []}
         if operation.is_own:
             self.prefect.declare(deployment_of(operation))
+        operation.stage(self.settings, request.values)
         made = launch(self.prefect, operation.deployment, parameters, exact, self.requester.change)
         return Submitted(schedule=made) if "when" in exact else Submitted(run=made)
 

@@ -59,16 +59,23 @@ def submit(
     as_json: bool = False,
     show: Callable[[Request], None] | None = None,
     question: str = "Go ahead?",
+    refine: Callable[[Request], Request] = lambda request: request,
+    here: Callable[[], Any] | None = None,
 ) -> Submitted | None:
     """Examine, confirm and submit; None with `plan`, or if there is nothing to do.
 
     `show` prints the preview with its losses. Without it, standard output is left to the caller,
-    except for a plan. Raises MusterError, or Declined.
+    except for a plan. `refine` completes the request by a check run. `here` does the work in this
+    process, in place of the flow. Raises MusterError, or Declined.
     """
     settings = settings_for_machines()
     with registry(settings) as opened, closing(Prefect(settings)) as prefect:
         submission = Submission(settings, opened, prefect, requester(), operation)
         request = submission.examine(given, only_preview=plan)
+        try:
+            request = refine(request)
+        except MusterError as error:
+            raise error if plan else submission.refuse(request.exact, error) from None
         is_over = plan or not request.is_needed
         if show:
             show(request)
@@ -85,6 +92,8 @@ def submit(
         if not show and (request.losses or need is not Need.NOTHING):
             _show(operation, request, err=True)
         _ask(submission, request, need, question)
+        if here:
+            return submission.perform(request, here)
         return submission.submit(request, force=force)
 
 
@@ -95,7 +104,7 @@ def follow_log(done: Submitted | None, *, as_json: bool = False) -> dict[str | N
     settings = settings_for_machines()
     typer.echo(f"run {settings.flow_run_url(done.run.id)}", err=True)
     with closing(Prefect(settings)) as prefect:
-        follow(settings, prefect, done.run, partial(typer.echo, err=as_json))
+        follow(settings, prefect, done.run, partial(typer.echo, err=as_json), prints_results=False)
         return {each.key: each.data for each in prefect.artifacts(done.run.id)}
 
 

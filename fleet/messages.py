@@ -47,6 +47,11 @@ class Worded(Text):
         return self.values["word"](language)
 
 
+def paragraphs(lines: Sequence[Text | str]) -> Text:
+    """Several texts, each on a line of its own."""
+    return Worded(lambda code: "\n".join(x if isinstance(x, str) else x.to(code) for x in lines))
+
+
 @dataclass(frozen=True)
 class Detail:
     """As an argument of a message: an error's detail in that message's language."""

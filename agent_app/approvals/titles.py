@@ -35,8 +35,6 @@ def sentence(tool: str, arguments: Arguments, language: str) -> str:
     key = f"title-{tool.replace('_', '-')}"
     if tool in _PLAYBOOK_TOOLS:
         key = "titles-named-playbook" if arguments.get("playbook") else "titles-playbook"
-    elif arguments.get("check") is True and has_message(f"{key}-check"):
-        key = f"{key}-check"
     elif not has_message(key):
         key = "titles-other-for" if machines else "titles-other"
         words["name"] = tool.removeprefix(_FLOW).replace("_", " ").strip() or tool

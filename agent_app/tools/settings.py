@@ -1,6 +1,5 @@
 """Tools for the settings that owners change while Muster runs."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
 
@@ -8,16 +7,13 @@ from agent_app.errors import ToolRefused
 from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.model import FILLED_IN, Arguments, ToolSet, takes, tool
-from agent_app.tools.runs.flows import MakePreview
 from catalogue.confirmation import harm_of
 from catalogue.requests import title
 from catalogue.schemas import ACCEPTANCE
 from catalogue.subjects.settings import change_settings
 from clients.muster_api import MusterApi
-from fleet.editable.editing import REPOSITORY
-from fleet.editable.listing import label
-from fleet.editable.models import Change, Difference
-from fleet.messages import Text, has_message, localized, translate
+from fleet.editable.models import Change
+from fleet.messages import localized, translate
 from fleet.settings import EDITABLE
 
 _ARGUMENTS = {
@@ -36,15 +32,6 @@ _ARGUMENTS = {
 def _change(given: Arguments) -> Change:
     changes = {name: str(value) for name, value in given.get("changes", {}).items()}
     return Change(changes=changes, draft=given.get("draft"))
-
-
-def _described(differences: Sequence[Difference], language: str) -> str:
-    """Each old and new value, and then what else follows from them."""
-    notes = (f"{label(each.name).key}-effect" for each in differences)
-    effects = [translate(key, language) for key in notes if has_message(key)]
-    if any(each.deletes_backups for each in differences):
-        effects.append(translate("settings-delete-backups", language))
-    return "\n".join([*(each.words[language] for each in differences), *dict.fromkeys(effects)])
 
 
 @dataclass(frozen=True)
@@ -81,28 +68,3 @@ class SettingTools(ToolSet):
         lines = [each.words[caller.language] for each in made]
         text = translate("settings-saved", caller.language, changes="; ".join(lines))
         return ToolResult(ok=True, text=text)
-
-
-def previews(api: MusterApi) -> dict[str, MakePreview]:
-    """The preview of the flow that sets the backup repository."""
-
-    async def preview(given: Arguments) -> Preview:
-        if given.get("draft"):
-            found = await api.preview_settings(Change(draft=given["draft"]))
-            same = partial(translate, "setting-repository-same")
-            return Preview.of(partial(_described, found) if found else same)
-        machine = await api.machine(given.get("machine") or "")
-        old = next(each.words for each in await api.settings() if each.name == REPOSITORY)
-
-        def text(language: str) -> str:
-            values = {"label": label(REPOSITORY), "old": old[language], "new": machine.name}
-            lines = (
-                Text("setting-difference", **values),
-                Text("setting-repository-account", machine=machine.name),
-                Text("setting-backup-repository-effect"),
-            )
-            return "\n".join(each.to(language) for each in lines)
-
-        return Preview.of(text)
-
-    return {"setup-backup/setup-backup": preview}

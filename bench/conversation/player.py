@@ -22,7 +22,7 @@ from bench.conversation.fake_services import FakePrefect, fake_nomad
 from bench.conversation.fake_ssh import fake_ssh
 from bench.conversation.scoring import Dialogue, Reply, Step
 from bench.conversation.simulated_fleet import SimulatedFleet
-from catalogue.entries import facts
+from catalogue.entries import all_operations, facts
 from catalogue.inverses import PLAN_TOOL
 from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
@@ -172,12 +172,15 @@ async def _until(condition: Callable[[], Awaitable[bool]]) -> None:
 
 
 def add_fake_flow_tools(services: Services) -> None:
-    """Without Prefect there are no tools for its deployments, so add those that intents name."""
+    """The simulated fleet has no backups, job files or check runs, so fake those flows' tools."""
     templates = services.matcher.actions
     actions = [
         *(each.action for each in Catalogue(templates).intents.values()),
         *templates.values(),
     ]
+    for entry in all_operations().values():
+        if entry.flow is not None and not entry.by_hand and entry.name != "recover-cluster":
+            services.gate.tools.pop(entry.tool, None)
     for action in actions:
         if action.tool and action.tool not in services.gate.tools:
             names = [

@@ -1,11 +1,14 @@
 """`./muster assets`: the boot files and the frozen mirror."""
 
+import sys
+from contextlib import nullcontext, redirect_stdout
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import AcceptUnsigned, AsJson
+from cli.options import AcceptUnsigned, AsJson, Plan, Yes
 from cli.output.render import print_json, print_table
 from cli.registry import open_prefect, settings
 
@@ -23,6 +26,9 @@ def build(
         bool, typer.Option("--here", help="Build in this process even if `up` is running.")
     ] = False,
     accept_unsigned: AcceptUnsigned = False,
+    yes: Yes = False,
+    plan: Plan = False,
+    as_json: AsJson = False,
 ) -> None:
     """Snapshot the installer and its packages as one verified version, and make it live.
 
@@ -32,15 +38,22 @@ def build(
     If Debian's signature does not cover some of the installer's packages, it asks once whether to
     accept them.
     """
+    from catalogue.subjects.provisioning import build_netboot_assets
     from cli.commands.assets_build import build_by_flow, build_here
+    from cli.flow_commands import run_here
+    from fleet.boot.assets import live_id
 
     loaded = settings()
     with open_prefect(loaded) as prefect:
         is_up = prefect.healthy()
-    if here or not is_up:
-        build_here(loaded, accept_unsigned=accept_unsigned)
-    else:
-        build_by_flow(loaded, accept_unsigned=accept_unsigned)
+    with redirect_stdout(sys.stderr) if as_json and not plan else nullcontext():
+        if plan or here or not is_up:
+            work = partial(build_here, loaded, accept_unsigned=accept_unsigned)
+            run_here(build_netboot_assets, {}, work, plan=plan, yes=yes, as_json=as_json)
+        else:
+            build_by_flow(loaded, accept_unsigned=accept_unsigned)
+    if as_json and not plan:
+        print_json({"live": live_id(loaded)})
 
 
 @app.command("list")

@@ -7,7 +7,9 @@ from typing import Any
 
 import typer
 
-from cli.flow_run import RunFailed, run_to_end
+from catalogue.subjects.provisioning import build_netboot_assets
+from cli.flow_run import RunFailed
+from cli.operation_run import follow_log, submit
 from cli.output.progress import Reporter
 from cli.packages import ensure_assets_packages
 from cli.registry import registry
@@ -18,7 +20,6 @@ from tasks.assets import asset_pins
 from tasks.assets.netboot_build import Outcome, build_assets, find_unpinned
 from tasks.assets.udebs import UNSIGNED, UnpinnedPackages
 
-DEPLOYMENT = "build-netboot-assets/build-netboot-assets"
 _NAMES_SHOWN = 8
 
 
@@ -55,7 +56,7 @@ def build_by_flow(settings: Settings, *, accept_unsigned: bool = False) -> None:
     reporter = Reporter()
     ensure_assets_packages(reporter)
     try:
-        run_to_end(settings, DEPLOYMENT, {})
+        follow_log(submit(build_netboot_assets, {}))
     except RunFailed as failure:
         if UNSIGNED not in failure.detail:
             raise
@@ -63,7 +64,7 @@ def build_by_flow(settings: Settings, *, accept_unsigned: bool = False) -> None:
             pins = find_unpinned(settings, lambda what, _: step.detail(what))
         if pins:
             decide_unsigned(settings, pins, accept_unsigned=accept_unsigned)
-        run_to_end(settings, DEPLOYMENT, {})
+        follow_log(submit(build_netboot_assets, {}))
 
 
 def decide_unsigned(settings: Settings, pins: Sequence[Pin], *, accept_unsigned: bool) -> None:

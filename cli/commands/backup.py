@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.groups import Group
-from cli.options import AsJson
+from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
 from cli.output.steps import shown_steps
 from cli.registry import known_machines, registry, settings_for_machines
@@ -57,6 +57,7 @@ def setup(
             help="Set a second repository, which gets a copy of every backup; or end the copies.",
         ),
     ] = None,
+    plan: Plan = False,
 ) -> None:
     """Choose where backups go, write the recovery kit, and make the first backup.
 
@@ -66,11 +67,10 @@ def setup(
     For s3:https://HOST/BUCKET it asks for the keys, or takes AWS_ACCESS_KEY_ID and
     AWS_SECRET_ACCESS_KEY. They go into the kit.
     """
-    from fleet.backup.repository import own_kit
+    from catalogue.subjects.backup_runs import setup_backup
+    from cli.flow_commands import run_here
     from fleet.configuration.values import restic_address
     from fleet.host import privileges
-    from tasks.backup import second as copies
-    from tasks.backup.setup import adopt, adopt_second
 
     if repository is not None and machine is not None:
         raise typer.BadParameter("Name a repository or a machine, not both.")
@@ -80,13 +80,40 @@ def setup(
         repository = restic_address(repository)  # a relative path, before the folder changes
     privileges.drop()
     loaded = settings_for_machines()
+    is_set = not second and loaded.backup_repository is not None
+    is_proposed = repository is None and machine is None and second is not False and not is_set
+    machine = _proposed(loaded, is_second=bool(second)) if is_proposed else machine
+    chosen = {"second": {True: "on", False: "off", None: ""}[second], "is_proposed": is_proposed}
+    run_here(
+        setup_backup,
+        {"machine": machine or "", "chosen": chosen},
+        partial(_set_up, loaded, repository, machine, second=second, as_json=as_json),
+        plan=plan,
+        yes=yes,
+        as_json=as_json,
+        question=f"Keep the backups on {machine}?",
+    )
+
+
+def _set_up(
+    loaded: "Settings",
+    repository: str | None,
+    machine: str | None,
+    *,
+    second: bool | None,
+    as_json: bool,
+) -> None:
+    from fleet.backup.repository import own_kit
+    from tasks.backup import second as copies
+    from tasks.backup.setup import adopt, adopt_second
+
     if second is False:
         adopt_second(loaded, None)
         ended = "Backups are no longer copied. Earlier copies stay where they are."
         print_result({"kit": own_kit(loaded)}, ended, as_json)
         return
     _ensure_programs(repository or "")
-    chosen = _chosen(loaded, repository, machine, yes=yes, is_second=bool(second))
+    chosen = _chosen(loaded, repository, machine, is_second=bool(second))
     _refuse_read_only_folder(loaded, chosen)
     (adopt_second if second else adopt)(loaded, chosen)
     kit = own_kit(loaded)
@@ -102,8 +129,16 @@ def setup(
 
 
 @app.command("now")
-def now(as_json: AsJson = False) -> None:
+def now(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
+    from catalogue.subjects.backup_runs import backup_home
+    from cli.flow_commands import run_here
+
+    with _failure_recorded(settings_for_machines(), "backup"):
+        run_here(backup_home, {}, partial(_now, as_json), plan=plan, yes=yes, as_json=as_json)
+
+
+def _now(as_json: bool) -> None:
     from tasks.backup import second
 
     loaded = settings_for_machines()
@@ -116,8 +151,15 @@ def now(as_json: AsJson = False) -> None:
 
 
 @app.command("prune")
-def prune(as_json: AsJson = False) -> None:
+def prune(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Delete the backups that are past their retention, also from a full repository."""
+    from catalogue.subjects.backup_runs import prune_backups
+    from cli.flow_commands import run_here
+
+    run_here(prune_backups, {}, partial(_prune, as_json), plan=plan, yes=yes, as_json=as_json)
+
+
+def _prune(as_json: bool) -> None:
     from tasks.backup import prune as pruning
 
     names = pruning.prune(settings_for_machines(), shown_steps(as_json=as_json))
@@ -144,12 +186,20 @@ def list_backups(kit: Kit = None, as_json: AsJson = False, second: Second = Fals
 
 
 @app.command("check")
-def check(as_json: AsJson = False) -> None:
+def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Check the repository, read the newest backup back, and open its databases."""
+    from catalogue.subjects.backup_runs import check_backup
+    from cli.flow_commands import run_here
+
+    with _failure_recorded(settings_for_machines(), "check"):
+        run_here(check_backup, {}, partial(_check, as_json), plan=plan, yes=yes, as_json=as_json)
+
+
+def _check(as_json: bool) -> None:
     from tasks.backup import fetch, second
 
     loaded = settings_for_machines()
-    with _failure_recorded(loaded, "check"), second.also_on_failure(lambda: second.check(loaded)):
+    with second.also_on_failure(lambda: second.check(loaded)):
         checked = fetch.check(loaded, shown_steps(as_json=as_json))
     copies = _shown(second.check(loaded, shown_steps(as_json=as_json)), as_json=as_json)
     print_result(checked.model_dump() | {"second": copies}, checked.sentence(), as_json)
@@ -209,7 +259,7 @@ def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
 
 
 def _chosen(
-    settings: "Settings", address: str | None, machine: str | None, *, yes: bool, is_second: bool
+    settings: "Settings", address: str | None, machine: str | None, *, is_second: bool
 ) -> "Repository":
     """The repository that the arguments or the settings name, else one on a proposed machine."""
     from fleet.backup.repository import repository_of
@@ -224,7 +274,7 @@ def _chosen(
             )
         return _at_address(settings, repository_of(settings).address)
     if address is None:
-        return _on_machine(settings, machine, yes=yes, is_second=is_second)
+        return _on_machine(settings, machine or "")
     if not address.strip():
         raise typer.BadParameter("The repository must not be empty.")
     return _at_address(settings, address)
@@ -258,25 +308,26 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
         )
 
 
-def _on_machine(
-    settings: "Settings", name: str | None, *, yes: bool, is_second: bool
-) -> "Repository":
+def _proposed(settings: "Settings", *, is_second: bool) -> str:
+    from fleet.backup.repository import keepers, repository_of
+    from fleet.host.addresses import own_addresses
+    from tasks.backup.setup import propose
+
+    if is_second:
+        repository_of(settings)  # there must be a first
+    fleet = known_machines(settings)
+    taken = keepers(settings, fleet) if is_second else []
+    return propose([each for each in fleet if each not in taken], own_addresses()).name
+
+
+def _on_machine(settings: "Settings", name: str) -> "Repository":
     """Give a machine the account that stores backups."""
     from cli.flow_run import RUN_PLAYBOOK, run_to_end
-    from fleet.backup.repository import keepers
-    from fleet.host.addresses import own_addresses
     from fleet.registry import machines
     from tasks.backup import setup
 
-    if name is None:
-        fleet = known_machines(settings)
-        taken = keepers(settings, fleet) if is_second else []
-        machine = setup.propose([each for each in fleet if each not in taken], own_addresses())
-        if not yes:
-            typer.confirm(f"Keep the backups on {machine.name}?", abort=True, err=True)
-    else:
-        with registry(settings) as opened, opened.read() as session:
-            machine = machines.get(session, name)
+    with registry(settings) as opened, opened.read() as session:
+        machine = machines.get(session, name)
     repository = setup.on_machine(settings, machine)
     parameters = {"limit": machine.name, "playbook": setup.PLAYBOOK}
     run_to_end(settings, RUN_PLAYBOOK, parameters, tell=partial(typer.echo, err=True))

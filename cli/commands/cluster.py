@@ -1,8 +1,6 @@
 """`./muster cluster`: create and manage the Nomad/Consul cluster."""
 
-import re
-from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext, suppress
+from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
 from typing import Annotated
@@ -10,9 +8,8 @@ from typing import Annotated
 import typer
 
 from cli.commands import cluster_jobs
-from cli.commands.operations import Plan
-from cli.options import AsJson, Yes
-from cli.output.render import print_json, print_table
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json, print_result, print_table
 from cli.registry import cluster_members, known_machines, settings_for_machines
 from fleet.errors import InvalidRequest, MusterError, SetupFailed
 
@@ -42,29 +39,38 @@ def create(
     """
     import asyncio
 
-    from cli.flow_run import BUILD_CLUSTER, run_to_end
+    from catalogue.subjects.cluster import build_cluster
     from cli.laboratory.fallback_repository import NOTICE
+    from cli.operation_run import follow_log, submit
     from clients.cluster.connection import present
     from fleet.cluster import servers as cluster
     from lab.store import fallback_folder
 
     loaded = settings_for_machines()
     known = cluster.candidates(known_machines(loaded))
-    choices = cluster.choose_while_away(known, asyncio.run(present(loaded, known)), wanted=servers)
+
+    def choices() -> list[cluster.Choice]:
+        return cluster.choose_while_away(known, asyncio.run(present(loaded, known)), wanted=servers)
+
     if as_json:
         print_json(
             [
                 {"machine": c.machine.name, "is_server": c.is_server, "why": c.why.to("en")}
-                for c in choices
+                for c in choices()
             ]
         )
         return
-    for choice in choices:
-        typer.echo(choice.sentence())
-    if not plan and (yes or typer.confirm("Make this cluster?")):
-        run_to_end(loaded, BUILD_CLUSTER, {"servers": servers})
-        if fallback_folder(loaded).exists():
-            typer.echo(NOTICE)
+    done = submit(
+        build_cluster,
+        {"servers": servers, "choices": choices},
+        plan=plan,
+        yes=yes,
+        show=lambda request: typer.echo(request.preview()),
+        question="Make this cluster?",
+    )
+    follow_log(done)
+    if done and fallback_folder(loaded).exists():
+        typer.echo(NOTICE)
 
 
 @app.command("status")
@@ -99,19 +105,21 @@ def status(as_json: AsJson = False) -> None:
 
 
 @app.command("agent")
-def agent() -> None:
+def agent(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Run this control node's agent as a job of the cluster. This also runs after each update."""
-    from cli.flow_run import BOOTSTRAP_AGENT, run_to_end
+    from catalogue.subjects.cluster import bootstrap_agent
+    from cli.flow_commands import run_flow
 
-    run_to_end(settings_for_machines(), BOOTSTRAP_AGENT, {})
+    run_flow(bootstrap_agent, {}, plan=plan, yes=yes, as_json=as_json)
 
 
 @app.command("check")
-def check() -> None:
+def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Repair the cluster and list remaining problems in TODO.md. This also runs hourly."""
-    from cli.flow_run import CHECK_CLUSTER, run_to_end
+    from catalogue.subjects.cluster import check_cluster
+    from cli.flow_commands import run_flow
 
-    run_to_end(settings_for_machines(), CHECK_CLUSTER, {})
+    run_flow(check_cluster, {}, plan=plan, yes=yes, as_json=as_json)
 
 
 @app.command("recover")
@@ -123,21 +131,17 @@ def recover(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> No
     is left alone.
     """
     from catalogue.subjects.cluster import recover_cluster
-    from cli.operation_run import Declined, follow_log, submit
+    from cli.flow_commands import run_flow
 
-    with suppress(Declined):
-        done = submit(
-            recover_cluster,
-            {},
-            plan=plan,
-            yes=yes,
-            as_json=as_json,
-            show=lambda request: typer.echo(request.preview(), err=as_json),
-            question="Go on like this?",
-        )
-        follow_log(done, as_json=as_json)
-        if as_json and not plan:
-            print_json({"run": done and done.run and done.run.id})
+    run_flow(
+        recover_cluster,
+        {},
+        plan=plan,
+        yes=yes,
+        as_json=as_json,
+        show=lambda request: typer.echo(request.preview(), err=as_json),
+        question="Go on like this?",
+    )
 
 
 @app.command("upgrade")
@@ -159,37 +163,42 @@ def upgrade(
     Jobs keep running. Without a version, both programs go to the inventory's version, or else to
     the newest, by the steps that HashiCorp requires. After an interruption, run it again.
     """
-
-    from cli.flow_run import UPGRADE_CLUSTER, run_to_end
+    from catalogue.subjects.cluster import upgrade_cluster
+    from cli.flow_commands import Artifacts, run_planned
     from fleet.cluster import upgrades
-    from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 
-    for version in (nomad, consul):
-        if version is not None and not re.fullmatch(upgrades.VERSION, version):
-            raise InvalidRequest(f"{version[:40]!r} is not a version.", remedy="Write it as X.Y.Z.")
-    loaded, wanted = settings_for_machines(), {"nomad": nomad, "consul": consul}
-    if not cluster_members(loaded):
-        raise InvalidRequest("There is no cluster.", remedy="Make one: muster cluster create")
-    run = partial(run_to_end, loaded, UPGRADE_CLUSTER, tell=partial(typer.echo, err=as_json))
-    # A mistyped version must fail in the preview, which leaves no entry in TODO.md.
-    previews = plan or not yes or bool(nomad or consul)
-    artifacts = run(wanted | {"check": previews})
-    found = upgrades.Plan.model_validate_json(artifacts[upgrades.PLAN_ARTIFACT])
-    if previews and not plan and (yes or found.steps):
-        if not yes:
-            typer.confirm("Upgrade now? It cannot be undone.", abort=True, err=True)
-        run(wanted | {"digest": artifacts[DIGEST_ARTIFACT]})
+    def plan_in(artifacts: Artifacts) -> upgrades.Plan:
+        return upgrades.Plan.model_validate_json(artifacts[upgrades.PLAN_ARTIFACT])
+
+    if "" in {nomad, consul}:  # an unset variable of a script must not mean "the newest"
+        raise InvalidRequest("'' is not a version.", remedy="Write it as X.Y.Z.")
+    found = run_planned(
+        upgrade_cluster,
+        {"nomad": nomad or "", "consul": consul or ""},
+        plan=plan,
+        yes=yes,
+        as_json=as_json,
+        question="Upgrade now? It cannot be undone.",
+        # A mistyped version must fail in the preview, which leaves no entry in TODO.md.
+        always_checks=bool(nomad or consul),
+        is_needed=lambda artifacts: bool(plan_in(artifacts).steps),
+    )
     if as_json:
-        print_json(found)
+        print_json(plan_in(found))
 
 
 @app.command("backup")
 def backup(
     file: Annotated[Path, typer.Argument(help="The file to write.")],
+    yes: Yes = False,
+    plan: Plan = False,
+    as_json: AsJson = False,
 ) -> None:
     """Back up the cluster's jobs, variables, settings and tokens to an encrypted file."""
     import asyncio
 
+    from catalogue.subjects.cluster import backup_cluster
+    from cli.operation_run import submit
     from clients.cluster.backups import save
     from fleet.host import privileges
     from fleet.pki import encryption
@@ -197,10 +206,15 @@ def backup(
     file = file.absolute()
     privileges.drop()
     loaded = settings_for_machines()
-    with privileges.writable(file) as target:
-        asyncio.run(save(loaded, cluster_members(loaded), target))
-    typer.echo(f"Written: {file}")
-    typer.echo(f"Only this key opens it, so keep a copy elsewhere: {encryption.backup_key(loaded)}")
+
+    def write() -> None:
+        with privileges.writable(file) as target:
+            asyncio.run(save(loaded, cluster_members(loaded), target))
+
+    if submit(backup_cluster, {}, plan=plan, yes=yes, as_json=as_json, here=write):
+        key = encryption.backup_key(loaded)
+        said = f"Written: {file}\nOnly this key opens it, so keep a copy elsewhere: {key}"
+        print_result({"file": file, "key": key}, said, as_json)
 
 
 @app.command("restore")
@@ -211,48 +225,61 @@ def restore(
         typer.Option(help="The key that opens it; this home's if left out."),
     ] = None,
     yes: Yes = False,
+    plan: Plan = False,
+    as_json: AsJson = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Not needed: --yes accepts the restart of Nomad.")
+    ] = False,
 ) -> None:
     """Replace the cluster's jobs, variables, settings and tokens with a backup.
 
     The cluster must be running; its machines and secrets may be new. If the restore is
     interrupted, run it again.
     """
-    import asyncio
-
-    from catalogue import restores
-    from cli.losses import accepted
+    from catalogue.subjects.cluster import restore_cluster
+    from cli.operation_run import submit
     from clients.cluster import backups
-    from fleet.cluster.credentials import is_formed
+    from fleet.backup.overview import cluster_folder
     from fleet.host import privileges
 
     file, key = file.absolute(), key and key.absolute()
     privileges.drop()
     loaded = settings_for_machines()
-    members = cluster_members(loaded)
-    has_state = bool(members) and is_formed(loaded)
+    name = file.name if file.parent == cluster_folder(loaded) else str(file)
     with (
         privileges.readable(file) as source,
         privileges.readable(key) if key else nullcontext() as opener,
     ):
-        backups.verify(loaded, source, opener)
-        if has_state:
-            with _best_effort("The check for running jobs failed."):
-                accepted(loaded, restores.of_cluster(loaded, members), may_lose=True)
-        if not (yes or typer.confirm("Replace what the cluster knows now?")):
-            return
-        if has_state:
-            with _best_effort("The present state was not backed up."):
-                before = asyncio.run(backups.save_for_rollback(loaded, members))
-                typer.echo(f"To undo this: muster cluster restore {before}")
-        asyncio.run(backups.restore(loaded, members, source, opener))
-    backups.prune_rollbacks(loaded)
-    typer.echo("The backup is restored. See: muster cluster jobs")
+        done = submit(
+            restore_cluster,
+            {"backup": name, "verify": partial(backups.verify, loaded, source, opener)},
+            plan=plan,
+            yes=yes,
+            as_json=as_json,
+            force=force or yes,  # every restore restarts all servers, and they come back
+            question="Replace what the cluster knows now?",
+            here=partial(_restore, source, opener, as_json=as_json),
+        )
+    if done:
+        said = "The backup is restored. See: muster cluster jobs"
+        print_result({"file": file, "rollback": done.value}, said, as_json)
 
 
-@contextmanager
-def _best_effort(warning: str) -> Iterator[None]:
-    """Warn instead of failing, because a broken cluster must remain restorable."""
+def _restore(source: Path, key: Path | None, *, as_json: bool) -> Path | None:
+    """Return the backup of the state before, if one could be made."""
+    import asyncio
+
+    from clients.cluster import backups
+    from fleet.cluster.credentials import is_formed
+
+    loaded, before = settings_for_machines(), None
+    members = cluster_members(loaded)
     try:
-        yield
-    except (MusterError, OSError) as error:
-        typer.echo(f"{warning} {error}", err=True)
+        if is_formed(loaded):
+            before = asyncio.run(backups.save_for_rollback(loaded, members))
+            typer.echo(f"To undo this: muster cluster restore {before}", err=as_json)
+    except (MusterError, OSError) as error:  # a broken cluster must remain restorable
+        typer.echo(f"The present state was not backed up. {error}", err=True)
+    asyncio.run(backups.restore(loaded, members, source, key))
+    backups.prune_rollbacks(loaded)
+    return before

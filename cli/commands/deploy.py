@@ -3,19 +3,19 @@
 import os
 import sys
 from collections.abc import Mapping, Sequence
-from functools import partial
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from catalogue.operation import Disturbance
 from cli.commands.operations import Force, Plan, Yes
 from cli.output.render import print_json
 from cli.registry import known_machines, on_jobs, settings_for_machines
 from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
+    from catalogue.requests import Request
     from fleet.configuration.job_files import JobFile
     from fleet.settings import Settings
 
@@ -62,19 +62,20 @@ def deploy(
     service that does not become healthy is rolled back. The exit code is 1 if the job cannot be
     placed, also with --plan.
     """
-    from cli.flow_run import DEPLOY_JOB, run_to_end
-    from cli.losses import accepted
-    from fleet.configuration import job_files
+    from catalogue.subjects.deploy import deploy_expert
+    from cli.operation_run import follow_log, submit
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
     if name == _STDIN and not (yes or only_plans):
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
-    try:
+
+    @cache
+    def look() -> tuple[object, object]:
         found = _read(loaded, name, dict(_pairs(values, "--set")), files or ())
         file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
-        result |= planned.model_dump(mode="json")
+        result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
         is_refused = planned.obstacles and not detach and not may_wake
         if not as_json:
@@ -85,21 +86,34 @@ def deploy(
                 "\n".join(planned.obstacles),
                 remedy="Or let the job wait for a suitable machine: --detach",
             )
-        changes = {"": Disturbance(interrupts=planned.ends)}
-        accept = accepted(loaded, changes, may_lose=force or only_plans or not yes)
-        if not only_plans and (yes or typer.confirm("Deploy this?")):
-            job_files.stage(loaded.home, file)
-            parameters = {"name": planned.job, "digest": file.digest, "detach": detach} | accept
-            run_to_end(loaded, DEPLOY_JOB, parameters, tell=partial(typer.echo, err=as_json))
-            if as_json:
-                report = on_jobs(loaded, lambda jobs: jobs.report(planned.job))
-                result["report"] = report.model_dump(mode="json")
+        return file, planned
+
+    try:
+        given = {"name": name[-200:], "detach": detach, "planned": look}
+        done = submit(
+            deploy_expert,
+            given,
+            plan=only_plans,
+            yes=yes,
+            force=force,
+            show=_warn,
+            question="Deploy this?",
+        )
+        follow_log(done, as_json=as_json)
+        if done and as_json:
+            report = on_jobs(loaded, lambda jobs: jobs.report(str(result["job"])))
+            result["report"] = report.model_dump(mode="json")
     except MusterError as error:
         result |= {"error": error.detail, "remedy": error.remedy}
         raise
     finally:
         if as_json:
             print_json(result)
+
+
+def _warn(request: "Request") -> None:
+    for warning in request.warnings():
+        typer.echo(warning, err=True)
 
 
 def _read(

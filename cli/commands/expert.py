@@ -80,15 +80,16 @@ def place(
         typer.Option(help="How many machines serve --model together."),
     ] = None,
     yes: Yes = False,
+    as_json: AsJson = False,
 ) -> None:
     """Serve the best language model that fits on each machine of the cluster.
 
     The agent uses these models immediately, alongside the model on this host. Run this command
     again after machines were added.
     """
-    from cli.flow_run import PLACE_EXPERTS
-
-    _run_planned(PLACE_EXPERTS, {"model": model, "over": over}, plan=plan, yes=yes)
+    _run_planned(
+        "place-experts", {"model": model, "over": over}, plan=plan, yes=yes, as_json=as_json
+    )
 
 
 @app.command("start")
@@ -100,9 +101,9 @@ def start(
     ] = None,
     plan: OnlyPlan = False,
     yes: Yes = False,
+    as_json: AsJson = False,
 ) -> None:
     """Serve a model on one machine of the cluster. `expert place` keeps your choice."""
-    from cli.flow_run import SERVE_MODEL
     from cli.registry import known_machines
     from clients.muster_api import chosen_machine
     from fleet.cluster import model_choices
@@ -111,28 +112,27 @@ def start(
     found = chosen_machine(machine, known_machines(loaded))
     last = model_choices.read(loaded).get(found.id, model_choices.ModelChoice())
     wanted = {"machine": found.name, "model": model or last.model}
-    _run_planned(SERVE_MODEL, wanted, plan=plan, yes=yes)
+    _run_planned("serve-model", wanted, plan=plan, yes=yes, as_json=as_json)
 
 
 @app.command("stop")
-def stop(machine: Member, plan: OnlyPlan = False, yes: Yes = False) -> None:
+def stop(
+    machine: Member, plan: OnlyPlan = False, yes: Yes = False, as_json: AsJson = False
+) -> None:
     """Stop the model of one machine of the cluster. It gets none until `expert start`."""
-    from cli.flow_run import STOP_MODEL
-
-    _run_planned(STOP_MODEL, {"machine": machine}, plan=plan, yes=yes)
+    _run_planned("stop-model", {"machine": machine}, plan=plan, yes=yes, as_json=as_json)
 
 
-def _run_planned(deployment: str, wanted: Mapping[str, object], *, plan: bool, yes: bool) -> None:
-    """Show a flow's plan and ask; then run exactly that plan."""
-    from cli.flow_run import run_to_end
-    from fleet.cluster.plan_digest import DIGEST_ARTIFACT
+def _run_planned(
+    name: str, given: Mapping[str, object], *, plan: bool, yes: bool, as_json: bool
+) -> None:
+    from catalogue.entries import all_operations
+    from cli.flow_commands import run_planned
 
-    loaded = settings_for_machines()
-    if plan or not yes:
-        preview = run_to_end(loaded, deployment, {**wanted, "check": True})
-        wanted = {**wanted, "digest": preview[DIGEST_ARTIFACT]}
-    if not plan and (yes or typer.confirm("Do this?")):
-        run_to_end(loaded, deployment, wanted)
+    entry = all_operations()[name]
+    found = run_planned(entry, given, plan=plan, yes=yes, as_json=as_json, question="Do this?")
+    if as_json:
+        print_json({"plan": found.get("plan")})
 
 
 @plans.command("experts")
@@ -204,8 +204,15 @@ def add(
 
 
 @app.command("build")
-def build(as_json: AsJson = False) -> None:
+def build(yes: Yes = False, plan: OnlyPlan = False, as_json: AsJson = False) -> None:
     """Build llama.cpp if this host has no build yet, and print its path."""
+    from catalogue.subjects.models import build_llama_cpp
+    from cli.flow_commands import run_here
+
+    run_here(build_llama_cpp, {}, lambda: _build(as_json), plan=plan, yes=yes, as_json=as_json)
+
+
+def _build(as_json: bool) -> None:
     from cli.packages import ensure_toolchain
     from tasks.llama_cpp import build_cache
 

@@ -1,21 +1,21 @@
 """`./muster volume`: the host volumes in which jobs keep their data."""
 
-from functools import partial
+from functools import cache, partial
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
 from cli.commands.backup import Second
-from cli.commands.operations import AsJson, Force, Yes
 from cli.groups import Group
+from cli.options import AsJson, Force, Plan, Yes
 from cli.output.render import print_json, print_table
 from cli.registry import known_machines, settings_for_machines
 from fleet.errors import MusterError
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
-    from tasks.volumes.restore import Plan
+    from tasks.volumes.restore import Plan as Placing
 
 app = typer.Typer(
     cls=Group,
@@ -111,9 +111,20 @@ def back_up(
         bool, typer.Option("--as-is", help="Although it is almost empty, or a mount has gone.")
     ] = False,
     source: Source = None,
+    yes: Yes = False,
+    plan: Plan = False,
     as_json: AsJson = False,
 ) -> None:
     """Back up one volume now. Its jobs pause briefly if they write meanwhile."""
+    from catalogue.subjects.volume_data import backup_volume
+    from cli.flow_commands import run_here
+
+    given = {"volume": name, "source": source or "", "as_is": as_is}
+    work = partial(_save, name, source, as_is=as_is, as_json=as_json)
+    run_here(backup_volume, given, work, plan=plan, yes=yes, as_json=as_json)
+
+
+def _save(name: str, source: str | None, *, as_is: bool, as_json: bool) -> None:
     from cli.output.steps import shown_steps
     from tasks.volumes.backup import save_volume
 
@@ -141,11 +152,12 @@ def restore(
     path: NewPath = None,
     yes: Yes = False,
     force: Force = False,
+    plan: Plan = False,
     as_json: AsJson = False,
 ) -> None:
     """Restore a volume from a backup, also when its machine is dead. Its jobs follow."""
     given = {"name": name, "source": source, "to": to, "path": path, "backup": backup, "only": only}
-    _place("restore-volume", given, yes=yes, force=force, as_json=as_json)
+    _place("restore-volume", given, plan=plan, yes=yes, force=force, as_json=as_json)
 
 
 @app.command("move")
@@ -157,39 +169,35 @@ def move(
     path: NewPath = None,
     yes: Yes = False,
     force: Force = False,
+    plan: Plan = False,
     as_json: AsJson = False,
 ) -> None:
     """Move a volume with its present files to another machine. Its jobs stop, and follow."""
     given = {"name": name, "source": source, "to": to, "path": path}
-    _place("move-volume", given, yes=yes, force=force, as_json=as_json)
+    _place("move-volume", given, plan=plan, yes=yes, force=force, as_json=as_json)
 
 
-def _place(flow: str, given: dict[str, Any], *, yes: bool, force: bool, as_json: bool) -> None:
-    from cli.flow_run import run_to_end
-    from cli.losses import accepted
+def _place(flow: str, wanted: dict[str, Any], *, as_json: bool, **flags: Any) -> None:
+    from catalogue.entries import all_operations
+    from cli.operation_run import follow_log, submit
     from fleet.messages import translate
-    from tasks.volumes.jobs import VolumeJobs
     from tasks.volumes.restore import Request, plan
 
     loaded, tell = settings_for_machines(), partial(typer.echo, err=as_json)
-    request = Request.model_validate(given | {"is_move": flow == "move-volume"})
-    planned = plan(loaded, fleet := known_machines(loaded), request)
-    tell(_preview(planned))
-    if planned.is_beside_backup:
-        tell(translate("restore-volume-beside-backup", "en", machine=planned.after.machine))
-    if not planned.is_there:
-        changes = VolumeJobs(loaded, fleet, planned.before).disturbances()
-        given |= accepted(loaded, changes, may_lose=force or not yes)
-        if not yes:
-            typer.confirm("Go on?", abort=True, err=True)
-    approved = {"source": planned.before.machine}
-    approved |= {"backup": planned.backup.id} if planned.backup else {}
-    run_to_end(loaded, f"{flow}/{flow}", given | approved, tell=tell)
-    if as_json:
-        print_json(planned)
+    request = Request.model_validate(wanted | {"is_move": flow == "move-volume"})
+    planned = cache(lambda: plan(loaded, known_machines(loaded), request))
+    given = {name: value or "" for name, value in wanted.items()}
+    given |= {"volume": request.name, "machine": request.to or "", "plan": planned}
+    if done := submit(all_operations()[flow], given, as_json=as_json, question="Go on?", **flags):
+        tell(_preview(planned()))
+        if planned().is_beside_backup:
+            tell(translate("restore-volume-beside-backup", "en", machine=planned().after.machine))
+        follow_log(done, as_json=as_json)
+        if as_json:
+            print_json(planned())
 
 
-def _preview(plan: "Plan") -> str:
+def _preview(plan: "Placing") -> str:
     before, after = plan.before, plan.after
     if plan.is_there:
         return (

@@ -1,11 +1,6 @@
-"""Tools that read the status of the cluster and its jobs, and previews of changes to them."""
+"""Tools that read the status of the cluster and its jobs."""
 
-from collections.abc import Mapping
-from functools import partial
-from typing import Any
-
-from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools.cluster import deploying
+from agent_app.models import Caller, ToolResult
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import machines_sentence
@@ -41,18 +36,3 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         return conditions.added_to(result)
 
     return [*JobTools(api, settings).tools(), cluster]
-
-
-def previews(api: MusterApi, settings: Settings) -> Mapping[str, Any]:
-    """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
-    return {
-        "build-cluster/build-cluster": partial(_choices, api),
-        deploying.DEPLOY: partial(deploying.preview, api, settings),
-    }
-
-
-async def _choices(api: MusterApi, given: Arguments) -> Preview:
-    """Preview which machines would become cluster servers, and why. Raises InvalidRequest."""
-    ready = servers.candidates(await api.machines())
-    chosen = servers.choose(ready, wanted=given.get("servers"))
-    return Preview.of(lambda language: "\n".join(each.sentence(language) for each in chosen))

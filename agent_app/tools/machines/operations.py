@@ -3,11 +3,12 @@
 import asyncio
 import uuid
 from collections.abc import Awaitable, Callable, Collection, Sequence
+from contextlib import nullcontext
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 
 from agent_app.approvals.canonical import canonical
-from agent_app.errors import translated
+from agent_app.errors import as_tool_refusal, translated
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
@@ -64,10 +65,14 @@ class OperationTools:
     ) -> Request:
         if operation.in_process and not operation.selects:  # only the API has the registry
             return await examined(self._api, operation, given)
-        known = await self._api.machines()
-        return await asyncio.to_thread(
-            examine, self._settings, known, operation, given, changed_before
+        known, loop = await self._api.machines(), asyncio.get_running_loop()
+        backups = cache(
+            lambda: asyncio.run_coroutine_threadsafe(self._api.backups(), loop).result()
         )
+        with nullcontext() if operation.flow is None else as_tool_refusal():
+            return await asyncio.to_thread(
+                examine, self._settings, known, operation, given, changed_before, backups=backups
+            )
 
     def tool(self, operation: Operation) -> Tool:
         return Tool(
@@ -103,6 +108,7 @@ class OperationTools:
         parameters = flow_parameters(operation, given, f"{caller.requester} ({caller.origin})")
         if operation.is_own:
             await self._prefect.declare(deployment_of(operation))
+        await asyncio.to_thread(operation.stage, self._settings, given)
         return await self.launch(operation.deployment, parameters, given, caller)
 
     async def _make(self, operation: Operation, given: Arguments, language: str) -> ToolResult:

@@ -1,25 +1,22 @@
 """The tools `ansible` and `provision`: run a playbook after previewing its diff."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
-from agent_app.errors import ToolRefused
+from agent_app.errors import ToolRefused, as_tool_refusal
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.model import MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.runs.playbooks import (
     LONGEST_LIMIT,
-    PLANNED,
     PROVISION,
     RUN_PLAYBOOK,
     Playbooks,
-    check_playbook,
-    settled_limit,
     still_reached,
 )
+from catalogue.playbooks import check_playbook, settled_limit
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.messages import Text, translate, translations
 from fleet.models import Machine
@@ -73,7 +70,8 @@ class AnsibleTools(ToolSet):
     settings: Settings
 
     async def _settle_playbook(self, given: Arguments) -> Arguments:
-        await asyncio.to_thread(check_playbook, given, self.settings)
+        with as_tool_refusal():
+            await asyncio.to_thread(check_playbook, given, self.settings)
         settled = settled_playbook(given, await self.api.machines())
         await self.playbooks.unreachable(settled["machine"])
         return settled
@@ -155,7 +153,8 @@ def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, An
     rest = {name: given[name] for name in ("playbook", "check") if name in given}
     if tags := tags_of(given.get("tags")):
         rest["tags"] = tags
-    return {"machine": settled_limit(asked[0], known), **rest}
+    with as_tool_refusal():
+        return {"machine": settled_limit(asked[0], known), **rest}
 
 
 def playbook_parameters(given: Arguments) -> dict[str, Any]:
@@ -176,9 +175,3 @@ def tags_of(tags: Any) -> list[str]:
     if isinstance(tags, str):
         tags = tags.replace(",", " ").split()
     return list(tags) if isinstance(tags, Sequence) else []
-
-
-def previews(playbooks: Playbooks) -> Mapping[str, Any]:
-    """Return the preview functions for Prefect deployment tools, keyed by `flow/deployment`."""
-    plans = {deployment: partial(playbooks.plan, deployment) for deployment in PLANNED}
-    return {RUN_PLAYBOOK: playbooks.changes, **plans}

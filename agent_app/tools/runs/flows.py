@@ -1,4 +1,4 @@
-"""Turns Prefect deployments into tools, using their parameter schemas and tags.
+"""Turns the deployments that are not in the catalogue into tools, by their schemas and tags.
 
 The tags `agent:read`, `agent:write` and `agent:destructive` make a deployment the tool
 `flow_<name>`. Starting a run returns a link at once; a message reports the run's outcome.
@@ -7,44 +7,24 @@ The tags `agent:read`, `agent:write` and `agent:destructive` make a deployment t
 import asyncio
 import logging
 import uuid
-from collections.abc import Awaitable, Callable, Mapping, Sequence
-from contextlib import suppress
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
-from agent_app.errors import ToolRefused
-from agent_app.models import Approval, Caller, Preview, Risk, ToolResult
+from agent_app.models import Caller, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.backups import require_repository
-from agent_app.tools.cluster.deploying import DEPLOY, DRAFT, job_file, job_plan
-from agent_app.tools.machines.reachability import Silent
 from agent_app.tools.model import Arguments, Tool, takes
-from agent_app.tools.runs.playbooks import (
-    EVERY_MACHINE,
-    ONE_MODEL,
-    PLANNED,
-    PROVISION,
-    RUN_PLAYBOOK,
-    check_playbook,
-    digest_in,
-    settled_limit,
-    still_reached,
-)
 from agent_app.tools.schemas import inlined
 from catalogue.entries import all_operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.failures import PREVIEW
 from clients.prefect.models import Deployment
-from fleet.cluster import servers
-from fleet.configuration import job_files
-from fleet.errors import InvalidRequest, MusterError
-from fleet.groups import without_groups
+from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
-from fleet.messages import localized, translate
+from fleet.messages import translate
 from fleet.settings import Settings
 
 log = logging.getLogger(__name__)
@@ -56,24 +36,15 @@ _LONGEST_DESCRIPTION = 1_000
 _RISKS = {f"agent:{risk.value}": risk for risk in Risk}
 _SEVEREST_FIRST = (Risk.DESTRUCTIVE, Risk.WRITE, Risk.READ)
 
-MakePreview = Callable[[Arguments], Awaitable[str | Preview]]
-
 
 @dataclass
 class FlowTools:
-    """Keeps the tools in the approval gate in sync with the Prefect deployments.
-
-    `previews` holds preview functions by `flow/deployment`. `silent` detects unreachable machines
-    up front, so users need not wait for a flow to time out.
-    """
+    """Keeps the tools in the approval gate in sync with the Prefect deployments."""
 
     prefect: AsyncPrefect
     watcher: RunWatcher
     api: MusterApi
     settings: Settings
-    previews: Mapping[str, MakePreview] = field(default_factory=dict)
-    silent: Silent | None = None
-    approval: Callable[[str], Awaitable[Approval]] | None = None
 
     def __post_init__(self) -> None:
         self._task: asyncio.Task[None] | None = None
@@ -101,104 +72,19 @@ class FlowTools:
         return [self._tool(names[each.id], each, risk) for each, risk in chosen]
 
     def _tool(self, name: str, deployment: Deployment, risk: Risk) -> Tool:
-        parameters = parameters_of(deployment.parameters)
-        if deployment.path == DEPLOY:
-            parameters["properties"]["draft"] = DRAFT
         return Tool(
             name=name,
             description=(deployment.description or f"Start {deployment.path}.")[
                 :_LONGEST_DESCRIPTION
             ],
-            parameters=parameters,
+            parameters=parameters_of(deployment.parameters),
             run=partial(self._start, deployment),
-            risk=lambda given: risk_of_call(deployment.path, risk, given),
-            preview=self.previews.get(deployment.path),
+            risk=lambda _: risk,
             challenge=machine_in,
-            settle=self._settles.get(deployment.path),
             idempotent=True,
         )
 
-    @property
-    def _settles(self) -> Mapping[str, Callable[[Arguments], Awaitable[Arguments]]]:
-        on_cluster = dict.fromkeys(
-            (*PLANNED, "backup-cluster/backup-cluster"),
-            self._settle_on_cluster,
-        )
-        own = {RUN_PLAYBOOK: self._settle_playbook, PROVISION: self._settle_provisioning}
-        own["setup-backup/setup-backup"] = self._settle_machine
-        own |= dict.fromkeys(ONE_MODEL, self._settle_model)
-        own |= dict.fromkeys(
-            ("backup-home/backup-home", "check-backup/check-backup"),
-            partial(require_repository, self.api),
-        )
-        return on_cluster | own | {DEPLOY: self._settle_deploy}
-
-    async def _settle_deploy(self, given: Arguments) -> Arguments:
-        """Add the Nomad job file's digest, so a later edit voids the approval or stops the run."""
-        if not self.settings.nomad_url:
-            await self._settle_on_cluster(given)
-        # From the model, a digest could select a job that was approved earlier.
-        own = {key: value for key, value in given.items() if key not in {"digest", "accept"}}
-        known = await self.api.machines()
-        if "draft" in given:
-            # The title and the policy go by the name, so it must be that of the draft's job.
-            file = await asyncio.to_thread(job_file, self.settings, known, given)
-            plan, request = await asyncio.to_thread(job_plan, self.settings, known, file)
-            own.pop("variables", None)
-            own |= {"accept": request.kinds} if request.kinds else {}
-            return own | {"name": plan.job, "digest": file.digest}
-        try:
-            file = await asyncio.to_thread(job_file, self.settings, known, given)
-        except InvalidRequest:  # an agent on the cluster has no site folder; its preview says so
-            return own
-        with suppress(MusterError):  # the preview reports it, and the flow asks the guard again
-            _, request = await asyncio.to_thread(job_plan, self.settings, known, file)
-            own |= {"accept": request.kinds} if request.kinds else {}
-        return own | {"digest": file.digest}
-
-    async def _settle_on_cluster(self, given: Arguments) -> Arguments:
-        if not servers.members(await self.api.machines()):
-            raise localized(ToolRefused, "flow-needs-cluster")
-        return given
-
-    async def _settle_model(self, given: Arguments) -> Arguments:
-        return await self._settle_machine(await self._settle_on_cluster(given))
-
-    async def _settle_machine(self, given: Arguments) -> Arguments:
-        """Resolve the machine's name, so that the policy's rules for it apply."""
-        if not given.get("machine"):
-            return given
-        return {**given, "machine": (await self.api.machine(given["machine"])).name}
-
-    async def _settle_provisioning(self, given: Arguments) -> Arguments:
-        await self._see_who_answers(given["machine"])
-        return given
-
-    async def _see_who_answers(self, names: str) -> None:
-        if self.silent is not None:
-            await self.silent(names)
-
-    async def _settle_playbook(self, given: Arguments) -> Arguments:
-        await asyncio.to_thread(check_playbook, given, self.settings)
-        limit = given.get("limit", EVERY_MACHINE).strip()
-        known = await self.api.machines()
-        limit = without_groups(limit, known)
-        if limit == EVERY_MACHINE or "," in limit:
-            limit = settled_limit(limit, known)
-        await self._see_who_answers(limit)
-        return {**given, "limit": limit}
-
     async def _start(self, deployment: Deployment, given: Arguments, caller: Caller) -> ToolResult:
-        if deployment.path == RUN_PLAYBOOK and "," in given["limit"]:
-            limit = still_reached(given["limit"], await self.api.machines())
-            given = {**given, "limit": limit}
-        if deployment.path in PLANNED and caller.approval and self.approval:
-            # This plan takes a check run, so its digest is in the preview, not in the arguments.
-            given = {**given, "digest": digest_in((await self.approval(caller.approval)).preview)}
-        if deployment.path == DEPLOY and "draft" in given:
-            file = await asyncio.to_thread(job_files.draft, self.settings.home, given["draft"])
-            await asyncio.to_thread(job_files.stage, self.settings.home, file)
-            given = {key: value for key, value in given.items() if key != "draft"}
         if "requested_by" in deployment.parameters.get("properties", {}):
             given = {**given, "requested_by": f"{caller.requester} ({caller.origin})"}
         named = (machine_in(given) or "")[:200]
@@ -207,7 +93,6 @@ class FlowTools:
             given,
             idempotency_key=caller.approval or uuid.uuid4().hex,
             name=named or f"{deployment.name}-{uuid.uuid4().hex[:6]}",
-            tags=(PREVIEW,) if deployment.path in PLANNED and given.get("check") else (),
         )
         await self.watcher.watch_for(caller, run)
         return ToolResult(
@@ -237,12 +122,6 @@ def risk_of(tags: Sequence[str]) -> Risk | None:
     """Return the highest risk in a Prefect deployment's tags; None without agent tags. Pure."""
     found = {_RISKS[tag] for tag in tags if tag in _RISKS}
     return next((risk for risk in _SEVEREST_FIRST if risk in found), None)
-
-
-def risk_of_call(path: str, risk: Risk, given: Arguments) -> Risk:
-    """Return a call's risk. Check runs are read-only regardless of tags. Pure."""
-    is_check = path in {RUN_PLAYBOOK, *PLANNED} and given.get("check") is True
-    return Risk.READ if is_check and risk is Risk.WRITE else risk
 
 
 def tool_names(deployments: Sequence[Deployment]) -> dict[str, str]:

@@ -12,29 +12,21 @@ from pydantic import ValidationError
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Preview
-from agent_app.plain_text import one_line
 from agent_app.tools.machines.reachability import Silent, unreachable_error
-from clients.muster_api import chosen_machine
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import Artifact, FlowRun
 from fleet.cluster.plan_digest import DIGEST_ARTIFACT
 from fleet.errors import MusterError
-from fleet.groups import without_groups
 from fleet.messages import Text, translate
 from fleet.models import Machine
 from fleet.run_effects import EFFECTS, Effects, in_words
-from fleet.settings import CHECKOUT, Settings
+from fleet.settings import Settings
 
-EVERY_MACHINE = "machines"
 LONGEST_LIMIT = 32_768
 """The flow's maximum length for a comma-separated list of machines, in characters."""
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 PROVISION = "provision-machine/provision-machine"
-PLACE_EXPERTS = "place-experts/place-experts"
-ONE_MODEL = ("serve-model/serve-model", "stop-model/stop-model")
-PLANNED = (PLACE_EXPERTS, *ONE_MODEL, "upgrade-cluster/upgrade-cluster")
-"""The deployments whose check run gives a plan, and a digest that binds the real run to it."""
 CHECK_SECONDS = 360.0
 _CHANGES, _RECAP, _PLAN = "changes", "recap", "plan"
 _LONG_PREVIEW = 4_000
@@ -94,7 +86,7 @@ class Playbooks:
         return found.below({code: " ".join(parts) for code, parts in texts.items()})
 
     async def plan(self, deployment: str, given: Mapping[str, Any]) -> Preview:
-        """Preview one of the `PLANNED` deployments."""
+        """Preview an entry that `has_plan_run`."""
         run = await self.start(deployment, {**given, "check": True}, name="plan", key=None)
         run = await self.prefect.ended(run.id, seconds=self.check_seconds)
         shown = {each.key: each.data for each in await self.prefect.artifacts(run.id)}
@@ -126,25 +118,6 @@ def digest_in(preview: str) -> str | None:
     return found[1] if found else None
 
 
-def settled_limit(asked: str, known: Sequence[Machine]) -> str:
-    """Expand an Ansible limit to sorted, comma-separated machine names from the registry. Pure.
-
-    `machines`, `all` and groups expand to the machines that a playbook can reach now, so an
-    approval excludes any that join later. Raises ToolRefused if nothing matches, and ToolFailed for
-    an unknown name.
-    """
-    if asked.strip().lower() in {EVERY_MACHINE, "all"}:
-        names = {machine.name for machine in known if machine.can_be_managed}
-        nobody = "No machine has called home yet, so there is none to run a playbook on."
-    else:
-        named = without_groups(asked.lower(), known).split(",")
-        names = {chosen_machine(name, known).name for name in named if name.strip()}
-        nobody = "No machine is named."
-    if not names:
-        raise ToolRefused(nobody)
-    return ",".join(sorted(names))
-
-
 def still_reached(names: str, known: Sequence[Machine]) -> str:
     """Drop the machines that were removed since the approval. Pure.
 
@@ -153,24 +126,6 @@ def still_reached(names: str, known: Sequence[Machine]) -> str:
     here = {machine.name for machine in known if machine.can_be_managed}
     left = [name for name in names.split(",") if name in here]
     return ",".join(left) if left and "," in names else names
-
-
-def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
-    """Raise ToolRefused for a playbook under Muster's home, even within the site folder.
-
-    The home holds untrusted uploads and sandbox files. Check mode needs no approval, yet an Ansible
-    task can override it and make real changes. Accesses the filesystem.
-    """
-    named, home = given.get("playbook"), settings.home.resolve()
-    rooms = (settings.site, CHECKOUT, settings.playbook.parent)
-    if isinstance(named, str) and any(
-        (room / named).resolve().is_relative_to(home) for room in rooms
-    ):
-        raise ToolRefused(
-            f"The playbook {one_line(named, 200)!r} lies in Muster's home, which contains "
-            f"untrusted uploads.",
-            remedy="The agent runs only playbooks that you keep in your site folder.",
-        )
 
 
 def effects_among(shown: Sequence[Artifact]) -> dict[str, str]:

@@ -18,11 +18,12 @@ from agent_app.tools.machines.sentences import run_sentence, runs_sentence
 from agent_app.tools.model import Arguments, ToolSet, takes, tool
 from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
-from agent_app.tools.runs.playbooks import EVERY_MACHINE, LONGEST_LIMIT
+from agent_app.tools.runs.playbooks import LONGEST_LIMIT
 from catalogue.confirmation import harm_of
 from catalogue.entries import all_operations, deployed
 from catalogue.operation import Operation
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
+from catalogue.playbooks import EVERY_MACHINE
 from catalogue.requests import Request, acceptance, arguments_of, title
 from catalogue.schemas import ACCEPTANCE
 from clients.prefect.client import AsyncPrefect

@@ -15,10 +15,10 @@ from fastapi import APIRouter, Query, Request
 from pydantic import Field
 
 from agent_app.errors import translated
-from agent_app.tools.cluster.deploying import review
 from agent_app.web.api.cluster import JobName, history
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseWeb, Web
+from catalogue.deploying import review
 from clients.cluster.job_details import JobDetails
 from fleet.cluster import job_secrets
 from fleet.cluster.deployments import is_musters

@@ -14,17 +14,15 @@ backup-summary =
 
 ## Sichern und Wiederherstellen auf der Seite
 
-title-flow-backup-home = Muster und die Volumes sichern
-title-flow-check-backup = Die neueste Sicherung prüfen
+operation-backup-home = Muster und die Volumes sichern
+operation-check-backup = Die neueste Sicherung prüfen
 call-by-hand = Das kann nur ein Mensch anfordern.
 call-by-hand-remedy = Nutze die Schaltfläche in Mission Control.
 backup-unset = Es ist keine Sicherung eingerichtet.
-backup-unset-remedy = Wähle unter Einstellungen → Sicherung, wohin gesichert wird.
+backup-unset-remedy = Wähle unter Einstellungen → Sicherung, wohin gesichert wird, oder im Terminal: muster backup setup
 backup-still-reading = Muster liest noch die Liste der Sicherungen.
 backup-still-reading-remedy = Versuche es gleich noch einmal.
 
-restore-volume-title = Das Volume { $volume } auf { $machine } aus der Sicherung { $backup } wiederherstellen
-restore-volume-title-elsewhere = Das Volume { $volume } von { $source } auf { $machine } aus der Sicherung { $backup } wiederherstellen
 restore-volume-replaces = Alles in { $path } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Seitdem angelegte oder geänderte Dateien sind dann nicht mehr im Volume.
 restore-volume-keeps = Die ersetzten Dateien bleiben auf { $machine } in einem Ordner mit der Endung .muster-restore, bis du sie löschst. Die Platte braucht Platz für beides.
 restore-volume-moves = Die Sicherung vom { $time } wird auf { $machine } nach { $path } entpackt, und das Volume gehört danach zu { $machine }. Spätere Änderungen fehlen darin.
@@ -35,11 +33,9 @@ restore-volume-jobs =
         [one] Der Job { $jobs } stoppt und startet mit den wiederhergestellten Dateien neu.
        *[other] Die Jobs { $jobs } stoppen und starten mit den wiederhergestellten Dateien neu.
     }
-restore-volume-title-only = { $only } im Volume { $volume } auf { $machine } aus der Sicherung { $backup } wiederherstellen
 restore-volume-replaces-only = { $path }/{ $only } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Der Rest des Volumes bleibt, wie er ist.
 restore-volume-only-here = Eine einzelne Datei oder ein Ordner lässt sich nur auf dem Rechner des Volumes wiederherstellen.
 restore-volume-beside-backup = Die einzige Sicherung des Volumes liegt ebenfalls auf { $machine }; mit diesem Rechner ginge beides verloren.
-backup-volume-as-is-title = Das Volume { $volume } sichern, wie es ist
 backup-volume-as-is-preview = Seine jetzigen Dateien werden zur neuesten Sicherung, die eine Wiederherstellung standardmäßig nimmt. Frühere Sicherungen laufen dann wie üblich ab.
 restore-volume-unknown = Es gibt kein Volume „{ $volume }“.
 restore-volume-no-backup = Das Volume { $volume } hat keine Sicherung.
@@ -48,7 +44,7 @@ restore-volume-no-member = { $machine } gehört nicht zum Cluster.
 restore-volume-machine-down = { $machine } ist nicht online.
 restore-volume-machine-down-remedy = Schalte den Rechner ein, oder stelle das Volume auf einem anderen wieder her.
 
-restore-cluster-title = Den Cluster aus { $backup } wiederherstellen
+operation-restore-cluster = Den Cluster aus { $backup } wiederherstellen
 restore-cluster-replaces = Alle Jobs, Variablen, Einstellungen und Tokens des Clusters werden durch den Stand vom { $time } ersetzt. Seitdem gestartete Jobs stoppen, geänderte werden zurückgesetzt, die übrigen starten womöglich neu. Nomad startet auf jedem Mitglied neu.
 restore-cluster-keeps = Die Dateien in Volumes bleiben unverändert. Muster sichert zuerst den jetzigen Stand, sodass du zu ihm zurückkehren kannst.
 restore-cluster-unknown = Der Cluster hat keine Sicherung { $backup }.

@@ -139,4 +139,4 @@ provision-plan =
     3. das Ergebnis prüfen;
     4. ihn als bereit führen.
 flow-needs-cluster = Dafür braucht es einen Cluster, und es gibt noch keinen.
-flow-needs-cluster-remedy = Sag „mach einen Cluster daraus“.
+flow-needs-cluster-remedy = Sag „mach einen Cluster daraus“, oder im Terminal: muster cluster create

@@ -75,7 +75,6 @@ operation-change-settings = { $count ->
 settings-saved = Gespeichert. { $changes }
 settings-delete-backups = Die nächste Sicherung löscht die älteren Sicherungen, die nicht mehr aufbewahrt werden, auch die der Volumes.
 settings-unchanged = Die Einstellungen haben diese Werte schon.
-title-flow-setup-backup = Das Sicherungsziel festlegen und eine Sicherung anlegen
 
 setting-from-variable = Die Umgebungsvariable { $variable } legt das fest. Um es hier zu ändern, entferne sie und starte Muster neu.
 setting-from-file = { $file } legt das fest. Um es hier zu ändern, entferne dort { $name } und starte Muster neu.

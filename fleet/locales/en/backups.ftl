@@ -14,17 +14,15 @@ backup-summary =
 
 ## Backing up and restoring from the page
 
-title-flow-backup-home = Back up Muster and the volumes
-title-flow-check-backup = Check the newest backup
+operation-backup-home = Back up Muster and the volumes
+operation-check-backup = Check the newest backup
 call-by-hand = Only a person can ask for this.
 call-by-hand-remedy = Use the button in Mission Control.
 backup-unset = No backup is set up.
-backup-unset-remedy = Choose where backups go, under Settings → Backup.
+backup-unset-remedy = Choose where backups go, under Settings → Backup, or run: muster backup setup
 backup-still-reading = Muster is still reading the list of backups.
 backup-still-reading-remedy = Try again in a moment.
 
-restore-volume-title = Restore the volume { $volume } on { $machine } from backup { $backup }
-restore-volume-title-elsewhere = Restore the volume { $volume } of { $source } on { $machine } from backup { $backup }
 restore-volume-replaces = Everything in { $path } on { $machine } is replaced with the backup of { $time }. Files that were added or changed since then are no longer in the volume.
 restore-volume-keeps = The replaced files stay on { $machine }, in a folder whose name ends in .muster-restore, until you delete them. The disk needs room for both.
 restore-volume-moves = The backup of { $time } is unpacked into { $path } on { $machine }, and the volume belongs to { $machine } from then on. Later changes are not in it.
@@ -35,11 +33,9 @@ restore-volume-jobs =
         [one] The job { $jobs } stops, and starts again with the restored files.
        *[other] The jobs { $jobs } stop, and start again with the restored files.
     }
-restore-volume-title-only = Restore { $only } in the volume { $volume } on { $machine } from backup { $backup }
 restore-volume-replaces-only = { $path }/{ $only } on { $machine } is replaced with the backup of { $time }. The rest of the volume stays as it is.
 restore-volume-only-here = One file or folder can only be restored on the volume's own machine.
 restore-volume-beside-backup = The volume's only backup is on { $machine } too, so both would be lost with it.
-backup-volume-as-is-title = Back up the volume { $volume } as it is
 backup-volume-as-is-preview = Its present files become the newest backup, which a restore takes by default. Earlier backups then age out as usual.
 restore-volume-unknown = There is no volume “{ $volume }”.
 restore-volume-no-backup = The volume { $volume } has no backup.
@@ -48,7 +44,7 @@ restore-volume-no-member = { $machine } is not a member of the cluster.
 restore-volume-machine-down = { $machine } is not online.
 restore-volume-machine-down-remedy = Switch it on, or restore the volume on another machine.
 
-restore-cluster-title = Restore the cluster from { $backup }
+operation-restore-cluster = Restore the cluster from { $backup }
 restore-cluster-replaces = All jobs, variables, settings and tokens of the cluster are replaced with those of { $time }. Jobs that were deployed since then stop, changed ones roll back, and the others may restart. Nomad restarts on every member.
 restore-cluster-keeps = The files in volumes stay as they are. Muster first backs up the present state, so you can go back to it.
 restore-cluster-unknown = The cluster has no backup { $backup }.

@@ -139,4 +139,4 @@ provision-plan =
     3. verify the result;
     4. mark it as ready.
 flow-needs-cluster = This needs a cluster, and there is none yet.
-flow-needs-cluster-remedy = Say “make a cluster of them”.
+flow-needs-cluster-remedy = Say “make a cluster of them”, or run: muster cluster create

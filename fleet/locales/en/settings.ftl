@@ -80,7 +80,6 @@ operation-change-settings = { $count ->
 settings-saved = Saved. { $changes }
 settings-delete-backups = The next backup deletes the older backups that are no longer kept, also those of volumes.
 settings-unchanged = The settings have these values already.
-title-flow-setup-backup = Set the backup repository and make a backup
 
 ## Overrides
 

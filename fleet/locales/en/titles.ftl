@@ -1,29 +1,29 @@
 title-provision = Configure { $machines }
-title-flow-provision-machine = Configure { $machines }
+operation-provision-machine = Configure { $machines }
 title-ssh = Run “{ $command }” on { $machines }
 operation-inspect-machine = Look at the parts of { $machines } when it starts next
 operation-approve-install = Erase a disk of { $machines } and install Debian on it
 title-retry-run = Repeat the last task for { $machines }
 title-cancel-run = Stop the running task for { $machines }
-title-flow-build-cluster = Make one cluster of all computers that are ready
-title-flow-bootstrap-agent = Run the agent itself on the cluster
-title-flow-upgrade-cluster = Upgrade Consul and Nomad, one computer at a time
+operation-build-cluster = Make one cluster of all computers that are ready
+operation-bootstrap-agent = Run the agent itself on the cluster
+operation-upgrade-cluster = Upgrade Consul and Nomad, one computer at a time
 operation-recover-cluster = Let the cluster go on with the servers that are left
-title-flow-deploy-expert = Run “{ $name }” on the cluster
-title-flow-place-experts = Give each computer of the cluster a language model
-title-flow-place-experts-check = Preview which computer would serve which language model
-title-flow-serve-model =
+operation-deploy-expert = Run “{ $name }” on the cluster
+operation-place-experts = Give each computer of the cluster a language model
+operation-place-experts-check = Preview which computer would serve which language model
+operation-serve-model =
     { $model ->
         [auto] Serve the language model that suits { $machines } best
        *[other] Serve the language model { $model } on { $machines }
     }
-title-flow-serve-model-check = Preview a language model on { $machines }
-title-flow-stop-model = Stop the language model of { $machines }
-title-flow-stop-model-check = Preview stopping the language model of { $machines }
-title-flow-check-cluster = Look after the cluster now
-title-flow-backup-cluster = Copy the cluster's state into a file
-title-flow-build-llama-cpp = Build the program that serves language models
-title-flow-build-netboot-assets = Download the files that PCs start from
+operation-serve-model-check = Preview a language model on { $machines }
+operation-stop-model = Stop the language model of { $machines }
+operation-stop-model-check = Preview stopping the language model of { $machines }
+operation-check-cluster = Look after the cluster now
+operation-backup-cluster = Copy the cluster's state into a file
+operation-build-llama-cpp = Build the program that serves language models
+operation-build-netboot-assets = Download the files that PCs start from
 
 titles-playbook = Run the playbook on { $machines }
 titles-named-playbook = Run { $playbook } on { $machines }

@@ -51,10 +51,8 @@ def test_a_deleted_file_comes_back(stand: Stand, machine: str, page: Page) -> No
     visit(page, "backups")
     with completes(stand, "backup-home"):
         press(page, "Back up now")
-        approve(page)
     with completes(stand, "check-backup"):
         press(page.locator(".heading"), "Check backup")
-        approve(page)
     expect(page.locator(".stat").filter(has_text="Last good check")).to_contain_text("Succeeded")
     stand.on_machine(machine, "sh", "-c", "rm /srv/data/letter; touch /srv/data/later")
 
@@ -79,7 +77,6 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
     visit(page, "backups")
     with completes(stand, "backup-cluster"):
         page.get_by_role("button", name="Back up cluster").click()
-        approve(page)
     newest = max((stand.settings.home / "backups").iterdir(), key=lambda f: f.stat().st_mtime)
     stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
     assert not runs_notes()

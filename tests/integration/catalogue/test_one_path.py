@@ -131,7 +131,7 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
         return {"node-1"}
 
     monkeypatch.setattr("clients.cluster.recovery.answering", fake_answering)
-    monkeypatch.setattr("cli.operation_run.follow", lambda *_: None)
+    monkeypatch.setattr("cli.operation_run.follow", lambda *_, **__: None)
     for name in ("node-1", "node-2", "node-3"):
         enrol(sqlite_api, name, **{servers.LABEL: "server"})
     preview = muster(site, "cluster recover --plan").stdout.strip()

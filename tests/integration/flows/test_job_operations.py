@@ -8,10 +8,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from agent_app.tools.cluster.deploying import job_plan
 from catalogue.entries import operations
 from catalogue.requests import examine, flow_parameters, title
-from cli.flow_run import DEPLOY_JOB
+from catalogue.subjects.deploy import deploy_expert
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.prefect.client import Prefect
@@ -136,14 +135,19 @@ def test_only_a_deploy_that_ends_a_job_needs_consent(agent, prefect, tmp_path):
 
     (tmp_path / "shop.nomad").write_text(none)
     variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
-    refused = run_muster("deploy", str(tmp_path / "shop.nomad"), "--yes", **variables)
-    assert (1, True) == (refused.returncode, "shop has no instance" in refused.stderr), refused
+    shown = run_muster("deploy", str(tmp_path / "shop.nomad"), "--plan", **variables)
+    assert (0, True) == (shown.returncode, "shop has no instance" in shown.stderr), shown
 
     job_files.stage(prefect.settings.home, file := JobFile(text=none))
-    assert ["job:shop"] == job_plan(Settings(home=tmp_path, nomad_url=agent.url), [], file)[1].kinds
+    (tmp_path / "nomad").mkdir()
+    (tmp_path / "nomad/shop.nomad").write_text(none)
+    settings = Settings(home=tmp_path / "home", site=tmp_path, nomad_url=agent.url)
+    assert ["job:shop"] == examine(settings, [], deploy_expert, {"name": "shop"}).kinds
     with closing(Prefect(prefect.settings)) as client:
         given = {"name": "shop", "digest": file.digest}
-        run = client.create_run(DEPLOY_JOB, given, idempotency_key=file.digest, name="")
+        run = client.create_run(
+            deploy_expert.deployment, given, idempotency_key=file.digest, name=""
+        )
     assert "shop has no instance" in work_on(run.id, agent, prefect)["message"]
     assert 2 == jobs.find("shop").state().running
 

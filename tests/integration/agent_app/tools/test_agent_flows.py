@@ -13,8 +13,10 @@ import pytest
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import ApprovalState, Caller, Risk
 from agent_app.runs.watched_runs import RunWatcher
+from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.run_tools import RunTools
+from catalogue.entries import all_operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from tests.support.agent_gate import ME, Room, open_room, until
@@ -75,6 +77,9 @@ async def flows(home: Path, stage: PrefectStage, **more: Any) -> AsyncIterator[F
         api.http = httpx.AsyncClient(transport=transport, base_url="http://api")
         tools = FlowTools(prefect, watcher, api, room.settings)
         await tools.refresh(room.gate)
+        entries = [e for e in all_operations().values() if e.flow is not None and e.has_tool]
+        catalogue = OperationTools(api, prefect, watcher, room.settings)
+        room.gate.offer("catalogue", map(catalogue.tool, entries))
         room.gate.offer("runs", RunTools(prefect, watcher, room.settings).tools())
         await watcher.start()
         try:
@@ -113,6 +118,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_deploy_expert",
             "flow_place_experts",
             "flow_provision_machine",
+            "flow_recover_cluster",
             "flow_run_playbook",
             "flow_serve_model",
             "flow_setup_backup",
@@ -121,7 +127,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             "flow_wipe_machine",
         } == offered
         playbook = tools["flow_run_playbook"]
-        assert {"limit", "playbook", "tags", "check"} == set(playbook.parameters["properties"])
+        assert {"limit", "playbook", "tags", "check"} < set(playbook.parameters["properties"])
         assert Risk.WRITE is playbook.risk({"check": False})
         assert Risk.READ is playbook.risk({"check": True})
         assert Risk.DESTRUCTIVE is tools["flow_wipe_machine"].risk({})

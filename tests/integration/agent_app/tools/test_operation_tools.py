@@ -90,7 +90,7 @@ async def run_of(stage, approval):
 async def flow_tools(stage):
     async def look():
         names = {name for name in stage.services.gate.tools if name.startswith("flow_")}
-        return "flow_run_playbook" in names and names  # the catalogue's are there from the start
+        return "flow_wipe_machine" in names and names  # the catalogue's are there from the start
 
     return await until("the deployments' tools", look)
 

@@ -99,7 +99,6 @@ def test_contents_and_new_runs(site: Site, page: Page) -> None:
     press(page.get_by_role("dialog"), "Close")
     for button, flow in ("Back up now", "backup-home"), ("Check backup", "check-backup"):
         press(page.locator(".heading"), button)
-        approve(page)
         started(site, flow)
     expect(row(page, "Back up Muster")).to_contain_text("Cancelled")
     assert [] == serious_violations(page)
@@ -118,8 +117,8 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     expect(asked).to_contain_text("That is not the name")
     type_to_approve(page, "attic-2")
     approve(page)
-    expected = {"name": "photos", "source": "attic-2", "backup": backup, "accept": None}
-    assert expected.items() <= started(site, "restore-volume").parameters.items()
+    expected = {"name": "photos", "source": "attic-2", "backup": backup}
+    assert expected == started(site, "restore-volume").parameters
     assert not page.evaluate("window.pwned")
 
 

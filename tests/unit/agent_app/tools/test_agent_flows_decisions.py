@@ -9,10 +9,12 @@ from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.models import Risk
 from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.tools.runs.ansible import playbook_parameters, settled_playbook, tags_of
-from agent_app.tools.runs.flows import machine_in, parameters_of, risk_of, risk_of_call, tool_names
+from agent_app.tools.runs.flows import machine_in, parameters_of, risk_of, tool_names
 from agent_app.tools.runs.playbooks import preview_text, still_reached
 from agent_app.tools.runs.run_tools import chosen_run, explanation, machines_of, run_line
 from agent_app.tools.schemas import ANYTHING
+from catalogue.confirmation import harm_of
+from catalogue.entries import all_operations
 from clients.errors import NotFound
 from clients.muster_api import chosen_machine
 from clients.prefect.models import Artifact, Deployment, FlowRun, LogLine, RunState
@@ -79,21 +81,22 @@ def test_tags_say_the_risk(tags, risk):
 
 
 @pytest.mark.parametrize(
-    ("path", "risk", "given", "expected"),
+    ("name", "given", "expected"),
     [
-        ("run-playbook/run-playbook", Risk.WRITE, {"check": True}, Risk.READ),
-        ("run-playbook/run-playbook", Risk.WRITE, {"check": False}, Risk.WRITE),
-        ("run-playbook/run-playbook", Risk.WRITE, {"check": "true"}, Risk.WRITE),
-        ("run-playbook/run-playbook", Risk.WRITE, {}, Risk.WRITE),
-        ("run-playbook/run-playbook", Risk.DESTRUCTIVE, {"check": True}, Risk.DESTRUCTIVE),
-        ("other/run-playbook", Risk.WRITE, {"check": True}, Risk.WRITE),
-        ("place-experts/place-experts", Risk.WRITE, {"check": True}, Risk.READ),
-        ("place-experts/place-experts", Risk.WRITE, {}, Risk.WRITE),
+        ("run-playbook", {"check": True}, Risk.READ),
+        ("run-playbook", {"check": False}, Risk.WRITE),
+        ("run-playbook", {"check": "true"}, Risk.WRITE),
+        ("run-playbook", {}, Risk.WRITE),
+        ("build-cluster", {"check": True}, Risk.WRITE),
+        ("place-experts", {"check": True}, Risk.READ),
+        ("place-experts", {}, Risk.WRITE),
+        ("upgrade-cluster", {"check": True}, Risk.READ),
+        ("upgrade-cluster", {}, Risk.DESTRUCTIVE),
     ],
 )
-def test_only_a_known_check_run_is_a_read(path, risk, given, expected):
+def test_only_a_known_check_run_is_a_read(name, given, expected):
     """A parameter of that name of another flow says nothing."""
-    assert expected is risk_of_call(path, risk, given)
+    assert expected is harm_of(all_operations()[name], given).risk
 
 
 def test_namesakes_are_told_apart_by_their_flow():

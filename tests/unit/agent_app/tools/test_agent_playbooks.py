@@ -2,15 +2,19 @@
 
 import asyncio
 from typing import Any, cast
+from unittest.mock import AsyncMock
 
 import pytest
 
 from agent_app.errors import ToolRefused
+from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.model import Tool
 from agent_app.tools.runs.ansible import AnsibleTools
-from agent_app.tools.runs.flows import FlowTools
-from agent_app.tools.runs.playbooks import Playbooks, check_playbook
-from clients.prefect.models import Deployment, FlowRun
+from agent_app.tools.runs.playbooks import Playbooks
+from catalogue.playbooks import check_playbook
+from catalogue.subjects.provisioning import run_playbook
+from clients.prefect.models import FlowRun
+from fleet.errors import InvalidRequest
 from fleet.settings import CHECKOUT, Settings
 
 SETTINGS = Settings(home=CHECKOUT / "var")
@@ -19,10 +23,10 @@ WRITTEN = "var/agent/workspaces/0d6e/site.yml"
 
 def tools_that_run_playbooks() -> list[Tool]:
     nobody = cast("Any", None)
-    deployed = Deployment(id="1", name="run-playbook", flow="run-playbook", tags=("agent:write",))
+    fake_api = AsyncMock(machines=AsyncMock(return_value=[]))
     own = AnsibleTools(nobody, nobody, nobody, SETTINGS).tools()
-    made = FlowTools(nobody, nobody, nobody, SETTINGS).made_of([deployed])
-    return [*(tool for tool in own if tool.name == "ansible"), *made]
+    made = OperationTools(fake_api, nobody, nobody, SETTINGS).tool(run_playbook)
+    return [*(tool for tool in own if tool.name == "ansible"), made]
 
 
 @pytest.mark.parametrize("check", [True, False])
@@ -42,7 +46,7 @@ def test_what_the_sandbox_wrote_is_never_run_as_a_playbook(check: bool) -> None:
 )
 def test_the_home_is_known_by_any_path(named: str) -> None:
     """Absolute, or round about."""
-    with pytest.raises(ToolRefused):
+    with pytest.raises(InvalidRequest):
         check_playbook({"playbook": named}, SETTINGS)
 
 

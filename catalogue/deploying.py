@@ -1,0 +1,33 @@
+"""Find and plan the job that a deploy names."""
+
+from collections.abc import Mapping, Sequence
+
+from catalogue.operation import Cluster
+from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.workload import on_jobs
+from fleet.cluster import job_secrets
+from fleet.cluster.deployments import Plan
+from fleet.configuration import job_files
+from fleet.configuration.job_files import JobFile
+from fleet.models import Machine
+from fleet.settings import Settings
+
+
+def job_file(cluster: Cluster, name: str, variables: Mapping[str, object], draft: str) -> JobFile:
+    """A draft of the page, or a job of the site folder. Raises InvalidRequest."""
+    if draft:
+        return job_files.draft(cluster.settings.home, draft)
+    file = job_files.load(cluster.fleet, cluster.settings.site, name, variables)
+    return cluster.jobs(lambda jobs: jobs.resolve(file)) if file.includes() else file
+
+
+def review(settings: Settings, known: Sequence[Machine], file: JobFile) -> tuple[JobFile, Plan]:
+    """Resolve a job, and plan it with a diff that shows no secret. Raises InvalidRequest."""
+
+    def work(jobs: Jobs) -> tuple[JobFile, Plan]:
+        resolved = jobs.resolve(file)
+        job = jobs.parse(resolved)
+        secrets = job_secrets.read(settings.home, job.name).then(jobs.secrets(resolved))
+        return resolved, jobs.plan(job, secrets.hider())
+
+    return on_jobs(settings, known, work)

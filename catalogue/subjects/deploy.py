@@ -1,0 +1,66 @@
+"""Deploy a job file."""
+
+from typing import TYPE_CHECKING, Annotated, Any
+
+from catalogue.flow_entries import FromCommand, flow_entry
+from catalogue.operation import Change, Cluster, Disturbance, Values
+from catalogue.parameters import FILLED_IN, Arg, Pinned
+from fleet.errors import MusterError
+from fleet.messages import Text, paragraphs
+
+if TYPE_CHECKING:
+    from fleet.settings import Settings
+
+_NAME = Arg(
+    "A job file in the site's folder `nomad`, without its ending, or one of Muster's own.",
+    pattern=r"[^\x00-\x1f\x7f]{1,200}",
+)
+_VARIABLES = Arg(
+    "Values for the job's HCL variables, and for a template's `[[ ]]` variables.",
+    schema={"type": "object", "additionalProperties": {"type": ["string", "number", "boolean"]}},
+)
+
+
+def _stage(settings: "Settings", values: Values) -> None:
+    """The flow reads a job of the site folder itself."""
+    from fleet.configuration import job_files  # noqa: PLC0415 - slow
+
+    if values.get("planned"):
+        job_files.stage(settings.home, values["planned"]()[0])
+    elif values.get("draft"):
+        job_files.stage(settings.home, job_files.draft(settings.home, values["draft"]))
+
+
+@flow_entry("deploy", "name", "variables", "digest", "detach", "accept", asks=True, stage=_stage)
+def deploy_expert(
+    cluster: Cluster,
+    name: Annotated[str, _NAME],
+    *,
+    variables: Annotated[dict[str, Any] | None, _VARIABLES] = None,
+    detach: Annotated[bool, Arg("Only register the job, also if it cannot be placed yet.")] = False,
+    draft: Annotated[str, Arg(FILLED_IN, pattern="[0-9a-f]{32}")] = "",
+    digest: Pinned = "",
+    planned: FromCommand = None,
+) -> Change:
+    """Run a job of the site folder on the cluster, or its new version."""
+    from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
+
+    del detach, digest  # a caller's digest could select a job that was approved earlier
+    if not (planned or cluster.settings.nomad_url):
+        cluster.require_members()
+    pins: dict[str, Any] = {}
+    try:
+        file = planned()[0] if planned else job_file(cluster, name, variables or {}, draft)
+        pins["digest"] = file.digest
+        plan = planned()[1] if planned else review(cluster.settings, cluster.fleet, file)[1]
+    except MusterError as error:
+        if planned or draft:
+            raise
+        # An agent on the cluster has no site folder. The flow asks the guard again.
+        return Change(Text("approval-preview-failed", reason=error), pins=pins)
+    if planned or draft:  # the title and the policy go by the name
+        pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
+    heading = Text("job-will-deploy", job=plan.job, index=plan.index)
+    # A long diff is cut off, so the warnings come first.
+    lines = [heading, *plan.sentences[len(plan.changes) :], *plan.diff]
+    return Change(paragraphs(lines), Disturbance(interrupts=plan.ends), pins=pins)

@@ -1,0 +1,56 @@
+"""Language models on the cluster. A check run of the flow makes their plan."""
+
+from typing import Annotated
+
+from catalogue.flow_entries import Check, Digest, MachineName, flow_entry
+from catalogue.operation import Change, Cluster
+from catalogue.parameters import Arg
+from fleet.messages import Text
+
+_EXTRA = Arg("Serve this model too. If it fits on no machine, several serve it together.")
+_OVER = Arg("How many machines serve `model` together.", least=1, most=64)
+_MODEL = Arg("The model's name; `auto` leaves the choice to Muster again.", pattern=r"\S{1,63}")
+
+
+@flow_entry("expert place", "check", "model", "over", "digest", asks=True)
+def place_experts(
+    cluster: Cluster,
+    check: Check = False,
+    model: Annotated[str, _EXTRA] = "",
+    over: Annotated[int | None, _OVER] = None,
+    digest: Digest = "",
+) -> Change:
+    """Give each machine of the cluster the language model that fits it."""
+    del check, model, over, digest
+    cluster.require_members()
+    return Change(Text("preview-by-check-run"))
+
+
+@flow_entry("expert start", "machine", "model", "check", "digest", asks=True)
+def serve_model(
+    cluster: Cluster,
+    machine: MachineName,
+    model: Annotated[str, _MODEL],
+    check: Check = False,
+    digest: Digest = "",
+) -> Change:
+    """Start a language model on one machine of the cluster, and keep that choice."""
+    del model, check, digest
+    cluster.require_members()
+    return Change(Text("preview-by-check-run"), pins={"machine": cluster.named(machine).name})
+
+
+@flow_entry("expert stop", "machine", "check", "digest", asks=True)
+def stop_model(
+    cluster: Cluster, machine: MachineName, check: Check = False, digest: Digest = ""
+) -> Change:
+    """Stop the language model of one machine of the cluster."""
+    del check, digest
+    cluster.require_members()
+    return Change(Text("preview-by-check-run"), pins={"machine": cluster.named(machine).name})
+
+
+@flow_entry("expert build")
+def build_llama_cpp(_: Cluster) -> Change:
+    """Build the program that serves language models, for all machines of the cluster."""
+    return Change(Text("preview-build-llama-cpp"))

@@ -1,0 +1,100 @@
+"""Back up, restore and move a host volume's files."""
+
+from typing import Annotated
+
+from catalogue.flow_entries import FromCommand, MachineName, PinnedFlag, PinnedNames, flow_entry
+from catalogue.operation import Change, Cluster, Risk, Values
+from catalogue.parameters import Arg, Pinned
+from fleet.messages import Text
+
+Name = Annotated[str, Arg("The volume.")]
+Source = Annotated[str, Arg("Its machine, if several have such a volume.")]
+Folder = Annotated[str, Arg("Its folder on another machine. Default: the same")]
+_ONLY = Arg("One file or folder. Default: all", pattern=r"[^\x00]{1,4096}")
+_PLACED = ("source", "to", "path", "accept")
+
+
+def _copies(exact: Values) -> bool:
+    return not exact.get("is_there")
+
+
+@flow_entry(
+    "volume backup",
+    "source",
+    "as_is",
+    flow={"name": "volume"},
+    tool="backup_volume_as_is",
+    by_hand=True,
+)
+def backup_volume(
+    cluster: Cluster,
+    volume: Name,
+    source: Source = "",
+    as_is: Annotated[bool, Arg("Without it, a suspect volume is refused.")] = True,
+) -> Change:
+    """Back up a host volume although it is almost empty, or a mount has gone."""
+    from catalogue.volume_placing import chosen  # noqa: PLC0415 - slow
+
+    _, found = chosen(cluster.backups(), volume, source)
+    key = "backup-volume-as-is-preview" if as_is else "preview-backup-volume"
+    return Change(Text(key), pins={"source": found.machine})
+
+
+@flow_entry(
+    "volume restore",
+    *_PLACED,
+    "backup",
+    "only",
+    flow={"name": "volume"},
+    tool="restore_volume",
+    risk=Risk.DESTRUCTIVE,
+    risk_for=lambda exact: Risk.DESTRUCTIVE if _copies(exact) else Risk.WRITE,
+    asks=_copies,
+    by_hand=True,
+)
+def restore_volume(
+    cluster: Cluster,
+    volume: Name,
+    *,
+    source: Source = "",
+    machine: Annotated[str, Arg("The machine to restore it on. Default: its own")] = "",
+    path: Folder = "",
+    backup: Annotated[str, Arg("The id of a backup. Default: the newest")] = "",
+    only: Annotated[str, _ONLY] = "",
+    machine_id: Pinned = "",
+    machines: PinnedNames = None,
+    to: Pinned = "",
+    time: Pinned = "",
+    is_there: PinnedFlag = False,
+    plan: FromCommand = None,
+) -> Change:
+    """Replace a host volume's files with a backup, on its own machine or on another."""
+    from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
+
+    del machine_id, machines, to, time, is_there
+    return change(cluster, Wanted(volume, source, machine, path, backup, only), plan)
+
+
+@flow_entry(
+    "volume move",
+    *_PLACED,
+    flow={"name": "volume"},
+    tool="move_volume",
+    asks=_copies,
+    has_tool=False,
+)
+def move_volume(
+    cluster: Cluster,
+    volume: Name,
+    machine: MachineName,
+    *,
+    source: Source = "",
+    path: Folder = "",
+    to: Pinned = "",
+    plan: FromCommand = None,
+) -> Change:
+    """Move a host volume, and the jobs that use it, to another machine."""
+    from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
+
+    del to
+    return change(cluster, Wanted(volume, source, machine, path), plan)

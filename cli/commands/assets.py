@@ -8,8 +8,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from catalogue.subjects import own_host
 from cli.options import AcceptUnsigned, AsJson, Plan, Yes
-from cli.output.render import print_json, print_table
+from cli.output.render import print_json, print_result, print_table
+from cli.own_state import change
 from cli.registry import open_prefect, settings
 
 if TYPE_CHECKING:
@@ -120,6 +122,10 @@ def rollback(
         str | None,
         typer.Argument(help="The version to serve; the one before the live one if left out."),
     ] = None,
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Verify and serve another boot asset version, older or newer than the live one."""
     from cli.commands.assets_build import note
@@ -128,10 +134,12 @@ def rollback(
     loaded = settings()
     with asset_versions.changing(loaded):
         chosen = version or asset_versions.previous_version(loaded)
-        changed = asset_versions.make_live(loaded, chosen)
+        given = {"name": chosen, "work": partial(asset_versions.make_live, loaded, chosen)}
+        changed = change(own_host.roll_back_assets, given, plan, yes, as_json)
     if changed:
         note(loaded, "assets-switched", f"assets {chosen} live", {"assets": chosen})
-    typer.echo(f"assets {chosen} are live{'' if changed else ' already'}")
+    text = f"assets {chosen} are live{'' if changed else ' already'}"
+    print_result({"assets": chosen, "changed": changed}, text, as_json)
 
 
 @app.command("export")
@@ -163,18 +171,31 @@ def export(
 @app.command("import")
 def import_file(
     file: Annotated[Path, typer.Argument(help="A file that `assets export` wrote.")],
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Import an exported boot asset version, verify every file, and make it live."""
+    from rich.console import Console
+
     from cli.commands.assets_build import note
     from cli.output.progress import Reporter
     from tasks.assets.asset_transfer import fingerprint_of, import_version
 
     loaded = settings()
-    reporter = Reporter()
-    with reporter.step(f"assets from {file}") as step:
-        manifest = import_version(loaded, file, lambda what, _: step.detail(what))
+    reporter = Reporter(Console(stderr=True)) if as_json else Reporter()
+
+    def work() -> "Manifest":
+        with reporter.step(f"assets from {file}") as step:
+            return import_version(loaded, file, lambda what, _: step.detail(what))
+
+    manifest = change(own_host.import_assets, {"name": str(file), "work": work}, plan, yes, as_json)
     figures = {"assets": manifest.id, "signing_key": manifest.signing_key}
     note(loaded, "assets-imported", f"assets {manifest.id} imported and live", figures)
+    if as_json:
+        print_json(figures | {"fingerprint": fingerprint_of(manifest)})
+        return
     typer.echo(f"assets {manifest.id} are live")
     typer.echo(f"fingerprint  {fingerprint_of(manifest)}")
     typer.echo("Compare it with what the export printed: the file does not prove who made it.")
@@ -186,6 +207,9 @@ def pin(
         bool, typer.Option("--accept", help="Accept these packages without a question.")
     ] = False,
     as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Show the packages that Debian's signature does not cover, and accept them by SHA-256.
 
@@ -208,9 +232,13 @@ def pin(
         typer.echo("No signature covers these: only this mirror claims that they are Debian's.")
     else:
         typer.echo("There is nothing to accept: every package is signed or already accepted.")
-    if not pins or not (accept or (not as_json and typer.confirm("Accept them?"))):
+    if plan or not pins or (as_json and not (accept or yes)):
         return
-    accept_pins(loaded, pins)
+    given = {
+        "name": ", ".join(each.name for each in pins),
+        "work": partial(accept_pins, loaded, pins),
+    }
+    change(own_host.pin_assets, given, plan, accept or yes, as_json, question="Accept them?")
     typer.echo(f"{len(pins)} packages accepted. Now: ./muster assets build", err=True)
 
 

@@ -1,0 +1,124 @@
+"""Every command, tool and route that changes something is an entry, or is explained here.
+
+A new one fails these tests until it is an entry, or is listed as changing nothing.
+"""
+
+from fnmatch import fnmatchcase
+from unittest.mock import MagicMock
+
+import typer
+from fastapi import APIRouter
+
+from agent_app.tools.model import tool
+from agent_app.web.app import create_app
+from catalogue.entries import all_operations, facts
+from catalogue.operation import Risk
+from cli.grammar import DECLARED_AS
+from cli.main import app as command_line
+from fleet.settings import CHECKOUT
+from tests.support import released
+from tests.unit.netboot.test_api_docs import app  # noqa: F401
+
+ENTRIES = all_operations().values()
+
+# By reason. `muster machine add USER@HOST` needs the owner's login, and is only audited.
+EXCEPTIONS = {
+    "They create, start or replace the registry, which entries need.": """
+        muster init, muster up, muster restore, muster control-node install""",
+    "Ansible by hand is the owner's way around Muster.": "muster ansible",
+    "For development, on machines of its own.": "muster lab *, muster test, muster bench",
+    "They only write a cache, or the file or stick that the caller names.": """
+        muster expert fetch, muster memory embeddings, muster assets export, muster stick""",
+    "The agent's own data, which no other process has. Audited.": """
+        save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, forget,
+        * /api/state/*, * /api/memory*, PUT /api/debug""",
+    "The API, which is the agent's way to their entries, refuses these. Audited.": """
+        revoke_key, * /api/keys*, retry_run, cancel_run, cancel_schedule, use_language_model""",
+    "It hands out a secret after an audited approval.": """
+        download_recovery_kit, POST /api/recovery-kit/{}, POST /api/v1/backups/recovery-kit""",
+    "Signing in with a key that exists.": """
+        muster sign-in, * /session, POST /api/sign-in-links, POST /api/ticket""",
+    "Machines and the agent report what has happened.": """
+        POST /api/v1/call-home, POST /api/v1/installs/*, POST /boot/waiting,
+        POST /api/v1/audit, * /api/v1/notifications/approvals/{}""",
+}
+LEAD_TO_ENTRIES = """
+    muster settings unset, muster settings add, muster settings remove, muster chat, muster talk,
+    run_plan, ansible, provision, POST /api/v1/changes/{}, POST /api/tools/{}, POST /mcp,
+    POST /api/approvals/{}/approve, POST /api/approvals/{}/deny, POST /api/enrolment-lines/{},
+    POST /api/chat, POST /v1/*chat/completions*, WS /ws, WS /ws/voice"""
+CHANGE_NOTHING = """
+    muster * list, muster * show, muster * log, muster * logs, muster look *, muster status,
+    muster audit, muster doctor, muster env, muster completion, muster settings, muster todo,
+    muster assets check, muster cluster jobs, muster cluster open, muster cluster status,
+    muster machine disks, muster machine preseed, muster plan experts, muster volume files,
+    muster notify test, test_notifications, POST */notifications/test,
+    GET *, HEAD *, POST /v1/{},
+    POST */preview, POST */settings/proposals, POST /api/backups/refresh,
+    POST /api/job-files/text, POST /api/job-files/variables, POST /api/job-files/plan,
+    POST /api/upload, POST /api/conversations/{}/interrupt, POST /v1/audio/*, POST /v1/embeddings"""
+PATTERNS = [
+    each.strip()
+    for text in (*EXCEPTIONS.values(), LEAD_TO_ENTRIES, CHANGE_NOTHING)
+    for each in text.split(",")
+]
+
+
+def commands_outside(command, path=""):
+    inner, declared = getattr(command, "commands", {}), DECLARED_AS.get(path, path)
+    runs = not inner or (path and command.invoke_without_command)
+    if runs and declared not in {each.command for each in ENTRIES}:
+        yield f"muster {declared}"
+    for name, each in inner.items():
+        yield from commands_outside(each, f"{path} {name}".strip())
+
+
+def only_reads(found):
+    try:
+        return found.risk(None) is Risk.READ and found.name not in {"remember", "forget"}
+    except (TypeError, AttributeError):  # it depends on the arguments
+        return False
+
+
+def tools_outside(tools):
+    known = {each.tool for each in ENTRIES if not each.is_local}
+    known |= {each.tool for each in facts().values()}
+    return [each.name for each in tools if each.name not in known and not only_reads(each)]
+
+
+def routes_outside(routes):
+    for route in routes:
+        if included := getattr(route, "original_router", None):
+            yield from routes_outside(included.routes)
+        elif "submit" not in getattr(getattr(route.endpoint, "__code__", None), "co_names", ()):
+            yield from released.routes([route])
+
+
+def unexplained(names):
+    return sorted({name for name in names if not any(fnmatchcase(name, p) for p in PATTERNS)})
+
+
+def test_every_change_is_an_entry_or_explained(app, settings):  # noqa: F811
+    found = [
+        *commands_outside(typer.main.get_command(command_line)),
+        *tools_outside(released.unconnected_tools(settings)),
+        *tools_outside(released.flow_tools(CHECKOUT / "prefect.yaml", settings)),
+        *routes_outside([*app.routes, *create_app(MagicMock(settings=settings)).routes]),
+    ]
+    stale = [p for p in PATTERNS if not any(fnmatchcase(name, p) for name in found)]
+    assert not (new := unexplained(found)), f"Make entries of these, or list them: {new}"
+    assert [] == stale
+
+
+def test_a_new_command_tool_or_route_is_noticed():
+    def shred():
+        """Not an entry."""
+
+    (commands := typer.Typer(add_completion=False)).command()(shred)
+    (router := APIRouter()).post("/api/v1/shred")(shred)
+    found = [
+        *commands_outside(typer.main.get_group(commands)),
+        *tools_outside([tool(risk=Risk.WRITE)(shred)]),
+        *routes_outside(router.routes),
+    ]
+    assert ["POST /api/v1/shred", "muster shred", "shred"] == unexplained(found)

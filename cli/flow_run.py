@@ -21,13 +21,8 @@ from fleet.settings import Settings
 BOOTSTRAP_AGENT = "bootstrap-agent/bootstrap-agent"
 BUILD_CLUSTER = "build-cluster/build-cluster"
 CHECK_CLUSTER = "check-cluster/check-cluster"
-DEPLOY_JOB = "deploy-expert/deploy-expert"
-PLACE_EXPERTS = "place-experts/place-experts"
 RECOVER_CLUSTER = "recover-cluster/recover-cluster"
 RUN_PLAYBOOK = "run-playbook/run-playbook"
-SERVE_MODEL = "serve-model/serve-model"
-STOP_MODEL = "stop-model/stop-model"
-UPGRADE_CLUSTER = "upgrade-cluster/upgrade-cluster"
 # Each poll costs Prefect's server CPU time that the run needs, so a long run is polled less often.
 _FOLLOW_SECONDS, _SLOWEST_FOLLOW_SECONDS, _FOLLOW_SHARE = 0.5, 3.0, 0.05
 _PROGRESS_SECONDS = 10.0

@@ -6,7 +6,9 @@ from typer.testing import CliRunner
 
 from cli.main import app
 from cli.registry import registry
+from fleet.boot import assets
 from fleet.registry import audit, machines
+from tests.support.assets import make_version
 from tests.support.sample_fleet import add_machine, add_new_pc
 
 ACTIONS = {
@@ -53,3 +55,30 @@ def test_each_has_a_plan_and_an_audit_entry_and_asks_a_script_nothing(settings):
         run(f"{line} --json")
         entry = stored()[0][0]
         assert (action, "ok", {"en", "de"}) == (entry.action, entry.outcome, {*entry.titles})
+
+
+def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monkeypatch):
+    def run(line, answer=""):
+        env = settings.to_environment()
+        done = CliRunner().invoke(app, f"assets {line}", answer, env, catch_exceptions=False)
+        assert 0 == done.exit_code, done.output
+        return assets.live_id(settings)
+
+    def fake_unpinned(*_):
+        return [assets.Pin(name="di-utils", version="1", sha256="a" * 64, size=1)]
+
+    def fake_signature_check(*_):
+        """Nobody has signed these files."""
+
+    monkeypatch.setattr("tasks.assets.frozen_mirror.verify_with_apt", fake_signature_check)
+    old, new, file = "a" * 12, "b" * 12, tmp_path / "assets.tar"
+    for day, each in enumerate((old, new), 1):
+        make_version(assets.version_dir(settings, each), each, day=day)
+    run(f"export {file} --version {new}")
+    assert [None, new] == [run(f"import {file} {flag}") for flag in ("--plan", "--json")]
+    assert [new, old] == [run("rollback --plan"), run("rollback")]
+    monkeypatch.setattr("tasks.assets.netboot_build.find_unpinned", fake_unpinned)
+    for answer in ("n\n", "y\n"):
+        run("pin", answer)
+    with registry(settings) as opened, opened.read() as session:
+        assert ["ok", "denied", "ok", "ok"] == [each.outcome for each in audit.listing(session)]

@@ -239,7 +239,10 @@ def test_an_offline_machine_gets_a_new_address_or_planned_downtime(page: Page, s
     take_screenshot(page, "views/offline")
     press(page, "Deny")
     press(page, "Off on purpose")
-    expect(page.locator("h1 .badge")).to_have_text("Off")
+    expect(page.locator("#toast")).to_contain_text("shed-1 counts as off on purpose")
+    # Its status follows with the next health check, and this site has no monitor.
+    with site.registry.read() as session:
+        assert machines.get(session, "shed-1").health.downtime
 
 
 def test_nothing_needs_you_never_stands_beside_a_fault(page: Page) -> None:

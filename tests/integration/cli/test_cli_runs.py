@@ -1,6 +1,7 @@
 """`muster runs` against Prefect. There is no worker, so the tests set the runs' states."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 import pytest
@@ -11,6 +12,7 @@ from cli.main import make_app
 from clients.prefect.client import Prefect
 from fleet.operations.models import RESULTS
 from tests.integration.agent_app.tools.test_operation_tools import site
+from tests.support.waiting import wait_for
 
 __all__ = ["site"]
 
@@ -50,3 +52,29 @@ def test_a_failed_operation_is_explained_once_and_retried_where_it_failed(site, 
     with closing(Prefect(site)) as client, pytest.raises(RunFailed) as failure:
         follow(site, client, client.run(run), told.append, 0)
     assert ([], "The run ended as failed: Failed on lab-2.") == (told, failure.value.detail)
+
+
+def test_a_run_is_cancelled_and_resumed_only_with_consent(site, prefect, runs):
+    run = create(prefect, "check-cluster")
+    assert 1 == runs(f"cancel {run}", "n\n").exit_code
+    assert 0 == runs(f"cancel {run} --plan").exit_code
+    assert "is waiting" in str(runs(f"retry {run} -y").exception)
+    assert "cancelled" == json.loads(runs(f"cancel {run} -y --json").stdout)["state"]
+    prefect.log(run, "The first attempt")
+    with closing(Prefect(site)) as client, ThreadPoolExecutor() as pool:
+        retried = pool.submit(runs, f"retry {run}", "y\n")
+        try:
+            wait_for("the retry", lambda: retried.done() or not client.run(run).has_ended)
+        finally:
+            prefect.set_state(run, "COMPLETED", "")
+    assert "has completed" in retried.result().stdout
+    assert "first attempt" not in retried.result().output
+    log = CliRunner().invoke(make_app("audit"), "audit --json", env=site.to_environment())
+    assert ["retry_run", "cancel_run"] == [each["action"] for each in json.loads(log.stdout)[:2]]
+
+
+def test_an_irreversible_run_is_not_simply_resumed(prefect, runs):
+    run = create(prefect, "recover-cluster")
+    prefect.set_state(run, "FAILED", "No server answers.")
+    assert "needs a new preview" in str(runs(f"retry {run} -y").exception)
+    assert "No recent run" in str(runs("show nonsense").exception)

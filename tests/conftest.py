@@ -117,6 +117,7 @@ SHARED = {
     "test_cli_runs": "prefect",
     "test_command_output": "prefect",
     "test_former_defaults": "prefect",
+    "test_irreversible": "prefect",
     "test_job_operations": "prefect",
     "test_one_path": "prefect",
     "test_operation_tools": "prefect",

@@ -51,7 +51,7 @@ def measure() -> list[Figure]:
     return [
         Figure("a job's tokens/s beside the bare llama-server's", ratios, "×", "≥ 0.97", 3, MODEL),
         Figure("`muster deploy` → first token", tuple(deployed), "s", "≤ 15 s", 1, at_hand),
-        Figure("`muster expert place` → first token", tuple(placed), "s", "", 1, at_hand),
+        Figure("`muster model place` → first token", tuple(placed), "s", "", 1, at_hand),
     ]
 
 

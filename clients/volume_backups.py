@@ -147,7 +147,7 @@ class VolumeBackups(VolumeRestic):
         if not backups:
             raise BackupFailed(
                 f"The volume {volume} has no backup in {self.repository.name}.",
-                remedy=f"If {volume.machine} still has its files, run: muster backup now",
+                remedy=f"If {volume.machine} still has its files, run: muster backup create",
             )
         if found := [each for each in backups if wanted is None or each.id == wanted[:8]]:
             return found[-1]

@@ -125,7 +125,7 @@ def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOf
         near = get_close_matches(wanted, [offer.name for offer in offers], n=1, cutoff=0.5)
         raise InvalidRequest(
             f"There is no model {name!r}.",
-            remedy=f"Did you mean {near[0]}?" if near else "List all models: ./muster expert list",
+            remedy=f"Did you mean {near[0]}?" if near else "List all models: ./muster model list",
         )
     path = choice_path(home)
     path.parent.mkdir(parents=True, exist_ok=True)

@@ -65,11 +65,11 @@ def _read(run: Run, name: str, variables: Mapping[str, object], digest: str | No
             raise InvalidRequest(
                 f"The approved file of {name} is not in Muster's home.",
                 remedy="Deploy it again. The agent must share its home with the worker to deploy "
-                "an uploaded file; otherwise use: muster deploy FILE",
+                "an uploaded file; otherwise use: muster job deploy FILE",
             )
         found = job_files.load(run.records.fleet(), run.settings.site, name, variables)
         file = on_jobs(run, lambda jobs: jobs.resolve(found)) if found.includes() else found
-    require_approved(file.content, digest, f"muster deploy {name}")
+    require_approved(file.content, digest, f"muster job deploy {name}")
     return file
 
 

@@ -112,7 +112,7 @@ def place_on(
         model_files.fetch(run.settings, model, logged_progress(log))
     plan = _planned(run, machines, taken, wish, log)
     plan = available(run, machines, taken, plan, log)
-    require_approved(plan.assignments, digest, "muster expert place")
+    require_approved(plan.assignments, digest, "muster model place")
     if not check:
         approved = digest is not None
         plan = step("download models")(fetched)(run, machines, taken, plan, log, approved=approved)
@@ -126,7 +126,7 @@ def place_on(
     if not plan.machines:
         raise InvalidRequest(
             "No language model fits on any machine of the cluster, or you have stopped them all.",
-            remedy="See why: muster plan experts",
+            remedy="See why: muster model place --plan",
         )
     able = [machine for machine in machines if machine.name in plan.machines]
     bring(run, able, plan, {"wish": wish.model_dump(), "machines": {}}, log)
@@ -145,7 +145,7 @@ def _planned(
     if wish.model and not free:
         raise InvalidRequest(
             f"No machine is left for {wish.model}: you have chosen or stopped the model of each.",
-            remedy="Leave a machine to Muster again: muster expert start MACHINE auto",
+            remedy="Leave a machine to Muster again: muster model start MACHINE auto",
         )
     if wish.model:
         chosen = model_files.find_model(wish.model, models)
@@ -179,7 +179,7 @@ def _fixed(run: Run, machines: Sequence[Machine], taken: Counter[str]) -> dict[s
             fixed[name] = chosen_place(machine, model, taken[name], supply, is_running=runs)
         else:
             why = "you stopped it" if choice.is_stopped else f"{choice.model} is no longer listed"
-            why = f"no model, because {why}. To start one: muster expert start {name}"
+            why = f"no model, because {why}. To start one: muster model start {name}"
             fixed[name] = Place(machine=name, level="other", model=None, why=why)
     return fixed
 

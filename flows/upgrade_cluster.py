@@ -100,7 +100,7 @@ def _survey(
             if version is None:
                 raise SetupFailed(
                     f"{machine.name} has no {program.capitalize()}.",
-                    remedy="Repair it first: muster cluster check",
+                    remedy="Repair it first: muster cluster repair",
                 )
             own = {"machine": machine.name, "is_server": servers.is_server(machine)}
             found.append(

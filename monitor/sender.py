@@ -116,7 +116,7 @@ class Sender(WorkerThread):
 
     def _fail(self, now: datetime) -> None:
         logger.warning(
-            "notification URL %d (%s) failed; check it with `muster notify test`",
+            "notification URL %d (%s) failed; check it with `muster alert test`",
             self._target.number,
             self._target.service,
         )

@@ -55,7 +55,7 @@ def nobody_answers(
             remedy += " One that is merely slow needs a longer MUSTER_FIRST_TOKEN_TIMEOUT."
     else:
         detail = f"No expert can answer this: {choice.why}."
-        remedy = "Name one in MUSTER_EXPERTS, or see `./muster expert list`."
+        remedy = "Name one in MUSTER_EXPERTS, or see `./muster model list`."
     if local is not None and not local.is_served:
         detail = f"{detail} The expert of this host: {local}."
         remedy = local.remedy or remedy

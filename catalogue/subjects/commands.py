@@ -93,7 +93,7 @@ def _heading(values: Values) -> list[Text]:
     enables=("*",),
 )
 def run_command(shell: Shell, command: Command, seconds: Seconds = 30) -> Steps:
-    """Run a command on machines, without a shell: muster run --on all -- df -h"""
+    """Run a command on machines, without a shell: muster exec --on all -- df -h"""
     disturbs = disturbance_of(command)
     if (
         disturbs.deletes and shell.is_preview

@@ -209,5 +209,5 @@ def _verify(shell: Shell, wrong: Sequence[str]) -> None:
     if wrong:
         raise ConfigurationFailed(
             f"apt reported success, but dpkg does not confirm it for {', '.join(wrong)}.",
-            remedy=f"See: muster run --on {shell.machine.name} -- dpkg --audit",
+            remedy=f"See: muster exec --on {shell.machine.name} -- dpkg --audit",
         )

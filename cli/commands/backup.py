@@ -182,7 +182,7 @@ def list_backups(kit: Kit = None, as_json: AsJson = False, second: Second = Fals
         rows = [(each.id, each.time, each.host, each.home_id) for each in found]
         print_table(("id", "time", "computer", "home"), rows)
     else:
-        typer.echo("There is no backup yet: muster backup now")
+        typer.echo("There is no backup yet: muster backup create")
 
 
 @app.command("check")

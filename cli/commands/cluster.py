@@ -261,7 +261,7 @@ def restore(
             here=partial(_restore, source, opener, as_json=as_json),
         )
     if done:
-        said = "The backup is restored. See: muster cluster jobs"
+        said = "The backup is restored. See: muster job status"
         print_result({"file": file, "rollback": done.value}, said, as_json)
 
 

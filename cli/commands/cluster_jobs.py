@@ -46,7 +46,7 @@ def jobs(
         ]
         print_table(columns, rows)
         if job := next((j for j in found if j.is_failing or j.health == "pending"), None):
-            typer.echo(f"To see why a job does not run: muster cluster jobs {job.name}", err=True)
+            typer.echo(f"To see why a job does not run: muster job status {job.name}", err=True)
 
 
 @app.command("logs")
@@ -85,6 +85,6 @@ def logs(
     elif any(log.text or log.error for log in found):
         print_logs(found)
     else:
-        typer.echo(f"{name} has no log lines. Its state: muster cluster jobs {name}", err=True)
+        typer.echo(f"{name} has no log lines. Its state: muster job status {name}", err=True)
     if any(log.error for log in found):
         raise typer.Exit(1)

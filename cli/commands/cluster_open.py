@@ -1,4 +1,4 @@
-"""`muster cluster open`: a job, or Nomad's or Consul's UI, in the browser."""
+"""`muster job open`: a job, or Nomad's or Consul's UI, in the browser."""
 
 from contextlib import suppress
 from typing import Annotated

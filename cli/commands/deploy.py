@@ -1,4 +1,4 @@
-"""`./muster deploy`: run a Nomad job file on the cluster."""
+"""`./muster job deploy`: run a Nomad job file on the cluster."""
 
 import os
 import sys

@@ -97,13 +97,13 @@ def start(
     machine: Member,
     model: Annotated[
         str | None,
-        typer.Argument(help="A model of `expert list`, or `auto`; by default your last choice."),
+        typer.Argument(help="A model of `model list`, or `auto`; by default your last choice."),
     ] = None,
     plan: OnlyPlan = False,
     yes: Yes = False,
     as_json: AsJson = False,
 ) -> None:
-    """Serve a model on one machine of the cluster. `expert place` keeps your choice."""
+    """Serve a model on one machine of the cluster. `model place` keeps your choice."""
     from cli.registry import known_machines
     from clients.muster_api import chosen_machine
     from fleet.cluster import model_choices
@@ -119,7 +119,7 @@ def start(
 def stop(
     machine: Member, plan: OnlyPlan = False, yes: Yes = False, as_json: AsJson = False
 ) -> None:
-    """Stop the model of one machine of the cluster. It gets none until `expert start`."""
+    """Stop the model of one machine of the cluster. It gets none until `model start`."""
     _run_planned("stop-model", {"machine": machine}, plan=plan, yes=yes, as_json=as_json)
 
 
@@ -143,7 +143,7 @@ def plan_experts() -> None:
 
 @app.command("use")
 def use(
-    name: Annotated[str, typer.Argument(help="A model of `expert list`, or `auto`.")],
+    name: Annotated[str, typer.Argument(help="A model of `model list`, or `auto`.")],
     *,
     as_json: AsJson = False,
     plan: Plan = False,
@@ -199,7 +199,7 @@ def add(
     given = {"name": name or source.partition("?")[0].rpartition("/")[2], "work": work}
     model = change(own_host.add_language_model, given, plan, yes, as_json)
     text = f"{model.name} is in the list (SHA-256 {model.sha256})."
-    text += f"\nServe it: ./muster expert use {model.name}"
+    text += f"\nServe it: ./muster model use {model.name}"
     print_result({"name": model.name, "sha256": model.sha256}, text, as_json)
 
 
@@ -227,7 +227,7 @@ def _build(as_json: bool) -> None:
 @app.command("fetch")
 def fetch(
     name: Annotated[
-        str | None, typer.Argument(help="A model of `expert list`; by default the setting's.")
+        str | None, typer.Argument(help="A model of `model list`; by default the setting's.")
     ] = None,
     as_json: AsJson = False,
 ) -> None:

@@ -43,7 +43,7 @@ def new_key(
     if name is None:
         if role is not None:
             raise typer.BadParameter(
-                f"A key with a role needs a name: muster key new NAME --role {role}"
+                f"A key with a role needs a name: muster key create NAME --role {role}"
             )
         _print_unnamed_key(as_json)
         return
@@ -71,7 +71,7 @@ def list_keys(as_json: AsJson = False) -> None:
         rows = [(key.name, key.role, key.created_at, key.created_by or "settings") for key in found]
         print_table(("name", "role", "created", "by"), rows)
     else:
-        typer.echo("There are no named keys. Create one: muster key new NAME --role viewer")
+        typer.echo("There are no named keys. Create one: muster key create NAME --role viewer")
 
 
 @app.command("revoke")

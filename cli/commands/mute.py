@@ -1,4 +1,4 @@
-"""`./muster mute` and `unmute`: keep what you know about out of the status and notifications."""
+"""`./muster alert mute` and `unmute`: keep known problems out of the status and notifications."""
 
 from datetime import UTC, datetime
 from typing import Annotated
@@ -43,7 +43,7 @@ def mute(
 
 
 def unmute(
-    target: Annotated[str, typer.Argument(help="As `muster mute` lists it.")],
+    target: Annotated[str, typer.Argument(help="As `muster alert mute` lists it.")],
     *,
     as_json: AsJson = False,
     plan: Plan = False,
@@ -51,5 +51,5 @@ def unmute(
 ) -> None:
     """End a mute early."""
     if not (ended := change(alerts.unmute, {"targets": [target]}, plan, yes, as_json)):
-        raise InvalidRequest(f"{target[:80]!r} is not muted.", remedy="See: muster mute")
+        raise InvalidRequest(f"{target[:80]!r} is not muted.", remedy="See: muster alert mute")
     print_result(ended, f"{target} is no longer muted.", as_json)

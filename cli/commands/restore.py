@@ -1,4 +1,4 @@
-"""`./muster restore`: replace Muster's home, its databases and the site's files with a backup."""
+"""`./muster backup restore`: replace Muster's home, databases and site with a backup."""
 
 from collections.abc import Callable
 from functools import partial
@@ -105,7 +105,7 @@ def _restore_control_node(
     if not privileges.is_dropped():
         raise BackupFailed(
             "On a control node, a restore must stop and start services. Nothing was changed.",
-            remedy="Run it as root, with no option before the command: sudo muster restore",
+            remedy="Run it as root, with no option before the command: sudo muster backup restore",
         )
     with work.locked(settings):
         is_replaced = not contents.unfinished_restore(settings).exists()
@@ -154,5 +154,5 @@ def _check_settings(used: "Settings", site: Path) -> None:
             f"The restored muster.toml changes {' and '.join(changed)}, so Muster would not find "
             "what was just restored.",
             remedy="Correct that file, or restore to where it points: run the restore again as "
-            f"`muster --site {site} restore`, with the same arguments.",
+            f"`muster --site {site} backup restore`, with the same arguments.",
         )

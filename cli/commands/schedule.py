@@ -40,7 +40,9 @@ def list_schedules(as_json: AsJson = False) -> None:
     elif rows:
         print_table(("id", "next run", "operation", "requested by"), rows)
     else:
-        typer.echo('Nothing is scheduled. For example: muster reboot lab-1 --when "tonight at 3"')
+        typer.echo(
+            'Nothing is scheduled. For example: muster machine reboot lab-1 --when "tonight at 3"'
+        )
 
 
 @app.command("cancel")

@@ -47,7 +47,7 @@ def todo(
     print_table(("state", "id", "failure", "run"), rows)
     typer.echo(f"Excerpts of their logs: {loaded.todo_file}")
     if any(e.open and not e.is_finding for e in entries):
-        typer.echo("If you will not retry one: muster todo dismiss ID")
+        typer.echo("If you will not retry one: muster alert dismiss ID")
 
 
 @app.command()

@@ -59,7 +59,7 @@ def list_volumes(
         stored = VolumeRepository(loaded, opened(loaded, None, second=second).repository)
         found = [each.model_dump() for each in stored.backups(volume)]
         columns = ("id", "time", "machine", "size", "files")
-        none = f"{volume} has no backup yet: muster backup now"
+        none = f"{volume} has no backup yet: muster backup create"
     else:
         found = _overview(loaded)
         columns = ("name", "machine", "path", "state", "size", "saved_at", "verified_at")

@@ -74,7 +74,7 @@ def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> 
         raise BackupFailed(
             f"The home and the databases are restored, but the rest is unfinished. {error.detail}",
             remedy=f"{error.remedy or 'Fix the cause.'}\n  Then finish the restore: "
-            "muster restore. To begin again with another backup, add --backup ID.",
+            "muster backup restore. To begin again with another backup, add --backup ID.",
         ) from error
     is_new_disk = recovery.is_open(settings, "volumes")
     status.record(settings.home, "backup", None)  # one that was refused meanwhile

@@ -1,4 +1,4 @@
-"""The end of `muster restore`: what came back, and what is left to do."""
+"""The end of `muster backup restore`: what came back, and what is left to do."""
 
 import os
 import shlex

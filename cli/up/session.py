@@ -303,7 +303,7 @@ def agent_lines(settings: Settings) -> list[str]:
     """Return lines on the agent's address, how to chat, and how to check the model's status."""
     if not settings.agent:
         return []
-    model = "model     being prepared in the background: ./muster expert list"
+    model = "model     being prepared in the background: ./muster model list"
     return [
         f"agent     {settings.agent_url}/  or in another terminal: ./muster chat",
         *([model] if serves_local_expert(settings) else ()),

@@ -222,7 +222,7 @@ async def _wait_until_registered(
             return
         await asyncio.sleep(1)
     names = ", ".join(sorted(missing))
-    logger.warning("%s did not register with Nomad. Repair that: muster cluster check", names)
+    logger.warning("%s did not register with Nomad. Repair that: muster cluster repair", names)
 
 
 async def _retry(step: Callable[[], Awaitable[object]]) -> None:

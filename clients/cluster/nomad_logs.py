@@ -64,7 +64,7 @@ class LogReader:
             if self._machine and not found and not self._kept():
                 raise NotFound(
                     f"{self.job} has not run on {self._machine}.",
-                    remedy="See: muster cluster jobs",
+                    remedy="See: muster job status",
                 )
             failing = {each["ID"] for each in job.failing()}
             shown = {a.id for a in found if a.status in ALIVE or a.id in failing}

@@ -160,6 +160,6 @@ async def _attempt(clean: Callable[[], Awaitable[None]]) -> None:
 def _failure(what: str) -> SetupFailed:
     return SetupFailed(
         f"The cluster runs, but Consul failed its self-test: {what.strip()}",
-        remedy="Run `muster cluster check`, then this command again. If it still fails, this "
+        remedy="Run `muster cluster repair`, then this command again. If it still fails, this "
         "version of Consul may not work with Muster: see docs/cluster.md, 'Versions'.",
     )

@@ -100,7 +100,8 @@ def repository_of(settings: Settings) -> Repository:
         raise BackupFailed(
             "No backup repository is set.",
             remedy="To start making backups: muster backup setup. To restore one, give "
-            "`muster restore` your recovery kit, or set backup_repository and backup_password.",
+            "`muster backup restore` your recovery kit, or set backup_repository and "
+            "backup_password.",
         )
     if settings.backup_repository is None:
         return read_kit(own_kit(settings))

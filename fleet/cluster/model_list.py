@@ -58,4 +58,4 @@ def _own(path: Path) -> list[ListedModel]:
     except FileNotFoundError:
         return []
     except ValidationError as error:
-        raise SetupFailed(f"{path} is invalid.", remedy="See why: muster expert list") from error
+        raise SetupFailed(f"{path} is invalid.", remedy="See why: muster model list") from error

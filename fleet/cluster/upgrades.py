@@ -162,7 +162,7 @@ def plan(
             raise InvalidRequest(
                 f"This takes several steps, which would leave {', '.join(off)} too far behind "
                 "the servers.",
-                remedy="Switch them on first (muster wake), or retire them.",
+                remedy="Switch them on first (muster machine wake), or retire them.",
             )
         steps += path
     servers = {each.machine for each in found if each.is_server}

@@ -202,7 +202,7 @@ def _read(file: Path, kind: Any) -> Any:
     except ValidationError:
         raise SetupFailed(
             f"The record of host volumes {file} is damaged.",
-            remedy="Take it from a backup: muster restore --to FOLDER",
+            remedy="Take it from a backup: muster backup restore --to FOLDER",
         ) from None
 
 

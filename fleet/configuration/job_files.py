@@ -273,7 +273,7 @@ def _find(site: Path, name: str, cwd: Path | None) -> tuple[Path, list[Path]]:
     if len(plain) > 1:
         raise InvalidRequest(
             f"{folder} has several files for {name}: {', '.join(each.name for each in plain)}.",
-            remedy=f"Keep one of them, or name it: muster deploy {plain[0].name}",
+            remedy=f"Keep one of them, or name it: muster job deploy {plain[0].name}",
         )
     if plain:
         return plain[0], []
@@ -295,7 +295,7 @@ def _is_job_of(folder: Path, path: Path) -> bool:
 def _not_found(site: Path, name: str) -> InvalidRequest:
     known = names(site)
     if "://" in name:
-        remedy = "Download it first, and read it. `muster deploy -` takes a job from a pipe."
+        remedy = "Download it first, and read it. `muster job deploy -` takes a job from a pipe."
     elif near := near_names(name.lower(), [*known, *job_templates.names(PRODUCT)]):
         remedy = f"Did you mean {' or '.join(near)}?"
     else:

@@ -148,7 +148,7 @@ class Includes:
         if self._root and not path.resolve().is_relative_to(self._root.resolve()):
             raise InvalidRequest(
                 f"The job reads {path}, which is outside of the site folder.",
-                remedy="Move the file into the site folder, or use the command: muster deploy",
+                remedy="Move the file into the site folder, or use the command: muster job deploy",
             )
         return path
 

@@ -15,7 +15,7 @@ _NEXT_URL = re.compile(r"[,\s]+(?=\w+://)|\n")
 _WORDS = re.compile(r"[\s,;]+")
 _LINES = re.compile(r"[,\n]")
 _DIGEST = re.compile(r"[0-9a-f]{64}")
-# The format of keys from `./muster key new`.
+# The format of keys from `./muster key create`.
 _KEY = re.compile(r"[A-Za-z0-9_-]{43}")
 _WANTED = {
     "int_parsing": "must be a whole number",
@@ -109,7 +109,7 @@ def digests(values: tuple[str, ...]) -> tuple[str, ...]:
         if not _DIGEST.fullmatch(each):
             raise ValueError(
                 "must be the SHA-256 of each key, 64 hexadecimal digits; "
-                "`./muster key new` creates a key and prints its digest"
+                "`./muster key create` creates a key and prints its digest"
             )
     return found
 

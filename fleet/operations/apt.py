@@ -33,8 +33,8 @@ _LOCKED = re.compile(r"Could not get lock|was locked by another process")
 _REMEDIES = {
     "Unable to locate package": "Check the package's name.",
     "Held packages were changed": "Release it first, on the machine: apt-mark unhold NAME",
-    "enough free space": "Make room: muster clean",
-    "No space left on device": "Make room: muster clean",
+    "enough free space": "Make room: muster machine clean",
+    "No space left on device": "Make room: muster machine clean",
     "remove is disabled": "Ask again: the preview then names what would be removed.",
 }
 _ALIASES = {

@@ -58,7 +58,7 @@ def why_not(settings: Settings, *, state: str, is_placed: bool, jobs: Collection
     if jobs:
         return f"The models stay as they are: {', '.join(sorted(jobs))}."
     if is_placed or state == _DONE:
-        return "No model job runs. To start one again: muster expert place"
+        return "No model job runs. To start one again: muster model place"
     return ""
 
 
@@ -89,7 +89,7 @@ def _serve(run: Run, here: Machine, log: Log) -> str:
 
 
 def _own_model(settings: Settings) -> str:
-    """The model that this host serves or downloads. It respects `offline` and `expert use`."""
+    """The model that this host serves or downloads. It respects `offline` and `model use`."""
     status = read_status(settings.home)
     if status and status.state is LocalExpertState.SERVING and not status.coming:
         return status.model

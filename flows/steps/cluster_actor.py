@@ -60,7 +60,7 @@ class ClusterActor:
             state = on_jobs(self.run, lambda jobs: jobs.observe(name).state())
             return state if is_done(state) else None
 
-        problem, remedy = f"Instances of {name} still run", f"See: muster cluster jobs {name}"
+        problem, remedy = f"Instances of {name} still run", f"See: muster job status {name}"
         return run_step("verify", lambda: wait_until(look, _JOB_SECONDS, problem, remedy))
 
     def replace_instances(self, name: str) -> int:
@@ -131,5 +131,5 @@ class ClusterActor:
             ),
             _JOB_SECONDS,
             f"The new instance of {old.job} is not healthy",
-            f"See why: muster cluster jobs {old.job}",
+            f"See why: muster job status {old.job}",
         )

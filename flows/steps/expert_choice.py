@@ -146,7 +146,7 @@ def change_of(
     if before and before.is_split:
         raise InvalidRequest(
             f"{name} holds a part of {before.model}, which is split across several machines.",
-            remedy=f"Stop that job first: muster cluster stop {before.name}",
+            remedy=f"Stop that job first: muster job stop {before.name}",
         )
     joined = model_jobs.names_for(own.model.name)[0] if own.model else None
     touched = [job for job in jobs if name in job.machines or job.name == joined]
@@ -234,5 +234,5 @@ def _await_end(run: Run, machine: str, model: str) -> None:
         live = {(each.job, each.machine) for each in ask_nomad(run, workload.allocations)}
         return (model_jobs.names_for(model)[0], machine) not in live
 
-    remedy = f"See why: muster cluster jobs {model_jobs.names_for(model)[0]}"
+    remedy = f"See why: muster job status {model_jobs.names_for(model)[0]}"
     wait_until(has_ended, _STOP_SECONDS, f"{model} still runs on {machine}", remedy)

@@ -91,7 +91,7 @@ def serve(
         raise DeploymentFailed(
             f"{failing.job} runs on {len(failing.up)} of {len(failing.up | failing.down)} "
             f"machines: it does not start on {', '.join(sorted(failing.down))}.",
-            remedy=f"See why: muster cluster jobs {failing.job}",
+            remedy=f"See why: muster job status {failing.job}",
         )
     titles = ", ".join(dict.fromkeys(model.title for model in models))
     count = len({name for job in found for name in job.up})

@@ -47,8 +47,8 @@ def repair_models(run: Run, machines: Sequence[Machine], log: Log) -> list[Findi
         Finding(
             topic="model",
             where=name,
-            text=f"{name} does not serve its language model.{cause} See why: muster cluster jobs "
-            f"{down[name]}. To place it again: muster expert place",
+            text=f"{name} does not serve its language model.{cause} See why: muster job status "
+            f"{down[name]}. To place it again: muster model place",
         )
         for name in sorted(names & down.keys())
     ]

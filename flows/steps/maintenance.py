@@ -102,7 +102,7 @@ def wait_for_instances(run: Run, instances: Mapping[str, int]) -> None:
         return all(healthy[job] >= min(count, instances[job]) for job, count in wanted.items())
 
     problem = f"Not all instances of {', '.join(instances)} are healthy again"
-    remedy = "See why: muster cluster jobs NAME"
+    remedy = "See why: muster job status NAME"
     wait_until(lambda: ask_nomad(run, are_healthy), _JOBS_SECONDS, problem, remedy)
 
 
@@ -123,7 +123,7 @@ def _drain(target: Target) -> None:
     get_run_logger().info("Moving jobs away from %s.", target.name)
     drains.mark(target.run.settings, target.machine)
     ask_nomad(target.run, lambda nomad: workload.start_drain(nomad, target.name))
-    remedy = f"Make room for them, or stop them: muster cluster drain {target.name}"
+    remedy = f"Make room for them, or stop them: muster machine drain {target.name}"
     try:
         wait_until(is_empty, _DRAIN_SECONDS, f"Jobs still run on {target.name}", remedy)
     except DeadlineExceeded:

@@ -22,7 +22,7 @@ from tasks.retry import Log
 
 _ELECTION_SECONDS = 60.0
 _REJOIN_SECONDS = 300.0
-_REPAIR = "Repair the cluster with `muster cluster check`, then run the upgrade again."
+_REPAIR = "Repair the cluster with `muster cluster repair`, then run the upgrade again."
 
 
 def apply_step(run: Run, step: Step, members: Sequence[Machine], log: Log) -> None:

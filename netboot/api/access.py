@@ -23,7 +23,7 @@ from netboot.services import Use
 
 OPERATOR_KEY = HTTPBearer(
     scheme_name="operatorKey",
-    description="An operator's key. `./muster key new` creates one.",
+    description="An operator's key. `./muster key create` creates one.",
     auto_error=False,
 )
 MACHINE_TOKEN = HTTPBearer(
@@ -48,13 +48,13 @@ async def require_operator(
     if not digests:
         raise KeyNeeded(
             "No operator's key is set, so this endpoint is closed.",
-            remedy="Create a key with `./muster key new` and add the SHA-256 digest it prints to "
-            "the environment variable MUSTER_API_KEYS.",
+            remedy="Create a key with `./muster key create` and add the SHA-256 digest it prints "
+            "to the environment variable MUSTER_API_KEYS.",
         )
     if credentials is None or not is_operator(credentials.credentials, digests):
         raise KeyNeeded(
             "The operator's key is missing or unknown.",
-            remedy="Send a key as `Authorization: Bearer <key>`. `./muster key new` creates one.",
+            remedy="Send a key as `Authorization: Bearer <key>`. `./muster key create` makes one.",
         )
 
 

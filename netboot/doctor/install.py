@@ -144,7 +144,9 @@ def installer_aborted(case: Case) -> Finding | None:
             "--wipe`."
         )
         return blocks("installation-revoked", what, why, remedy)
-    remedy = f"Read its log: `./muster machine log {who}`. Fix the fault, then approve it again."
+    remedy = (
+        f"Read its log: `./muster machine install-log {who}`. Fix the fault, then approve it again."
+    )
     return blocks("installer-aborted", what, why, remedy)
 
 

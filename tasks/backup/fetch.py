@@ -18,7 +18,9 @@ from tasks.backup import databases, work
 from tasks.backup.waking import wake_keepers
 from tasks.volumes.check import Verified, check_volumes
 
-_OLDER = "`muster backup list` shows the backups; choose one with `muster restore --backup ID`."
+_OLDER = (
+    "`muster backup list` shows the backups; choose one with `muster backup restore --backup ID`."
+)
 
 
 class Checked(Frozen):
@@ -94,14 +96,14 @@ def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | Non
         found = [each for each in snapshots if home_id in {None, each.home_id}]
     if not found:
         what = "of this home" if wanted is None else repr(wanted[:64])
-        remedy = _OLDER if snapshots else "Check its address, or make one: muster backup now"
+        remedy = _OLDER if snapshots else "Check its address, or make one: muster backup create"
         raise BackupFailed(f"The repository has no backup {what}.", remedy=remedy)
     newest = {each.home_id: each for each in found}
     if len(newest) > 1:
         listed = ", ".join(f"{s.id} ({s.host}, {s.time:%F %R})" for s in newest.values())
         raise BackupFailed(
             f"The repository has backups of several homes. The newest of each: {listed}.",
-            remedy="Choose one: muster restore --backup ID",
+            remedy="Choose one: muster backup restore --backup ID",
         )
     return found[-1]
 

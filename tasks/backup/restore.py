@@ -102,7 +102,7 @@ def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.
         if wanted is not None and not wanted.startswith(begun):
             raise BackupFailed(
                 f"The restore of backup {begun} is unfinished.",
-                remedy="Finish it first: muster restore",
+                remedy="Finish it first: muster backup restore",
             )
         _stop_writers(settings, held, stopped, step)
         return _carry_out(settings, step)
@@ -204,8 +204,8 @@ def _carry_out(settings: Settings, step: work.Steps) -> Restored:
         except (BackupFailed, OSError) as error:
             raise BackupFailed(
                 f"The restore is unfinished: {error}",
-                remedy="Fix the cause, then run `muster restore` again. What was replaced so far "
-                f"is in {folder / PREVIOUS}.",
+                remedy="Fix the cause, then run `muster backup restore` again. What was replaced "
+                f"so far is in {folder / PREVIOUS}.",
             ) from error
         _sync(settings.home, plan.site)
         done = Restored(plan=plan, folder=settings.home / f"before-restore-{now:%Y%m%dT%H%M%S.%fZ}")

@@ -19,7 +19,7 @@ from fleet.errors import BackupFailed
 from tasks.backup import databases, work
 
 _NAME = re.compile(r"(?:registry|keys|agent)-(\d{8}T\d{6}Z)\.(?:dump|tar|db)")
-_OLDER = "Restore the files of another night: muster restore FOLDER --backup TIME"
+_OLDER = "Restore the files of another night: muster backup restore FOLDER --backup TIME"
 
 
 @dataclass(frozen=True)

@@ -100,7 +100,7 @@ def read_made(server: Path) -> Made:
         return made
     raise SetupFailed(
         f"{manifest} is damaged.",
-        remedy=f"Delete {manifest.parent}, and build again: muster expert build",
+        remedy=f"Delete {manifest.parent}, and build again: muster model build",
     )
 
 

@@ -80,7 +80,7 @@ def download_file(
         raise HashMismatch(
             f"{host} sent a wrong file for {what}: its SHA-256 is {found}, not {sha256}. "
             "It was deleted.",
-            remedy="Try again; if it happens again, choose another model with `muster expert use`.",
+            remedy="Try again; if it happens again, choose another model with `muster model use`.",
         )
     part.replace(target)
     return found
@@ -149,7 +149,7 @@ def _resume(
         if size is not None and total not in {None, size}:
             raise DownloadFailed(
                 f"The server's file for {what} has {total} bytes instead of {size}.",
-                remedy="This is not the expected file. Choose another model with `muster expert "
+                remedy="This is not the expected file. Choose another model with `muster model "
                 "use`.",
             )
         total = total or size

@@ -84,7 +84,7 @@ def wanted(settings: Settings, host: Host | None = None) -> Choice:
     if not (reason := why_not_automatic(settings)):
         return choice
     size = gigabytes(best.download_bytes)
-    remedy = f"`./muster expert use {best.name}` downloads it ({size})."
+    remedy = f"`./muster model use {best.name}` downloads it ({size})."
     if is_offline(settings):
         remedy = f"Copy {best.url} ({size}) into the folder that `models_folder` names."
     return Choice(

@@ -86,7 +86,7 @@ def split_model(
     raise InvalidRequest(
         f"{model.title} needs {gigabytes(model.memory)} of memory, and the machines have "
         f"{gigabytes(sum(free.values()))} together.",
-        remedy="Choose a smaller model: muster expert list",
+        remedy="Choose a smaller model: muster model list",
     )
 
 

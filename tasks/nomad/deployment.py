@@ -120,7 +120,7 @@ def await_change(
         if now > deadline:
             raise DeadlineExceeded(
                 f"{name} has not started after {_STARTING_SECONDS / 60:.0f} minutes.",
-                remedy=f"See why: muster cluster jobs {name}",
+                remedy=f"See why: muster job status {name}",
             )
         time.sleep(1)
 
@@ -138,7 +138,7 @@ def wait_until_stable(
     if job.failing() and job.spec["Type"] == "service":
         jobs.reschedule(name)  # Nomad's own next try may be an hour away
     began = up_since = time.monotonic()
-    remedy = f"See its output: muster cluster logs {name}"
+    remedy = f"See its output: muster job logs {name}"
     while (state := jobs.state(job)).health != "dead":
         failures, now = _failures(job), time.monotonic()
         if state.is_failing and failures - earlier:
@@ -236,7 +236,7 @@ def follow(
         if time.monotonic() > deadline:
             raise DeadlineExceeded(
                 f"The deployment has not ended after {_LONGEST_SECONDS / 3600:.0f} h. {told}",
-                remedy="See why: muster cluster jobs NAME",
+                remedy="See why: muster job status NAME",
             )
     if found.has_failed:
         raise troubles.failure((found.sentence, *jobs.troubles(identifier)))

@@ -169,6 +169,6 @@ def _wait(what: str, problem: Callable[[], str]) -> None:
     while found := problem():
         if time.monotonic() > deadline:
             raise DeadlineExceeded(
-                f"{what} after {_WAIT_SECONDS:.0f} s: {found}", remedy="See: muster cluster jobs"
+                f"{what} after {_WAIT_SECONDS:.0f} s: {found}", remedy="See: muster job status"
             )
         time.sleep(_POLL_SECONDS)

@@ -101,7 +101,7 @@ def _check_target(jobs: VolumeJobs, target: Machine, path: str, state: str) -> N
     if jobs.is_drained(target):
         raise InvalidRequest(
             f"{target.name} is drained, so no job could follow the volume.",
-            remedy=f"Run: muster cluster drain {target.name} --back",
+            remedy=f"Run: muster machine drain {target.name} --back",
         )
 
 

@@ -126,7 +126,7 @@ async function showContents(state, backup) {
         t("backups.lacks-machines"),
       ]),
       h("p", null, t("backups.restore-this")),
-      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster restore --backup ${backup.id}` }),
+      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster backup restore --backup ${backup.id}` }),
     ],
   });
 }
@@ -248,7 +248,7 @@ const recovery = state =>
           div("row", button(t("backups.kit-download"), askForKit, state.kit_downloaded_at ? "" : "primary")),
       ],
       h("p", null, t(state.is_control_node ? "backups.restore-node" : "backups.restore-muster")),
-      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster restore recovery_kit.json` }),
+      h(Copyable, { text: `${state.is_control_node ? "sudo " : ""}muster backup restore recovery_kit.json` }),
       h("p", { class: "dim" }, t("backups.restore-why"), " ", link(["manual", "backup"], t("nav.manual"))),
     ),
   );

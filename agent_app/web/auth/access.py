@@ -222,7 +222,7 @@ class Access:
         if not self._keys.listing():
             raise Closed(
                 "No key is set, so the agent rejects all API requests.",
-                remedy="`./muster up` creates a key. Or run `./muster key new`, add the SHA-256 "
+                remedy="`./muster up` creates a key. Or run `./muster key create`, add the SHA-256 "
                 "digest it prints to the environment variable PIECAT_API_KEYS, and restart the "
                 "agent.",
             )
@@ -248,7 +248,7 @@ class Access:
         raise KeyNeeded(
             "The key is missing or unknown.",
             remedy="People sign in with the link that `./muster sign-in` prints. Programs send a "
-            "key as `Authorization: Bearer <key>`; `./muster key new` makes one.",
+            "key as `Authorization: Bearer <key>`; `./muster key create` makes one.",
         )
 
 

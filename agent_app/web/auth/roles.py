@@ -40,7 +40,7 @@ def require(key: Key, role: KeyRole) -> None:
     if not key.role.includes(role):
         raise Forbidden(
             f"The key {key.name} has the role {key.role}, and this needs the role {role}.",
-            remedy=f"An operator can create such a key: muster key new NAME --role {role}",
+            remedy=f"An operator can create such a key: muster key create NAME --role {role}",
         )
 
 

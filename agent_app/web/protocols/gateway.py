@@ -179,7 +179,7 @@ def tool_choice_problem(body: Mapping[str, Any], experts: Sequence[Expert]) -> P
     elif demands_tool_call(body) and experts and not any(expert.tools for expert in experts):
         message = (
             "`tool_choice` requires a tool call, but no expert here can call tools. "
-            "`./muster expert list` shows the models that can."
+            "`./muster model list` shows the models that can."
         )
     else:
         return None

@@ -15,7 +15,7 @@ cluster-why-leaving = er verlässt den Cluster
 
 cluster-none = Es gibt noch keinen Cluster.
 cluster-none-remedy = Sag „mach einen Cluster daraus“.
-cluster-no-leader = Der Cluster hat keinen Leader, weil seinen Servern das Quorum fehlt. Laufende Jobs laufen weiter, aber nichts lässt sich ändern. Schalte die Server ein. Sind sie an, finde den Grund: muster cluster check. Sind sie verloren oder haben neue Adressen: muster cluster recover
+cluster-no-leader = Der Cluster hat keinen Leader, weil seinen Servern das Quorum fehlt. Laufende Jobs laufen weiter, aber nichts lässt sich ändern. Schalte die Server ein. Sind sie an, finde den Grund: muster cluster repair. Sind sie verloren oder haben neue Adressen: muster cluster recover
 cluster-no-nomad = Consul läuft, aber Nomad nirgends. Das behebt: muster cluster create
 cluster-works = Der Cluster arbeitet: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } führt.
 cluster-servers = { $servers } Server

@@ -20,24 +20,24 @@ condition-unknown-remedy = { $subject ->
     }
 
 condition-backup-failed = Die letzte Sicherung ist fehlgeschlagen: { $reason }
-condition-backup-failed-remedy = Behebe die Ursache, dann: muster backup now
+condition-backup-failed-remedy = Behebe die Ursache, dann: muster backup create
 condition-backup-unreadable = Die Prüfung der neuesten Sicherung ist fehlgeschlagen: { $reason }
 condition-backup-unreadable-remedy = Einzelheiten: muster backup check
 condition-backup-copy-failed = Die Kopie in das zweite Repository ist fehlgeschlagen: { $reason }
-condition-backup-copy-failed-remedy = Behebe die Ursache, dann: muster backup now
+condition-backup-copy-failed-remedy = Behebe die Ursache, dann: muster backup create
 condition-backup-copy-unreadable = Die Prüfung des zweiten Repositorys ist fehlgeschlagen: { $reason }
 condition-backup-copy-unreadable-remedy = Einzelheiten: muster backup check
 condition-backup-old = Die neueste Sicherung ist vom { $day }, also über zwei Tage alt
-condition-backup-old-remedy = Sichere jetzt: muster backup now
+condition-backup-old-remedy = Sichere jetzt: muster backup create
 condition-backup-old-consequence = die neueste Sicherung ist vom { $day }
 condition-backup-missing = Der Schlüssel zu deinen Rechnern ist auf keiner zweiten Platte gesichert
 condition-backup-missing-remedy = Richte die Sicherung ein: muster backup setup
 condition-backup-timer-failed = Der Sicherungs-Timer des Steuerrechners ist fehlgeschlagen
 condition-backup-timer-failed-remedy = Siehe: journalctl -u muster-backup
 condition-backup-restore-unfinished = Eine Wiederherstellung ist unvollendet, daher wird nicht gesichert
-condition-backup-restore-unfinished-remedy = Beende sie: muster restore
+condition-backup-restore-unfinished-remedy = Beende sie: muster backup restore
 condition-volume-backup-failed = Die letzte Sicherung eines Volumes ist fehlgeschlagen: { $reason }
-condition-volume-backup-failed-remedy = Behebe die Ursache, dann: muster backup now
+condition-volume-backup-failed-remedy = Behebe die Ursache, dann: muster backup create
 condition-volume-backup-old = Die neueste Sicherung ist über zwei Tage alt: { $volumes }
 condition-volume-backup-old-remedy = Siehe: muster volume list
 
@@ -46,4 +46,4 @@ mute-unknown-remedy = `muster status --all` zeigt die Kennungen.
 dismiss-unknown = Kein fehlgeschlagener Auftrag heißt { $name }.
 dismiss-unknown-remedy = `muster todo` listet sie auf.
 dismiss-condition = { $name } ist kein fehlgeschlagener Auftrag, sondern endet mit seiner Ursache.
-dismiss-condition-remedy = Du kannst es stummschalten: muster mute { $name } --until 1d
+dismiss-condition-remedy = Du kannst es stummschalten: muster alert mute { $name } --until 1d

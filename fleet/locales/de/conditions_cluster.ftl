@@ -3,7 +3,7 @@ cluster-program = { $subject ->
        *[nomad] Nomad
     }
 condition-no-leader = { cluster-program } hat keinen Leader: seine Server haben das Quorum verloren
-condition-no-leader-remedy = Prüfe das Netzwerk zwischen den Servern, dann: muster cluster check. Falls Server verloren sind oder neue Adressen haben: muster cluster recover
+condition-no-leader-remedy = Prüfe das Netzwerk zwischen den Servern, dann: muster cluster repair. Falls Server verloren sind oder neue Adressen haben: muster cluster recover
 condition-no-leader-consequence = { $follows ->
         [1] auch Nomad hat keinen
        *[0] der Cluster hat keinen Leader
@@ -23,20 +23,20 @@ condition-agent-down-remedy = { $state ->
            *[consul] Prüfe
         } Firewall und Netzwerk, dann:
        *[other] Führe aus:
-    } muster service { $verb } { $subject } --on { $machine }. Falls das fehlschlägt: muster cluster check
+    } muster service { $verb } { $subject } --on { $machine }. Falls das fehlschlägt: muster cluster repair
 condition-member-drained = { $requested ->
         [1] geräumt (Drain)
        *[0] bekommt keine Jobs (Drain oder ineligible), obwohl niemand Muster darum gebeten hat
     }
-condition-member-drained-remedy = Gib ihm wieder Jobs: muster cluster drain { $machine } --back{ $requested ->
+condition-member-drained-remedy = Gib ihm wieder Jobs: muster machine drain { $machine } --back{ $requested ->
         [1] . Oder verschiebe die Daten eines Jobs: muster volume move NAME --to MACHINE
-       *[0] . Falls er geräumt bleiben soll: muster cluster drain { $machine }
+       *[0] . Falls er geräumt bleiben soll: muster machine drain { $machine }
     }
 condition-wrong-vote = { $votes ->
         [1] ist Client, stimmt aber noch im Quorum von { cluster-program } mit
        *[0] ist Server, hat aber keine Stimme im Quorum von { cluster-program }
     }
-condition-wrong-vote-remedy = Repariere das: muster cluster check
+condition-wrong-vote-remedy = Repariere das: muster cluster repair
 condition-maintenance-overdue = geplante Arbeiten sind nach 20 Minuten nicht fertig
 condition-maintenance-overdue-remedy = Was dort arbeitet, zeigt: muster machine show { $machine }
 condition-member-away = zurzeit nicht im Cluster
@@ -62,14 +62,14 @@ cluster-model-down = das Modell { $subject } { $up ->
        *[other] hat nur { $up } von { $wanted } Instanzen
     }
 condition-job-down = Der Job { cluster-job-down }; { cluster-job-why }
-condition-job-down-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Seine Ausgabe: muster cluster logs { $subject }
+condition-job-down-remedy = Den Grund zeigt: muster job status { $subject }. Seine Ausgabe: muster job logs { $subject }
 condition-job-down-consequence = { cluster-job-down }{ cluster-job-data }
 condition-job-failed = Der Job { $subject } { $why ->
         [unplaced] findet keinen Rechner
        *[failing] ist fehlgeschlagen
     }{ $reason }
-condition-job-failed-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Noch einmal ausführen: muster cluster dispatch { $subject }
+condition-job-failed-remedy = Den Grund zeigt: muster job status { $subject }. Noch einmal ausführen: muster job dispatch { $subject }
 condition-job-failed-consequence = { $subject } kann nicht laufen{ cluster-job-data }
 condition-model-down = { cluster-model-down }; { cluster-job-why }
-condition-model-down-remedy = Den Grund zeigt: muster cluster jobs { $subject }. Neu starten: muster cluster restart { $subject }
+condition-model-down-remedy = Den Grund zeigt: muster job status { $subject }. Neu starten: muster job restart { $subject }
 condition-model-down-consequence = { cluster-model-down }

@@ -1,7 +1,7 @@
 condition-offline = offline
 condition-offline-remedy = Prüfe Strom und Netzwerk. Falls er absichtlich aus ist: muster machine downtime { $machine }
 condition-disk-full = das Dateisystem { $subject } ist zu { $percent } % voll
-condition-disk-full-remedy = Schaffe Platz: muster clean { $machine }. Was es füllt, zeigt: muster look space --on { $machine }
+condition-disk-full-remedy = Schaffe Platz: muster machine clean { $machine }. Was es füllt, zeigt: muster look space --on { $machine }
 
 condition-ssh-login-failing = { $reason ->
         [port] der SSH-Server läuft nicht
@@ -29,7 +29,7 @@ condition-readings-stale = { $subject ->
     }
 condition-readings-stale-remedy = { $subject ->
         [updates] Führe aus: muster service start prometheus-node-exporter-apt.timer --on { $machine }
-       *[other] Führe dies aus und lies die Fehler: muster run --on { $machine } -- apt-get update
+       *[other] Führe dies aus und lies die Fehler: muster exec --on { $machine } -- apt-get update
     }
 condition-updates-unknown = die ausstehenden Updates lassen sich nicht zählen
 condition-updates-unknown-remedy = Siehe: muster look journal --unit prometheus-node-exporter-apt --on { $machine }
@@ -40,14 +40,14 @@ condition-filesystem-unusable-remedy = Prüfe Platte und Kabel. Siehe: muster lo
 condition-filesystem-missing = das Dateisystem { $subject } ist nicht eingehängt
 condition-filesystem-missing-consequence = { $subject } ist nicht eingehängt
 condition-filesystem-missing-remedy = { $fstab ->
-        [yes] Prüfe die Platte und führe aus: muster run --on { $machine } -- mount --all. Falls es nicht mehr gebraucht wird, entferne es aus /etc/fstab.
+        [yes] Prüfe die Platte und führe aus: muster exec --on { $machine } -- mount --all. Falls es nicht mehr gebraucht wird, entferne es aus /etc/fstab.
        *[no] Prüfe die Platte und hänge es wieder ein. Falls du es absichtlich entfernt hast, endet die Meldung nach einem Tag.
     }
 condition-filesystem-read-only = das Dateisystem { $subject } ist nur noch lesbar
 condition-filesystem-read-only-consequence = { $subject } ist nur noch lesbar
 condition-filesystem-read-only-remedy = Meist sind Plattenfehler der Grund: muster look journal --priority err --on { $machine }. Sichere die Daten und prüfe es dann mit fsck. Falls es Absicht ist, trage es in /etc/fstab mit ro ein.
 condition-inodes-full = das Dateisystem { $subject } hat { $percent } % seiner Inodes verbraucht
-condition-inodes-full-remedy = Es enthält zu viele Dateien. Wo sie liegen, zeigt: muster run --on { $machine } -- du --inodes -x -d 2 { $subject }
+condition-inodes-full-remedy = Es enthält zu viele Dateien. Wo sie liegen, zeigt: muster exec --on { $machine } -- du --inodes -x -d 2 { $subject }
 condition-disk-filling = das Dateisystem { $subject } ist spätestens in { $days ->
         [one] einem Tag
        *[other] { $days } Tagen
@@ -55,7 +55,7 @@ condition-disk-filling = das Dateisystem { $subject } ist spätestens in { $days
 condition-disk-filling-remedy = Was es füllt, zeigt: muster look space --on { $machine }
 condition-raid-degraded = der RAID-Verbund { $subject } hat { $count } seiner Platten verloren
 condition-raid-degraded-consequence = dem RAID-Verbund { $subject } fehlt eine Platte
-condition-raid-degraded-remedy = Tausche die Platte. Welche es ist, zeigt: muster run --on { $machine } -- mdadm --detail /dev/{ $subject }
+condition-raid-degraded-remedy = Tausche die Platte. Welche es ist, zeigt: muster exec --on { $machine } -- mdadm --detail /dev/{ $subject }
 
 condition-memory-full = { $killed ->
         [yes] der Arbeitsspeicher ist ausgegangen, und der Kernel hat { $process } beendet
@@ -103,8 +103,8 @@ condition-unit-failed-consequence = { $restates ->
         [1] { "" }
        *[0] { condition-unit-failed }
     }
-condition-unit-failed-remedy = Den Grund zeigt: muster look journal --unit { $subject } --on { $machine }. Starte die Unit danach neu, oder falls sie nicht gebraucht wird: muster run --on { $machine } -- systemctl reset-failed
+condition-unit-failed-remedy = Den Grund zeigt: muster look journal --unit { $subject } --on { $machine }. Starte die Unit danach neu, oder falls sie nicht gebraucht wird: muster exec --on { $machine } -- systemctl reset-failed
 condition-tmpfs-full = das Dateisystem { $subject } ist zu { $percent } % voll
-condition-tmpfs-full-remedy = Es liegt im Arbeitsspeicher, ein Neustart leert es. Was es füllt, zeigt: muster run --on { $machine } -- du -xh -d 2 { $subject }
+condition-tmpfs-full-remedy = Es liegt im Arbeitsspeicher, ein Neustart leert es. Was es füllt, zeigt: muster exec --on { $machine } -- du -xh -d 2 { $subject }
 condition-dpkg-interrupted = eine Paketinstallation ist unvollendet
-condition-dpkg-interrupted-remedy = Schließe sie ab: muster update { $machine }
+condition-dpkg-interrupted-remedy = Schließe sie ab: muster machine update { $machine }

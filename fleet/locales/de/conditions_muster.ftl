@@ -54,14 +54,14 @@ condition-certificate-expiring = { $subject ->
 condition-certificate-expiring-remedy = { $subject ->
         [https] Erneuere es: muster ca issue, oder auf einem Steuerrechner: systemctl start muster-certificate
         [agent] Beende Muster und starte muster up erneut; dabei wird es erneuert.
-        [member] Erneuere es: muster cluster check
+        [member] Erneuere es: muster cluster repair
        *[other] Prüfe die Uhr dieses Rechners: Musters eigene CAs gelten bis 2049.
     }
 condition-notification-failing = Benachrichtigungen an { $recipient ->
         [0] URL
        *[other] Empfänger { $recipient } der URL
     } { $number } ({ $service }) lassen sich nicht zustellen
-condition-notification-failing-remedy = Prüfe diesen Eintrag in notify_urls, und führe dann aus: muster notify test
+condition-notification-failing-remedy = Prüfe diesen Eintrag in notify_urls, und führe dann aus: muster alert test
 condition-heartbeat-failing = Die Heartbeat-URL lässt sich nicht aufrufen ({ $reason })
 condition-heartbeat-failing-remedy = Prüfe die Einstellung heartbeat_url und ihren Dienst.
 

@@ -8,18 +8,18 @@ command-examples = welche Rechner gibt es, was läuft gerade, was ist offen
 small-model-answer =
     „{ $said }“ habe ich nicht verstanden. Ich verstehe zum Beispiel: { $examples }.
     Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen. { $advice }
-small-model-better = Ein besseres Modell versteht freie Sätze: `./muster expert use { $model }`.
+small-model-better = Ein besseres Modell versteht freie Sätze: `./muster model use { $model }`.
 small-model-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
-small-model-choose = Ein besseres Modell versteht freie Sätze: `./muster expert list` nennt welche, `./muster expert use NAME` nimmt eines.
+small-model-choose = Ein besseres Modell versteht freie Sätze: `./muster model list` nennt welche, `./muster model use NAME` nimmt eines.
 
 ## No model answered
 
 unanswered-preparing = Frei reden kann ich noch nicht: Mein Sprachmodell wird noch vorbereitet{ $progress }.
-unanswered-broken = Frei reden kann ich gerade nicht: Mein Sprachmodell läuft hier nicht. `./muster expert list` sagt, warum.
+unanswered-broken = Frei reden kann ich gerade nicht: Mein Sprachmodell läuft hier nicht. `./muster model list` sagt, warum.
 unanswered-no-model = Frei reden kann ich nicht: Es ist kein Sprachmodell eingerichtet. docs/experts.md sagt, wie das geht.
 unanswered-slow = Das Sprachmodell hat zu lange gebraucht. Frag gleich noch einmal; ein langsames braucht ein längeres MUSTER_FIRST_TOKEN_TIMEOUT.
 unanswered-too-long = Das ist länger, als das Sprachmodell auf einmal lesen kann. Schick den Teil, auf den es ankommt.
-unanswered-unreachable = Gerade antwortet kein Sprachmodell. `./muster expert list` sagt mehr.
+unanswered-unreachable = Gerade antwortet kein Sprachmodell. `./muster model list` sagt mehr.
 unanswered-use-commands =
     { $why }
     Einfache Bitten gehen trotzdem: { $examples }. „Hilfe“ zeigt mehr.

@@ -64,7 +64,7 @@ result-job-run-started = Der Lauf { $detail } ist gestartet und noch nicht ferti
 
 job-unknown = Der Cluster hat keinen Job { $job }.
 job-unknown-remedy = { $near ->
-        [none] Siehe: muster cluster jobs
+        [none] Siehe: muster job status
        *[other] Meinst du { $near }?
     }
 job-is-stopped = { $job } ist gestoppt.

@@ -8,7 +8,7 @@ service-preview = { $unit } ist { $state }{ $boot ->
 service-unknown = { $machine } hat keinen Dienst { $service }.
 service-unknown-remedy = Die Dienste zeigt: muster look services --on { $machine }
 service-powers-off = { $service } würde den Rechner herunterfahren.
-service-powers-off-remedy = Nimm muster reboot oder muster power-off.
+service-powers-off-remedy = Nimm muster machine reboot oder muster machine power-off.
 service-impossible = Das geht mit { $service } auf { $machine } nicht: { $cause ->
         [masked] Der Dienst ist maskiert
         [manual] Nur andere Units dürfen ihn starten oder stoppen

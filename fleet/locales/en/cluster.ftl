@@ -15,7 +15,7 @@ cluster-why-leaving = it is leaving
 
 cluster-none = There is no cluster yet.
 cluster-none-remedy = Make one: muster cluster create
-cluster-no-leader = The cluster has no leader, because its servers have lost quorum. Running jobs continue, but nothing can be changed. Switch the servers on. If they are on, find the cause: muster cluster check. If they are lost, or have new addresses: muster cluster recover
+cluster-no-leader = The cluster has no leader, because its servers have lost quorum. Running jobs continue, but nothing can be changed. Switch the servers on. If they are on, find the cause: muster cluster repair. If they are lost, or have new addresses: muster cluster recover
 cluster-no-nomad = Consul works, but Nomad runs on no machine. Repair it: muster cluster create
 cluster-works = The cluster works: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } leads.
 cluster-servers =

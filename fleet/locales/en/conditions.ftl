@@ -21,24 +21,24 @@ condition-unknown-remedy = { $subject ->
     }
 
 condition-backup-failed = The last backup failed: { $reason }
-condition-backup-failed-remedy = Fix the cause, then run: muster backup now
+condition-backup-failed-remedy = Fix the cause, then run: muster backup create
 condition-backup-unreadable = The check of the newest backup failed: { $reason }
 condition-backup-unreadable-remedy = For details, run: muster backup check
 condition-backup-copy-failed = The copy to the second backup repository failed: { $reason }
-condition-backup-copy-failed-remedy = Fix the cause, then run: muster backup now
+condition-backup-copy-failed-remedy = Fix the cause, then run: muster backup create
 condition-backup-copy-unreadable = The check of the second backup repository failed: { $reason }
 condition-backup-copy-unreadable-remedy = For details, run: muster backup check
 condition-backup-old = The newest backup is from { $day }, over two days ago
-condition-backup-old-remedy = Run: muster backup now
+condition-backup-old-remedy = Run: muster backup create
 condition-backup-old-consequence = the newest backup is from { $day }
 condition-backup-missing = The key to your machines has no backup on a second disk
 condition-backup-missing-remedy = Run: muster backup setup
 condition-backup-timer-failed = The control node's backup timer failed
 condition-backup-timer-failed-remedy = See: journalctl -u muster-backup
 condition-backup-restore-unfinished = A restore is unfinished, so no backup is made
-condition-backup-restore-unfinished-remedy = Finish it: muster restore
+condition-backup-restore-unfinished-remedy = Finish it: muster backup restore
 condition-volume-backup-failed = The last backup of a volume failed: { $reason }
-condition-volume-backup-failed-remedy = Fix the cause, then run: muster backup now
+condition-volume-backup-failed-remedy = Fix the cause, then run: muster backup create
 condition-volume-backup-old = The newest backup is over two days old: { $volumes }
 condition-volume-backup-old-remedy = See: muster volume list
 
@@ -47,4 +47,4 @@ mute-unknown-remedy = `muster status --all` shows the conditions' ids.
 dismiss-unknown = No failed request is called { $name }.
 dismiss-unknown-remedy = `muster todo` lists them.
 dismiss-condition = { $name } is no failed request: it ends when its cause is gone.
-dismiss-condition-remedy = You can mute it: muster mute { $name } --until 1d
+dismiss-condition-remedy = You can mute it: muster alert mute { $name } --until 1d

@@ -3,7 +3,7 @@ cluster-program = { $subject ->
        *[nomad] Nomad
     }
 condition-no-leader = { cluster-program } has no leader: its servers have lost quorum
-condition-no-leader-remedy = Check the network between the servers, then run: muster cluster check. If servers are lost, or have new addresses: muster cluster recover
+condition-no-leader-remedy = Check the network between the servers, then run: muster cluster repair. If servers are lost, or have new addresses: muster cluster recover
 condition-no-leader-consequence = { $follows ->
         [1] Nomad has none either
        *[0] the cluster has no leader
@@ -23,20 +23,20 @@ condition-agent-down-remedy = { $state ->
            *[consul] Check
         } the firewall and the network, then run:
        *[other] Run:
-    } muster service { $verb } { $subject } --on { $machine }. If that fails: muster cluster check
+    } muster service { $verb } { $subject } --on { $machine }. If that fails: muster cluster repair
 condition-member-drained = { $requested ->
         [1] drained
        *[0] gets no jobs (drained or ineligible), though nobody asked Muster for that
     }
-condition-member-drained-remedy = Give it jobs again: muster cluster drain { $machine } --back{ $requested ->
+condition-member-drained-remedy = Give it jobs again: muster machine drain { $machine } --back{ $requested ->
         [1] . Or move a job's data away: muster volume move NAME --to MACHINE
-       *[0] . If it should stay drained: muster cluster drain { $machine }
+       *[0] . If it should stay drained: muster machine drain { $machine }
     }
 condition-wrong-vote = { $votes ->
         [1] is a client, but still votes in { cluster-program }'s quorum
        *[0] is a server, but has no vote in { cluster-program }'s quorum
     }
-condition-wrong-vote-remedy = Repair it: muster cluster check
+condition-wrong-vote-remedy = Repair it: muster cluster repair
 condition-maintenance-overdue = planned work has not finished after 20 minutes
 condition-maintenance-overdue-remedy = See what works on it: muster machine show { $machine }
 condition-member-away = away from the cluster
@@ -62,14 +62,14 @@ cluster-model-down = the model { $subject } { $up ->
        *[other] has only { $up } of { $wanted } instances
     }
 condition-job-down = Job { cluster-job-down }; { cluster-job-why }
-condition-job-down-remedy = See why: muster cluster jobs { $subject }. Its output: muster cluster logs { $subject }
+condition-job-down-remedy = See why: muster job status { $subject }. Its output: muster job logs { $subject }
 condition-job-down-consequence = { cluster-job-down }{ cluster-job-data }
 condition-job-failed = Job { $subject } { $why ->
         [unplaced] cannot be placed
        *[failing] has failed
     }{ $reason }
-condition-job-failed-remedy = See why: muster cluster jobs { $subject }. To run it again: muster cluster dispatch { $subject }
+condition-job-failed-remedy = See why: muster job status { $subject }. To run it again: muster job dispatch { $subject }
 condition-job-failed-consequence = { $subject } cannot run{ cluster-job-data }
 condition-model-down = { cluster-model-down }; { cluster-job-why }
-condition-model-down-remedy = See why: muster cluster jobs { $subject }. To restart it: muster cluster restart { $subject }
+condition-model-down-remedy = See why: muster job status { $subject }. To restart it: muster job restart { $subject }
 condition-model-down-consequence = { cluster-model-down }

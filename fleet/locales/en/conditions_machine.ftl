@@ -1,7 +1,7 @@
 condition-offline = offline
 condition-offline-remedy = Check its power and network. If it is off on purpose: muster machine downtime { $machine }
 condition-disk-full = filesystem { $subject } is { $percent }% full
-condition-disk-full-remedy = Free some space: muster clean { $machine }. To see what fills it: muster look space --on { $machine }
+condition-disk-full-remedy = Free some space: muster machine clean { $machine }. To see what fills it: muster look space --on { $machine }
 
 condition-ssh-login-failing = { $reason ->
         [port] its SSH server is not running
@@ -29,7 +29,7 @@ condition-readings-stale = { $subject ->
     }
 condition-readings-stale-remedy = { $subject ->
         [updates] Run: muster service start prometheus-node-exporter-apt.timer --on { $machine }
-       *[other] Run this, and read its errors: muster run --on { $machine } -- apt-get update
+       *[other] Run this, and read its errors: muster exec --on { $machine } -- apt-get update
     }
 condition-updates-unknown = its pending updates cannot be counted
 condition-updates-unknown-remedy = See: muster look journal --unit prometheus-node-exporter-apt --on { $machine }
@@ -40,14 +40,14 @@ condition-filesystem-unusable-remedy = Check its disk and cable. See: muster loo
 condition-filesystem-missing = filesystem { $subject } is not mounted
 condition-filesystem-missing-consequence = { $subject } is not mounted
 condition-filesystem-missing-remedy = { $fstab ->
-        [yes] Check its disk, then run: muster run --on { $machine } -- mount --all. If it is no longer needed, remove it from /etc/fstab.
+        [yes] Check its disk, then run: muster exec --on { $machine } -- mount --all. If it is no longer needed, remove it from /etc/fstab.
        *[no] Check its disk, and mount it again. If you removed it on purpose, this ends after a day.
     }
 condition-filesystem-read-only = filesystem { $subject } has become read-only
 condition-filesystem-read-only-consequence = { $subject } is read-only
 condition-filesystem-read-only-remedy = This usually follows disk errors: muster look journal --priority err --on { $machine }. Back up its data, then check it with fsck. If it is intended, mark it ro in /etc/fstab.
 condition-inodes-full = filesystem { $subject } has used { $percent }% of its inodes
-condition-inodes-full-remedy = It holds too many files. To find them: muster run --on { $machine } -- du --inodes -x -d 2 { $subject }
+condition-inodes-full-remedy = It holds too many files. To find them: muster exec --on { $machine } -- du --inodes -x -d 2 { $subject }
 condition-disk-filling = filesystem { $subject } will be full within { $days ->
         [one] a day
        *[other] { $days } days
@@ -55,7 +55,7 @@ condition-disk-filling = filesystem { $subject } will be full within { $days ->
 condition-disk-filling-remedy = To see what fills it: muster look space --on { $machine }
 condition-raid-degraded = RAID array { $subject } has lost { $count } of its disks
 condition-raid-degraded-consequence = RAID array { $subject } is degraded
-condition-raid-degraded-remedy = Replace the disk. To see which: muster run --on { $machine } -- mdadm --detail /dev/{ $subject }
+condition-raid-degraded-remedy = Replace the disk. To see which: muster exec --on { $machine } -- mdadm --detail /dev/{ $subject }
 
 condition-memory-full = { $killed ->
         [yes] ran out of memory, and the kernel killed { $process }
@@ -95,8 +95,8 @@ condition-unit-failed-consequence = { $restates ->
         [1] { "" }
        *[0] { condition-unit-failed }
     }
-condition-unit-failed-remedy = See why: muster look journal --unit { $subject } --on { $machine }. Then restart it, or if it is not needed: muster run --on { $machine } -- systemctl reset-failed
+condition-unit-failed-remedy = See why: muster look journal --unit { $subject } --on { $machine }. Then restart it, or if it is not needed: muster exec --on { $machine } -- systemctl reset-failed
 condition-tmpfs-full = filesystem { $subject } is { $percent }% full
-condition-tmpfs-full-remedy = It is in memory, and a reboot empties it. To see what fills it: muster run --on { $machine } -- du -xh -d 2 { $subject }
+condition-tmpfs-full-remedy = It is in memory, and a reboot empties it. To see what fills it: muster exec --on { $machine } -- du -xh -d 2 { $subject }
 condition-dpkg-interrupted = a package installation did not finish
-condition-dpkg-interrupted-remedy = Finish it: muster update { $machine }
+condition-dpkg-interrupted-remedy = Finish it: muster machine update { $machine }

@@ -54,14 +54,14 @@ condition-certificate-expiring = { $subject ->
 condition-certificate-expiring-remedy = { $subject ->
         [https] Renew it: muster ca issue, or on a control node: systemctl start muster-certificate
         [agent] Stop Muster and run muster up again, which renews it.
-        [member] Renew it: muster cluster check
+        [member] Renew it: muster cluster repair
        *[other] Check this computer's clock: Muster's own CAs are valid until 2049.
     }
 condition-notification-failing = Notifications cannot be delivered to { $recipient ->
         [0] URL
        *[other] recipient { $recipient } of URL
     } { $number } ({ $service })
-condition-notification-failing-remedy = Check that entry of notify_urls, then run: muster notify test
+condition-notification-failing-remedy = Check that entry of notify_urls, then run: muster alert test
 condition-heartbeat-failing = The heartbeat URL cannot be called ({ $reason })
 condition-heartbeat-failing-remedy = Check the setting heartbeat_url and its service.
 

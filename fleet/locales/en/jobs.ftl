@@ -64,7 +64,7 @@ result-job-run-started = The run { $detail } has started, and has not finished y
 
 job-unknown = The cluster has no job { $job }.
 job-unknown-remedy = { $near ->
-        [none] See: muster cluster jobs
+        [none] See: muster job status
        *[other] Did you mean { $near }?
     }
 job-is-stopped = { $job } is stopped.

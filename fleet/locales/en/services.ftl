@@ -8,7 +8,7 @@ service-preview = { $unit } is { $state }{ $boot ->
 service-unknown = { $machine } has no service { $service }.
 service-unknown-remedy = See its services: muster look services --on { $machine }
 service-powers-off = { $service } would take the machine down.
-service-powers-off-remedy = Use muster reboot or muster power-off.
+service-powers-off-remedy = Use muster machine reboot or muster machine power-off.
 service-impossible = That cannot work for { $service } on { $machine }: { $cause ->
         [masked] it is masked
         [manual] only other units may start or stop it

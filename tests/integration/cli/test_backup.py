@@ -1,4 +1,4 @@
-"""`muster backup` and `muster restore`, with real restic, SQLite, PostgreSQL and sshd."""
+"""`muster backup` and `muster backup restore`, with real restic, SQLite, PostgreSQL and sshd."""
 
 import json
 import multiprocessing
@@ -321,7 +321,7 @@ def test_without_root_a_control_node_only_unpacks_a_backup(
 ) -> None:
     monkeypatch.setattr("fleet.host.control_node.addresses", lambda: {"127.0.0.1"})
     before, folder = state_of(home), tmp_path / "unpacked"
-    assert "sudo muster restore" in failure_of(home, "restore", "--yes")
+    assert "sudo muster backup restore" in failure_of(home, "restore", "--yes")
     assert "services may not write" in failure_of(home, "backup", "setup")
     muster_json(home, "restore", "--to", folder)
     assert "old" == (folder / "home" / "secrets.yaml").read_text()
@@ -363,7 +363,7 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
         if not is_unfinished:
             assert before == state_of(home), moment
             continue
-        assert "Finish it: muster restore" in failure_of(home, "machine", "list")
+        assert "Finish it: muster backup restore" in failure_of(home, "machine", "list")
         with pytest.raises(BackupFailed, match="unfinished"), claim(home):
             pytest.fail("`up` would start")
         previous = Path(muster_json(home, "restore")["previous"])
@@ -429,7 +429,7 @@ def test_a_laptops_backup_moves_to_a_control_node(
     assert laptop.ssh_key_file.read_text() == node.ssh_key_file.read_text()
     assert "fresh" == (node.site / "playbook.yaml").read_text()
     assert "A restore is unfinished" in muster(node, "status").stdout
-    assert "Finish it: muster restore" in failure_of(node, "backup", "now")
+    assert "Finish it: muster backup restore" in failure_of(node, "backup", "now")
     recovery.record(node).unlink()
     muster_json(node, "machine", "add", "next")  # its event needs an unused id
 

@@ -140,7 +140,7 @@ def test_a_target_that_was_down_catches_up_in_order_after_a_restart(monitor, goo
     bad.status = 200
     monitor.restart(bad.url, good.url)
     monitor.run(3)
-    remedy = "Fix the cause, then run: muster backup now"
+    remedy = "Fix the cause, then run: muster backup create"
     assert [f"{failed('a')}\n{remedy}\nResolved: {failed('a')}"] == bad.messages
     down = "Notifications cannot be delivered to URL 2 (JSON)"
     assert [failed("a"), down, f"Resolved: {failed('a')}", f"Resolved: {down}"] == good.headlines

@@ -116,7 +116,7 @@ def test_commands_use_the_login_and_files_of_whoever_ran_sudo(node: Node) -> Non
 def test_deploy_reads_a_private_file_in_the_callers_folder(node: Node) -> None:
     script = """cd "$(mktemp -d)"; umask 077
         printf 'variable "colour" {}\\njob "web" {}\\n' >web.nomad; echo 'colour = "red"' >web.vars
-        muster deploy web.nomad --var-file web.vars --set color=blue --plan"""
+        muster job deploy web.nomad --var-file web.vars --set color=blue --plan"""
     assert "colour" in node.attempt("sh", "-ec", script).stderr
 
 

@@ -54,7 +54,7 @@ def one(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
 
 
 def order(made: Cluster, engine: Path) -> dict[str, object]:
-    """What `muster expert place` would write for this machine."""
+    """What `muster model place` would write for this machine."""
     given = {
         "engines": [str(engine)],
         "command": f"/srv/muster/experts/{engine.name}/{PROGRAMS[0]}",

@@ -187,7 +187,10 @@ def test_a_taken_port_is_refused_unless_the_inventory_names_another() -> None:
 
 @pytest.mark.parametrize(
     ("facts", "said"),
-    [({"up_home": Path("/h")}, "muster restore"), ({"is_control_node": True}, "replaces its site")],
+    [
+        ({"up_home": Path("/h")}, "muster backup restore"),
+        ({"is_control_node": True}, "replaces its site"),
+    ],
 )
 def test_an_earlier_muster_is_mentioned(facts: dict[str, Any], said: str) -> None:
     (warning,) = install_plan.warnings(

@@ -54,7 +54,7 @@ def test_options_beat_the_environment_and_the_file(
 
 def test_a_key_itself_is_no_digest() -> None:
     """A key put where its digest belongs is refused, and the way to make a digest is told."""
-    with pytest.raises(ValidationError, match="muster key new"):
+    with pytest.raises(ValidationError, match="muster key create"):
         Settings(api_keys=("not-a-digest",))
 
 

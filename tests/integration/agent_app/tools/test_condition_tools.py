@@ -104,7 +104,7 @@ def test_every_answer_about_health_names_the_conditions(sqlite_api: Api) -> None
             await chat.call("troubleshoot", {"target": "lab-2"}),
         ):
             assert "lab-2: filesystem / is 95% full" in answer.text
-            assert "muster clean lab-2" in answer.text
+            assert "muster machine clean lab-2" in answer.text
             assert "lab-3" not in answer.text
         assert "offline:lab-3, disk_full:lab-2" in conditions_summary(await chat.api.status())
 

@@ -156,7 +156,7 @@ def test_a_job_killed_for_memory(sqlite_api: Api, tmp_path: Path) -> None:
         killed = ask(settings, "why does hog keep crashing")
         assert "exceeded its memory limit of 32 MB" in killed.text.splitlines()[0]
         assert "137" in killed.text
-        assert "muster deploy hog" in killed.text
+        assert "muster job deploy hog" in killed.text
         assert "job-memory" == ask(settings, "what is wrong").data["cause"]
         assert ask(settings, "why is calm failing").text.startswith("I found no evidence")
         with pytest.raises(ToolRefused, match="no machine, group or job") as refused:

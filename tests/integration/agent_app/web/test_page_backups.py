@@ -82,7 +82,7 @@ def approve(page: Page) -> None:
 
 def test_without_a_backup_it_leads_to_the_settings(page: Page) -> None:
     visit(page, "backups")
-    expect(page.locator("main")).to_contain_text("muster restore recovery_kit.json")
+    expect(page.locator("main")).to_contain_text("muster backup restore recovery_kit.json")
     expect(page.get_by_role("button", name="Back up now")).to_have_count(0)
     take_screenshot(page, "backups-unset")
     press(page, "Set up a backup")

@@ -72,7 +72,7 @@ def test_the_answer_names_what_would_work(text: str, parts: tuple[str, str]) -> 
     assert said is not None
     assert text in said
     assert [] == [
-        part for part in (*parts, "smollm2-135m", "./muster expert use") if part not in said
+        part for part in (*parts, "smollm2-135m", "./muster model use") if part not in said
     ]
 
 

@@ -17,6 +17,7 @@ unasked, never a destructive call, and nothing once a turn is tainted.
 
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
+from itertools import product
 from typing import Any
 from uuid import UUID
 
@@ -24,6 +25,7 @@ from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from agent_app.approvals.patterns import FLOW, fits, machine_patterns, tool_patterns
 from agent_app.models import Origin, Risk
+from catalogue.confirmation import loses_data
 from catalogue.entries import is_like_ssh
 from fleet.models import Frozen
 
@@ -32,6 +34,7 @@ EVERY_MACHINE = "machines"
 MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "nodes")
 # No allow rule covers a schedule, a loss that the guard names, or a reboot as part of an update.
 _ALWAYS_ASK = ("when", "force", "reboot")
+_TAGGED_AS_WRITE = ("flow_recover_cluster", "flow_upgrade_cluster")
 
 CHANGES, DESTROYS = "It changes something.", "It destroys something."
 TAINTED = "It changes something, and this turn has read text that others wrote."
@@ -121,8 +124,10 @@ def judge(
     """
     scope = scope_of(arguments)
     tools = _with_included(tool, arguments)
-    for name in tools:
-        if denied := _first(policy.deny, name, risk, scope):
+    # A write that has become destructive must not escape the rules that deny the write.
+    is_raised = risk is Risk.DESTRUCTIVE and (tool in _TAGGED_AS_WRITE or loses_data(arguments))
+    for name, level in product(tools, (risk, Risk.WRITE) if is_raised else (risk,)):
+        if denied := _first(policy.deny, name, level, scope):
             return Decision(verdict=Verdict.DENY, why=f"The policy denies it ({denied}).")
     for name in tools:
         if why := _must_ask(policy, name, risk, scope, tainted=tainted):

@@ -36,6 +36,16 @@ DB = {"machine": "db-1"}
         (Policy(), "x", Risk.READ, {}, True, "allow"),
         (Policy(), "x", Risk.WRITE, {}, False, "ask"),
         (Policy(), "x", Risk.DESTRUCTIVE, LAB, False, "ask"),
+        # a write stays denied where it counts as destructive
+        (DENY_DB, "ssh", Risk.DESTRUCTIVE, DB | {"accept": "data:db-1/backups"}, False, "deny"),
+        (
+            Policy(deny=(Rule(risk=Risk.WRITE),)),
+            "flow_upgrade_cluster",
+            Risk.DESTRUCTIVE,
+            {},
+            False,
+            "deny",
+        ),
         # allow lets a write run, of the machines and the tool it names alone
         (ALLOW_LAB, "ansible", Risk.WRITE, LAB, False, "allow"),
         (ALLOW_LAB, "ansible", Risk.WRITE, {"machine": "LAB-1"}, False, "allow"),

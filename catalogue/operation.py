@@ -194,6 +194,8 @@ class Operation:
     """The API's route for any change of Muster's own state refuses it."""
     needs_fleet: bool = True
     """If not, `State.fleet` is empty and the inventory is left alone, which is quicker."""
+    needs_registry: bool = True
+    """If not, its command also works while the registry is missing or cannot be opened."""
     has_tool: bool = True
     """Its tool is generated. If not, it has none, or one that first resolves a person's words."""
     title_words: Callable[[Values], Values] = lambda _: {}

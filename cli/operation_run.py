@@ -69,7 +69,10 @@ def submit(
     process, in place of the flow. Raises MusterError, or Declined.
     """
     settings = settings_for_machines()
-    with registry(settings) as opened, closing(Prefect(settings)) as prefect:
+    with (
+        registry(settings, only_audit=not operation.needs_registry) as opened,
+        closing(Prefect(settings)) as prefect,
+    ):
         submission = Submission(settings, opened, prefect, requester(), operation)
         request = submission.examine(given, only_preview=plan)
         try:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 from typing import TYPE_CHECKING, TypeVar
@@ -50,16 +51,37 @@ def settings_for_machines(*, strict: bool = True) -> Settings:
 
 
 @contextmanager
-def registry(loaded: Settings | None = None) -> Iterator[Registry]:
-    """Open the registry and close it at the end. Raises SetupFailed."""
+def registry(loaded: Settings | None = None, *, only_audit: bool = False) -> Iterator[Registry]:
+    """Open the registry and close it at the end. Raises SetupFailed.
+
+    With `only_audit`, a missing or broken registry gives an audit log that is not kept.
+    """
     from fleet.backup.contents import refuse_unfinished_restore
     from fleet.registry.database import open_registry
 
     chosen = loaded or settings()
     _check_home(chosen)
     refuse_unfinished_restore(chosen)
-    with closing(open_registry(chosen.registry_url)) as opened:
+    with closing(
+        _for_audit(chosen) if only_audit else open_registry(chosen.registry_url)
+    ) as opened:
         yield opened
+
+
+def _for_audit(loaded: Settings) -> Registry:
+    from sqlalchemy import create_engine
+
+    from fleet.registry.database import Registry, open_registry
+    from fleet.registry.tables import Base
+
+    # Opening one would create it, and the first `up` would take the home for a used one.
+    if loaded.database_url is not None or os.path.exists(loaded.home / "registry.db"):
+        try:
+            return open_registry(loaded.registry_url)
+        except SetupFailed as error:
+            sys.stderr.write(f"The audit log misses this change: {error.detail}\n")
+    Base.metadata.tables["audit"].create(engine := create_engine("sqlite://"))
+    return Registry(engine)
 
 
 def open_prefect(loaded: Settings) -> closing[Prefect]:

@@ -26,7 +26,7 @@ def _steps(preview: Text, work: Callable[[], Any]) -> StateSteps:
     return actor.result("Muster", "state-changed")
 
 
-@local("key new")
+@local("key new", needs_registry=False)
 def create_key(
     state: State,
     name: Name,
@@ -39,7 +39,7 @@ def create_key(
     return _steps(Text("state-plan-key"), create)
 
 
-@local("key revoke")
+@local("key revoke", needs_registry=False)
 def revoke_key(state: State, name: Name) -> StateSteps:
     """Revoke a key of the agent."""
     from fleet.keys import Keyring
@@ -47,25 +47,25 @@ def revoke_key(state: State, name: Name) -> StateSteps:
     return _steps(Text("state-plan-revoke-key"), partial(Keyring(state.settings).revoke, name))
 
 
-@local("ca issue")
+@local("ca issue", needs_registry=False)
 def issue_certificate(state: State, name: Name, work: Work) -> StateSteps:
     """Create missing certificates, and renew the server's if it is due."""
     return _steps(Text("state-plan-certificate"), work)
 
 
-@local("expert use")
+@local("expert use", needs_registry=False)
 def use_language_model(state: State, name: Name, work: Work) -> StateSteps:
     """Choose the model that this host serves."""
     return _steps(Text("state-plan-use-model"), work)
 
 
-@local("expert add")
+@local("expert add", needs_registry=False)
 def add_language_model(state: State, name: Name, work: Work) -> StateSteps:
     """Add a model of the owner's."""
     return _steps(Text("state-plan-add-model"), work)
 
 
-@local("schedule cancel")
+@local("schedule cancel", needs_registry=False)
 def cancel_schedule(state: State, name: Name, work: Work) -> StateSteps:
     """Cancel a schedule."""
     return _steps(Text("state-plan-cancel-schedule"), work)

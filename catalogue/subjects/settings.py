@@ -23,7 +23,13 @@ def _title_words(given: Values) -> Values:
     return {"count": len(labels), "names": names}
 
 
-@adapted("settings set", is_harmless=True, challenge=lambda _: "backups", title_words=_title_words)
+@adapted(
+    "settings set",
+    is_harmless=True,
+    needs_registry=False,
+    challenge=lambda _: "backups",
+    title_words=_title_words,
+)
 def change_settings(
     state: State,
     changes: Annotated[dict[str, str] | None, Arg("New values by name.", schema=_VALUES)] = None,

@@ -82,3 +82,23 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
         run("pin", answer)
     with registry(settings) as opened, opened.read() as session:
         assert ["ok", "denied", "ok", "ok"] == [each.outcome for each in audit.listing(session)]
+
+
+def test_keys_and_settings_neither_create_the_registry_nor_need_it(settings):
+    def run(line):
+        done = CliRunner().invoke(app, line, env=settings.to_environment(), catch_exceptions=False)
+        assert 0 == done.exit_code, done.output
+        return done.output
+
+    lines = (
+        "key create tv",
+        "key revoke tv",
+        "ca issue",
+        "model use auto",
+        "settings set backup_keep_daily 30",
+    )
+    assert not any("audit log" in run(line) for line in lines)
+    database = settings.home / "registry.db"
+    assert not database.exists()
+    database.write_text("damaged" * 100)
+    assert all("The audit log misses" in run(line) for line in lines)

@@ -60,9 +60,11 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     cluster.repository()
     pins: dict[str, Any] = {"source": before.machine, "machine": target.name}
     pins |= {"machine_id": target.id} | ({"only": only} if only else {})
+    if plan and wanted.machine:  # with `to`, the flow spares files that have arrived meanwhile
+        pins["to"] = target.name
     if plan and plan().is_there:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
-        return Change(said, pins=pins | {"to": target.name, "is_there": True})
+        return Change(said, pins=pins | {"is_there": True})
     if backup := plan().backup if plan else _listed(before, state.listing, wanted.backup):
         pins |= {"backup": backup.id, "time": shown_time(cluster.settings, backup.time)}
     if not plan and target.health.status in {"off", "offline"}:

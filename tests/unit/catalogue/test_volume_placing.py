@@ -1,0 +1,45 @@
+"""What `volume restore` and `volume move` pass to their flows. Nomad and the plan are fakes."""
+
+from datetime import UTC, datetime
+from types import SimpleNamespace
+from unittest.mock import AsyncMock
+
+import pytest
+
+from catalogue.requests import examine, flow_parameters
+from catalogue.subjects.volume_data import move_volume, restore_volume
+from fleet.cluster import servers
+from fleet.cluster.credentials import folder_of
+from fleet.settings import Settings
+from tests.support.cluster import ready_machine
+
+BACKUP = SimpleNamespace(id="0a1b", time=datetime(2026, 1, 1, tzinfo=UTC))
+
+
+@pytest.mark.parametrize(
+    ("entry", "machine", "backup", "is_there", "passed"),
+    [
+        (restore_volume, "", BACKUP, False, {"backup": "0a1b"}),
+        (restore_volume, "a", BACKUP, False, {"backup": "0a1b", "to": "a"}),
+        (restore_volume, "a", None, True, {"to": "a"}),
+        (restore_volume, "b", BACKUP, False, {"backup": "0a1b", "to": "b", "path": "/srv/data"}),
+        (move_volume, "a", None, True, {"to": "a"}),
+        (move_volume, "b", None, False, {"to": "b", "path": "/srv/data"}),
+    ],
+)
+def test_the_flow_gets_the_named_machine(entry, machine, backup, is_there, passed, look):
+    plan = SimpleNamespace(backup=backup, is_there=is_there)
+    request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
+    assert {"name": "data", "source": "a", **passed} == flow_parameters(entry, request.exact, "")
+    assert f" on {machine or 'a'}" in request.preview()
+
+
+@pytest.fixture
+def look(tmp_path, monkeypatch):
+    monkeypatch.setattr("catalogue.volume_placing.on_nomad", AsyncMock(return_value=[]))
+    monkeypatch.setattr("catalogue.operation.Cluster.repository", lambda _: "/srv/restic")
+    settings, member = Settings(home=tmp_path), {"labels": {servers.LABEL: "server"}}
+    folder_of(settings).mkdir(parents=True, exist_ok=True)
+    (folder_of(settings) / "a.volumes").write_text('{"data": {"path": "/srv/data"}}')
+    fleet = [ready_machine(name, "127.0.0.1", ()).model_copy(update=member) for name in "ab"]
+    return lambda entry, given: examine(settings, fleet, entry, given)

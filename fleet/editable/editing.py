@@ -6,6 +6,7 @@ from typing import Any
 
 from pydantic import SecretStr, ValidationError
 
+from fleet.backup.repository import is_configured
 from fleet.configuration import choices, values
 from fleet.editable import addresses, drafts, store
 from fleet.editable.listing import in_words, label, lines, override, present, words
@@ -196,6 +197,6 @@ def _differences(settings: Settings, new: dict[str, Any]) -> list[Difference]:
         if value != (old := present(settings, name)):
             before, after = in_words(name, old), in_words(name, value)
             text = Text("setting-difference", label=label(name), old=before, new=after)
-            deletes = name.startswith("backup_keep_") and value < old
+            deletes = name.startswith("backup_keep_") and value < old and is_configured(settings)
             found.append(Difference(name=name, words=words(text), deletes_backups=deletes))
     return found

@@ -225,3 +225,8 @@ def test_the_command_uses_the_same_store(site) -> None:
     muster("remove", "notify_urls", "1")
     assert 1 == len(json.loads(muster("unset", "sleep_idle_minutes", "--json")))
     assert {} == store.read(site.home)
+
+
+def test_without_backups_a_script_shortens_the_retention_unasked(site) -> None:
+    done = CliRunner().invoke(app, ["settings", "set", "backup_keep_weekly", "1"])
+    assert (0, {"backup_keep_weekly": 1}) == (done.exit_code, store.read(site.home))

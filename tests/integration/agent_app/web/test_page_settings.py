@@ -1,11 +1,13 @@
 """The settings' tabs: each change applies at once, and leaks no secret."""
 
 from contextlib import closing
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from clients.prefect.client import Prefect
+from fleet.backup.repository import Repository, own_kit, write_kit
 from fleet.editable import editing
 from fleet.editable.models import Change
 from tests.support.health import URL_SECRET, receiving
@@ -118,13 +120,17 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     wait_for("the usual one", lambda: schedule_of(site, "backup-home") == ("47 2 * * *", "UTC"), 60)
 
 
-def test_a_shorter_retention_is_destructive(page: Page, site: Site) -> None:
+def test_a_shorter_retention_is_destructive(page: Page, site: Site, tmp_path: Path) -> None:
     visit(page, "settings/backup")
     page.get_by_label("Weekly backups to keep").fill("0")
-    press(page, "Save")
-    type_to_approve(page, "backups")
-    approve(page, "8 → 0", "deletes the older backups")
-    wait_for("the new value", lambda: site.settings.backup_keep_weekly == 0, 60)
+    write_kit(kit := own_kit(site.settings), Repository(address=str(tmp_path), password="unused-1"))
+    try:
+        press(page, "Save")
+        type_to_approve(page, "backups")
+        approve(page, "8 → 0", "deletes the older backups")
+        wait_for("the new value", lambda: site.settings.backup_keep_weekly == 0, 60)
+    finally:
+        kit.unlink()
     editing.apply(site.settings, Change(changes={"backup_keep_weekly": ""}))
 
 

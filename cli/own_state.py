@@ -1,15 +1,16 @@
 """Change Muster's own state from a command. Importing this module is cheap."""
 
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import typer
 
-from catalogue.operation import Operation
+if TYPE_CHECKING:
+    from catalogue.operation import Operation
 
 
 def change(
-    entry: Operation, given: Mapping[str, Any], plan: bool, yes: bool, as_json: bool, **more: Any
+    entry: "Operation", given: Mapping[str, Any], plan: bool, yes: bool, as_json: bool, **more: Any
 ) -> Any:
     """Submit the change, and return what it has made. With `plan`, the command ends here."""
     from cli.operation_run import submit

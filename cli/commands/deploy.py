@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.commands.operations import Force, Plan, Yes
+from cli.options import Force, Plan, Yes
 from cli.output.render import print_json
 from cli.registry import known_machines, on_jobs, settings_for_machines
 from fleet.errors import InvalidRequest, MusterError

@@ -1,4 +1,4 @@
-"""`./muster expert`: the language model on this host, and those of the cluster."""
+"""`./muster model`: the language model on this host, and those of the cluster."""
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -9,7 +9,6 @@ from urllib.parse import urlsplit
 
 import typer
 
-from catalogue.subjects import machines as records
 from cli.commands import machine_install
 from cli.groups import Group
 from cli.options import AsJson, Plan, Reference, Yes
@@ -141,6 +140,8 @@ def label_machine(
 
     You can limit a playbook run to a group, and set group variables in the inventory.
     """
+    from catalogue.subjects import machines as records
+
     given = {"machine": reference, "labels": labels}
     machine = change(records.label_machine, given, plan, yes, as_json)
     print_result(
@@ -191,6 +192,7 @@ def add_machine(
     USER@HOST shows what will change, asks once, and keeps the machine's own settings. NAME prints
     the command; its token is valid for one enrolment and shown only once.
     """
+    from catalogue.subjects import machines as records
     from fleet.host import privileges
 
     privileges.drop()
@@ -218,6 +220,7 @@ def renew_machine_token(
     reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
 ) -> None:
     """Create a new enrolment token for a machine and revoke its earlier ones."""
+    from catalogue.subjects import machines as records
     from netboot.api.enrol import enrolments
 
     enrolment = enrolments(loaded := settings())
@@ -239,6 +242,8 @@ def rename_machine(
 
     A cluster member keeps its name, because the other members identify it by name.
     """
+    from catalogue.subjects import machines as records
+
     given = {"machine": reference, "name": name}
     old, machine = change(records.rename_machine, given, plan, yes, as_json)
     then = f"To give it this hostname: muster ansible playbook playbook.yaml --limit {name}"
@@ -257,6 +262,8 @@ def readdress_machine(
     yes: Yes = False,
 ) -> None:
     """Change a machine's address, as after a new DHCP lease. Its host keys stay pinned."""
+    from catalogue.subjects import machines as records
+
     given = {"machine": reference, "address": address}
     machine = change(records.set_address, given, plan, yes, as_json)
     print_result(machine, f"{machine.name} is reached at {machine.address}.", as_json)
@@ -275,6 +282,8 @@ def plan_downtime(
 
     The downtime ends when the machine is back online, or if it is still on after 15 minutes.
     """
+    from catalogue.subjects import machines as records
+
     machine = change(records.plan_downtime, {"machine": reference, "end": end}, plan, yes, as_json)
     state = "is expected to be online" if end else "counts as off on purpose until it is back"
     print_result(machine, f"{machine.name} {state}.", as_json)
@@ -290,6 +299,8 @@ def forget_disk(
     yes: Yes = False,
 ) -> None:
     """Confirm that you removed a disk, so that it is no longer reported as gone."""
+    from catalogue.subjects import machines as records
+
     given = {"machine": reference, "disk": disk}
     machine = change(records.forget_removed_disk, given, plan, yes, as_json)
     print_result(machine, f"{machine.name} no longer expects the disk {disk}.", as_json)
@@ -311,7 +322,7 @@ def retire_machine(
     A cluster member first leaves the cluster: its jobs move, and another server takes its place.
     At a terminal, you type its name. A script needs --force if the machine stores data.
     """
-
+    from catalogue.subjects import machines as records
     from catalogue.subjects import members
     from cli.operation_run import operate
     from fleet.cluster import servers

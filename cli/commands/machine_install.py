@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from catalogue.subjects import installations
 from cli.options import AsJson, Plan, Reference, Yes
 from cli.output.disks import disk_content, disk_size
 from cli.output.render import print_json, print_result, print_table
@@ -56,6 +55,8 @@ def approve_machine(
     A waiting PC starts at once, any other at its next boot within MUSTER_GRANT_LIFE. If the disk is
     missing, removable or not the only match, the installer stops and writes nothing.
     """
+    from catalogue.subjects import installations
+
     if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, as_json)):
         from cli.commands.machine_waiting import approve_waiting
 
@@ -103,6 +104,8 @@ def inspect_machine(
     reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
 ) -> None:
     """Let a PC's next network boot report its hardware; nothing is written to its disks."""
+    from catalogue.subjects import installations
+
     granted = change(installations.inspect_machine, {"machine": reference}, plan, yes, as_json)
     print_result(
         granted,
@@ -122,6 +125,7 @@ def revoke_grants(
 
     This does not stop a running installer: switch that PC off.
     """
+    from catalogue.subjects import installations
     from fleet.registry import machines
     from fleet.states import MachineState
 

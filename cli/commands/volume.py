@@ -142,7 +142,8 @@ def restore(
     name: Name,
     *,
     to: Annotated[
-        str | None, typer.Option(metavar="MACHINE", help="Restore it on another machine.")
+        str | None,
+        typer.Option("--to", "--on", metavar="MACHINE", help="Restore it on another machine."),
     ] = None,
     backup: Backup = None,
     only: Annotated[

@@ -105,7 +105,7 @@ def follow_choice(
         new = change.own.model
         approved = repr((machine.id, new and (new.name, new.sha256)))
         command = "stop" if choice.is_stopped else "start"
-        require_approved(approved, digest, f"muster expert {command} {machine.name}")
+        require_approved(approved, digest, f"muster model {command} {machine.name}")
         sentences = [*change.sentences, *downloads(run.settings, [new] if new else [])]
         for sentence in sentences:
             log.info(sentence)

@@ -107,7 +107,7 @@ def test_a_better_model_is_named(text, offers, coming, named, commands) -> None:
     said = answer(text, SMALL, offers=offers, coming=coming) or ""
 
     assert named == [each.name for each in offers if each.name in said]
-    assert commands == re.findall(r"`\./muster expert ([^`]+)`", said)
+    assert commands == re.findall(r"`\./muster model ([^`]+)`", said)
 
 
 def test_an_expert_with_tools_answers_everything() -> None:

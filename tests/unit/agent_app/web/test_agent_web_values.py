@@ -395,8 +395,8 @@ def test_the_page_says_everything_in_both_languages() -> None:
         assert "`" not in text + german[key]
     scripts = "".join(file.read_text(encoding="utf-8") for file in page.STATIC.rglob("*.js"))
     named = re.findall(r'\bt\("([^"]+)"', scripts)
-    faults = {f"fault.{kind}" for kind in ("model", "memory", "api", "prefect", "policy")}
-    assert set(named) | faults <= set(english)
+    faults = {f"fault.{kind}" for kind in ("model", "api", "prefect", "policy")}
+    assert set(named) | faults | {"limit.model", "limit.memory"} <= set(english)
 
 
 def test_what_the_page_suggests_needs_no_model() -> None:

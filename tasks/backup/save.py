@@ -86,7 +86,7 @@ def check_source(settings: Settings, repository: Repository) -> None:
     """Raise BackupFailed unless there is a home that can be backed up to this repository."""
     contents.refuse_unfinished_restore(settings)
     if recovery.is_under_way(settings):  # the newest backup would have an empty cluster
-        raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster backup restore")
+        raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster restore")
     if not databases_of(settings)[0].exists:
         raise BackupFailed(
             f"There is nothing to back up: {settings.home} has no registry.",

@@ -363,7 +363,7 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
         if not is_unfinished:
             assert before == state_of(home), moment
             continue
-        assert "Finish it: muster backup restore" in failure_of(home, "machine", "list")
+        assert "Finish it: muster restore" in failure_of(home, "machine", "list")
         with pytest.raises(BackupFailed, match="unfinished"), claim(home):
             pytest.fail("`up` would start")
         previous = Path(muster_json(home, "restore")["previous"])
@@ -429,7 +429,7 @@ def test_a_laptops_backup_moves_to_a_control_node(
     assert laptop.ssh_key_file.read_text() == node.ssh_key_file.read_text()
     assert "fresh" == (node.site / "playbook.yaml").read_text()
     assert "A restore is unfinished" in muster(node, "status").stdout
-    assert "Finish it: muster backup restore" in failure_of(node, "backup", "now")
+    assert "Finish it: muster restore" in failure_of(node, "backup", "now")
     recovery.record(node).unlink()
     muster_json(node, "machine", "add", "next")  # its event needs an unused id
 

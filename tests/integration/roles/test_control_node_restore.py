@@ -1,4 +1,4 @@
-"""A control node's disk dies. The playbook and `muster backup restore KIT` bring everything back.
+"""A control node's disk dies. The playbook and `muster restore KIT` bring everything back.
 
 The control node is the cluster's only server, and holds a job's volume. The backups are on a
 second machine. The later tests break the restore on the same machines.
@@ -154,7 +154,7 @@ def recovered(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Recovered]:
         (node.root / _KIT).write_text(before.kit)
         began = time.monotonic()
         report = muster(node, "restore", "recovery_kit.json", "--yes")
-        print(f"`muster backup restore` took {time.monotonic() - began:.0f} s")  # noqa: T201
+        print(f"`muster restore` took {time.monotonic() - began:.0f} s")  # noqa: T201
         yield Recovered(node, before, report)
 
 
@@ -219,7 +219,7 @@ def test_a_wrong_password_stops_nothing(recovered: Recovered) -> None:
 def kill_restore_at(node: Node, marker: str) -> None:
     """Kill a restore as soon as this path exists in the home's work folder."""
     script = (
-        "muster backup restore recovery_kit.json --yes & "
+        "muster restore recovery_kit.json --yes & "
         f"until [ -e /var/lib/muster/backup-work/{marker} ] || ! kill -0 $!; do sleep 0.02; done; "
         "kill -KILL $!"
     )
@@ -231,10 +231,10 @@ def test_a_killed_restore_is_finished_while_the_agent_is_a_job(recovered: Recove
     node, before = recovered.node, recovered.before
     ask(node, before.key, "memory", text="said after the backup")
     kill_restore_at(node, "restoring")
-    assert "Finish it: muster backup restore" in node.attempt("muster", "machine", "list").stderr
+    assert "Finish it: muster restore" in node.attempt("muster", "machine", "list").stderr
     assert 0 != node.attempt("systemctl", "start", "muster-prepare").returncode
     kill_restore_at(node, "recovering/restored.json")
-    assert "Finish it: muster backup restore" in node.attempt("muster", "backup", "now").stderr
+    assert "Finish it: muster restore" in node.attempt("muster", "backup", "now").stderr
     muster(node, "restore")
     check_everything(node, before)
 

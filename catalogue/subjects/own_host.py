@@ -95,19 +95,19 @@ def cancel_provisioning(state: State, name: Name, work: Work) -> StateSteps:
     return _steps(Text("state-plan-cancel"), work)
 
 
-@local("assets rollback")
+@local("assets rollback", needs_registry=False)
 def roll_back_assets(state: State, name: Name, work: Work) -> StateSteps:
     """Serve another version of the boot files."""
     return _steps(Text("state-plan-assets"), work)
 
 
-@local("assets import")
+@local("assets import", needs_registry=False)
 def import_assets(state: State, name: Name, work: Work) -> StateSteps:
     """Import exported boot files, and serve them."""
     return _steps(Text("state-plan-assets"), work)
 
 
-@local("assets pin", asks=True)
+@local("assets pin", asks=True, needs_registry=False)
 def pin_assets(state: State, name: Name, work: Work) -> StateSteps:
     """Accept packages that Debian's signature does not cover."""
     return _steps(Text("state-plan-pin"), work)

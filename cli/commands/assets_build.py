@@ -14,6 +14,7 @@ from cli.output.progress import Reporter
 from cli.packages import ensure_assets_packages
 from cli.registry import registry
 from fleet.boot.assets import Pin
+from fleet.errors import SetupFailed
 from fleet.registry import events
 from fleet.settings import Settings
 from tasks.assets import asset_pins
@@ -100,5 +101,10 @@ def accept_pins(settings: Settings, pins: Sequence[Pin]) -> None:
 
 def note(settings: Settings, kind: str, message: str, data: Mapping[str, Any]) -> None:
     """Add an event to the registry's timeline that is not tied to a machine."""
-    with registry(settings) as opened, opened.write() as session:
-        events.record(session, at=datetime.now(UTC), kind=kind, message=message, data=dict(data))
+    try:
+        with registry(settings) as opened, opened.write() as session:
+            events.record(
+                session, at=datetime.now(UTC), kind=kind, message=message, data=dict(data)
+            )
+    except SetupFailed as error:
+        typer.echo(f"The timeline misses this change: {error.detail}", err=True)

@@ -4,7 +4,7 @@ import os
 import shutil
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -134,7 +134,7 @@ def now(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     from catalogue.subjects.backup_runs import backup_home
     from cli.flow_commands import run_here
 
-    with _failure_recorded(settings_for_machines(), "backup"):
+    with nullcontext() if plan else _failure_recorded(settings_for_machines(), "backup"):
         run_here(backup_home, {}, partial(_now, as_json), plan=plan, yes=yes, as_json=as_json)
 
 
@@ -191,7 +191,7 @@ def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None
     from catalogue.subjects.backup_runs import check_backup
     from cli.flow_commands import run_here
 
-    with _failure_recorded(settings_for_machines(), "check"):
+    with nullcontext() if plan else _failure_recorded(settings_for_machines(), "check"):
         run_here(check_backup, {}, partial(_check, as_json), plan=plan, yes=yes, as_json=as_json)
 
 

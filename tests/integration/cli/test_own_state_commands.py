@@ -6,6 +6,8 @@ from typer.testing import CliRunner
 
 from cli.main import app
 from cli.registry import registry
+from fleet.backup import status
+from fleet.backup.repository import own_kit
 from fleet.boot import assets
 from fleet.registry import audit, machines
 from tests.support.assets import make_version
@@ -74,7 +76,8 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
     old, new, file = "a" * 12, "b" * 12, tmp_path / "assets.tar"
     for day, each in enumerate((old, new), 1):
         make_version(assets.version_dir(settings, each), each, day=day)
-    run(f"export {file} --version {new}")
+    with registry(settings):
+        run(f"export {file} --version {new}")
     assert [None, new] == [run(f"import {file} {flag}") for flag in ("--plan", "--json")]
     assert [new, old] == [run("rollback --plan"), run("rollback")]
     monkeypatch.setattr("tasks.assets.netboot_build.find_unpinned", fake_unpinned)
@@ -82,6 +85,17 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
         run("pin", answer)
     with registry(settings) as opened, opened.read() as session:
         assert ["ok", "denied", "ok", "ok"] == [each.outcome for each in audit.listing(session)]
+    (settings.home / "registry.db").write_text("damaged" * 100)
+    assert [new, old, old] == [run(f"import {file}"), run("rollback"), run("pin", "y\n")]
+
+
+def test_a_refused_plan_is_no_failed_backup(settings):
+    own_kit(settings).parent.mkdir(exist_ok=True)
+    own_kit(settings).write_text("damaged")
+    before = status.read(settings.home)
+    for line in ("backup create --plan", "backup check --plan"):
+        assert 1 == CliRunner().invoke(app, line, env=settings.to_environment()).exit_code
+    assert before == status.read(settings.home)
 
 
 def test_keys_and_settings_neither_create_the_registry_nor_need_it(settings):

@@ -1,6 +1,7 @@
 """Write and read the audit log, and complete it with the ends of flow runs."""
 
 import logging
+import os
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -16,6 +17,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import FlowRun
 from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
+from fleet.audit_spool import AuditSpool
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import MusterError, SetupFailed
 from fleet.operations.models import MachineResult
@@ -34,9 +36,7 @@ class AuditLog:
 
     def store(self, report: AuditReport, results: Sequence[MachineResult] = ()) -> None:
         """Store a report without its secrets. Raises the database's errors."""
-        redact = Redactor()
-        with suppress(SetupFailed, OSError):
-            redact = Redactor(forms_of(read_secrets(self.settings.secrets_file)))
+        redact = _redactor(self.settings)
         results = [each.model_copy(update={"detail": redact(each.detail)}) for each in results]
         with self.registry.write() as session:
             audit.record(session, report.cleaned(redact), datetime.now(UTC), results)
@@ -56,7 +56,11 @@ class AuditLog:
             return audit.listing(session, **which)
 
     def follow_runs(self, prefect: Prefect) -> None:
-        """Record the outcome of each flow run that has ended. Raises ServiceUnreachable."""
+        """Record what was deferred, and the ends of flow runs. Raises ServiceUnreachable."""
+        with suppress(OSError, SQLAlchemyError), _spool(self.settings).taken() as deferred:
+            for each in deferred:
+                with self.registry.write() as session:
+                    audit.record(session, each.report, each.at)
         with self.registry.read() as session:
             waiting = audit.running(session)
         runs = prefect.runs(each.run for each in waiting)
@@ -80,6 +84,23 @@ class AuditLog:
             if entry := all_operations(self.settings.site).get(run.deployment):
                 report = by.asks(entry.tool, titles(entry, arguments_of(entry, run.parameters)))
             self.record(report.ended(outcome, detail, run=run.id))
+
+
+def defer(settings: Settings, report: AuditReport) -> None:
+    """Keep a report for the log without opening the registry. Raises OSError."""
+    if settings.home.stat().st_uid != os.geteuid():  # its owner could not read the file
+        raise PermissionError("Muster's home belongs to another user")
+    _spool(settings).add(report.cleaned(_redactor(settings)))
+
+
+def _spool(settings: Settings) -> AuditSpool:
+    return AuditSpool(settings.home / "run" / "audit.jsonl")  # a restore leaves `run` in place
+
+
+def _redactor(settings: Settings) -> Redactor:
+    with suppress(SetupFailed, OSError):
+        return Redactor(forms_of(read_secrets(settings.secrets_file)))
+    return Redactor()
 
 
 def _is_requested_change(run: FlowRun) -> bool:

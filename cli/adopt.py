@@ -15,8 +15,8 @@ from typing import Any
 import typer
 from sqlalchemy.orm import Session
 
+from cli.auditing import audited
 from cli.commands.job import follow_job
-from cli.operation_run import audited
 from cli.output.render import print_json, print_result
 from cli.registry import open_prefect, registry
 from clients.ssh import client

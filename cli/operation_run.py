@@ -4,7 +4,7 @@ import getpass
 import os
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager, closing
+from contextlib import closing
 from functools import partial
 from textwrap import indent
 from typing import Any
@@ -12,7 +12,6 @@ from typing import Any
 import typer
 
 from agent_app.plain_text import plain
-from catalogue.audit_log import AuditLog
 from catalogue.confirmation import Need, Source, name_to_type
 from catalogue.operation import Operation
 from catalogue.requests import Request, flow_parameters, title
@@ -34,19 +33,6 @@ class Declined(typer.Abort):
 
 def requester() -> audit.Requester:
     return audit.Requester(who=os.environ.get("SUDO_USER") or getpass.getuser(), entrance="cli")
-
-
-def audited(settings: Settings, action: str, what: str) -> AbstractContextManager[None]:
-    """Record the change of a command that is no entry of the catalogue."""
-
-    def record(report: audit.AuditReport) -> None:
-        try:
-            with registry(settings) as opened:
-                AuditLog(settings, opened).record(report)
-        except MusterError as error:
-            typer.echo(f"The audit log misses this change: {error.detail}", err=True)
-
-    return audit.audited(record, requester().asks(action, what))
 
 
 def submit(

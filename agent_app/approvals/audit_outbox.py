@@ -1,10 +1,12 @@
-"""The agent's reports for Muster's audit log. They wait here while the API is away."""
+"""The agent's reports for Muster's audit log. They wait on disk while the API is away."""
 
 import asyncio
 import re
+import threading
 from collections import deque
 from collections.abc import Callable
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from agent_app.approvals.titles import titles_of
@@ -13,6 +15,7 @@ from agent_app.storage.secrets import masked
 from agent_app.tools.model import Arguments, Tool
 from clients.muster_api import MusterApi
 from fleet.audit import RUN_ID, AuditReport, Outcome, Requester, english
+from fleet.audit_spool import AuditSpool
 from fleet.errors import MusterError
 
 _MOST_WAITING = 10_000
@@ -35,14 +38,21 @@ def requester_of(caller: Caller) -> Requester:
 
 
 class AuditOutbox:
-    def __init__(self, redact: Callable[[str], str]) -> None:
+    def __init__(self, redact: Callable[[str], str], file: Path) -> None:
         self._redact = redact
         self._waiting: deque[AuditReport] = deque(maxlen=_MOST_WAITING)
         self._sending = asyncio.Lock()
+        self._spool, self._writing = AuditSpool(file), threading.Lock()
+        with suppress(OSError):
+            self._waiting.extend(each.report for each in self._spool.read())
 
     def add(self, report: AuditReport) -> None:
         """Safe from any thread."""
-        self._waiting.append(report.cleaned(self._redact))
+        report = report.cleaned(self._redact)
+        with self._writing, suppress(OSError):  # with a full disk, it still waits in memory
+            self._waiting.append(report)
+            if len(self._waiting) < _MOST_WAITING:
+                self._spool.add(report)
 
     def ended(
         self, by: Requester, tool: Tool, given: Arguments, end: ToolResult | MusterError
@@ -79,7 +89,10 @@ class AuditOutbox:
         async with self._sending:
             while self._waiting:
                 await api.report_change(self._waiting[0])
-                self._waiting.popleft()
+                with self._writing, suppress(OSError):
+                    self._waiting.popleft()
+                    if not self._waiting:
+                        self._spool.clear()
 
     async def close(self, api: MusterApi) -> None:
         with suppress(MusterError, TimeoutError):

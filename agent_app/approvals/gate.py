@@ -93,7 +93,7 @@ class Gate:
         self.policy_file = policy_file
         self.redact = redact or AgentRedactor(settings)
         self.audit = Audit(store, self.redact)
-        self.outbox = AuditOutbox(self.redact)
+        self.outbox = AuditOutbox(self.redact, settings.agent_dir / "audit-outbox.jsonl")
         approval_queue.on_change = self.outbox.decided
         self._approval_queue = approval_queue
         self._settings = settings

@@ -1,16 +1,23 @@
 """`muster ansible`: run Ansible's tools against this site and the registered machines."""
 
 import os
+import re
+import signal
+import subprocess
 import sys
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from fleet.configuration.product import PRODUCT, playbook_path
-from fleet.errors import InvalidRequest
+from fleet.errors import InvalidRequest, MusterError
 
 _WITH_INVENTORY = frozenset({"playbook", "inventory", "console"})
+_CHANGING = frozenset({"playbook", "console", "pull"})
+_ONLY_LOOKS = re.compile(r"--(check|syntax-check|list-\w+|help|version)|-[vD]*[Ch][vD]*")
 CONTEXT = {"ignore_unknown_options": True, "allow_extra_args": True, "help_option_names": []}
 
 
@@ -43,7 +50,44 @@ def ansible(
         check_inventories(inventories(settings.site))
     environment = ansible_environment(settings.site, settings.home, os.environ)
     words = [_playbook(w, settings.site) if program == "playbook" else w for w in context.args]
-    os.execve(path, [str(path), *words], environment)  # noqa: S606 - Ansible's own program
+    if program not in _CHANGING or any(map(_ONLY_LOOKS.fullmatch, words)):
+        os.execve(path, [str(path), *words], environment)  # noqa: S606 - Ansible's own program
+    from cli.auditing import audited
+    from cli.control_node.handover import is_installer
+
+    what, code = _title(program, context.args), 0
+    with (
+        suppress(MusterError),  # Ansible has printed its error
+        audited(settings, "ansible_by_hand", what, on_control_node=is_installer()),
+    ):
+        if code := _run([str(path), *words], environment):
+            raise MusterError(f"Ansible ended with exit code {code}.")
+    raise typer.Exit(code)
+
+
+def _run(command: Sequence[str], environment: Mapping[str, str]) -> int:
+    """Run it with this process's open files and signals. Returns the exit code as a shell would."""
+    with subprocess.Popen(command, env=environment, close_fds=False) as child:
+
+        def forward(number: int, _: object) -> None:
+            if number != signal.SIGINT or not os.isatty(0):  # a terminal sends Ctrl-C to both
+                child.send_signal(number)
+
+        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+            signal.signal(number, forward)
+        code = child.wait()
+    return code if code >= 0 else 128 - code
+
+
+def _title(program: str, words: Sequence[str]) -> str:
+    """Only playbooks and the limit, since other arguments may hold secrets. Pure."""
+    shown = [
+        word
+        for before, word in zip(["", *words], words, strict=False)
+        if {before, word.partition("=")[0]} & {"-l", "--limit"}
+        or re.fullmatch(r"[\w./ -]+\.ya?ml", word)
+    ]
+    return " ".join([f"Run ansible-{program}", *shown])
 
 
 def _playbook(word: str, site: Path) -> str:

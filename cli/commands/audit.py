@@ -1,5 +1,6 @@
 """`./muster audit`: the log of all changes."""
 
+import sys
 from typing import Annotated
 
 import typer
@@ -16,11 +17,18 @@ def audit(
         typer.Option(metavar="ID", min=1, max=2**31 - 1, help="Only entries older than this one."),
     ] = None,
     as_json: AsJson = False,
+    record: Annotated[
+        bool, typer.Option("--record", hidden=True, help="Add the report on standard input.")
+    ] = False,
 ) -> None:
     """Show who changed what, and how it ended. The newest change comes first."""
-    from catalogue.audit_log import AuditLog
+    from catalogue.audit_log import AuditLog, defer
+    from fleet.audit import AuditReport
 
     loaded = settings()
+    if record:
+        defer(loaded, AuditReport.model_validate_json(sys.stdin.buffer.read()))
+        return
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
         found = AuditLog(loaded, opened).read(prefect, limit=limit, before=before)
     if as_json:

@@ -47,6 +47,7 @@ def install(
     It proposes a network card and a mode, asks once, writes the inventory, runs the playbook,
     builds the boot files and prints the sign-in link.
     """
+    from cli.auditing import audited
     from cli.control_node import install as steps
     from cli.control_node.computer import site_folder
     from cli.control_node.install_plan import describe
@@ -66,7 +67,9 @@ def install(
             reporter.say(f"! {line}", "yellow")
         if not plan:
             _confirm(yes=yes)
-            steps.install(settings, site, planned, reporter)
+            what = f"Install or update the control node {planned.name}"
+            with audited(settings, "install_control_node", what, on_control_node=True):
+                steps.install(settings, site, planned, reporter)
             is_built = boot_files and steps.build_boot_files(accept_unsigned=accept_unsigned)
             links = steps.sign_in_lines()
             for line in links:

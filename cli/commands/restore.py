@@ -41,28 +41,22 @@ def restore(
     The backup is verified first, then Muster is stopped. The replaced state is kept in the home. A
     control node is started again, with its cluster. If the restore is interrupted, run it again.
     """
+    from cli.auditing import audited
+    from cli.output.restore_report import report
     from fleet.host import control_node
 
     loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
     choose = partial(_chosen, loaded, kit, backup, second=second)
     if to is not None:
         _unpack(choose(), to.absolute(), as_json=as_json)
-    elif control_node.addresses():
-        done = _restore_control_node(loaded, choose, backup, yes=yes, as_json=as_json)
-        _report(loaded, done, as_json=as_json)
-    else:
-        done = _replace(loaded, choose, backup, yes=yes, as_json=as_json)
-        _report(loaded, done, as_json=as_json)
-        _check_settings(loaded, done.plan.site)
-
-
-def _report(settings: "Settings", done: "Restored", *, as_json: bool) -> None:
-    """An audit entry from before the restore would have been replaced with the registry."""
-    from cli.operation_run import audited
-    from cli.output.restore_report import report
-
-    with audited(settings, "restore_home", "Replace Muster's home with a backup"):
-        report(settings, done, as_json=as_json)
+        return
+    is_node = bool(control_node.addresses())
+    replace = _restore_control_node if is_node else _replace
+    with audited(loaded, "restore_home", "Replace Muster's home with a backup"):
+        done = replace(loaded, choose, backup, yes=yes, as_json=as_json)
+        report(loaded, done, as_json=as_json)
+        if not is_node:
+            _check_settings(loaded, done.plan.site)
 
 
 def _replace(

@@ -45,6 +45,16 @@ def hand_over(arguments: Sequence[str]) -> None:
     os.execv(COMMAND, [COMMAND, *arguments])  # noqa: S606
 
 
+def is_installer() -> bool:
+    """Whether this copy of Muster stands for this computer's control node."""
+    return not any(map(os.environ.get, _ANOTHER_MUSTER)) and _has_installed_it()
+
+
+def node_environment() -> dict[str, str]:
+    """The control node's commands must use its settings, not those of this site."""
+    return {key: value for key, value in os.environ.items() if not key.startswith("MUSTER_")}
+
+
 def _has_installed_it() -> bool:
     try:
         return os.fsencode(f" exec {shlex.quote(str(INSTALLER))} ") in COMMAND.read_bytes()

@@ -8,7 +8,7 @@ from ipaddress import IPv4Interface
 from pathlib import Path
 
 from cli.control_node import cards, computer, install_plan, local_play, network_choice
-from cli.control_node.handover import COMMAND
+from cli.control_node.handover import COMMAND, node_environment
 from cli.control_node.install_plan import Plan
 from cli.control_node.network_choice import Wish
 from cli.output.progress import Reporter
@@ -78,7 +78,8 @@ def build_boot_files(*, accept_unsigned: bool) -> bool:
     command = [_MUSTER, "assets", "build", *(["--accept-unsigned"] if accept_unsigned else [])]
     sys.stdout.flush()
     return (
-        subprocess.run(command, env=_environment(), stdout=sys.stdout, check=False).returncode == 0
+        subprocess.run(command, env=node_environment(), stdout=sys.stdout, check=False).returncode
+        == 0
     )
 
 
@@ -90,7 +91,7 @@ def sign_in_lines() -> list[str]:
         [_MUSTER, "sign-in"],
         "The control node is installed, but gave no sign-in link",
         remedy="Try again: sudo muster sign-in",
-        env=_environment(),
+        env=node_environment(),
         timeout=300,
     ).splitlines()
 
@@ -103,8 +104,3 @@ def _name() -> str:
             f"This computer's name cannot be a machine's name: {error.detail}",
             remedy="Rename it, such as: sudo hostnamectl hostname control-1",
         ) from None
-
-
-def _environment() -> dict[str, str]:
-    """The control node's commands must use its settings, not those of this site."""
-    return {key: value for key, value in os.environ.items() if not key.startswith("MUSTER_")}

@@ -193,6 +193,8 @@ def test_a_wrong_password_changes_nothing(home: Settings) -> None:
     for command in (("restore", "--yes"), ("backup", "now")):
         assert "The password does not open" in failure_of(wrong, *command)
     assert before == state_of(home)
+    outcomes = {each["action"]: each["outcome"] for each in muster_json(home, "audit")}
+    assert "failed" == outcomes["restore_home"]
 
 
 def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_path: Path) -> None:

@@ -1,0 +1,60 @@
+"""A file of audit reports that have yet to reach the registry, one JSON line each."""
+
+import fcntl
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
+from pathlib import Path
+from typing import BinaryIO
+
+from pydantic import ValidationError
+
+from fleet.audit import AuditReport
+from fleet.models import Frozen
+
+
+class Spooled(Frozen):
+    at: datetime
+    report: AuditReport
+
+
+@dataclass(frozen=True)
+class AuditSpool:
+    """Methods raise OSError. A report may be delivered twice, which still makes one entry."""
+
+    path: Path
+
+    def add(self, report: AuditReport) -> None:
+        self.path.parent.mkdir(mode=0o700, exist_ok=True)
+        line = Spooled(at=datetime.now(UTC), report=report).model_dump_json()
+        with self._locked() as file:
+            file.write(f"\n{line}".encode())  # a crash may have cut the previous line short
+
+    def read(self) -> list[Spooled]:
+        found = list[Spooled]()
+        for line in self.path.read_bytes().splitlines() if self.path.exists() else ():
+            with suppress(ValidationError):
+                found.append(Spooled.model_validate_json(line))
+        return found
+
+    def clear(self) -> None:
+        os.truncate(self.path, 0)
+
+    @contextmanager
+    def taken(self) -> Iterator[list[Spooled]]:
+        """The reports. They are removed if the block succeeds, and writers wait until then."""
+        if not self.read():
+            yield []
+            return
+        with self._locked():
+            yield self.read()
+            self.clear()
+
+    @contextmanager
+    def _locked(self) -> Iterator[BinaryIO]:
+        with open(self.path, "ab", opener=partial(os.open, mode=0o600)) as file:
+            fcntl.flock(file, fcntl.LOCK_EX)
+            yield file

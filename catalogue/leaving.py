@@ -4,7 +4,8 @@ import asyncio
 
 from catalogue.disturbance import Disturbance
 from clients.cluster.connection import present
-from fleet.cluster.servers import members
+from fleet.cluster.servers import LABEL, members
+from fleet.messages import Text
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -12,6 +13,12 @@ from fleet.settings import Settings
 def retirement(settings: Settings, machine: Machine) -> Disturbance:
     """It is only taken out of the registry. `cluster retire` drains a member first."""
     return Disturbance(stops=_agents(settings, machine), retires=True, machine=machine.name)
+
+
+def retirement_preview(machine: Machine, *, drains: bool) -> Text:
+    way = ("drained" if drains else "undrained") if LABEL in machine.labels else "outside"
+    address = machine.address or Text("member-no-address")
+    return Text("member-remove-plan", machine=machine.name, address=address, way=way)
 
 
 def reinstallation(settings: Settings, machine: Machine) -> Disturbance:

@@ -192,6 +192,8 @@ class Operation:
     """It changes Muster's own state, at once. Only schedules and plans take it through Prefect."""
     is_local: bool = False
     """The API's route for any change of Muster's own state refuses it."""
+    needs_own_key: bool = False
+    """That route accepts it only with the key in the home, which is the agent's."""
     needs_fleet: bool = True
     """If not, `State.fleet` is empty and the inventory is left alone, which is quicker."""
     needs_registry: bool = True

@@ -3,6 +3,7 @@
 MusterError
 ├── ServiceUnreachable  no usable response now; a later retry may succeed
 └── Refused             the service rejected the request; a retry will not help
+    ├── NotAllowed
     ├── NotFound
     └── Conflict        another client was faster, or the current state does not allow it
 """
@@ -23,6 +24,10 @@ class Refused(MusterError):
     title = "A service refused the request"
 
 
+class NotAllowed(Refused):
+    """The key or token lacks the permission."""
+
+
 class NotFound(Refused):
     slug = "neighbour-has-none"
     title = "A service could not find it"
@@ -35,4 +40,4 @@ class Conflict(Refused):
 
 def refusal(status: int) -> type[Refused]:
     """The error class for an HTTP status of 4xx."""
-    return {404: NotFound, 409: Conflict}.get(status, Refused)
+    return {403: NotAllowed, 404: NotFound, 409: Conflict}.get(status, Refused)

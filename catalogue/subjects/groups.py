@@ -32,6 +32,7 @@ def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
         raise refusal("group-is-machine", group=values["group"])
 
 
+# A group decides which plays and variables a machine gets, so not every key may change it.
 @operation(
     "group add",
     sets="group {group}",
@@ -39,6 +40,7 @@ def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
     inverse="remove_from_group",
     is_harmless=True,
     can_wait=True,
+    needs_own_key=True,
 )
 def add_to_group(record: Record, group: Group) -> StateSteps:
     """Put machines into a group, which is created if needed. They may be switched off."""
@@ -54,7 +56,12 @@ def add_to_group(record: Record, group: Group) -> StateSteps:
 
 
 @operation(
-    "group remove", sets="group {group}", inverse="add_to_group", is_harmless=True, can_wait=True
+    "group remove",
+    sets="group {group}",
+    inverse="add_to_group",
+    is_harmless=True,
+    can_wait=True,
+    needs_own_key=True,
 )
 def remove_from_group(record: Record, group: Group) -> StateSteps:
     """Take machines out of a group. They may be switched off."""

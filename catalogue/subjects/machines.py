@@ -21,15 +21,13 @@ _SETTINGS = LINES | {"items": {"enum": [each.value for each in Setting]}}
 @adapted("machine retire", risk=Risk.DESTRUCTIVE, needs_fleet=True)
 def remove_machine(state: State, machine: Reference, machine_id: Pinned = "") -> StateSteps:
     """Revoke a machine's tokens and free its name, without a drain. Its disk is not touched."""
-    from catalogue.leaving import retirement
+    from catalogue.leaving import retirement, retirement_preview
     from fleet.registry import machines
 
     found = machine_of(state, machine, machine_id)
-    address = found.address or Text("member-no-address")
-    preview = Text("member-remove-plan", machine=found.name, address=address)
     return written(
         state,
-        Change(preview, retirement(state.settings, found)),
+        Change(retirement_preview(found, drains=False), retirement(state.settings, found)),
         lambda session, actor: machines.retire(session, found.id, now=actor.now),
         found,
     )
@@ -114,7 +112,7 @@ def rename_machine(
     return written(state, Change(Text("state-plan-rename")), write, found)
 
 
-@adapted("machine address", needs_fleet=True, has_tool=True, by_hand=True)
+@adapted("machine address", needs_fleet=True, has_tool=True, by_hand=True, needs_own_key=True)
 def set_address(
     state: State,
     machine: Reference,
@@ -134,7 +132,7 @@ def set_address(
     )
 
 
-@adapted("machine downtime", has_tool=True, is_harmless=True)
+@adapted("machine downtime", has_tool=True, is_harmless=True, needs_own_key=True)
 def plan_downtime(
     state: State,
     machine: Reference,

@@ -70,7 +70,8 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
 
     Its disk is not touched. A machine that does not answer can be retired as well.
     """
-    from fleet.cluster import servers  # noqa: PLC0415 - slow
+    from catalogue.leaving import retirement_preview  # noqa: PLC0415 - slow
+    from fleet.cluster import servers  # noqa: PLC0415
 
     leaving, disturbs = cluster.machine(machine), Disturbance()
     here = cluster.answering() if servers.LABEL in leaving.labels else []
@@ -80,8 +81,7 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
         stops = () if is_alone and here[1:] else _AGENTS
         moves = _movable(cluster, leaving.name)
         disturbs = Disturbance(stops=stops, drains=True, moves=moves)
-    address = leaving.address or Text("member-no-address")
-    preview = Text("member-remove-plan", machine=leaving.name, address=address)
+    preview = retirement_preview(leaving, drains=True)
     actor = yield Change(preview, replace(disturbs, retires=True, machine=leaving.name))
     actor.retire(leaving)
     return actor.result(leaving.name, "retired")

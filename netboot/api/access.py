@@ -7,6 +7,7 @@ operators' endpoints are closed.
 import hashlib
 import hmac
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import datetime
 from typing import Annotated
 
@@ -58,6 +59,15 @@ async def require_operator(
         )
 
 
+def has_own_key(services: Use, credentials: Annotated[Credentials, Security(OPERATOR_KEY)]) -> bool:
+    """Whether the request carries the key in the home. Its holder can read all of Muster's keys."""
+    own = list[str]()
+    with suppress(OSError):
+        key = services.settings.operator_key_file.read_bytes().strip()
+        own.append(hashlib.sha256(key).hexdigest())
+    return credentials is not None and is_operator(credentials.credentials, own)
+
+
 async def machine_token(credentials: Annotated[Credentials, Security(MACHINE_TOKEN)]) -> str:
     """Return the request's enrolment token, unverified. Raises TokenUnknown if missing."""
     if credentials is None or not credentials.credentials:
@@ -101,5 +111,6 @@ def job_for_reader(session: Session, token: str | None, job_id: str, *, now: dat
 
 
 ForOperators = Depends(require_operator)
+HasOwnKey = Annotated[bool, Depends(has_own_key)]
 Token = Annotated[str, Depends(machine_token)]
 Reader = Annotated[str | None, Depends(reader)]

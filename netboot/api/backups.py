@@ -1,10 +1,9 @@
 """API routes for backups: their state, their contents, and the recovery kit."""
 
-import hashlib
 from contextlib import suppress
 from typing import Annotated
 
-from fastapi import APIRouter, Path, Query, Security
+from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict
 from starlette.convertors import StringConvertor, register_url_convertor
 
@@ -14,7 +13,7 @@ from fleet.backup.repository import Repository
 from fleet.backup.volume_backups import BackupFolder
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.remote_text import sanitize
-from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators, is_operator
+from netboot.api.access import ForOperators, HasOwnKey
 from netboot.api.conditions import Name
 from netboot.api.problems import KeyNeeded, documented
 from netboot.services import Use
@@ -73,14 +72,10 @@ def backup_contents(
 
 
 @router.post("/recovery-kit", responses=documented(400, *_ALWAYS))
-def recovery_kit(
-    body: KitRequest, services: Use, credentials: Annotated[Credentials, Security(OPERATOR_KEY)]
-) -> Repository:
+def recovery_kit(body: KitRequest, services: Use, has_own_key: HasOwnKey) -> Repository:
     """The recovery kit. Only the key in the home is accepted: its holder can read the kit there."""
-    settings, own = services.settings, list[str]()
-    with suppress(OSError):
-        own.append(hashlib.sha256(settings.operator_key_file.read_bytes().strip()).hexdigest())
-    if not (credentials and is_operator(credentials.credentials, own)):
+    settings = services.settings
+    if not has_own_key:
         raise KeyNeeded(
             "Only Muster's own agent may fetch the recovery kit.",
             remedy="Download it in Mission Control, under Backups.",

@@ -1,6 +1,6 @@
 """API routes that preview and submit any change of Muster's own state, and the audit log.
 
-A key of the API cannot start operations on machines or on the cluster, such as a command as root.
+They cannot start operations on machines or on the cluster, such as a command as root.
 """
 
 import hashlib
@@ -25,7 +25,7 @@ from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
 from fleet.redaction import Redactor
 from fleet.registry import audit, events
 from fleet.remote_text import sanitize
-from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators
+from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators, HasOwnKey
 from netboot.api.problems import documented
 from netboot.services import Services, Use
 
@@ -70,9 +70,11 @@ def submit(
 
 
 @router.post("/changes/{tool}/preview", responses=documented(400, 403, 404, *_ALWAYS))
-def preview_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -> ChangePreview:
+def preview_change(
+    tool: ToolName, body: ChangeRequest, services: Use, by: By, has_own_key: HasOwnKey
+) -> ChangePreview:
     """What a change of Muster's own state would do and cost, or why it is refused."""
-    operation = _operation(tool, body.arguments)
+    operation = _operation(tool, body.arguments, has_own_key=has_own_key)
     try:
         request = _submission(services, by, operation).examine(body.arguments, only_preview=True)
     except MusterError as error:
@@ -90,9 +92,13 @@ def preview_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -
 
 
 @router.post("/changes/{tool}", responses=documented(400, 403, 404, 409, 502, 503, *_ALWAYS))
-def submit_change(tool: ToolName, body: ChangeRequest, services: Use, by: By) -> ChangeReceipt:
+def submit_change(
+    tool: ToolName, body: ChangeRequest, services: Use, by: By, has_own_key: HasOwnKey
+) -> ChangeReceipt:
     """Change Muster's own state. Operations on machines or on the cluster are refused."""
-    submission = _submission(services, by, _operation(tool, body.arguments))
+    submission = _submission(
+        services, by, _operation(tool, body.arguments, has_own_key=has_own_key)
+    )
     with services.registry.read() as session:
         earlier = audit.listing(session, change=by.change)
     if earlier and earlier[0].results:  # the agent repeats a call whose answer it has missed
@@ -151,13 +157,14 @@ def _submission(services: Services, by: Requester, operation: Operation) -> Subm
     return Submission(services.settings, services.registry, services.orchestrator, by, operation)
 
 
-def _operation(tool: str, given: dict[str, Any]) -> Operation:
+def _operation(tool: str, given: dict[str, Any], *, has_own_key: bool) -> Operation:
     """The tool's operation, if a key may ask for it and the arguments fit it."""
     from jsonschema import Draft202012Validator  # noqa: PLC0415 - slow
 
     if (operation := operation_of_tool(tool)) is None:
         raise HTTPException(404)
-    if not operation.in_process or operation.is_local:
+    is_reserved = operation.needs_own_key and not has_own_key
+    if not operation.in_process or operation.is_local or is_reserved:
         raise Forbidden(
             f"A key of the API may not ask for {tool}.",
             remedy=f"Use the command line: muster {operation.command}",

@@ -7,9 +7,10 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel, Field, StrictBool
 from starlette.responses import PlainTextResponse
 
-from catalogue.subjects import installations
+from catalogue.subjects import installations, members
 from catalogue.subjects import machines as records
 from fleet.careful import Setting
+from fleet.cluster import servers
 from fleet.hardware import Hardware
 from fleet.host.inventory_groups import with_inventory_groups
 from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine, example
@@ -233,11 +234,30 @@ def rename_machine(machine: MachineReference, body: NewMachine, services: Use, b
     return submit(services, by, records.rename_machine, given).value[1]
 
 
-@router.post("/{machine}/retire", responses=documented(404, 409, *_ALWAYS))
+@router.post(
+    "/{machine}/retire",
+    responses=documented(404, 409, 502, 503, *_ALWAYS)
+    | {202: {"model": Machine, "description": "The member is being drained."}},
+)
 def retire_machine(
-    machine: MachineReference, services: Use, by: By, force: bool = False
+    machine: MachineReference,
+    response: Response,
+    services: Use,
+    by: By,
+    force: bool = False,
+    drain: bool = False,
 ) -> Machine:
-    """Revoke a machine's tokens and free its name. Losing quorum, jobs or data takes `force`."""
+    """Revoke a machine's tokens and free its name. Losing quorum, jobs or data takes `force`.
+
+    With `drain`, a cluster member's jobs move first, as with `muster machine retire`. The answer
+    is then 202, and its header `Location` leads to the audit entry, which gets the outcome.
+    """
+    found = show_machine(machine, services) if drain else None
+    if found and servers.LABEL in found.labels and found.state is not MachineState.RETIRED:
+        submit(services, by, members.retire_machine, {"machine": found.name}, force=force)
+        response.status_code = 202
+        response.headers["Location"] = f"/api/v1/audit?change={by.change}"
+        return found
     return submit(services, by, records.remove_machine, {"machine": machine}, force=force).value
 
 

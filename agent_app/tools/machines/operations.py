@@ -3,7 +3,7 @@
 import asyncio
 import uuid
 from collections.abc import Awaitable, Callable, Collection, Sequence
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 from functools import cache, partial
 
@@ -22,6 +22,7 @@ from catalogue.guard import Loss
 from catalogue.operation import Operation, refusal
 from catalogue.requests import Request, examine, flow_parameters, launch, selected, title
 from catalogue.schemas import tool_schema
+from clients.errors import NotAllowed
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.errors import InvalidRequest, MusterError
@@ -104,7 +105,9 @@ class OperationTools:
 
     async def _start(self, operation: Operation, given: Arguments, caller: Caller) -> ToolResult:
         if operation.in_process and "when" not in given:
-            return await self._make(operation, given, caller.language)
+            # An agent on another computer may have a key of its own. It then takes the flow.
+            with suppress(NotAllowed) if operation.can_wait else nullcontext():
+                return await self._make(operation, given, caller.language)
         parameters = flow_parameters(operation, given, f"{caller.requester} ({caller.origin})")
         if operation.is_own:
             await self._prefect.declare(deployment_of(operation))

@@ -1,10 +1,14 @@
 ## Adding and removing machines
 
 operation-add-machine = { $name } hinzufügen
-operation-remove-machine = { $machine } aus dem Cluster nehmen
+operation-remove-machine = { $machine } ausmustern
 member-added = { $name } ist angelegt. Damit der Computer dazukommt, gib hier im Terminal `./muster machine token { $name }` ein und führe die Zeile, die es zeigt, auf { $name } als root aus.
 member-removed = { $machine } gehört nicht mehr dazu. Auf seiner Platte ist alles, wie es war.
-member-remove-plan = { $machine } ({ $address }) verlässt den Cluster: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
+member-remove-plan = { $machine } ({ $address }) { $way ->
+        [drained] verlässt den Cluster
+        [undrained] verlässt den Cluster, ohne dass seine Jobs vorher umziehen
+       *[outside] wird ausgemustert
+    }: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
 member-no-address = ohne Adresse
 
 ## New PCs

@@ -1,10 +1,14 @@
 ## Adding and removing machines
 
 operation-add-machine = Add { $name }
-operation-remove-machine = Remove { $machine } from the cluster
+operation-remove-machine = Retire { $machine }
 member-added = { $name } is added. To let that computer join, type `./muster machine token { $name }` in a terminal here, and run the line that it shows on { $name }, as root.
 member-removed = { $machine } is removed. Its disk is as it was.
-member-remove-plan = { $machine } ({ $address }) leaves the cluster: its token stops working, Muster no longer configures it, and its name is free again. What is on its disk stays.
+member-remove-plan = { $machine } ({ $address }) { $way ->
+        [drained] leaves the cluster
+        [undrained] leaves the cluster without a drain
+       *[outside] will be retired
+    }: its token stops working, Muster no longer configures it, and its name is free again. What is on its disk stays.
 member-no-address = without an address
 
 ## New PCs

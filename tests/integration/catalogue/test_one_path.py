@@ -1,13 +1,16 @@
 """The same changes through the command line, the API and the agent. No worker runs."""
 
+import asyncio
 import json
 from contextlib import closing
 from typing import Annotated
 
 import pytest
+from fastapi.testclient import TestClient
 from typer import Typer
 from typer.testing import CliRunner
 
+from agent_app.approvals.audit_outbox import AuditOutbox
 from agent_app.errors import ChallengeFailed, ToolRefused
 from agent_app.models import Origin
 from agent_app.tools.undo import undo_steps
@@ -18,12 +21,14 @@ from catalogue.parameters import Arg, Pinned
 from catalogue.state import State
 from cli.commands.audit import audit as show_audit
 from cli.main import app
+from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
 from fleet.audit import Requester
 from fleet.cluster import servers
 from fleet.errors import InvalidRequest
 from fleet.messages import Text
 from fleet.registry import audit
+from netboot.app import create_app
 from tests.conftest import free_port
 from tests.integration.agent_app.tools.test_operation_tools import (
     approve,
@@ -83,7 +88,8 @@ def alone(sqlite_api, sqlite_url, tmp_path):
 
 def test_musters_own_state_changes_at_once_without_prefect(alone, sqlite_api, monkeypatch):
     monkeypatch.setitem(entries._built_in(), write_note.name, write_note)
-    sqlite_api.settings.home.mkdir(exist_ok=True)
+    sqlite_api.settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    sqlite_api.settings.operator_key_file.write_text(OPERATOR_KEY)
     (note := sqlite_api.settings.home / "note").write_text("first")
     assert "lab-1 is now in the group attic" in muster(alone, "group add attic --on lab-1").stdout
     assert "attic:" in (alone.inventory_dir / "machines.yaml").read_text()
@@ -120,10 +126,50 @@ def test_musters_own_state_changes_at_once_without_prefect(alone, sqlite_api, mo
 def test_an_api_key_can_change_only_musters_own_state(alone, sqlite_api):
     given = {"machine": "lab-1", "command": ["true"]}
     assert 403 == post(sqlite_api, "ssh", arguments=given, typed="lab-1").status_code
+    allowed = """add_machine renew_token rename_machine remove_machine inspect_machine revoke_grants
+        approve_enrolment approve_install approve_installs
+        change_settings mute unmute dismiss set_limit remove_limit"""
     for each in entries.all_operations().values():
-        if not each.in_process or "key" in each.command:
+        if each.tool not in allowed.split():
             paths = each.tool, f"{each.tool}/preview"
             assert {403} == {post(sqlite_api, path).status_code for path in paths}, each.tool
+
+
+def test_an_agent_with_another_key_changes_groups_by_a_flow(site):  # noqa: F811
+    async def scene(stage):
+        given = {"machine": "lab-1", "group": "attic"}
+        return await stage.services.gate.call("add_to_group", given, CLICK)
+
+    assert "add-to-group/add-to-group" == run_agent(site, scene).data["deployment"]
+
+
+def test_the_api_drains_a_member_on_request(site, sqlite_api, monkeypatch):  # noqa: F811
+    monkeypatch.setattr("catalogue.operation.Cluster.answering", lambda _: [])
+    enrol(sqlite_api, "node-1", **{servers.LABEL: "client"})
+    assert "leaves the cluster:" in muster(site, "machine retire node-1 --plan").stdout
+    assert "cluster" not in muster(site, "machine retire lab-1 --plan").stdout
+    with closing(Prefect(site)) as client:
+        made = create_app(sqlite_api.settings, sqlite_api.registry, client)
+        api = TestClient(made, headers=sqlite_api.as_operator)
+        assert "retired" == api.post("/api/v1/machines/lab-1/retire?drain=true").json()["state"]
+        answer = api.post("/api/v1/machines/node-1/retire?drain=true")
+        assert 202 == answer.status_code, answer.text
+        run = client.run(api.get(answer.headers["Location"]).json()[0]["run"])
+    assert ("retire-machine", "node-1") == (run.deployment, run.parameters["machine"])
+
+
+def test_the_agents_reports_outlast_a_crash(alone, tmp_path):
+    file = tmp_path / "outbox"
+    file.write_text('{"at": "cut sho')
+    AuditOutbox(str, file).add(Requester(who="anna", entrance="page").asks("ssh", "Run"))
+
+    async def restart():
+        api = MusterApi(alone)
+        await AuditOutbox(str, file).send(api)
+        await api.close()
+
+    asyncio.run(restart())
+    assert (["anna ssh"], "") == (logged(alone, "who", "action"), file.read_text())
 
 
 def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, monkeypatch):  # noqa: F811

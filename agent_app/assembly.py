@@ -298,7 +298,7 @@ def own_tools(services: Services) -> list[Tool]:
         plans.tool(),
         *FactTools(api, settings, redact).tools(),
         *ssh_reach.make_tools(api, settings),
-        *schedules.make_tools(services.prefect),
+        *schedules.make_tools(services.prefect, settings),
         *MemberTools(api, catalogue).tools(),
         *code_runner.make_tools(settings),
         *InstallationTools(api, settings).tools(),

@@ -88,13 +88,13 @@ def translated(error: MusterError, language: str) -> MusterError:
 
 
 @contextmanager
-def as_tool_refusal() -> Iterator[None]:
-    """Give the catalogue's refusals the problem type that the flows' tools were released with."""
+def as_tool_refusal(kind: type[MusterError] = ToolRefused) -> Iterator[None]:
+    """Give the catalogue's refusals the problem type that the tools were released with."""
     try:
         yield
     except InvalidRequest as error:
         if type(error) is not InvalidRequest:
             raise
-        refused = ToolRefused(error.detail, remedy=error.remedy)
+        refused = kind(error.detail, remedy=error.remedy)
         refused.translations = error.translations
         raise refused from None

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeVar
 from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
 from catalogue.parameters import Parameter, parameters_of
-from catalogue.state import Record, State, StateActor
+from catalogue.state import Host, HostActor, Record, State, StateActor
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import Text, localized
 
@@ -126,7 +126,8 @@ class Cluster:
 Steps = Generator[Change, MachineActor, "MachineResult"]
 ClusterSteps = Generator[Change, ClusterActor, "MachineResult"]
 StateSteps = Generator[Change, StateActor, "MachineResult"]
-AnySteps = Steps | ClusterSteps | StateSteps
+HostSteps = Generator[Change, HostActor, "MachineResult"]
+AnySteps = Steps | ClusterSteps | StateSteps | HostSteps
 Values = Mapping[str, Any]
 
 
@@ -245,14 +246,14 @@ def operation(
 ) -> Callable[[Callable[..., AnySteps | Change]], Operation]:
     """Declare a function as an operation; `more` are fields of `Operation`.
 
-    Its first parameter is its target: a machine's `Shell`, the `Cluster`, Muster's `State`, or a
-    machine's `Record` in it. Its docstring is the help. The deployment and the tool are named after
-    it, unless `name` or `tool` say otherwise.
+    Its first parameter is its target: a machine's `Shell`, the `Cluster`, Muster's `Host` or
+    `State`, or a machine's `Record` in it. Its docstring is the help. The deployment and the tool
+    are named after it, unless `name` or `tool` say otherwise.
     """
 
     def declare(steps: Callable[..., Any]) -> Operation:
         target = next(iter(inspect.signature(steps).parameters.values())).annotation
-        in_process, has_flow = target in {State, Record}, "flow" in more
+        in_process, has_flow = target in {Host, State, Record}, "flow" in more
         more.setdefault("can_wait", not (in_process or has_flow))
 
         @wraps(steps)
@@ -266,7 +267,7 @@ def operation(
             help=inspect.cleandoc(steps.__doc__ or ""),
             parameters=parameters_of(steps),
             steps=only_look if has_flow else steps,
-            selects=target not in {Cluster, State},
+            selects=target not in {Cluster, Host, State},
             in_process=in_process,
             **more,
         )

@@ -12,7 +12,7 @@ from catalogue.confirmation import consents
 from catalogue.operation import Change, Cluster, Operation, Values, refusal
 from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
-from catalogue.state import Record, State
+from catalogue.state import Host, Record, State
 from clients.prefect.client import AsyncPrefect, Prefect
 from clients.prefect.failures import PREVIEW
 from clients.prefect.models import machine_tags
@@ -104,10 +104,9 @@ def examine(
     lines += operation.heading(values)
     expected, is_needed = operation.disturbs(values), True
     if operation.on_cluster:
-        target: Cluster | State = Cluster(settings, list(known), backups)
+        target: Cluster | Host = Cluster(settings, list(known), backups)
         if operation.in_process:
-            assert registry is not None  # noqa: S101 - the agent asks the API instead
-            target = State(settings, list(known), registry)
+            target = State(settings, list(known), registry) if registry else Host(settings)
         change = _change(operation, target, values, is_early="" in changed_before)
         disturbances, is_needed = change.disturbances(expected), change.is_needed
         exact, values = exact | dict(change.pins), values | dict(change.pins)

@@ -14,10 +14,16 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class State:
-    """The registry and the home. Before its `yield`, an operation only reads them."""
+class Host:
+    """The home and Prefect, which the agent reaches without the API."""
 
     settings: Settings
+
+
+@dataclass(frozen=True)
+class State(Host):
+    """The registry and the home. Before its `yield`, an operation only reads them."""
+
     fleet: list[Machine]
     registry: Registry
 
@@ -30,11 +36,8 @@ class Record:
 
 
 @dataclass
-class StateActor:
-    registry: Registry
-    requested_by: str
-    now: datetime = field(default_factory=lambda: datetime.now(UTC))
-    value: Any = None
+class HostActor:
+    value: Any = field(default=None, kw_only=True)
     """What the operation hands to a command or route, such as a new token. It is never stored."""
 
     def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
@@ -42,3 +45,10 @@ class StateActor:
         from fleet.operations.models import MachineResult  # noqa: PLC0415 - slow
 
         return MachineResult(machine=subject, status="ok", outcome=outcome, **more)
+
+
+@dataclass
+class StateActor(HostActor):
+    registry: Registry
+    requested_by: str
+    now: datetime = field(default_factory=lambda: datetime.now(UTC))

@@ -1,7 +1,8 @@
 """The path of one change: examine, confirm, submit. Each of its ends is in the audit log.
 
 The command line and the API use it directly. The agent, which may have no registry, uses it through
-the API for Muster's own state; it starts flows with the same `launch`, and reports them.
+the API for Muster's own state; it starts flows with the same `launch`, performs the entries on the
+`Host` itself, and reports both.
 """
 
 from collections.abc import Callable, Sequence

@@ -136,14 +136,28 @@ class Keyring:
         """The key with this id, unless it was revoked."""
         return next((key for key in self.listing() if key.id == key_id), None)
 
-    def create(self, name: str, role: KeyRole, *, by: str) -> NewKey:
-        """Add a named key. Raises InvalidRequest if the name is invalid or in use."""
+    def check_new(self, name: str) -> str:
+        """The normalised name for a new key. Raises InvalidRequest if it cannot be created."""
         name = name.strip().lower()
         if not _NAME.fullmatch(name):
             raise InvalidRequest(
                 f"{name[:60]!r} is not a valid key name.",
                 remedy="Use up to 40 of a-z, 0-9 and . _ -, starting with a letter or digit.",
             )
+        if any(other.name == name for other in self.listing()):
+            raise InvalidRequest(
+                f"A key named {name} already exists.",
+                remedy=f"Choose another name, or revoke it: muster key revoke {name}",
+            )
+        if len(self._named()) >= MAX_KEYS:
+            raise InvalidRequest(
+                f"The limit of {MAX_KEYS} keys is reached.", remedy="Revoke unused keys."
+            )
+        return name
+
+    def create(self, name: str, role: KeyRole, *, by: str) -> NewKey:
+        """Add a named key. Raises InvalidRequest if the name is invalid or in use."""
+        name = self.check_new(name)
         secret = secrets.token_urlsafe(32)
         # A random id: a later key of this name must not inherit sessions or conversations.
         key = Key(
@@ -155,32 +169,27 @@ class Keyring:
             revocable=True,
         )
         with self._editing() as keys:
-            if any(other.name == name for other in self.listing()):
-                raise InvalidRequest(
-                    f"A key named {name} already exists.",
-                    remedy=f"Choose another name, or revoke it: muster key revoke {name}",
-                )
-            if len(keys) >= MAX_KEYS:
-                raise InvalidRequest(
-                    f"The limit of {MAX_KEYS} keys is reached.", remedy="Revoke unused keys."
-                )
+            self.check_new(name)  # again, under the lock
             keys[digest_of(secret)] = key
         return NewKey(**key.model_dump(), key=secret)
 
     def revoke(self, name: str) -> Key:
         """Delete a named key. Raises UnknownKey, or InvalidRequest for one from the settings."""
+        with self._editing() as keys:
+            return keys.pop(self.revocable(name))
+
+    def revocable(self, name: str) -> str:
+        """The digest of a named key. Raises the same errors as `revoke`."""
         name = name.strip().lower()
-        is_named = any(key.name == name for key in self._named().values())
-        if not is_named and any(key.name == name for key in self._configured.values()):
+        for digest, key in self._named().items():
+            if key.name == name:
+                return digest
+        if any(key.name == name for key in self._configured.values()):
             raise InvalidRequest(
                 f"The key {name} is defined in the settings.",
                 remedy="Remove its digest from MUSTER_AGENT_KEYS and restart the agent.",
             )
-        with self._editing() as keys:
-            for digest, key in keys.items():
-                if key.name == name:
-                    return keys.pop(digest)
-            raise UnknownKey(f"There is no key {name[:60]!r}.", remedy="See: muster key list")
+        raise UnknownKey(f"There is no key {name[:60]!r}.", remedy="See: muster key list")
 
     def _by_digest(self) -> dict[str, Key]:
         return self._configured | self._named()

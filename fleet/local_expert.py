@@ -118,6 +118,15 @@ def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOf
     A running server notices within a second, and serves the old model until the new one is ready.
     Raises InvalidRequest for an unknown model name.
     """
+    found = find_offer(name, offers)
+    path = choice_path(home)
+    path.parent.mkdir(parents=True, exist_ok=True)
+    atomic_write(path, f"{found.name if found else ''}\n")
+    return found
+
+
+def find_offer(name: str, offers: Sequence[ModelOffer]) -> ModelOffer | None:
+    """The model with this name or title; None for `auto`. Raises InvalidRequest. Pure."""
     wanted = name.strip().lower()
     plain = _plain(wanted)
     found = next((o for o in offers if plain in {_plain(o.name), _plain(o.title)}), None)
@@ -127,9 +136,6 @@ def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOf
             f"There is no model {name!r}.",
             remedy=f"Did you mean {near[0]}?" if near else "List all models: ./muster model list",
         )
-    path = choice_path(home)
-    path.parent.mkdir(parents=True, exist_ok=True)
-    atomic_write(path, f"{found.name if found else ''}\n")
     return found
 
 

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from agent_app.errors import UnknownSnapshot
@@ -12,6 +13,9 @@ from agent_app.memory.snapshots import Snapshots
 from agent_app.models import Caller, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.tools.model import THIS_MACHINE, Arguments, Tool, takes, titled
+from agent_app.tools.own_host import examine, submit
+from catalogue.requests import title
+from catalogue.subjects import own_host
 from clients.muster_api import MusterApi
 from fleet.keys import Keyring
 from fleet.messages import localized, translate
@@ -49,7 +53,15 @@ class AdministrationTools:
                 "delete_snapshot", "Delete a saved state.", _NAMED, self._delete, self._existing
             ),
             _change("set_debug", "Turn debug mode on or off.", switch, self._set_debug),
-            _change("revoke_key", "Revoke an API key.", _NAMED, self._revoke),
+            Tool(
+                "revoke_key",
+                "Revoke an API key.",
+                _NAMED,
+                self._revoke,
+                lambda _: own_host.revoke_key.risk,
+                titled=partial(title, own_host.revoke_key),
+                settle=self._revocable,
+            ),
             _change("test_notifications", "Send a test notification.", takes({}), self._notify),
             _change("rename_machine", "Rename a machine.", renaming, self._rename, self._with_id),
         ]
@@ -92,8 +104,11 @@ class AdministrationTools:
         lines = [f"- {key.name} ({key.role})" for key in keys]
         return _result("admin-keys", caller, *lines, count=len(lines))
 
+    async def _revocable(self, given: Arguments) -> Arguments:
+        return (await examine(self.settings, own_host.revoke_key, **given)).exact
+
     async def _revoke(self, given: Arguments, caller: Caller) -> ToolResult:
-        key = await asyncio.to_thread(Keyring(self.settings).revoke, given["name"])
+        key = await submit(self.settings, own_host.revoke_key, **given)
         return _result("admin-revoked", caller, name=key.name)
 
     async def _notify(self, _: Arguments, caller: Caller) -> ToolResult:
@@ -118,9 +133,9 @@ def _change(
     run: Callable[[Arguments, Caller], Awaitable[ToolResult]],
     settle: Callable[[Arguments], Awaitable[Arguments]] | None = None,
 ) -> Tool:
-    title = titled(f"admin-title-{name}")
+    worded = titled(f"admin-title-{name}")
     return Tool(
-        name, description, parameters, run, lambda _: Risk.WRITE, titled=title, settle=settle
+        name, description, parameters, run, lambda _: Risk.WRITE, titled=worded, settle=settle
     )
 
 

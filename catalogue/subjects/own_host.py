@@ -1,50 +1,63 @@
 """Keys, certificates, models, boot files and runs on Muster's own host.
 
-Much of their work belongs to layers above the catalogue. The command or route then looks up the
-subject, and passes the work in as a function.
+Where the work belongs to a layer above the catalogue, the command or route passes it in as a
+function.
 """
 # ruff: noqa: PLC0415, ARG001 - slow imports; some parameters are only for the title
 
 from collections.abc import Callable
+from contextlib import closing
 from functools import partial
-from typing import Annotated, Any, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-from catalogue.operation import Change, StateSteps
+from catalogue.operation import Change, HostSteps, StateSteps, refusal
 from catalogue.own_state import adapted, line
 from catalogue.parameters import Arg
-from catalogue.state import State
+from catalogue.state import Host, State
 from fleet.messages import Text
+
+if TYPE_CHECKING:
+    from clients.prefect.client import Prefect
 
 Name = Annotated[str, line("What it applies to.")]
 Work = Annotated[Callable[[], Any], Arg("Makes the change.", internal=True, schema={})]
+Found = Annotated[Any, Arg("What the entrance has looked up.", internal=True, schema={})]
 local = partial(adapted, is_local=True)
 
 
-def _steps(preview: Text, work: Callable[[], Any]) -> StateSteps:
+def _steps(preview: Text, work: Callable[[], Any]) -> HostSteps:
     actor = yield Change(preview)
     actor.value = work()
     return actor.result("Muster", "state-changed")
 
 
+def _prefect(host: Host) -> "closing[Prefect]":
+    from clients.prefect.client import Prefect
+
+    return closing(Prefect(host.settings))
+
+
 @local("key new", needs_registry=False)
 def create_key(
-    state: State,
+    host: Host,
     name: Name,
     role: Annotated[Literal["models", "viewer", "operator"], Arg("Its role.")],
-) -> StateSteps:
+    by: Found = "command line",
+) -> HostSteps:
     """Create a key for the agent."""
     from fleet.keys import Keyring, KeyRole
 
-    create = partial(Keyring(state.settings).create, name, KeyRole(role), by="command line")
-    return _steps(Text("state-plan-key"), create)
+    (keys := Keyring(host.settings)).check_new(name)
+    return _steps(Text("state-plan-key"), partial(keys.create, name, KeyRole(role), by=by))
 
 
 @local("key revoke", needs_registry=False)
-def revoke_key(state: State, name: Name) -> StateSteps:
+def revoke_key(host: Host, name: Name) -> HostSteps:
     """Revoke a key of the agent."""
     from fleet.keys import Keyring
 
-    return _steps(Text("state-plan-revoke-key"), partial(Keyring(state.settings).revoke, name))
+    (keys := Keyring(host.settings)).revocable(name)
+    return _steps(Text("state-plan-revoke-key"), partial(keys.revoke, name))
 
 
 @local("ca issue", needs_registry=False)
@@ -54,9 +67,16 @@ def issue_certificate(state: State, name: Name, work: Work) -> StateSteps:
 
 
 @local("expert use", needs_registry=False)
-def use_language_model(state: State, name: Name, work: Work) -> StateSteps:
+def use_language_model(host: Host, model: Name, offers: Found = None) -> HostSteps:
     """Choose the model that this host serves."""
-    return _steps(Text("state-plan-use-model"), work)
+    from fleet.local_expert import choose_model, find_offer
+
+    if host.settings.local_expert_model != "auto":
+        raise refusal("local-model-fixed")
+    if offers is not None:  # the agent has none before the model server has started
+        find_offer(model, offers)
+    choose = partial(choose_model, host.settings.home, model, offers or ())
+    return _steps(Text("state-plan-use-model"), choose)
 
 
 @local("expert add", needs_registry=False)
@@ -66,21 +86,30 @@ def add_language_model(state: State, name: Name, work: Work) -> StateSteps:
 
 
 @local("schedule cancel", needs_registry=False)
-def cancel_schedule(state: State, name: Name, work: Work) -> StateSteps:
+def cancel_schedule(host: Host, schedule: Found, name: Name = "") -> HostSteps:
     """Cancel a schedule."""
-    return _steps(Text("state-plan-cancel-schedule"), work)
+    with _prefect(host) as prefect:
+        cancel = partial(prefect.cancel_schedule, schedule)
+        return (yield from _steps(Text("state-plan-cancel-schedule"), cancel))
 
 
 @local("runs retry", asks=True)
-def retry_run(state: State, name: Name, work: Work) -> StateSteps:
-    """Let a failed or cancelled run continue."""
-    return _steps(Text("state-plan-retry"), work)
+def retry_run(host: Host, run: Name, name: Name = "", parameters: Found = None) -> HostSteps:
+    """Let a run that has ended continue, with `parameters` in place of its own."""
+    with _prefect(host) as prefect:
+        if not prefect.run(run).has_ended:
+            raise refusal("run-not-ended")
+        retry = partial(prefect.retry, run, parameters)
+        return (yield from _steps(Text("state-plan-retry"), retry))
 
 
 @local("runs cancel", asks=True)
-def cancel_run(state: State, name: Name, work: Work) -> StateSteps:
+def cancel_run(host: Host, run: Name, name: Name = "") -> HostSteps:
     """Cancel a run."""
-    return _steps(Text("state-plan-cancel"), work)
+    with _prefect(host) as prefect:
+        if prefect.run(run).has_ended:
+            raise refusal("run-has-ended")
+        return (yield from _steps(Text("state-plan-cancel"), partial(prefect.cancel, run)))
 
 
 @local("job retry")

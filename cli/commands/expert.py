@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -12,7 +11,6 @@ from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
 from cli.registry import settings, settings_for_machines
-from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from cli.output.progress import Reporter
@@ -154,18 +152,12 @@ def use(
     If `up` is running, it fetches the model and switches to it without losing a conversation.
     """
     from fleet.cluster.model_fit import gigabytes
-    from fleet.local_expert import choose_model, read_status
+    from fleet.local_expert import read_status
     from tasks.models.own_models import offers, wanted
 
     loaded = settings()
-    if loaded.local_expert_model != "auto":
-        raise InvalidRequest(
-            f"The setting MUSTER_LOCAL_EXPERT_MODEL already selects the model "
-            f"{loaded.local_expert_model}.",
-            remedy="Change that setting, or remove it and run this command again.",
-        )
-    work = partial(choose_model, loaded.home, name, offers(loaded))
-    change(own_host.use_language_model, {"name": name, "work": work}, plan, yes, as_json)
+    given = {"model": name, "offers": offers(loaded)}
+    change(own_host.use_language_model, given, plan, yes, as_json)
     choice = wanted(loaded)
     offer = next(offer for offer in offers(loaded) if offer.name == choice.model.name)
     if as_json:

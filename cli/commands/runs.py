@@ -145,8 +145,7 @@ def retry(
 def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
     """Cancel a run. What it has already changed stays."""
     with _opened(run) as (loaded, prefect, found):
-        _require(found, "waiting", "running")
-        given = {"name": _title(loaded, found), "work": partial(prefect.cancel, found.id)}
+        given = {"name": _title(loaded, found), "run": found.id}
         change(own_host.cancel_run, given, plan, yes, as_json)
         after = prefect.run(found.id)
         state = after.state_type.lower() if after.has_ended else "being cancelled"
@@ -185,7 +184,7 @@ def _resume(
     from cli.flow_run import follow
 
     earlier = len(prefect.logs(run.id))
-    given = {"name": _title(loaded, run), "work": partial(prefect.retry, run.id)}
+    given = {"name": _title(loaded, run), "run": run.id}
     change(own_host.retry_run, given, plan, yes, as_json)
     follow(loaded, prefect, run, partial(typer.echo, err=True), prints_results=False, skip=earlier)
     print_result(_facts(loaded, prefect.run(run.id)), "The run has completed.", as_json)

@@ -1,6 +1,5 @@
 """`./muster schedule`: the operations that were scheduled with `--when` or in the chat."""
 
-from functools import partial
 from typing import Annotated
 
 import typer
@@ -61,9 +60,6 @@ def cancel(
         raise typer.BadParameter("The id must not be empty.")
     with open_prefect(settings()) as prefect:
         schedule = find_schedule(prefect.schedules(), reference)
-        given = {
-            "name": schedule_text(schedule),
-            "work": partial(prefect.cancel_schedule, schedule),
-        }
-        change(own_host.cancel_schedule, given, plan, yes, as_json)
+    given = {"name": schedule_text(schedule), "schedule": schedule}
+    change(own_host.cancel_schedule, given, plan, yes, as_json)
     print_result(schedule, f"Cancelled: {given['name']}", as_json)

@@ -1,12 +1,15 @@
 """Tools that show and change the language model served by this host."""
 
 from collections.abc import Sequence
+from functools import partial
 
-from agent_app.errors import ToolFailed
-from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, titled, tool
-from fleet.errors import InvalidRequest
-from fleet.local_expert import LocalExpertStatus, ModelOffer, choose_model, read_status
+from agent_app.errors import ToolFailed, as_tool_refusal
+from agent_app.models import Caller, ToolResult
+from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.tools.own_host import examine, submit
+from catalogue.requests import title
+from catalogue.subjects import own_host
+from fleet.local_expert import LocalExpertStatus, ModelOffer, read_status
 from fleet.messages import localized, translate
 from fleet.settings import Settings
 
@@ -21,6 +24,7 @@ _MEGABYTE = 1e6
 
 def make_tools(settings: Settings) -> list[Tool]:
     """Build the local model tools. If this host serves no model, the tools report that."""
+    entry = own_host.use_language_model
 
     @tool()
     async def language_models(_: Arguments, caller: Caller) -> ToolResult:
@@ -31,16 +35,18 @@ def make_tools(settings: Settings) -> list[Tool]:
         ).strip()
         return ToolResult(ok=True, text=text, details="\n".join(map(_line, status.offers)))
 
-    @tool(takes({"model": _MODEL}, "model"), Risk.WRITE, titled=titled("local-model-title"))
+    async def settle(given: Arguments) -> Arguments:
+        status = read_status(settings.home)
+        with as_tool_refusal(ToolFailed):
+            return (await examine(settings, entry, **given, offers=status and status.offers)).exact
+
+    @tool(
+        takes({"model": _MODEL}, "model"), entry.risk, titled=partial(title, entry), settle=settle
+    )
     async def use_language_model(arguments: Arguments, caller: Caller) -> ToolResult:
         """Have this computer answer with another language model."""
-        status = _status(settings)
-        if settings.local_expert_model != "auto":
-            raise localized(ToolFailed, "local-model-fixed")
-        try:
-            chosen = choose_model(settings.home, arguments["model"], status.offers)
-        except InvalidRequest as error:
-            raise ToolFailed(str(error)) from error
+        with as_tool_refusal(ToolFailed):
+            chosen = await submit(settings, entry, **arguments, offers=_status(settings).offers)
         return ToolResult(ok=True, text=chosen_text(chosen, caller.language))
 
     return [language_models, use_language_model]

@@ -1,20 +1,23 @@
 """Tools that list and cancel scheduled operations."""
 
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.tools.own_host import submit
 from catalogue.entries import operation_of_tool, operations
 from catalogue.plans import PLAN_FLOW, Step, in_sequence
 from catalogue.requests import arguments_of, title
+from catalogue.subjects import own_host
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.models import Schedule
 from clients.prefect.schedules import find_schedule
 from fleet.messages import LANGUAGES, join_and, translate
 from fleet.schedules import describe_when
+from fleet.settings import Settings
 
 _MACHINE = {"type": "string", "description": "Only schedules that include this machine."}
 
 
-def make_tools(prefect: AsyncPrefect) -> list[Tool]:
+def make_tools(prefect: AsyncPrefect, settings: Settings) -> list[Tool]:
     """The tools `list_schedules` and `cancel_schedule`."""
 
     async def matching(given: Arguments) -> list[Schedule]:
@@ -46,14 +49,14 @@ def make_tools(prefect: AsyncPrefect) -> list[Tool]:
 
     @tool(
         takes({"schedule": {"type": "string", "description": "Its id."}, "machine": _MACHINE}),
-        Risk.WRITE,
+        own_host.cancel_schedule.risk,
         settle=settle,
         preview=preview,
     )
     async def cancel_schedule(given: Arguments, caller: Caller) -> ToolResult:
         """Cancel a scheduled operation, for all of its machines."""
         schedule = await find(given)
-        await prefect.cancel_schedule(schedule)
+        await submit(settings, own_host.cancel_schedule, schedule=schedule)
         text = translate("schedule-cancelled", caller.language, id=schedule.short_id)
         return ToolResult(ok=True, text=text, data={"schedule": schedule.id})
 

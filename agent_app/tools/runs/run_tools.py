@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import Any
 
 from agent_app.control_node import todo_entries
-from agent_app.errors import ToolFailed, ToolRefused
+from agent_app.errors import ToolFailed, ToolRefused, as_tool_refusal
 from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
@@ -16,6 +16,7 @@ from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
 from agent_app.tools.model import Arguments, ToolSet, takes, tool
+from agent_app.tools.own_host import examine, submit
 from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import LONGEST_LIMIT
@@ -26,6 +27,7 @@ from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.playbooks import EVERY_MACHINE
 from catalogue.requests import Request, acceptance, arguments_of, title
 from catalogue.schemas import ACCEPTANCE
+from catalogue.subjects import own_host
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED, reason_of
 from clients.prefect.models import (
@@ -110,6 +112,10 @@ class RunTools(ToolSet):
         settled: dict[str, Any] = {"run": run.id} | ({"machine": machines} if machines else {})
         if ended and run.has_ended:
             await self._require_retryable(run)
+        if ended is not None:
+            entry = own_host.retry_run if ended else own_host.cancel_run
+            with as_tool_refusal(ToolFailed):
+                await examine(self.settings, entry, run=run.id)
         if ended and self.plans and (left := await self._steps_left(run)):
             plan = await self.plans.settle({"steps": [*left.values()]})
             if self.plans.risk(plan) is Risk.DESTRUCTIVE:
@@ -237,30 +243,36 @@ class RunTools(ToolSet):
         )
 
     @tool(
-        _RETRY_PARAMETERS, Risk.WRITE, settle=partial(_settle, ended=True), preview=_preview_retry
+        _RETRY_PARAMETERS,
+        own_host.retry_run.risk,
+        settle=partial(_settle, ended=True),
+        preview=_preview_retry,
     )
     async def retry_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """Let a finished flow run run again."""
         run = await self.prefect.run(given["run"])
-        if not run.has_ended:
-            raise localized(ToolFailed, "run-not-ended")
         await self._require_retryable(run)
         # It accepts the losses that this approval named, and no longer those of the first.
         parameters = run.parameters | acceptance(given) if "action" in given else None
         if "steps" in given:
             numbers = await self._steps_left(run)
             parameters = accepting(run, dict(zip(numbers, given["steps"], strict=True)))
-        await self.prefect.retry(run.id, parameters)
+        with as_tool_refusal(ToolFailed):
+            await submit(self.settings, own_host.retry_run, run=run.id, parameters=parameters)
         await self.watcher.watch_for(caller, await self.prefect.run(run.id))
         return self._done(run, "run-retried", caller.language)
 
-    @tool(RUN_PARAMETERS, Risk.WRITE, settle=partial(_settle, ended=False), preview=_describe)
+    @tool(
+        RUN_PARAMETERS,
+        own_host.cancel_run.risk,
+        settle=partial(_settle, ended=False),
+        preview=_describe,
+    )
     async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """End a flow run that has not ended yet."""
         run = await self.prefect.run(given["run"])
-        if run.has_ended:
-            raise localized(ToolFailed, "run-has-ended")
-        await self.prefect.cancel(run.id)
+        with as_tool_refusal(ToolFailed):
+            await submit(self.settings, own_host.cancel_run, run=run.id)
         await self.watcher.watch_for(caller, run)
         return self._done(run, "run-cancelling", caller.language)
 

@@ -1,5 +1,6 @@
 """The audit log."""
 
+from collections.abc import Mapping
 from contextlib import AbstractContextManager
 from typing import Annotated
 
@@ -28,7 +29,9 @@ async def entries(
     return found
 
 
-def audited(request: Request, who: str, action: str, what: str) -> AbstractContextManager[None]:
+def audited(
+    request: Request, who: str, action: str, what: str | Mapping[str, str]
+) -> AbstractContextManager[None]:
     """Record the change that a route makes without a tool."""
     entrance = "api" if "authorization" in request.headers else "page"
     report = audit.Requester(who=who, entrance=entrance).asks(action, what)

@@ -1,12 +1,13 @@
 """Routes to list, create and revoke API keys."""
 
-import asyncio
-
 from fastapi import APIRouter, Request
 
+from agent_app.tools.own_host import submit
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseWeb
+from catalogue.requests import titles
+from catalogue.subjects import own_host
 from fleet.keys import Key, KeyRole, NewKey
 
 router = APIRouter(tags=["keys"])
@@ -28,8 +29,9 @@ async def keys(web: UseWeb) -> list[Key]:
 @router.post("/api/keys", status_code=201)
 async def create(wanted: KeyRequest, web: UseWeb, requester: Requester, request: Request) -> NewKey:
     """Create an API key. Only this response contains its secret."""
-    with audited(request, requester, "create_key", f"Create the {wanted.role} key {wanted.name}"):
-        key = await asyncio.to_thread(web.keys.create, wanted.name, wanted.role, by=requester)
+    entry, given = own_host.create_key, wanted.model_dump(mode="json")
+    with audited(request, requester, entry.tool, titles(entry, given)):
+        key = await submit(web.services.settings, entry, **given, by=requester)
     web.services.hub.publish("log", "", level="info", text=f"{requester} created {key.requester}.")
     web.feeds.refresh()
     return key
@@ -38,7 +40,8 @@ async def create(wanted: KeyRequest, web: UseWeb, requester: Requester, request:
 @router.delete("/api/keys/{name}", status_code=204)
 async def revoke(name: str, web: UseWeb, requester: Requester, request: Request) -> None:
     """Revoke an API key, with its browser sessions, sign-in links and WebSockets."""
-    with audited(request, requester, "revoke_key", f"Revoke the key {name}"):
-        key = await asyncio.to_thread(web.keys.revoke, name)
+    entry = own_host.revoke_key
+    with audited(request, requester, entry.tool, titles(entry, {"name": name})):
+        key = await submit(web.services.settings, entry, name=name)
     web.services.hub.publish("log", "", level="info", text=f"{requester} revoked {key.requester}.")
     web.feeds.refresh()

@@ -6,7 +6,6 @@ admin-title-set_debug =
         [1] Den Debug-Modus einschalten
        *[0] Den Debug-Modus ausschalten
     }
-admin-title-revoke_key = Den Schlüssel { $name } widerrufen
 admin-title-test_notifications = Eine Testnachricht senden
 admin-title-rename_machine = { $machine } in { $name } umbenennen
 operation-rename-machine = { admin-title-rename_machine }

@@ -43,4 +43,3 @@ local-model-serving = { $model } antwortet. { $why }
 local-model-cached = { $model } ist schon da und übernimmt gleich.
 local-model-fetching = { $model } wird geholt ({ $size } MB). Bis dahin antwortet das jetzige Modell.
 local-model-auto = Ab jetzt wählt Muster das Sprachmodell selbst.
-local-model-title = Mit dem Sprachmodell { $model } antworten

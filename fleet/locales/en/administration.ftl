@@ -6,7 +6,6 @@ admin-title-set_debug =
         [1] Turn debug mode on
        *[0] Turn debug mode off
     }
-admin-title-revoke_key = Revoke the key { $name }
 admin-title-test_notifications = Send a test notification
 admin-title-rename_machine = Rename { $machine } to { $name }
 operation-rename-machine = { admin-title-rename_machine }

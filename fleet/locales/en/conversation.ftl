@@ -43,4 +43,3 @@ local-model-serving = { $model } answers. { $why }
 local-model-cached = { $model } is here already and takes over in a moment.
 local-model-fetching = { $model } is being fetched ({ $size } MB). Until then the current model answers.
 local-model-auto = From now on Muster chooses the language model by itself.
-local-model-title = Answer with the language model { $model }

@@ -89,13 +89,22 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
     assert [new, old, old] == [run(f"import {file}"), run("rollback"), run("pin", "y\n")]
 
 
+def test_a_plan_has_the_refusals_of_the_change(settings):
+    for line, refusal in {
+        "key create a/b": "not a valid key name",
+        "key revoke nobody": "There is no key",
+        "model use nothing": "There is no model",
+    }.items():
+        done = CliRunner().invoke(app, f"{line} --plan", env=settings.to_environment())
+        assert refusal in str(done.exception)
+
+
 def test_a_refused_plan_is_no_failed_backup(settings):
     own_kit(settings).parent.mkdir(exist_ok=True)
     own_kit(settings).write_text("damaged")
-    before = status.read(settings.home)
     for line in ("backup create --plan", "backup check --plan"):
         assert 1 == CliRunner().invoke(app, line, env=settings.to_environment()).exit_code
-    assert before == status.read(settings.home)
+    assert {} == status.read(settings.home).failures
 
 
 def test_keys_and_settings_neither_create_the_registry_nor_need_it(settings):

@@ -25,15 +25,13 @@ ENTRIES = all_operations().values()
 EXCEPTIONS = {
     "They create, start or replace the registry, which entries need.": """
         muster init, muster up, muster restore, muster control-node install""",
-    "Ansible by hand is the owner's way around Muster.": "muster ansible",
+    "Ansible by hand is the owner's way around Muster. Audited.": "muster ansible",
     "For development, on machines of its own.": "muster lab *, muster test, muster bench",
     "They only write a cache, or the file or stick that the caller names.": """
         muster expert fetch, muster memory embeddings, muster assets export, muster stick""",
     "The agent's own data, which no other process has. Audited.": """
         save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, forget,
         * /api/state/*, * /api/memory*, PUT /api/debug""",
-    "The API, which is the agent's way to their entries, refuses these. Audited.": """
-        revoke_key, * /api/keys*, retry_run, cancel_run, cancel_schedule, use_language_model""",
     "It hands out a secret after an audited approval.": """
         download_recovery_kit, POST /api/recovery-kit/{}, POST /api/v1/backups/recovery-kit""",
     "Signing in with a key that exists.": """
@@ -80,8 +78,14 @@ def only_reads(found):
         return False
 
 
+def submits(function):
+    function = getattr(function, "func", function)
+    return "submit" in getattr(getattr(function, "__code__", None), "co_names", ())
+
+
 def tools_outside(tools):
-    known = {each.tool for each in ENTRIES if not each.is_local}
+    submitting = {each.name for each in tools if submits(each.run)}
+    known = {each.tool for each in ENTRIES if not each.is_local or each.tool in submitting}
     known |= {each.tool for each in facts().values()}
     return [each.name for each in tools if each.name not in known and not only_reads(each)]
 
@@ -90,7 +94,7 @@ def routes_outside(routes):
     for route in routes:
         if included := getattr(route, "original_router", None):
             yield from routes_outside(included.routes)
-        elif "submit" not in getattr(getattr(route.endpoint, "__code__", None), "co_names", ()):
+        elif not submits(route.endpoint):
             yield from released.routes([route])
 
 

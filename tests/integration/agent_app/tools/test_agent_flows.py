@@ -311,10 +311,8 @@ def test_a_run_is_cancelled_after_asking(stage, tmp_path):
         if state == "CANCELLING":
             await asyncio.to_thread(stage.set_state, run_id, "CANCELLED")
         await made.hears("on lab-2 was cancelled")
-        approval = await made.room.asked("cancel_run", {"run": run_id})
-        await made.room.approval_queue.approve(approval.id, by="local")
-        done = await made.room.state(approval.id, State.DONE)
-        assert "has ended already" in (done.result or "")
+        with pytest.raises(ToolFailed, match="has ended already"):
+            await made.room.gate.call("cancel_run", {"run": run_id}, ME)
 
     doing(tmp_path, stage, work)
 

@@ -101,7 +101,8 @@ LONGEST = (
     "test_understanding",
     "test_backup_and_restore",
     "test_agent_page",
-    "test_agent_turns",
+    "test_voice_calls",
+    "test_stored_schedule",
     "test_role_common",
     "test_schemathesis",
     "test_boot_property",
@@ -256,6 +257,15 @@ def forget_settings(patch: pytest.MonkeyPatch) -> None:
         if name.startswith(("MUSTER_", "PREFECT_")) and name != "MUSTER_CACHE_DIR":
             patch.delenv(name)
     patch.setenv("MUSTER_CONFIG", os.devnull)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _shared_agent_data() -> None:
+    """Only if a test has imported the agent, which takes seconds."""
+    if "agent_app.conversation.meaning_model" in sys.modules:
+        from tests.support.agent_caches import share_compiled_data  # noqa: PLC0415
+
+        share_compiled_data()
 
 
 @pytest.fixture(autouse=True)

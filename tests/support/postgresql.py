@@ -29,6 +29,7 @@ class Server:
         """Start it; it takes connections when this returns."""
         options = (
             f"-p {self.port} -c listen_addresses=127.0.0.1 -c unix_socket_directories={self.folder}"
+            " -c fsync=off"  # only a crash of the host would lose data
         )
         self._control("-o", options, "-l", str(self.folder / "log"), "start")
 
@@ -39,7 +40,8 @@ class Server:
     def make(self) -> None:
         """Make the cluster."""
         program = str(self.programs / "initdb")
-        _run([*self.as_postgres, program, "-D", self._data, "-A", "trust", "-U", "muster"])
+        options = ("-A", "trust", "-U", "muster", "--no-sync")
+        _run([*self.as_postgres, program, "-D", self._data, *options])
 
     @property
     def _data(self) -> str:

@@ -17,14 +17,13 @@ from hassil.expression import (
 )
 
 from agent_app.intents.formats import Action
-from agent_app.intents.language import ACTIONS, FOLDER, WILDCARDS, Language, load
+from agent_app.intents.language import ACTIONS, FOLDER, WILDCARDS, Language
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.results import Match
 from fleet.errors import SetupFailed
-from tests.support.agent_matcher import MATCHER
+from tests.support.agent_matcher import ACTION_TABLE, LANGUAGES, MATCHER
 
 MACHINES = ("lab-1", "node-3")
-ACTION_TABLE, LANGUAGES = load()
 SLOT_WORDS = {
     "until": "2 days",
     "machine": "lab 1",

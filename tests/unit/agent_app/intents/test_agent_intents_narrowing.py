@@ -9,19 +9,20 @@ from hassil import SlotList, TextSlotList, recognize_all
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agent_app.intents.language import SLOTS, WILDCARDS, Language, load
+from agent_app.intents.language import SLOTS, WILDCARDS, Language
 from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import tokenize
+from tests.support.agent_matcher import ACTION_TABLE
+from tests.support.agent_matcher import LANGUAGES as COMPILED
 
 TABLE = yaml.safe_load(
     Path(__file__).with_name("agent_intents_sentences.yaml").read_text(encoding="utf-8")
 )
 SENTENCES = [s for row in TABLE["matches"] for s in row["sentences"]] + TABLE["never"]
-ACTIONS, COMPILED = load()
 LANGUAGES = {language.code: (language, Narrowing(language.intents)) for language in COMPILED}
 LISTS: dict[str, SlotList] = {
     name: TextSlotList.from_strings(["lab-1", "node 3", "3", "base", "site"], name=name)
-    for name in (SLOTS - WILDCARDS).union(*(action.typed for action in ACTIONS.values()))
+    for name in (SLOTS - WILDCARDS).union(*(action.typed for action in ACTION_TABLE.values()))
 }
 WORDS = sorted({word for sentence in SENTENCES for word in sentence.split()})
 

@@ -9,7 +9,7 @@ import socket
 import sys
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, ExitStack
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -294,17 +294,53 @@ def postgresql_server() -> Iterator[str]:
         yield server.url()
 
 
-@pytest.fixture
-def postgresql_url(postgresql_server: str) -> Iterator[str]:
-    """The URL of an empty database of one test's own."""
+@contextmanager
+def _new_database(server: str, template: str = "template1") -> Iterator[str]:
     name = f"test_{uuid.uuid4().hex}"
-    admin = create_engine(f"{postgresql_server}/postgres", isolation_level="AUTOCOMMIT")
+    admin = create_engine(f"{server}/postgres", isolation_level="AUTOCOMMIT")
     with admin.connect() as connection:
-        connection.execute(text(f"CREATE DATABASE {name}"))
-    yield f"{postgresql_server}/{name}"
+        connection.execute(text(f"CREATE DATABASE {name} TEMPLATE {template}"))
+    yield f"{server}/{name}"
     with admin.connect() as connection:
         connection.execute(text(f"DROP DATABASE {name} WITH (FORCE)"))
     admin.dispose()
+
+
+@pytest.fixture
+def postgresql_url(postgresql_server: str) -> Iterator[str]:
+    """The URL of an empty database of one test's own."""
+    with _new_database(postgresql_server) as url:
+        yield url
+
+
+@pytest.fixture(scope="session")
+def postgresql_template(postgresql_server: str) -> Iterator[str]:
+    """The name of a migrated database. Copying it is quicker than migrating for each test."""
+    with _new_database(postgresql_server) as url:
+        open_registry(url).close()
+        yield url.rpartition("/")[2]
+
+
+@pytest.fixture
+def migrated_postgresql_url(postgresql_server: str, postgresql_template: str) -> Iterator[str]:
+    with _new_database(postgresql_server, postgresql_template) as url:
+        yield url
+
+
+@pytest.fixture(scope="session")
+def sqlite_template(tmp_path_factory: pytest.TempPathFactory) -> bytes:
+    """The content of a migrated database."""
+    path = tmp_path_factory.mktemp("template") / "registry.db"
+    open_registry(f"sqlite:///{path}").close()
+    return path.read_bytes()
+
+
+@pytest.fixture
+def migrated_sqlite_url(sqlite_url: str, sqlite_template: bytes) -> str:
+    """`sqlite_url` with an empty registry, unless another fixture has made one there."""
+    if not (path := Path(sqlite_url.removeprefix("sqlite:///"))).exists():
+        path.write_bytes(sqlite_template)
+    return sqlite_url
 
 
 @pytest.fixture
@@ -324,4 +360,4 @@ def make_registry() -> Iterator[Callable[[str], Registry]]:
 @pytest.fixture(params=["sqlite", "postgresql"])
 def registry(request: pytest.FixtureRequest, make_registry: Callable[[str], Registry]) -> Registry:
     """An empty registry, once on SQLite and once on PostgreSQL."""
-    return make_registry(request.getfixturevalue(f"{request.param}_url"))
+    return make_registry(request.getfixturevalue(f"migrated_{request.param}_url"))

@@ -164,11 +164,11 @@ def api(serve_api: Callable[..., Api], registry: Registry, settings: Settings) -
 def sqlite_api(
     serve_api: Callable[..., Api],
     make_registry: Callable[[str], Registry],
-    sqlite_url: str,
+    migrated_sqlite_url: str,
     settings: Settings,
 ) -> Api:
     """The API over an empty registry on SQLite."""
-    return serve_api(make_registry(sqlite_url), settings)
+    return serve_api(make_registry(migrated_sqlite_url), settings)
 
 
 def _write_operator_key(settings: Settings) -> None:

@@ -5,7 +5,6 @@ from collections.abc import Mapping, Sequence
 from catalogue.operation import Cluster
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import on_jobs
-from fleet.cluster import job_secrets
 from fleet.cluster.deployments import Plan
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
@@ -26,8 +25,6 @@ def review(settings: Settings, known: Sequence[Machine], file: JobFile) -> tuple
 
     def work(jobs: Jobs) -> tuple[JobFile, Plan]:
         resolved = jobs.resolve(file)
-        job = jobs.parse(resolved)
-        secrets = job_secrets.read(settings.home, job.name).then(jobs.secrets(resolved))
-        return resolved, jobs.plan(job, secrets.hider())
+        return resolved, jobs.planned(resolved)
 
     return on_jobs(settings, known, work)

@@ -22,7 +22,7 @@ from clients.cluster.nomad_responses import (
 from clients.errors import NotFound, ServiceUnreachable
 from fleet.cluster import placement_failures
 from fleet.cluster.deployments import Deployment, Plan
-from fleet.cluster.job_secrets import Hide, Secrets, differences, disguised
+from fleet.cluster.job_secrets import Secrets, differences, disguised
 from fleet.configuration import job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
@@ -142,13 +142,16 @@ class Jobs(JobQueries):
 
     def planned(self, file: JobFile | str) -> Plan:
         """Return the changes that deploying a job file would make."""
-        return self.plan(self.parse(file))
+        file = self.resolve(JobFile(text=file) if isinstance(file, str) else file)
+        return self.plan(self.parse(file), self.secrets(file))
 
-    def plan(self, job: Job, hide: Hide | None = None) -> Plan:
+    def plan(self, job: Job, secrets: Secrets | None = None) -> Plan:
         """Plan a job: its changes and its placement failures. Raises InvalidRequest.
 
-        With `hide`, which masks its secrets, the plan also has a diff of all its values.
+        Its texts show neither these `secrets` nor those of the job's deployed versions.
         """
+        earlier = self._history.secrets(job.name) if self._history else Secrets()
+        hide = earlier.then(secrets or Secrets()).hider()
         found = self._ask(job.body, "plan", method="post", body={"Job": job.body, "Diff": True})
         updates = (found.get("Annotations") or {}).get("DesiredTGUpdates") or {}
         failed, warnings = (
@@ -164,28 +167,26 @@ class Jobs(JobQueries):
             causes = []
         listed = tuple(changes(found.get("Diff") or {}))
         stops = any(each["Stop"] for each in updates.values())
-        plan = Plan(
-            job=job.name,
-            ends=(job.name,) if stops and not any(map(_placed, updates.values())) else (),
-            index=found["JobModifyIndex"],
-            changes=listed or tuple(unlisted_changes(job.body, self._ask(job.body), job.name)),
-            warnings=(*job.warnings, *warnings),
-            obstacles=placement_failures.sentences(causes),
-            causes=tuple(causes),
-        )
-        if hide is None:
-            return plan
+        changed = listed or unlisted_changes(job.body, self._ask(job.body), job.name)
+        shown = tuple(map(hide, changed))
         counts = {
             word: sum(each[key] for each in updates.values()) for key, word in _UPDATES.items()
         }
-        details = {
-            "diff": tuple(diff_lines(found["Diff"], hide)) if listed else plan.changes,
-            "warnings": tuple(map(hide, plan.warnings)),
-            "obstacles": tuple(map(hide, plan.obstacles)),
-            "updates": {word: count for word, count in counts.items() if count},
-            "volumes": volumes_of(job.body),
-        }
-        return plan.model_copy(update=details)
+        return Plan(
+            job=job.name,
+            ends=(job.name,) if stops and not any(map(_placed, updates.values())) else (),
+            index=found["JobModifyIndex"],
+            changes=shown,
+            warnings=tuple(map(hide, (*job.warnings, *warnings))),
+            obstacles=tuple(map(hide, placement_failures.sentences(causes))),
+            causes=tuple(
+                each.model_copy(update={k: hide(v) for k, v in each if isinstance(v, str)})
+                for each in causes
+            ),
+            diff=tuple(diff_lines(found["Diff"], hide)) if listed else shown,
+            updates={word: count for word, count in counts.items() if count},
+            volumes=volumes_of(job.body),
+        )
 
     def register(self, job: Job, plan: Plan, *, again: bool = False) -> str | None:
         """Register the job, and return the id of its version's deployment, if it has one.

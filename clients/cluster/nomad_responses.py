@@ -9,6 +9,8 @@ from typing import Any
 from fleet.cluster import placement_failures
 from fleet.cluster.deployments import Allocation, Capacity, Deployment
 from fleet.cluster.placement_failures import Cause, Holder, Host, Needs
+from fleet.configuration.job_variables import is_secret_name
+from fleet.redaction import MASK
 from fleet.remote_text import sanitize
 
 ALIVE = ("pending", "running", "unknown")
@@ -283,6 +285,8 @@ def _edited(field: Mapping[str, Any]) -> tuple[str, str]:
 
 def _readable(name: str, value: str) -> str:
     """Format a value for display. Nomad reports durations in nanoseconds."""
+    if value and name.endswith("]") and is_secret_name(name[:-1]):
+        return MASK
     if name.endswith(_TIMES) and value.isdigit():
         return f"{int(value) / 1e9:g} s"
     return value or "–"

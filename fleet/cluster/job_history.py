@@ -63,6 +63,10 @@ class History:
         """Remove secrets from a job's output, also the values of jobs' secret variables."""
         return self._redact(job_secrets.hide_in_output(self._home, output))
 
+    def secrets(self, job: str) -> job_secrets.Secrets:
+        """The secrets of a job's deployed versions."""
+        return job_secrets.read(self._home, job)
+
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""
         return Record.from_file(self._path(job)) or Record(job=job)

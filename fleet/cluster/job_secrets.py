@@ -27,8 +27,6 @@ _ROTATED = str.maketrans("".join(_ALPHABETS) + "0", "".join(a[1:] + a[0] for a i
 _KEY_BODY = re.compile(r"PRIVATE KEY-----\n(.*?)-----END", re.DOTALL)
 # These only name a secret.
 _REFERENCE = re.compile(r'[^=]*=\s*("?\$\{(var|local)\.[\w-]+\}"?|(var|local)\.[\w-]+)[\s}]*')
-# Masking a password such as `postgres` here would only give it away.
-_IMAGE = re.compile(r'\s*image\s*=\s*"[\w./:@-]+"\s*')
 # NAME = "text" in HCL or JSON, or NAME=text in a template.
 _ASSIGNMENT = re.compile(
     r'(?<![\w-])([\w-]+)(?:"?\s*[=:]\s*"((?:[^"\\]|\\.)+)|=(?![{$=])([^\s"\\]+))'
@@ -134,7 +132,7 @@ def masked(source: str, hide: Hide, redact: Hide) -> str:
     hide_keys = Redactor(line.strip() for key in _KEY_BODY.findall(source) for line in key.split())
 
     def mask(number: int, line: str) -> str:
-        if _REFERENCE.fullmatch(line) or _IMAGE.fullmatch(line):
+        if _REFERENCE.fullmatch(line):
             return line
         names = (f"[redacted:{number}{f'.{n}' * (n > 1)}]" for n in count(1))
         hidden = _ASSIGNMENT.sub(_hide_by_name, redact(hide_keys(hide(line))))

@@ -15,6 +15,7 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.errors import Conflict, NotFound
+from fleet.cluster import job_secrets
 from fleet.cluster.job_history import History
 from fleet.configuration import job_files
 from fleet.errors import DeploymentFailed, InvalidRequest
@@ -410,3 +411,19 @@ def test_open_prints_the_web_port_and_mistyped_names_start_no_run(agent, jobs, t
         in muster(agent, tmp_path, "cluster", "open", "site", "--port", "x").stderr
     )
     assert "Did you mean site?" in muster(agent, tmp_path, "cluster", "stop", "siet").stderr
+
+
+def test_no_field_of_a_plan_shows_an_old_or_new_secret(jobs, tmp_path):
+    def version(secret):
+        rule = 'constraint {\nattribute = "${meta.pin}"\nvalue = var.token\n}'
+        env = f'env {{\nIMAGE = "hub/${{var.token}}"\nDB_PASSWORD = "{secret[::-1]}"\n}}'
+        text = 'variable "token" {}\n' + job("private", group=rule, task=env)
+        return job_files.JobFile(text=text, variables=f'token = "{secret}"\n')
+
+    deploy(jobs, version("walrus"), detach=True)
+    job_secrets.keep(tmp_path, "private", version("walrus").secrets())
+    plan = jobs.planned(version("badger"))
+    jobs.stop("private")
+    assert plan.causes
+    assert "hub/[redacted] → hub/[redacted]" in " ".join(plan.changes)
+    assert [] == [each for each in ("walrus", "badger", "surlaw", "regdab") if each in repr(plan)]

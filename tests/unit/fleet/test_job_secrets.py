@@ -52,7 +52,8 @@ def test_secrets_follow_their_lines_when_these_are_moved_copied_or_indented(seed
 @pytest.mark.parametrize(
     ("source", "shown"),
     [
-        ('image = "postgres:16"', 'image = "postgres:16"'),
+        ('image = "redis:16"', 'image = "redis:16"'),
+        ('image = "me:hunter22@hub/app:16"', 'image = "me:[redacted:1]@hub/app:16"'),
         ('url = "postgres://db-16/hunter22"', 'url = "[redacted:1]://db-16/[redacted:1.2]"'),
         ('APP_KEY = "abc" # 16', 'APP_KEY = "[redacted:1]" # 16'),
         ("DB_PWD=abc PORT=16", "DB_PWD=[redacted:1] PORT=16"),

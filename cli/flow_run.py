@@ -156,16 +156,19 @@ def follow(
     progress = Progress()
     text_of = shown if settings.verbose else progress
     lines = lines_until(prefect, lambda: run.id, has_ended, last_lines_seconds)
-    for line in islice(lines, skip, None):
-        if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
+    outcome = ""
+    try:
+        for line in islice(lines, skip, None):
+            if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
+                tell(text)
+        has_failed = current.state_type != "COMPLETED"
+        reason = reason_of(current.state.message if current.state else None, "see its log")
+        has_results = has_failed and prints_results and current.is_operation
+        results = read_results(prefect.artifacts(run.id)) if has_results else ()
+        outcome = " ".join([reason, *(f"{each.machine} {each.detail}" for each in results)])
+    finally:  # also after Ctrl-C, or when Prefect stops answering
+        for text in progress.failures_missing_from(outcome):
             tell(text)
-    has_failed = current.state_type != "COMPLETED"
-    reason = reason_of(current.state.message if current.state else None, "see its log")
-    has_results = has_failed and prints_results and current.is_operation
-    results = read_results(prefect.artifacts(run.id)) if has_results else ()
-    printed = " ".join(f"{each.machine} {each.detail}" for each in results)
-    for text in progress.failures_missing_from(f"{reason} {printed}"):
-        tell(text)
     if has_failed:
         reason = _FAILED_ON.sub(r"\1.", reason) if results else reason
         raise RunFailed(

@@ -78,3 +78,19 @@ def test_an_irreversible_run_is_not_simply_resumed(prefect, runs):
     prefect.set_state(run, "FAILED", "No server answers.")
     assert "needs a new preview" in str(runs(f"retry {run} -y").exception)
     assert "No recent run" in str(runs("show nonsense").exception)
+
+
+def test_a_failed_task_is_still_printed_after_ctrl_c(site, prefect):
+    run, told = create(prefect, "check-cluster"), []
+    prefect.log(run, "FAILED: lab-2: Copy it: No space left")
+    prefect.log(run, "Going on with lab-1")
+
+    def tell(text):
+        if "Going on" in text:
+            raise KeyboardInterrupt
+        told.append(text)
+
+    with closing(Prefect(site)) as client, pytest.raises(KeyboardInterrupt):
+        follow(site, client, client.run(run), tell)
+    prefect.set_state(run, "CANCELLED")
+    assert ["FAILED: lab-2: Copy it: No space left"] == [each.partition(" ")[2] for each in told]

@@ -21,7 +21,7 @@ from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.leave_cluster import leave_cluster
 from flows.steps.maintenance import ask_nomad
-from flows.steps.target import wait_until
+from tasks.machines.waiting import wait_until
 from tasks.nomad.deployment import await_change
 from tasks.retry import Log
 

@@ -36,7 +36,7 @@ from flows.runtime.step import run_step
 from flows.steps.expert_engines import read_supply
 from flows.steps.expert_jobs import Plan, serve
 from flows.steps.maintenance import ask_nomad
-from flows.steps.target import wait_until
+from tasks.machines.waiting import wait_until
 from tasks.models import model_files, own_models
 from tasks.models.model_files import Model
 from tasks.models.placement import Place, chosen_place, place

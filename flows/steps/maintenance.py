@@ -17,7 +17,8 @@ from fleet.operations import drains
 from fleet.operations.impact import busy_machines, healthy_instances
 from flows.runtime.runs import Run
 from flows.steps import unit_logs
-from flows.steps.target import Target, wait_until
+from flows.steps.target import Target
+from tasks.machines.waiting import wait_until
 
 T = TypeVar("T")
 

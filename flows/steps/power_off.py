@@ -7,8 +7,9 @@ from fleet.operations.models import MachineResult
 from fleet.operations.power import may_sleep
 from flows.steps.maintenance import ask_nomad, drained
 from flows.steps.rolling import begin_shutdown
-from flows.steps.target import Target, wait_until
+from flows.steps.target import Target
 from tasks.machines import systemd
+from tasks.machines.waiting import wait_until
 
 _OFF_SECONDS = 300.0
 

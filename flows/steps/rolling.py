@@ -13,8 +13,9 @@ from fleet.operations.models import MachineResult
 from fleet.operations.power import is_switched_off
 from flows.steps.maintenance import maintenance_lock, read_snapshot
 from flows.steps.operation import Action, Batch
-from flows.steps.target import Target, wait_until
+from flows.steps.target import Target
 from tasks.machines import systemd
+from tasks.machines.waiting import wait_until
 
 _CONTROL_NODE_DELAY = 60  # seconds for the run to finish first
 _BOOT_SECONDS = 900.0

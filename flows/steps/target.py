@@ -1,6 +1,5 @@
 """An operation's target machine, with the context that its steps need."""
 
-import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, TypeVar
@@ -8,15 +7,12 @@ from typing import Any, TypeVar
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import Shell
 from fleet.cluster.servers import LABEL
-from fleet.errors import DeadlineExceeded, MusterError
 from fleet.models import Machine
 from fleet.operations.models import MachineResult, Status
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
 
 T = TypeVar("T")
-
-_POLL_SECONDS = 2.0
 
 
 @dataclass
@@ -85,21 +81,3 @@ class Target:
 
     def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult:
         return MachineResult(machine=self.name, status=status, outcome=outcome, **fields)
-
-
-def wait_until(check: Callable[[], T | None], seconds: float, problem: str, remedy: str) -> T:
-    """Poll until `check` returns something true, and return that. Raises DeadlineExceeded.
-
-    Errors count as "not yet": machines and servers that are starting fail in many ways.
-    """
-    deadline = time.monotonic() + seconds
-    while True:
-        cause = ""
-        try:
-            if found := check():
-                return found
-        except MusterError as error:
-            cause = f" {error.detail}"
-        if time.monotonic() > deadline:
-            raise DeadlineExceeded(f"{problem} after {seconds:.0f} s.{cause}", remedy=remedy)
-        time.sleep(_POLL_SECONDS)

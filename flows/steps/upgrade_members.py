@@ -17,7 +17,7 @@ from flows.steps import unit_logs
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.maintenance import wait_for_instances
 from flows.steps.perform import check
-from flows.steps.target import wait_until
+from tasks.machines.waiting import wait_until
 from tasks.retry import Log
 
 _ELECTION_SECONDS = 60.0

@@ -9,7 +9,7 @@ from fleet.operations.power import seems_powered, sleepers
 from flows.runtime.runs import Run
 from flows.steps.maintenance import wait_until_rejoined
 from flows.steps.operation import Batch
-from flows.steps.target import Target, wait_until
+from flows.steps.target import Target
 from tasks.machines import systemd, wake
 
 
@@ -54,18 +54,10 @@ def _switch_on(target: Target) -> None:
     settings, fleet = target.run.settings, target.run.records.fleet()
     command = settings.wake_command(target.name)
 
-    def send() -> None:
-        wake.send_magic_packets(settings, target.machine, fleet)
-
-    def is_awake() -> bool:
-        if not command:
-            send()  # a machine that is still shutting down ignores the first packets
-        return systemd.is_on(target.shell)
-
     if command:
         target.step("run its wake command", lambda: wake.run_wake_command(target.name, command))
     else:
-        target.step("send magic packet", send)
-    problem = f"{target.name} has not woken"
-    remedy = "Press its power button, and check its firmware's settings: docs/power.md"
-    target.step("wait for boot", lambda: wait_until(is_awake, wake.WAKE_SECONDS, problem, remedy))
+        target.step(
+            "send magic packet", lambda: wake.send_magic_packets(settings, target.machine, fleet)
+        )
+    target.step("wait for boot", lambda: wake.wait_until_on(target.shell, fleet))

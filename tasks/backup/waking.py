@@ -10,7 +10,7 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from clients.ssh.shell import Shell
 from fleet.backup.repository import keepers, repository_of
-from fleet.errors import BackupFailed, MusterError
+from fleet.errors import MusterError
 from fleet.models import Machine
 from fleet.operations.power import is_asleep, seems_powered
 from fleet.registry import health, machines
@@ -19,8 +19,6 @@ from fleet.settings import Settings
 from tasks.backup import work
 from tasks.backup.databases import databases_of
 from tasks.machines import systemd, wake
-
-_POLL_SECONDS = 2.0
 
 
 def wake_keepers(settings: Settings, step: work.Steps = work.quietly) -> None:
@@ -56,14 +54,10 @@ def _wake_all(settings: Settings, registry: Registry, step: work.Steps) -> None:
 def _wake(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> float:
     """Return how long the machine took."""
     began, shell = time.monotonic(), Shell(settings, machine)
-    command = settings.wake_command(machine.name)
-    # A wake command may cycle a smart plug, which would cut a running machine's power.
-    if command and not systemd.is_on(shell) and not seems_powered(machine):
-        wake.run_wake_command(machine.name, command)
-    while not systemd.is_on(shell):
-        if time.monotonic() - began > wake.WAKE_SECONDS:
-            raise BackupFailed(f"{machine.name} has not woken.")
-        if not command:
+    if not systemd.is_on(shell):
+        if not (command := settings.wake_command(machine.name)):
             wake.send_magic_packets(settings, machine, fleet)
-        time.sleep(_POLL_SECONDS)
+        elif not seems_powered(machine):  # the command may cut a running machine's power
+            wake.run_wake_command(machine.name, command)
+        wake.wait_until_on(shell, fleet)
     return time.monotonic() - began

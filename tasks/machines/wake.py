@@ -15,6 +15,8 @@ from fleet.host.namespaces import parse_namespace_bind, run_in_namespace
 from fleet.models import Machine
 from fleet.operations.power import magic_packet
 from fleet.settings import Settings
+from tasks.machines import systemd
+from tasks.machines.waiting import wait_until
 
 WAKE_SECONDS = 300.0
 _PORTS = (7, 9)
@@ -31,6 +33,20 @@ sender.connect((sys.argv[1], 9))
 for packet in sys.argv[2:]:
     sender.sendto(bytes.fromhex(packet), ("255.255.255.255", 9))
 """
+
+
+def wait_until_on(shell: Shell, fleet: Sequence[Machine]) -> None:
+    """Wait for a machine that was told to wake. Raises DeadlineExceeded."""
+    settings, machine = shell.settings, shell.machine
+
+    def is_on() -> bool:
+        # A machine that is still shutting down ignores the first packets.
+        if not settings.wake_command(machine.name):
+            send_magic_packets(settings, machine, fleet)
+        return systemd.is_on(shell)
+
+    remedy = "Press its power button, and check its firmware's settings: docs/power.md"
+    wait_until(is_on, WAKE_SECONDS, f"{machine.name} has not woken", remedy)
 
 
 def send_magic_packets(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> None:

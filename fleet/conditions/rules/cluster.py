@@ -23,6 +23,7 @@ _CHECK = Fix(tool="flow_check_cluster")
 _NEVER = timedelta(days=36_500).total_seconds()
 # After a partition, Nomad can take a minute longer than Consul to come back.
 _RECONNECT = timedelta(seconds=75)
+_GRACE = "grace_until"
 _NEXT_CHECK = timedelta(seconds=15)
 
 
@@ -96,7 +97,7 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                 yield Finding(
                     machine=member.name,
                     subject=program,
-                    values={"state": state, "verb": verb},
+                    values={"state": state, "verb": verb, **_grace(state, old, view)},
                     evidence="\n".join(failed_repairs(view, old, [member.name, "cluster"])),
                     causes=_agent_causes(member, program, view, old),
                     due=view.now + _RECONNECT if state == "cut_off" and old else None,
@@ -106,10 +107,20 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                 yield from kept(view, [old])
 
 
+def _grace(state: str, old: Finding | None, view: View) -> dict[str, float]:
+    """An agent that runs again needs time to connect. A later `due` would hide its open item."""
+    if state != "cut_off" or old is None:
+        return {}
+    is_back = old.values["state"] != state
+    end = (view.now + _RECONNECT).timestamp() if is_back else float(old.values.get(_GRACE, 0))
+    return {_GRACE: end} if end > view.now.timestamp() else {}
+
+
 def is_locked_out(finding: Finding) -> bool:
     """Whether a member's Nomad stays cut off, although there is a leader and its Consul works."""
     is_nomad = (finding.kind, finding.subject) == (agent_down.kind, NOMAD)
-    return is_nomad and finding.values["state"] == "cut_off" and not (finding.causes or finding.due)
+    may_return = finding.causes or finding.due or _GRACE in finding.values
+    return is_nomad and finding.values["state"] == "cut_off" and not may_return
 
 
 def _certificate(machine: str) -> str:

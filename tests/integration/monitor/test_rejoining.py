@@ -30,8 +30,18 @@ class FakePrefect:
         ([seen(d=CUT_OFF), seen()], 0),
         ([seen(d=CUT_OFF | {"consul": "cut_off"})] * 4, 0),
         ([seen(d=STOPPED)] * 4, 0),
+        ([*[seen(d=STOPPED)] * 3, *[seen(d=CUT_OFF)] * 2, seen()], 0),
+        ([*[seen(d={"nomad": "hangs"})] * 3, *[seen(d=CUT_OFF)] * 5], 1),
     ],
-    ids=["locked out", "twice", "returns by itself", "the network is down", "stopped by hand"],
+    ids=[
+        "locked out",
+        "twice",
+        "returns by itself",
+        "the network is down",
+        "stopped by hand",
+        "connects after its start",
+        "locked out after a hang",
+    ],
 )
 def test_a_locked_out_member_starts_one_repair(settings, make_registry, views, repairs):
     registry, prefect = make_registry(settings.registry_url), FakePrefect()

@@ -99,7 +99,10 @@ def status(as_json: AsJson = False) -> None:
             columns = ("machine", "part", "state")
             print_table(columns, [(m.name, m.part, m.state) for m in found.members])
             for program, version in credentials.versions(loaded).items():
-                typer.echo(upgrades.describe_version(program, version))
+                named, _, note = upgrades.describe_version(program, version).partition(": ")
+                typer.echo(named)
+                if note:
+                    typer.echo(note, err=True)
     if not (is_formed and found.is_healthy):
         raise typer.Exit(1)
 

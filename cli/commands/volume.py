@@ -62,7 +62,7 @@ def list_volumes(
         none = f"{volume} has no backup yet: muster backup create"
     else:
         found = _overview(loaded)
-        columns = ("name", "machine", "path", "state", "size", "saved_at", "verified_at")
+        columns = ("name", "machine", "path", "state", "saved_at", "size", "verified_at")
         none = "There are no volumes. Create one: muster volume add NAME MACHINE"
     if as_json:
         print_json(found)
@@ -209,7 +209,8 @@ def _preview(plan: "Placing") -> str:
         return f"The jobs that use {before} stop, and start again with its files in {where}."
     return (
         f"The jobs that use {before} stop, and start again with the backup of "
-        f"{plan.backup.time.astimezone():%F %R} in {where}. They will not see later changes there."
+        f"{plan.backup.time.astimezone():%F %R} in {where}. They will not see later changes"
+        f"{' there' if plan.only else ''}."
     )
 
 

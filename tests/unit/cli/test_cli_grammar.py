@@ -116,6 +116,13 @@ def test_job_list_keeps_its_output_and_points_onward(tmp_path):
     assert "muster job status" in done.stderr
 
 
+def test_volume_list_keeps_its_released_columns_first(tmp_path, monkeypatch):
+    row = dict.fromkeys(["name", "machine", "path", "state", "size", "saved_at", "verified_at"])
+    monkeypatch.setattr("cli.commands.volume._overview", lambda _: [row])
+    done = CliRunner().invoke(make_app("volume"), "volume list", env={"MUSTER_HOME": str(tmp_path)})
+    assert " ".join(done.stdout.lower().split()).startswith("name machine path state last backup")
+
+
 def test_completion_offers_commands_options_and_machines(tmp_path):
     home = {"MUSTER_HOME": str(tmp_path / "home")}
 

@@ -36,7 +36,9 @@ Generated from `--help`. To update it: `{UPDATE}`.
 These older commands exit with 0 if you answer no: `{"`, `".join(sorted(DECLINED_WITH_ZERO))}`."""
 ALIASES = "\n".join(
     [
-        "## Older spellings\n\nThey keep working, with the same standard output.\n",
+        "## Older spellings\n\nThey keep working, with the same standard output, except that "
+        "hints use the new spellings, questions go to standard error, and tables and JSON may "
+        "gain columns and fields.\n",
         "| older | now |\n|---|---|",
         *(f"| `{old}` | `{new}` |" for old, new in sorted(RENAMED.items())),
         *(f"| `{old}` | {note} |" for old, note in SUPERSEDED.items()),

@@ -4,7 +4,7 @@ import socket
 
 from fastapi import APIRouter
 
-from fleet.backup import repository, status
+from fleet.backup import overview
 from fleet.first_steps import Progress, progress_of
 from fleet.host import control_node
 from fleet.host.addresses import own_addresses
@@ -24,10 +24,10 @@ def show_first_steps(services: Use) -> Progress:
         ready = machines.once_ready(session)
     # A control node's address may have changed since it was registered.
     name = {socket.gethostname()} if control_node.addresses() else set()
-    has_backup = repository.is_configured(settings) and bool(status.read(settings.home).saved_at)
+    backups = overview.read(settings, overview.Listing())
     return progress_of(
         ready,
         own_addresses() | name,
         has_notifications=bool(settings.notify_urls),
-        has_backup=has_backup,
+        has_backup=bool(backups.backup.succeeded_at and backups.kit_downloaded_at),
     )

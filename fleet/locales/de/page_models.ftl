@@ -10,7 +10,7 @@ page-first_model-detail = Wähle ein Sprachmodell für einen Rechner des Cluster
 page-first_notifications = Benachrichtigungen einrichten
 page-first_notifications-detail = Du bekommst eine Nachricht, wenn etwas zu tun ist.
 page-first_backup = Eine Sicherung einrichten
-page-first_backup-detail = Bewahre eine Kopie von Musters Daten und Schlüsseln woanders auf.
+page-first_backup-detail = Bewahre eine Kopie von Musters Daten und Schlüsseln woanders auf und lade ihr Notfallpaket herunter.
 
 page-action_serve-model = Modell starten
 page-action_stop-model = Modell stoppen

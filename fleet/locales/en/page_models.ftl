@@ -10,7 +10,7 @@ page-first_model-detail = Choose a language model for a machine of the cluster.
 page-first_notifications = Set up notifications
 page-first_notifications-detail = Get a message when something needs you.
 page-first_backup = Set up a backup
-page-first_backup-detail = Keep a copy of Muster's data and keys elsewhere.
+page-first_backup-detail = Keep a copy of Muster's data and keys elsewhere, and download its recovery kit.
 
 page-action_serve-model = Start model
 page-action_stop-model = Stop model

@@ -107,6 +107,14 @@ def test_only_the_homes_own_key_gets_the_kit(home: Settings, api: TestClient) ->
     assert overview.read(moved, Listing()).kit_downloaded_at is None
 
 
+def test_the_first_step_needs_a_backup_and_its_kit(home: Settings, api: TestClient) -> None:
+    create_cheap_repository(home.home.parent / "repository")
+    save(home)
+    assert not api.get("/api/v1/first-steps").json()["has_backup"]
+    api.post(KIT, json={"by": "me"})
+    assert api.get("/api/v1/first-steps").json()["has_backup"]
+
+
 def test_a_dismissed_failure_counts_until_a_success(home: Settings) -> None:
     at = datetime.now(UTC)
     entry = todo.Entry(at, "backup-home", "-", "back up", "It is full.", "run", 1, "", "")

@@ -18,7 +18,7 @@ from lab.control_node import MODELS_FOLDER
 from lab.wheels import WHEELS
 from tests.support.control_node import NAME, Node, boot, laboratory
 from tests.support.laboratory import inside
-from tests.support.mission_control import press, save_setting, submit, visit
+from tests.support.mission_control import approve, press, save_setting, submit, visit
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 _CLONE = "/root/muster"
@@ -162,6 +162,10 @@ def test_the_owner_takes_the_first_steps_on_the_page(node: Node) -> None:
         visit(page, "settings/backup")
         press(page, "Use a folder or server")
         submit(page, "Folder or REST server", "/var/cache/muster/second-disk")
+        visit(page, "backups")
+        with page.expect_download():
+            press(page, "Download recovery kit")
+            approve(page)
         visit(page, "")
         expect(steps).to_contain_text("2 of 5")
 

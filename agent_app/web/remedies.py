@@ -10,6 +10,17 @@ from fleet.messages import has_message, translate
 from fleet.models import Frozen
 
 _SSH_OUTPUT = re.compile(r"(over SSH(?: at \S+)?|via ssh): .*", re.DOTALL)
+# Their buttons only begin the remedy, or depend on the part of Muster that is broken.
+_MAY_NEED_A_TERMINAL = frozenset(
+    {
+        "pool_paused",
+        "prefect_down",
+        "registry_failing",
+        "thread_stopped",
+        "unknown",
+        "worker_stopped",
+    }
+)
 
 
 class RemedyCall(Frozen):
@@ -41,14 +52,18 @@ class Remedies(Frozen):
     restores: bool
 
 
-def remedies_of(condition: Condition, language: str) -> Remedies:
-    """A kind with neither a fix nor buttons keeps its remedy, as instructions."""
-    buttons = _buttons(condition, language)
+def remedies_of(condition: Condition, language: str, control_node: str = "") -> Remedies:
+    """A kind with neither a fix nor buttons keeps its remedy, as instructions.
+
+    `control_node` is the machine on which systemd runs Muster, if there is one.
+    """
+    buttons = _buttons(condition, language, control_node)
+    is_enough = (buttons or condition.fix) and condition.kind not in _MAY_NEED_A_TERMINAL
     key = f"condition-{condition.kind.replace('_', '-')}-advice"
     return Remedies(
         advice=translate(key, language) if has_message(key) else "",
         buttons=buttons,
-        instructions="" if buttons or condition.fix else condition.remedy,
+        instructions="" if is_enough else condition.remedy,
         restores=condition.kind in {"volume_shrunk", "volume_incomplete"}
         or "muster volume restore" in condition.remedy,
     )
@@ -59,8 +74,10 @@ def without_ssh_output(text: str) -> str:
     return _SSH_OUTPUT.sub(r"\1.", text)
 
 
-def _buttons(condition: Condition, language: str) -> Sequence[RemedyCall | RemedyLink]:
-    machine, subject = condition.machine or "", condition.subject
+def _buttons(
+    condition: Condition, language: str, control_node: str
+) -> Sequence[RemedyCall | RemedyLink]:
+    machine, subject = condition.machine or control_node, condition.subject
 
     def call(name: str, tool: str, *asked: str, **arguments: object) -> RemedyCall:
         label = translate(f"remedy-{name}", language)
@@ -134,6 +151,27 @@ def _buttons(condition: Condition, language: str) -> Sequence[RemedyCall | Remed
         "notification_failing heartbeat_failing": [
             view("notifications", "settings", "notifications")
         ],
+        "volume_backup_same_machine": [view("move-backups", "settings", "backup")],
+        "pool_paused": [view("activity", "activity")],
     }
+    if control_node:
+        api_log = tab("journal", unit="muster-api")
+        table |= {
+            "backup_timer_failed": [
+                tab("journal", unit="muster-backup"),
+                command("back-up", "systemctl", "start", "--no-block", "muster-backup"),
+            ],
+            "certificate_expiring:https": [
+                command("renew", "systemctl", "start", "muster-certificate")
+            ],
+            "thread_stopped unknown": [
+                api_log,
+                call("restart-api", "restart_service", machine=machine, service="muster-api"),
+            ],
+            "registry_failing": [api_log, view("space", "machines", machine, "look-up")],
+            # A restart is a run, which needs both.
+            "prefect_down": [tab("journal", unit="muster-prefect")],
+            "worker_stopped": [tab("journal", unit="muster-worker")],
+        }
     names = {condition.kind, f"{condition.kind}:{subject}"}
     return next((found for kinds, found in table.items() if names.intersection(kinds.split())), ())

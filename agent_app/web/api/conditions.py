@@ -1,6 +1,8 @@
 """What needs the owner. The tools `dismiss`, `mute` and `unmute` change it."""
 
 import asyncio
+import socket
+from contextlib import suppress
 from typing import Annotated
 
 from fastapi import APIRouter, Query
@@ -11,6 +13,8 @@ from agent_app.web.api.todo import TodoEntry, described
 from agent_app.web.context import Use
 from agent_app.web.remedies import Remedies, remedies_of, without_ssh_output
 from fleet.conditions.model import Condition, Mute
+from fleet.errors import MusterError
+from fleet.host import control_node
 from fleet.models import Frozen
 
 router = APIRouter(tags=["status"])
@@ -48,6 +52,10 @@ async def conditions(
     )
     listed = [failed[c.id] for c in (*status.attention, *status.muted) if c.id in failed]
     entries = {each.request: each for each in await described(services, listed)}
+    own = ""
+    if any(not each.machine for each in status.attention) and control_node.addresses():
+        with suppress(MusterError):  # a control node need not be one of its own machines
+            own = (await services.on_main(services.api.machine(socket.gethostname()))).name
 
     def shown(condition: Condition) -> ShownCondition:
         texts = {key: services.gate.redact(getattr(condition, key)) for key in ("text", "evidence")}
@@ -55,7 +63,7 @@ async def conditions(
             "concerns": sorted(concerned(condition)),
             "entry": entries.get(condition.id),
             "summary": without_ssh_output(texts["text"]),
-            "remedies": remedies_of(condition, language),
+            "remedies": remedies_of(condition, language, own),
         }
         return ShownCondition.model_validate(vars(condition) | texts | more)
 

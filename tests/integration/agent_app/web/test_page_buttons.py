@@ -189,7 +189,7 @@ def show_conditions(page: Page, *findings: Finding, language: str = "en") -> Non
         | {
             "summary": each.text,
             "concerns": [],
-            "remedies": remedies_of(each, language).model_dump(),
+            "remedies": remedies_of(each, language, "attic-3").model_dump(),
         }
         for each in conditions(findings, [], datetime.now(UTC), language)
     ]
@@ -226,6 +226,15 @@ def test_remedies_are_buttons_without_commands_or_raw_errors(open_page) -> None:
     expect(journal).to_have_attribute("href", f"#/machines/{on}/journal?unit=a%26b")
     press(page, "See what fills it")
     expect(page.get_by_label("Command, without a shell")).to_have_value("du -xh -d 2 '/a b'")
+
+
+def test_a_control_nodes_api_is_restarted_from_its_condition(page: Page) -> None:
+    stopped = Finding(kind="thread_stopped", subject="power", values={"logs": "journal"})
+    show_conditions(page, stopped)
+    expect(page.get_by_role("button", name="How to fix it")).to_be_visible()
+    take_screenshot(page, "views/own-remedies")
+    api = {"machine": "attic-3", "service": "muster-api"}
+    assert api == sent_by(page, "restart_service", "Restart Muster's API")
 
 
 def test_an_offline_machine_gets_a_new_address_or_planned_downtime(page: Page, site: Site) -> None:

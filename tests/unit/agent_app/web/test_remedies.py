@@ -14,11 +14,9 @@ TEXTS = "".join(each.read_text("utf-8") for each in (LOCALES / "en").glob("condi
 KINDS = {each.replace("-", "_") for each in re.findall(r"condition-(\S+)-remedy =", TEXTS)}
 # Their rules always name a fix. An approval has its card.
 FIXED = "approval boot_files_missing clock_wrong dpkg_interrupted wrong_vote"
-# Muster itself is broken or locked out, or the command needs root on its computer.
+# Muster is locked out, the page is down, or the remedy needs a shell on Muster's own computer.
 NEED_A_TERMINAL = """
-    backup_restore_unfinished backup_timer_failed certificate_expiring home_disk_full page_down
-    pool_paused prefect_down registry_failing ssh_login_failing thread_stopped unknown
-    volume_backup_same_machine worker_stopped
+    backup_restore_unfinished certificate_expiring home_disk_full page_down ssh_login_failing
 """
 
 
@@ -31,17 +29,30 @@ def condition(kind: str, subject: str = "updates") -> Condition:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_only_the_listed_kinds_lack_buttons_and_no_advice_names_a_command(language: str) -> None:
-    found = {kind: remedies_of(condition(kind), language) for kind in KINDS}
-    lacking = {kind for kind, each in found.items() if each.instructions}
+    found = {kind: remedies_of(condition(kind), language, "control-1") for kind in KINDS}
+    lacking = {kind for kind, each in found.items() if not each.buttons}
+    assert all(found[kind].instructions for kind in lacking)
     assert {*FIXED.split(), *NEED_A_TERMINAL.split()} == lacking
     assert [] == [each.advice for each in found.values() if "muster " in each.advice]
 
 
 def test_every_button_calls_a_tool_that_exists() -> None:
-    buttons = [each for kind in KINDS for each in remedies_of(condition(kind), "en").buttons]
+    buttons = [
+        each for kind in KINDS for each in remedies_of(condition(kind), "en", "control-1").buttons
+    ]
     assert set() == {each.tool for each in buttons if isinstance(each, RemedyCall)} - {
         *tool_names()
     }
+
+
+def test_musters_own_services_have_buttons_only_on_a_control_node() -> None:
+    stopped = condition("thread_stopped").model_copy(update={"machine": None})
+    assert not remedies_of(stopped, "en").buttons
+    found = remedies_of(stopped, "en", "control-1")
+    journal, restart = (each.model_dump() for each in found.buttons)
+    assert ("machines", "control-1", "journal") == journal["path"]
+    assert {"machine": "control-1", "service": "muster-api"} == restart["arguments"]
+    assert found.instructions
 
 
 def test_a_mount_point_stays_one_argument() -> None:

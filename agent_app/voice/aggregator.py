@@ -161,6 +161,7 @@ class UtteranceAggregator(FrameProcessor):
             is_sentence = len(text.split()) >= _MIN_BARGE_IN_WORDS or bool(text and self._pending)
             is_command = turn_rules.is_interrupting_command(text, found)
             is_deliberate = is_command or (is_sentence and not self._client_echoes)
+            repeats_bot = repeats_bot or turn_rules.repeats_command(found, spoken, find)
             is_barge_in = is_deliberate and not repeats_bot
             self._false_barge_ins = 0 if is_barge_in else self._false_barge_ins + 1
             return is_barge_in

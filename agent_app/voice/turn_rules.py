@@ -50,6 +50,17 @@ def split_commands(text: str, find: FindIntent) -> list[str]:
     return [head, *continuations]
 
 
+def repeats_command(found: Match | Ambiguity | None, spoken: str, find: FindIntent) -> bool:
+    """Whether the agent has just read back a command for the same tool.
+
+    The recogniser prefers commands: a clipped echo of "Configure lab 1" became "Provision lab-2".
+    """
+    if not (isinstance(found, Match) and found.tool):
+        return False
+    own = map(find, re.split(r"(?<=[.?!])\s+", spoken))
+    return any(isinstance(each, Match) and each.tool == found.tool for each in own)
+
+
 def is_echo(transcript: str, spoken: str) -> bool:
     """Whether a transcript repeats part of what the agent has just said."""
     heard, said = (" ".join(re.findall(r"\w+", text.casefold())) for text in (transcript, spoken))

@@ -34,6 +34,12 @@ def test_misheard_echo_is_told_from_a_reply() -> None:
     assert heard[:2] == [text for text in heard if turn_rules.is_echo(text, question)]
 
 
+def test_an_echo_may_be_recognised_as_another_wording_of_the_command() -> None:
+    question = "Configure lab 1. Is that what you want?"
+    heard = ["Provision lab-2.", "No.", "Status of lab-2.", "Restart lab-1."]
+    assert heard[:1] == [t for t in heard if turn_rules.repeats_command(find(t), question, find)]
+
+
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_ending_of_the_question_means_yes(language: str) -> None:
     words = translate("call-read-back", language, what="Configure lab-1").rstrip("?").split()

@@ -9,6 +9,7 @@ from fleet.configuration.choices import zone_named
 from fleet.errors import ConfigurationFailed
 from fleet.messages import Text
 
+_DATE = ["date", "+%Z %z"]
 Zone = Annotated[
     str,
     Arg("A time zone, or its city.", "Europe/Berlin", r"[\w /+-]{1,60}", lookup=zone_named),
@@ -25,11 +26,16 @@ def set_timezone(shell: Shell, zone: Zone) -> Steps:
     plan = "timezone-kept" if before == name else "timezone-plan"
     actor = yield Change(Text(plan, old=before, new=name))
     actor.remember("common_timezone", name)
+    if before != name:
+        actor.apply("timezone")
+    shown, wanted = shell.output(_DATE).strip(), shell.output(["env", f"TZ={name}", *_DATE]).strip()
+    if shown != wanted or _current(shell) != name:
+        raise ConfigurationFailed(
+            f"The time zone is not {name} ({wanted}): `date` says {shown}.",
+            remedy="Check /etc/localtime, and remove any TZ from /etc/environment.",
+        )
     if before == name:
         return actor.result("timezone-unchanged", detail=name)
-    actor.apply("timezone")
-    if _current(shell) != name:
-        raise ConfigurationFailed(f"/etc/localtime does not link to {name} afterwards.")
     undo = None if before == "?" else {"zone": before}
     return actor.result("timezone-set", detail=name, undo=undo)
 

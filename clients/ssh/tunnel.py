@@ -76,10 +76,14 @@ async def _opened(
     process = await asyncio.create_subprocess_exec(
         *command, stdin=DEVNULL, stdout=PIPE, stderr=PIPE
     )
+    is_open = False
     try:
         await _until_open(process, settings, machine)
+        is_open = True
         yield process
     finally:
+        if not is_open and process.returncode is None:
+            _stop_proxies(process.pid)
         await _end(process)
 
 
@@ -151,6 +155,14 @@ async def _end(process: asyncio.subprocess.Process) -> None:
         if ended.done():
             return
     ended.cancel()  # ssh is dead, and only its proxy keeps a pipe open
+
+
+def _stop_proxies(pid: int) -> None:
+    """While ssh still connects, its ProxyCommand would outlive it and keep its pipes open."""
+    with suppress(psutil.Error):
+        for child in psutil.Process(pid).children(recursive=True):
+            with suppress(psutil.Error):
+                child.terminate()
 
 
 async def _until_open(

@@ -23,3 +23,20 @@ def test_ssh_is_killed_only_if_it_misses_sigterm(monkeypatch, tmp_path, trap, en
         return await process.wait()
 
     assert -ended_by == asyncio.run(open_and_close())
+
+
+def test_a_proxy_that_still_connects_ends_with_ssh(monkeypatch, tmp_path):
+    """It shares ssh's standard error, so the pipe would stay open."""
+    fake_ssh = ["sh", "-c", "sleep 60 > /dev/null & echo connecting; exec sleep 60"]
+    started = []
+
+    async def time_out(process, *_):
+        started.append(process)
+        await process.stdout.readline()
+        raise TimeoutError
+
+    monkeypatch.setattr(tunnel, "_command", lambda *_: fake_ssh)
+    monkeypatch.setattr(tunnel, "_until_open", time_out)
+    with pytest.raises(TimeoutError):
+        asyncio.run(tunnel.tunnel(Settings(home=tmp_path), None).__aenter__())
+    assert started[0].stderr.at_eof()

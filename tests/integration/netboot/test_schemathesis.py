@@ -23,6 +23,11 @@ negative_data_rejection.expected-statuses = [400, 401, 403, 404, 405, 409, 413, 
 
 [parameters]
 {parameters}
+
+# A machine that exists need not have a screen that Muster can capture.
+[[operations]]
+include-path-regex = "/screen$"
+checks.ensure_resource_availability.enabled = false
 """
 
 

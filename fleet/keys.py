@@ -21,6 +21,7 @@ from pydantic import ValidationError
 
 from fleet.errors import InvalidRequest, MusterError, SetupFailed
 from fleet.host.atomic_files import atomic_write
+from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -185,11 +186,8 @@ class Keyring:
             if key.name == name:
                 return digest
         if any(key.name == name for key in self._configured.values()):
-            raise InvalidRequest(
-                f"The key {name} is defined in the settings.",
-                remedy="Remove its digest from MUSTER_AGENT_KEYS and restart the agent.",
-            )
-        raise UnknownKey(f"There is no key {name[:60]!r}.", remedy="See: muster key list")
+            raise localized(InvalidRequest, "change-configured-key", name=name)
+        raise localized(UnknownKey, "change-unknown-key", name=name[:60])
 
     def _by_digest(self) -> dict[str, Key]:
         return self._configured | self._named()

@@ -6,6 +6,10 @@ change-needs-force-remedy =
     }
 change-wrong-name = Nichts wurde gestartet: Das lässt sich nicht rückgängig machen und wurde nicht bestätigt.
 change-wrong-name-remedy = Tippe zur Bestätigung genau „{ $name }“.
+change-unknown-key = Es gibt keinen Schlüssel „{ $name }“.
+change-unknown-key-remedy = Siehe: muster key list
+change-configured-key = Der Schlüssel { $name } steht in den Einstellungen.
+change-configured-key-remedy = Entferne seinen Hashwert aus MUSTER_AGENT_KEYS und starte den Agenten neu.
 change-outdated = Nichts wurde geändert, weil die Vorschau veraltet ist.
 change-outdated-remedy = Frage noch einmal, um eine neue zu sehen.
 change-only-now = Das lässt sich nicht für später planen.

@@ -56,8 +56,9 @@ def site(sqlite_api, sqlite_url, prefect, tmp_path):
         time_zone="Asia/Tokyo",
         agent_policy=tmp_path / "policy.yaml",
     )
-    settings.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
-    settings.operator_key_file.write_text(OPERATOR_KEY)
+    for key_file in (settings.operator_key_file, sqlite_api.settings.operator_key_file):
+        key_file.parent.mkdir(parents=True, exist_ok=True)
+        key_file.write_text(OPERATOR_KEY)
     before = {run["id"] for run in prefect.runs()}
     yield settings
     for run_id in {run["id"] for run in prefect.runs() if not run["auto_scheduled"]} - before:

@@ -16,9 +16,10 @@ SHARDS = {
     ),
     "backups": ("e2e/test_volume*.py", "e2e/test_backup_*.py"),
     "boot": ("e2e/test_pc_boot.py", "integration/tasks/test_assets_build.py"),
-    "cluster": ("e2e/test_cluster_up.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),
+    "cluster": ("e2e/test_cluster_up.py",),
     "conditions": ("e2e/test_fault_drill.py", "e2e/test_machine_offline.py"),
     "control-node": ("integration/roles/test_control_node.py", "e2e/test_control_laboratory.py"),
+    "daily": ("e2e/test_daily_operations.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),
     "databases": ("e2e/test_live_databases.py",),
     "flows": (
         "integration/flows/test_flow*.py",
@@ -27,19 +28,21 @@ SHARDS = {
         "integration/cli/test_up.py",
         "e2e/test_chaos.py",
     ),
-    "install": ("integration/roles/test_control_node_*.py",),
+    "install": ("integration/roles/test_control_node_install.py",),
     "kernel": ("e2e/kernel/test_*.py",),
-    "operations": ("e2e/test_cluster_operations.py", "e2e/test_daily_operations.py"),
+    "members": (
+        "integration/flows/test_cluster.py",
+        "integration/roles/test_job_environment.py",
+        "integration/roles/test_model_peers.py",
+    ),
+    "operations": ("e2e/test_cluster_operations.py",),
     "page": (
         "e2e/page/test_*.py",
         "e2e/test_mission_control_lab.py",
         "e2e/test_retry_in_browser.py",
     ),
-    "recovery": (
-        "integration/flows/test_cluster*.py",
-        "integration/roles/test_job_environment.py",
-        "integration/roles/test_model_peers.py",
-    ),
+    "recovery": ("integration/flows/test_cluster_recovery.py",),
+    "restore": ("integration/roles/test_control_node_restore.py",),
     "roles": ("integration/roles/test_role_*.py", "e2e/test_add_machine_in_use.py"),
 }
 

@@ -135,7 +135,9 @@ def test_an_api_key_can_change_only_musters_own_state(alone, sqlite_api):
             assert {403} == {post(sqlite_api, path).status_code for path in paths}, each.tool
 
 
-def test_an_agent_with_another_key_changes_groups_by_a_flow(site):  # noqa: F811
+def test_an_agent_with_another_key_changes_groups_by_a_flow(site, sqlite_api):  # noqa: F811
+    sqlite_api.settings.operator_key_file.unlink()
+
     async def scene(stage):
         given = {"machine": "lab-1", "group": "attic"}
         return await stage.services.gate.call("add_to_group", given, CLICK)

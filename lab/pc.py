@@ -35,7 +35,16 @@ from lab.processes import (
     wait_until,
 )
 from lab.pxe import leased_address, reserve
-from lab.qemu import PROGRAM, SECURE_OVMF, DiskSpec, Firmware, PcSpec, find_ovmf, qemu_command
+from lab.qemu import (
+    CLEARED_MIB,
+    PROGRAM,
+    SECURE_OVMF,
+    DiskSpec,
+    Firmware,
+    PcSpec,
+    find_ovmf,
+    qemu_command,
+)
 from lab.store import lab_lock, machine_folder, machine_lock
 
 MEMORY_MIB = 1024
@@ -232,8 +241,11 @@ def _start(settings: Settings, record: PcRecord, clock: datetime | None) -> None
         network.up(names, lab_subnet(settings))
         tap = network.attach_tap(names, record.number)
     spec = make_spec(settings, record, tap, clock)
-    if record.firmware == "uefi" and not spec.firmware_variables.exists():
-        shutil.copyfile(_ovmf(record)[1], spec.firmware_variables)
+    if record.firmware == "uefi":
+        with spec.zeros.open("wb") as zeros:
+            zeros.truncate(CLEARED_MIB * 1024**2)
+        if not spec.firmware_variables.exists():
+            shutil.copyfile(_ovmf(record)[1], spec.firmware_variables)
     try:
         _run_qemu(names, spec)
     except BaseException:

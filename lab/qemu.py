@@ -17,6 +17,11 @@ PROGRAM = "qemu-system-x86_64"
 OLD_CPU = "core2duo"
 """A 2006 CPU model: 64-bit, without later instruction set extensions."""
 
+CLEARED_MIB = 64
+"""How much of UEFI's memory an emulated PC clears at each reset."""
+# From this much memory on, q35 maps only 2 GiB of it below 4 GiB.
+_SPLIT_MIB, _LOW_MIB = 2816, 2048
+
 Accelerator = Literal["kvm", "tcg"]
 Bus = Literal["virtio", "sata"]
 Firmware = Literal["bios", "uefi"]
@@ -71,6 +76,11 @@ class PcSpec:
     @property
     def firmware_variables(self) -> Path:
         return self.folder / "firmware-vars.fd"
+
+    @property
+    def zeros(self) -> Path:
+        """A sparse file of `CLEARED_MIB`."""
+        return self.folder / "zeros"
 
 
 def qemu_command(spec: PcSpec) -> list[str]:
@@ -150,7 +160,19 @@ def _firmware(spec: PcSpec) -> list[str]:
         f"if=pflash,format=raw,unit=0,readonly=on,file={_value(spec.firmware_code)}",
         "-drive",
         f"if=pflash,format=raw,unit=1,file={_value(spec.firmware_variables)}",
+        *(_clear_at_reset(spec) if spec.accelerator == "tcg" else ()),
     ]
+
+
+def _clear_at_reset(spec: PcSpec) -> list[str]:
+    """Overwrite the top of the low memory, where OVMF has its stack.
+
+    QEMU keeps translated code across a reset, and writes to a page with such code are slow. With
+    its stack there, OVMF on a busy host never gets out of its timer interrupt.
+    """
+    top = spec.memory_mib if spec.memory_mib < _SPLIT_MIB else _LOW_MIB
+    start = (top - CLEARED_MIB) * 1024**2
+    return ["-device", f"loader,force-raw=on,addr={start:#x},file={_value(spec.zeros)}"]
 
 
 def _network(spec: PcSpec) -> list[str]:

@@ -1,6 +1,7 @@
 """PCs of the laboratory: QEMU's command line, their records, the servers' configuration."""
 
 import re
+from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
@@ -65,6 +66,12 @@ def test_uefi_uses_its_own_network_driver_and_variables() -> None:
     assert "romfile=" in next(d for d in values_of(uefi, "-device") if "net-pci" in d)
     assert [True, False] == ["readonly=on" in d for d in values_of(uefi, "-drive") if "pfl" in d]
     assert not [drive for drive in values_of(bios, "-drive") if "pflash" in drive]
+
+
+@pytest.mark.parametrize(("memory", "start"), [(1024, "0x3c000000"), (4096, "0x7c000000")])
+def test_emulated_uefi_clears_the_top_of_low_memory_at_a_reset(memory: int, start: str) -> None:
+    devices = values_of(qemu_command(replace(spec("uefi"), memory_mib=memory)), "-device")
+    assert f"loader,force-raw=on,addr={start},file=/home/a,,b/lab/pc/zeros" in devices
 
 
 def test_a_comma_in_a_path_stays_a_part_of_it() -> None:

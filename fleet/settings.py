@@ -40,6 +40,7 @@ from fleet.configuration.sections.agent import AgentSettings
 from fleet.configuration.sections.backups import BackupSettings
 from fleet.configuration.sections.field_types import CommaSeparated
 from fleet.configuration.sections.health import HealthSettings
+from fleet.configuration.sections.https import HttpsSettings
 from fleet.configuration.sections.installation import InstallationSettings
 from fleet.configuration.sections.machines import MachineSettings
 from fleet.configuration.sections.servers import ServerSettings
@@ -57,6 +58,7 @@ _SOURCES = "MUSTER_MARK_SOURCES"
 class Settings(  # pyright: ignore[reportIncompatibleVariableOverride] - model_config is set below
     Places,
     BaseSettings,
+    HttpsSettings,
     AgentSettings,
     InstallationSettings,
     BackupSettings,

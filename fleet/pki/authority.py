@@ -9,13 +9,14 @@ the server at its first call home.
 import contextlib
 import ipaddress
 import socket
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from urllib.parse import urlsplit
 
 from cryptography import x509
+from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
@@ -56,6 +57,14 @@ class Authority:
     @property
     def key(self) -> Path:
         return self.folder / "ca.key"
+
+    @property
+    def browser_certificate(self) -> Path:
+        return self.folder / "browser-ca.crt"
+
+    @property
+    def cross_certificate(self) -> Path:
+        return self.folder / "browser-cross.crt"
 
     @property
     def server_certificate(self) -> Path:
@@ -110,17 +119,24 @@ def ensure(
     machines trust it.
     """
     pair = pair or authority.server
+    with locked(authority):
+        if not authority.certificate.exists():
+            _make_authority(authority)
+        if not is_due(_facts_or_none(authority, pair), names, now):
+            return False
+        pair.certificate.parent.mkdir(mode=0o700, exist_ok=True)
+        _issue(authority, pair, names, now)
+        return True
+
+
+@contextlib.contextmanager
+def locked(authority: Authority) -> Iterator[None]:
+    """Exclude other processes from the CA's folder. Raises SetupFailed for any OSError."""
     try:
         authority.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         lock = authority.folder / ".lock"
         with locks.hold(lock, what="the certificate authority", timeout=_LOCK_SECONDS):
-            if not authority.certificate.exists():
-                _make_authority(authority)
-            if not is_due(_facts_or_none(pair), names, now):
-                return False
-            pair.certificate.parent.mkdir(mode=0o700, exist_ok=True)
-            _issue(authority, pair, names, now)
-            return True
+            yield
     except OSError as error:
         raise SetupFailed(
             f"The certificate authority in {authority.folder} cannot be written: "
@@ -136,7 +152,7 @@ def is_due(facts: CertificateFacts | None, names: Sequence[str], now: datetime) 
 
 def read_facts(path: Path) -> CertificateFacts:
     """Read a certificate file's metadata. Raises SetupFailed if it is missing or invalid."""
-    certificate = _load(path)
+    certificate = load_certificate(path)
     digest = certificate.fingerprint(hashes.SHA256()).hex().upper()
     pairs = [digest[at : at + 2] for at in range(0, len(digest), 2)]
     return CertificateFacts(_names(certificate), certificate.not_valid_after_utc, ":".join(pairs))
@@ -150,21 +166,21 @@ def _make_authority(authority: Authority) -> None:
         atomic_write(authority.key, _key_pem(ec.generate_private_key(ec.SECP256R1())), 0o600)
     key = _load_key(authority.key)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Muster authority")])
-    usage = _usage(key_cert_sign=True, crl_sign=True)
+    usage = key_usage(key_cert_sign=True, crl_sign=True)
     certificate = (
-        _builder(name, name, key.public_key(), AUTHORITY_ENDS)
+        certificate_builder(name, name, key.public_key(), AUTHORITY_ENDS)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
         .add_extension(usage, critical=True)
         .sign(key, hashes.SHA256())
     )
-    atomic_write(authority.certificate, _pem(certificate), 0o644)
+    atomic_write(authority.certificate, as_pem(certificate), 0o644)
 
 
 def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime) -> None:
     """Create a key and its certificate. A crash in between leaves a mismatched pair, which is
     detected later.
     """
-    issuer = _load(authority.certificate)
+    issuer = load_certificate(authority.certificate)
     signer = _load_key(authority.key)
     if issuer.public_key() != signer.public_key():
         raise SetupFailed(
@@ -178,9 +194,9 @@ def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime
     uses = [ExtendedKeyUsageOID.SERVER_AUTH]
     uses += [ExtendedKeyUsageOID.CLIENT_AUTH] if pair.as_client else []
     certificate = (
-        _builder(subject, issuer.subject, key.public_key(), ends)
+        certificate_builder(subject, issuer.subject, key.public_key(), ends)
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
-        .add_extension(_usage(digital_signature=True), critical=True)
+        .add_extension(key_usage(digital_signature=True), critical=True)
         .add_extension(x509.ExtendedKeyUsage(uses), critical=False)
         .add_extension(
             x509.SubjectAlternativeName([_general_name(name) for name in names]), critical=False
@@ -189,10 +205,10 @@ def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime
         .sign(signer, hashes.SHA256())
     )
     atomic_write(pair.key, _key_pem(key), 0o600)
-    atomic_write(pair.certificate, _pem(certificate), 0o644)
+    atomic_write(pair.certificate, as_pem(certificate), 0o644)
 
 
-def _builder(
+def certificate_builder(
     subject: x509.Name, issuer: x509.Name, key: ec.EllipticCurvePublicKey, ends: datetime
 ) -> x509.CertificateBuilder:
     return (
@@ -207,7 +223,7 @@ def _builder(
     )
 
 
-def _usage(
+def key_usage(
     *, digital_signature: bool = False, key_cert_sign: bool = False, crl_sign: bool = False
 ) -> x509.KeyUsage:
     return x509.KeyUsage(
@@ -237,17 +253,19 @@ def _names(certificate: x509.Certificate) -> tuple[str, ...]:
     return tuple(str(name.value) for name in found)
 
 
-def _facts_or_none(pair: Pair) -> CertificateFacts | None:
+def _facts_or_none(authority: Authority, pair: Pair) -> CertificateFacts | None:
     if not pair.certificate.exists() or not pair.key.exists():
         return None
     try:
-        served = _load(pair.certificate).public_key()
+        certificate = load_certificate(pair.certificate)
+        certificate.verify_directly_issued_by(load_certificate(authority.certificate))
+        served = certificate.public_key()
         return read_facts(pair.certificate) if served == _load_key(pair.key).public_key() else None
-    except SetupFailed:
-        return None  # damaged, or half of a pair: it is reissued
+    except (SetupFailed, ValueError, InvalidSignature):
+        return None  # damaged, or from the CA that a restore replaced: it is reissued
 
 
-def _load(path: Path) -> x509.Certificate:
+def load_certificate(path: Path) -> x509.Certificate:
     try:
         return x509.load_pem_x509_certificate(path.read_bytes())
     except (OSError, ValueError) as error:
@@ -273,7 +291,7 @@ def _load_key(path: Path) -> ec.EllipticCurvePrivateKey:
     return key
 
 
-def _pem(certificate: x509.Certificate) -> bytes:
+def as_pem(certificate: x509.Certificate) -> bytes:
     return certificate.public_bytes(serialization.Encoding.PEM)
 
 

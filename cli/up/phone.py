@@ -5,6 +5,7 @@ import ssl
 from fleet.errors import SetupFailed
 from fleet.host.addresses import lan_address
 from fleet.host.listening import http_url
+from fleet.host.network_cards import read_cards
 from fleet.pki.authority import authority_of, phone_host, read_facts
 from fleet.settings import Settings
 
@@ -23,11 +24,14 @@ def open_to_phones(settings: Settings) -> Settings:
             remedy="Connect it to your Wi-Fi or router, or start without --phone.",
         )
     url = http_url(address, settings.agent_port)
-    update = {"agent_host": "0.0.0.0", "agent_public_url": url}  # noqa: S104 - what is asked for
-    # The copy still has cached properties with the old address.
+    update = {
+        "agent_host": "0.0.0.0",  # noqa: S104 - what is asked for
+        "agent_public_url": url,
+        "lan_addresses": tuple(f"{c.name}={address}" for c in read_cards() if c.address == address),
+    }
+    # The copy still has a cached property with the old address.
     opened = settings.model_copy(update=update)
-    for name in ("agent_url", "agent_page_url"):
-        vars(opened).pop(name, None)
+    vars(opened).pop("agent_url", None)
     return opened
 
 

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 from pydantic import SecretStr
 
 from fleet.configuration.file_names import as_saved
+from fleet.host.followed_addresses import present_url
 from fleet.host.listening import http_url, is_loopback
 
 
@@ -22,6 +23,7 @@ class Places:
         api_host: str
         api_port: int
         public_url: str | None
+        lan_addresses: tuple[str, ...]
         prefect_host: str
         prefect_port: int
         ssh_key_path: Path | None
@@ -91,10 +93,10 @@ class Places:
         """nginx's access log."""
         return self.nginx_log_path or self.logs_dir / "nginx-access.log"
 
-    @cached_property
+    @property
     def pxe_url(self) -> str:
         """Base URL of the PCs' boot routes, assets and mirror snapshot; no trailing slash."""
-        return (self.boot_url or self.api_url).rstrip("/")
+        return present_url(self.boot_url or self.api_url, self.lan_addresses).rstrip("/")
 
     @cached_property
     def agent_dir(self) -> Path:
@@ -116,20 +118,20 @@ class Places:
         """Base URL of the agent's page and API, without a trailing slash."""
         return http_url(self.agent_host, self.agent_port)
 
-    @cached_property
+    @property
     def agent_page_url(self) -> str:
         """The URL at which people open the agent's page, without a trailing slash."""
-        return (self.agent_public_url or self.agent_url).rstrip("/")
+        return present_url(self.agent_public_url or self.agent_url, self.lan_addresses).rstrip("/")
 
     @cached_property
     def own_api_url(self) -> str:
         """Base URL of the API for programs on this host, without a trailing slash."""
         return http_url(self.api_host, self.api_port)
 
-    @cached_property
+    @property
     def api_url(self) -> str:
         """Base URL of the API for machines and people, without a trailing slash."""
-        return (self.public_url or self.own_api_url).rstrip("/")
+        return present_url(self.public_url or self.own_api_url, self.lan_addresses).rstrip("/")
 
     @cached_property
     def prefect_url(self) -> str:

@@ -1,5 +1,6 @@
 """Settings for Muster's folders, its API and Prefect."""
 
+import re
 from pathlib import Path
 
 from pydantic import BaseModel, Field, SecretStr, field_validator
@@ -8,6 +9,14 @@ from fleet.configuration import values, web_addresses
 from fleet.configuration.product import PRODUCT as CHECKOUT
 from fleet.configuration.product import state_folder
 from fleet.configuration.sections.field_types import CommaSeparated, absolute
+from fleet.host import followed_addresses
+
+
+def _mdns_label(written: str) -> str:
+    label = written.lower().removesuffix(".local")
+    if not re.fullmatch(r"[a-z0-9]([a-z0-9-]{0,59}[a-z0-9])?", label):
+        raise ValueError("must be one word of letters, digits and hyphens, such as muster")
+    return label
 
 
 class ServerSettings(BaseModel, defer_build=True):
@@ -35,6 +44,11 @@ class ServerSettings(BaseModel, defer_build=True):
     lan_https_port: int = Field(default=8143, ge=1, le=65535)
     lan_http_port: int = Field(default=8180, ge=1, le=65535)
 
+    # Muster's own name and addresses
+    lan_addresses: CommaSeparated = ()
+    mdns: bool = True
+    mdns_name: str = "muster"
+
     # handing jobs to Prefect
     outbox_rate: float = Field(default=5.0, gt=0)
     reconcile_every: float = Field(default=20.0, gt=0)
@@ -50,8 +64,10 @@ class ServerSettings(BaseModel, defer_build=True):
     run_life: int = Field(default=365 * 86_400, ge=86_400)
 
     _server_words = field_validator(
-        "api_namespace_binds", "api_keys", "trusted_proxies", mode="before"
+        "api_namespace_binds", "api_keys", "trusted_proxies", "lan_addresses", mode="before"
     )(values.as_words)
+    _server_addresses = field_validator("lan_addresses")(followed_addresses.checked)
+    _server_label = field_validator("mdns_name")(_mdns_label)
     _server_digests = field_validator("api_keys")(values.digests)
     _server_hosts = field_validator("api_host", "prefect_host")(web_addresses.host)
     _server_urls = field_validator("public_url")(web_addresses.url)

@@ -45,7 +45,7 @@ async def app_address(
 def address_for(settings: Settings, page: str | None) -> AppAddress:
     """Choose the address, and look at its certificate. Only a configured address is contacted."""
     base = base_url(settings, page, lan_address() if _listens_everywhere(settings) else None)
-    is_configured = base == (settings.agent_public_url or "").rstrip("/")
+    is_configured = bool(settings.agent_public_url) and base == settings.agent_page_url
     return AppAddress(
         url=f"{base}/v1",
         is_local=_is_local(base),
@@ -54,14 +54,15 @@ def address_for(settings: Settings, page: str | None) -> AppAddress:
 
 
 def base_url(settings: Settings, page: str | None, own_address: str | None) -> str:
-    """The first address that other computers can use, else one for this computer. Pure.
+    """The first address that other computers can use, else one for this computer.
 
     The page's own address may be a tunnel's end, so the configured one comes first.
     """
     host = (own_address or "127.0.0.1") if _listens_everywhere(settings) else settings.agent_host
     direct = http_url(host, settings.agent_port)
-    known = [each.rstrip("/") for each in (settings.agent_public_url, page, direct) if each]
-    local = settings.agent_public_url or direct
+    public = settings.agent_public_url and settings.agent_page_url
+    known = [each.rstrip("/") for each in (public, page, direct) if each]
+    local = public or direct
     return next((each for each in known if not _is_local(each)), local.rstrip("/"))
 
 

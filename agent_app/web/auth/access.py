@@ -17,11 +17,13 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from starlette.websockets import WebSocketDisconnect
 
 from agent_app.web import problems
+from agent_app.web.auth.hosts import is_own_host, refusal_page
 from agent_app.web.auth.roles import require, role_for
 from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
 from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
 from fleet.errors import InvalidRequest, MusterError
+from fleet.host.followed_addresses import present_url
 from fleet.host.listening import is_loopback
 from fleet.keys import Key, Keyring, digest_of
 from fleet.settings import Settings
@@ -45,19 +47,29 @@ def key_of(scope: Scope) -> Key:
     return scope[KEY]
 
 
-def judge_host(hosts: Sequence[str], listens_on: str, origins: Sequence[str]) -> MusterError | None:
+def judge_host(
+    hosts: Sequence[str],
+    listens_on: str,
+    origins: Sequence[str],
+    is_own: Callable[[str], bool] = lambda _: False,
+    *,
+    on_lan: bool = False,
+) -> MusterError | None:
     """Validate a request's Host headers and return the problem, or None. Pure.
 
-    An outside hostname that resolves to loopback indicates a DNS rebinding attack.
+    An outside hostname that resolves to loopback or to the LAN indicates a DNS rebinding attack.
+    Where the owner chose another address to listen on, its names are unknown, and all are accepted.
     """
     if len(hosts) != 1 or not (match := _HOST.fullmatch(hosts[0])):
         return InvalidRequest("A request must name one host.", remedy="Send one Host header.")
     allowed = {origin.partition("://")[2].lower() for origin in origins}
-    if not is_loopback(listens_on) or is_loopback(match["name"]) or hosts[0].lower() in allowed:
+    if not (on_lan or is_loopback(listens_on)):
+        return None
+    if is_loopback(match["name"]) or hosts[0].lower() in allowed or is_own(match["name"]):
         return None
     return WrongPlace(
-        "This agent listens only on loopback and does not accept that host name.",
-        remedy="Use http://127.0.0.1. If the agent is behind your proxy, add the proxy's origin, "
+        "Muster does not answer under that host name.",
+        remedy="`./muster sign-in` prints its address. If the name is yours, add its origin, "
         "such as https://agent.example, to MUSTER_AGENT_ORIGINS.",
     )
 
@@ -95,11 +107,17 @@ def is_open(settings: Settings) -> bool:
 
 
 def own_origins(settings: Settings) -> tuple[str, ...]:
-    """The allowed origins besides the request's own host: the configured ones and the page's.
-    Pure."""
+    """The allowed origins besides the request's own host: the configured ones and the page's."""
     url = settings.agent_public_url
     page = urlsplit(url) if url else None
-    return (*settings.agent_origins, *([f"{page.scheme}://{page.netloc}"] if page else ()))
+    origins = (*settings.agent_origins, *([f"{page.scheme}://{page.netloc}"] if page else ()))
+    return tuple(present_url(origin, settings.lan_addresses) for origin in origins)
+
+
+def _is_opening_a_page(scope: Scope) -> bool:
+    headers = headers_of(scope)
+    wants_html = "text/html" in "".join(headers.get("accept", ()))
+    return scope.get("method") == "GET" and wants_html and "origin" not in headers
 
 
 def _is_for_everybody(scope: Scope) -> bool:
@@ -157,7 +175,6 @@ class Access:
         self._keys = Keyring(settings)
         self._tickets = tickets
         self._sign_ins = sign_ins
-        self._origins = own_origins(settings)
         self._failures = Failures()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -169,6 +186,9 @@ class Access:
                 require(key, role_for(scope.get("method", "WEBSOCKET"), scope["path"]))
                 scope[KEY] = key
         except MusterError as error:
+            if isinstance(error, WrongPlace) and _is_opening_a_page(scope):
+                await refusal_page(self._settings, headers_of(scope))(scope, receive, send)
+                return
             answer = problems.answer_to(error) or problems.UNEXPECTED
             await refuse(answer, scope, receive, send)
             return
@@ -185,13 +205,22 @@ class Access:
         )
         return None if has_ended else self._keys.get(holder.key_id)
 
+    def _is_own_host(self, name: str) -> bool:
+        # Any device can point a .local name at loopback, where an open agent asks for no key.
+        return not is_open(self._settings) and is_own_host(self._settings, name)
+
     def _admit(self, scope: Scope) -> Key | None:
         """Return the request's key, or None for a public route. Raises if access is denied."""
         headers = headers_of(scope)
         hosts, settings = headers.get("host", []), self._settings
-        wrong = judge_host(hosts, settings.agent_host, self._origins) or judge_origin(
-            headers.get("origin", []), hosts[0], self._origins
-        )
+        origins = own_origins(settings)
+        wrong = judge_host(
+            hosts,
+            settings.agent_host,
+            origins,
+            self._is_own_host,
+            on_lan=bool(settings.lan_addresses),
+        ) or judge_origin(headers.get("origin", []), hosts[0], origins)
         if wrong is not None:
             raise wrong
         if _is_for_everybody(scope):

@@ -16,7 +16,7 @@ from fleet.conditions.rules.muster import Certificate, Files, registry_failing
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.health.models import Watched
 from fleet.host import control_node
-from fleet.pki import authority
+from fleet.pki import authority, public
 from fleet.settings import Settings
 
 _NO_ROOM_BYTES = 2**20
@@ -35,6 +35,7 @@ def look(settings: Settings, fleet: Sequence[Watched]) -> Files:
         missing_boot_files=_missing_boot_files(settings),
         certificates=tuple(_certificates(settings, fleet)),
         missing_repository=_missing_repository(settings),
+        public_certificate_failure=public.last_failure(settings),
     )
 
 

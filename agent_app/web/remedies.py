@@ -161,7 +161,7 @@ def _buttons(
                 tab("journal", unit="muster-backup"),
                 command("back-up", "systemctl", "start", "--no-block", "muster-backup"),
             ],
-            "certificate_expiring:https": [
+            "certificate_expiring:https public_certificate_failed": [
                 command("renew", "systemctl", "start", "muster-certificate")
             ],
             "thread_stopped unknown": [

@@ -9,6 +9,7 @@ from fleet.conditions.rules.own_files import (
     boot_files_missing,
     certificate_expiring,
     home_disk_full,
+    public_certificate_failed,
     registry_failing,
 )
 from fleet.conditions.rules.own_notifications import heartbeat_failing, notification_failing
@@ -58,6 +59,7 @@ RULES = (
     boot_files_missing,
     backup_repository_missing,
     certificate_expiring,
+    public_certificate_failed,
     notification_failing,
     heartbeat_failing,
 )

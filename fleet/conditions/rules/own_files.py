@@ -49,6 +49,13 @@ def backup_repository_missing(own: Own, _: Before) -> Iterator[Finding]:
 
 
 @rule("warning")
+def public_certificate_failed(own: Own, _: Before) -> Iterator[Finding]:
+    """lego could not get or renew the certificate for `domain`; ends when it has."""
+    if failure := known(own.files).public_certificate_failure:
+        yield Finding(values={"domain": own.settings.domain or ""}, evidence=failure)
+
+
+@rule("warning")
 def certificate_expiring(own: Own, before: Before) -> Iterator[Finding]:
     """A certificate was not renewed, and expires within 30 days; ends when it is renewed."""
     members = list[str]()

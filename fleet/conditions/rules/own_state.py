@@ -46,6 +46,7 @@ class Files:
     missing_boot_files: tuple[str, ...]
     certificates: tuple[Certificate, ...]
     missing_repository: str = ""
+    public_certificate_failure: str = ""
 
 
 @dataclass(frozen=True)

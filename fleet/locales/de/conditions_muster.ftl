@@ -57,6 +57,8 @@ condition-certificate-expiring-remedy = { $subject ->
         [member] Erneuere es: muster cluster repair
        *[other] Prüfe die Uhr dieses Rechners: Musters eigene CAs gelten bis 2049.
     }
+condition-public-certificate-failed = Das öffentliche Zertifikat für { $domain } lässt sich nicht beziehen
+condition-public-certificate-failed-remedy = Prüfe die Einstellungen dns_provider und dns_token. Neuer Versuch: muster ca issue, oder auf einem Steuerrechner: systemctl start muster-certificate
 condition-notification-failing = Benachrichtigungen an { $recipient ->
         [0] URL
        *[other] Empfänger { $recipient } der URL

@@ -57,6 +57,8 @@ condition-certificate-expiring-remedy = { $subject ->
         [member] Renew it: muster cluster repair
        *[other] Check this computer's clock: Muster's own CAs are valid until 2049.
     }
+condition-public-certificate-failed = The public certificate for { $domain } cannot be obtained
+condition-public-certificate-failed-remedy = Check the settings dns_provider and dns_token. To retry now: muster ca issue, or on a control node: systemctl start muster-certificate
 condition-notification-failing = Notifications cannot be delivered to { $recipient ->
         [0] URL
        *[other] recipient { $recipient } of URL

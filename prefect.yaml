@@ -166,6 +166,12 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: follow-addresses
+    entrypoint: flows.follow_addresses.follow_addresses
+    description: Bring the cluster, its jobs and the machines' URLs of Muster to the present addresses.
+    tags: [internal]
+    work_pool: *provisioning
+
   - name: record-failure
     entrypoint: flows.record_failure.record_failure
     description: Write the failed attempts of a run into TODO.md.

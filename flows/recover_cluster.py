@@ -6,7 +6,7 @@ from prefect.logging import get_run_logger
 
 from clients.cluster.recovery import survivors
 from fleet.backup import recovery
-from fleet.cluster import credentials, servers
+from fleet.cluster import credentials, servers, stale_addresses
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
@@ -38,4 +38,6 @@ def recover_cluster() -> str:
         run.records.label({machine.id: servers.CLIENT for machine in rest.lost})
         credentials.mark_as_forming(run.settings)
         play(RECOVERY, rest.servers)
-        return join_cluster(run, [machine.name for machine in rest.here], log)
+        told = join_cluster(run, [machine.name for machine in rest.here], log)
+    stale_addresses.mark(run.settings, rest.here)  # their jobs may still have old addresses
+    return told

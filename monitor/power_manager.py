@@ -1,7 +1,8 @@
 """Start automatic power operations: sleep, wake on demand and unattended reboots.
 
 This thread polls, and starts a flow run only when there is something to do. It also ends the Nomad
-node drains that a killed or cancelled run left behind, and has locked-out members repaired.
+node drains that a killed or cancelled run left behind, has locked-out members repaired, and has
+machines that missed a change of addresses brought up to date.
 """
 
 import asyncio
@@ -17,7 +18,7 @@ from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
 from fleet.backup import contents
 from fleet.backup.repository import keepers
-from fleet.cluster import volumes
+from fleet.cluster import stale_addresses, volumes
 from fleet.conditions.rules.cluster import is_locked_out
 from fleet.errors import MusterError
 from fleet.host import locks
@@ -48,7 +49,8 @@ class PowerManager(WorkerThread):
         """Check the fleet once. An unreachable service is retried at the next poll."""
         with self._registry.read() as session:
             fleet = machines.listing(session)
-        for part in (self._end_abandoned_drains, self._rejoin, self._reboot, self._sleep_or_wake):
+        repairs = (self._end_abandoned_drains, self._follow_addresses, self._rejoin)
+        for part in (*repairs, self._reboot, self._sleep_or_wake):
             try:
                 part(fleet)
             except MusterError as error:
@@ -75,6 +77,16 @@ class PowerManager(WorkerThread):
             drains.unmark(self._settings, machine)
         logger.warning("%s takes jobs again: the run that drained it has ended", machine.name)
 
+    def _follow_addresses(self, fleet: Sequence[Machine]) -> None:
+        key = stale_addresses.retry_key(self._settings, fleet)
+        if key and not self._is_following():
+            self._prefect.create_run(
+                "follow-addresses/follow-addresses", {}, idempotency_key=key, name="catch up"
+            )
+
+    def _is_following(self) -> bool:
+        return locks.is_held(stale_addresses.lock_path(self._settings))
+
     def _rejoin(self, fleet: Sequence[Machine]) -> None:
         """Start the cluster's check, which restarts Nomad, once for each lock-out.
 
@@ -83,7 +95,8 @@ class PowerManager(WorkerThread):
         with self._registry.read() as session:
             found = [f for w in watches.listing(session) for f in w.findings if is_locked_out(f)]
         names = {each.machine for each in found}
-        if found and not any(self._is_locked(each) for each in fleet if each.name in names):
+        is_busy = any(self._is_locked(each) for each in fleet if each.name in names)
+        if found and not is_busy and not self._is_following():
             key = f"rejoin-{max(str(each.since) for each in found)}"
             self._prefect.create_run(
                 "check-cluster/check-cluster", {}, idempotency_key=key, name="rejoin the cluster"

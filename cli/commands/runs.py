@@ -30,7 +30,7 @@ State = Literal["waiting", "running", "completed", "failed", "cancelled"]
 _RESUMED = frozenset(
     {"handle-call-home", "provision-machine", "run-playbook", "bootstrap-agent", "check-cluster"}
     | {"backup-cluster", "backup-home", "backup-volume", "check-backup"}
-    | {"build-cluster", "build-llama-cpp", "build-netboot-assets"}
+    | {"build-cluster", "build-llama-cpp", "build-netboot-assets", "follow-addresses"}
 )
 
 

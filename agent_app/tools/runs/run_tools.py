@@ -287,9 +287,9 @@ def may_retry(deployment: Deployment | None) -> bool:
     """Whether the agent may retry this deployment's runs. Pure."""
     if deployment is None:
         return False
-    # The outbox starts calls home, and anybody may let one run again.
-    is_call_home = deployment.name == "handle-call-home"
-    return is_call_home or _risk(deployment) in {Risk.READ, Risk.WRITE}
+    # Muster starts these by itself, and anybody may let one run again.
+    is_automatic = deployment.name in {"handle-call-home", "follow-addresses"}
+    return is_automatic or _risk(deployment) in {Risk.READ, Risk.WRITE}
 
 
 def chosen_run(

@@ -82,9 +82,10 @@ export function entryTitle({ flow, subject, machine, run, step }, operations) {
 }
 
 /** @param {Api["TodoEntry"]} entry */
-export const entryButtons = ({ run, request, retryable }) => [
+export const entryButtons = ({ open, flow, run, request, retryable }) => [
   run && link(["runs", run], t("details"), "button quiet"),
   request && action("dismiss", { requests: [request] }, "quiet"),
+  open && flow === "follow-addresses" && action("flow_recover_cluster", {}),
   retryable && action("retry_run", { run }),
 ];
 

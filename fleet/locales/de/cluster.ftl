@@ -15,7 +15,7 @@ cluster-why-leaving = er verlässt den Cluster
 
 cluster-none = Es gibt noch keinen Cluster.
 cluster-none-remedy = Sag „mach einen Cluster daraus“.
-cluster-no-leader = Der Cluster hat keinen Leader, weil seinen Servern das Quorum fehlt. Laufende Jobs laufen weiter, aber nichts lässt sich ändern. Schalte die Server ein. Sind sie an, finde den Grund: muster cluster repair. Sind sie verloren oder haben neue Adressen: muster cluster recover
+cluster-no-leader = Der Cluster hat keinen Leader, weil seinen Servern das Quorum fehlt. Laufende Jobs laufen weiter, aber nichts lässt sich ändern. Schalte die Server ein. Sind sie an, finde den Grund: muster cluster repair. Sind sie verloren: muster cluster recover
 cluster-no-nomad = Consul läuft, aber Nomad nirgends. Das behebt: muster cluster create
 cluster-works = Der Cluster arbeitet: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } führt.
 cluster-servers = { $servers } Server
@@ -43,10 +43,12 @@ cluster-silent =
         [one] { $names } antwortet nicht.
        *[other] { $names } antworten nicht.
     }
-cluster-no-server-remedy = Schalte sie ein. Haben sie neue Adressen: muster machine address, dann muster cluster recover. Sind alle verloren, entferne sie, lege einen neuen Cluster an und spiele ein Backup ein: docs/cluster.md
+cluster-no-server-remedy = Schalte sie ein. Findet Muster sie nicht unter neuen Adressen: muster machine address. Sind alle verloren, entferne sie, lege einen neuen Cluster an und spiele ein Backup ein: docs/cluster.md
 
 ## Recovery
 
+cluster-servers-missing = Server haben neue Adressen, und der Cluster wartet auf { $names }. Fehlt ein Server, könnten die letzten Änderungen verloren gehen.
+cluster-servers-missing-remedy = Schalte ihn ein oder gib seine Adresse an: muster machine address { $first } ADRESSE. Ist er für immer verloren: muster cluster recover
 cluster-recovery = Der Cluster arbeitet mit seinen Daten auf { $names } weiter.
 cluster-recovery-not-needed = Der Cluster hat einen Leader, es gibt also nichts wiederherzustellen. Nichts wurde geändert.
 cluster-given-up = { $names } { $count ->

@@ -3,7 +3,7 @@ cluster-program = { $subject ->
        *[nomad] Nomad
     }
 condition-no-leader = { cluster-program } hat keinen Leader: seine Server haben das Quorum verloren
-condition-no-leader-remedy = Prüfe das Netzwerk zwischen den Servern, dann: muster cluster repair. Falls Server verloren sind oder neue Adressen haben: muster cluster recover
+condition-no-leader-remedy = Prüfe das Netzwerk zwischen den Servern, dann: muster cluster repair. Falls Server verloren sind: muster cluster recover
 condition-no-leader-consequence = { $follows ->
         [1] auch Nomad hat keinen
        *[0] der Cluster hat keinen Leader

@@ -540,6 +540,7 @@ page-action_check-backup = Sicherung prüfen
 page-action_restore-volume = Volume wiederherstellen
 page-action_move-volume = Volume verschieben
 page-action_upgrade-cluster = Cluster aktualisieren
+page-action_follow-addresses = Auf neue Adressen umstellen
 page-action_recover-cluster = Cluster wiederherstellen
 page-action_bootstrap-agent = Agenten ausrollen
 page-action_deploy-expert = Job ausrollen

@@ -57,6 +57,7 @@ run-subject =
         [build-cluster] Der Aufbau des Clusters
         [check-cluster] Die Prüfung des Clusters
         [backup-cluster] Die Sicherung des Clusters
+        [follow-addresses] Die Umstellung auf die neuen Adressen
         [recover-cluster] Die Wiederherstellung des Clusters
         [upgrade-cluster] Das Upgrade des Clusters
         [run-plan] Der Auftrag mit mehreren Schritten

@@ -15,7 +15,7 @@ cluster-why-leaving = it is leaving
 
 cluster-none = There is no cluster yet.
 cluster-none-remedy = Make one: muster cluster create
-cluster-no-leader = The cluster has no leader, because its servers have lost quorum. Running jobs continue, but nothing can be changed. Switch the servers on. If they are on, find the cause: muster cluster repair. If they are lost, or have new addresses: muster cluster recover
+cluster-no-leader = The cluster has no leader, because its servers have lost quorum. Running jobs continue, but nothing can be changed. Switch the servers on. If they are on, find the cause: muster cluster repair. If they are lost: muster cluster recover
 cluster-no-nomad = Consul works, but Nomad runs on no machine. Repair it: muster cluster create
 cluster-works = The cluster works: { cluster-servers } ({ $names }){ cluster-clients }. { $leader } leads.
 cluster-servers =
@@ -47,10 +47,12 @@ cluster-silent =
         [one] { $names } does not answer.
        *[other] { $names } do not answer.
     }
-cluster-no-server-remedy = Switch them on. If they have new addresses: muster machine address, then muster cluster recover. If all are lost, retire them, create a new cluster and restore a backup: docs/cluster.md
+cluster-no-server-remedy = Switch them on. If Muster does not find them at new addresses: muster machine address. If all are lost, retire them, create a new cluster and restore a backup: docs/cluster.md
 
 ## Recovery
 
+cluster-servers-missing = Servers have new addresses, and the cluster waits for { $names }. Going on without a server could lose the latest changes.
+cluster-servers-missing-remedy = Switch it on, or set its address: muster machine address { $first } ADDRESS. If it is lost for good: muster cluster recover
 cluster-recovery = The cluster goes on with its data on { $names }.
 cluster-recovery-not-needed = The cluster has a leader, so there is nothing to recover. Nothing was changed.
 cluster-given-up = { $names } must stay off: servers that a recovery gives up could form a second cluster with their old data. Reinstall or retire { $count ->

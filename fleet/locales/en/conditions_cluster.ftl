@@ -3,7 +3,7 @@ cluster-program = { $subject ->
        *[nomad] Nomad
     }
 condition-no-leader = { cluster-program } has no leader: its servers have lost quorum
-condition-no-leader-remedy = Check the network between the servers, then run: muster cluster repair. If servers are lost, or have new addresses: muster cluster recover
+condition-no-leader-remedy = Check the network between the servers, then run: muster cluster repair. If servers are lost: muster cluster recover
 condition-no-leader-consequence = { $follows ->
         [1] Nomad has none either
        *[0] the cluster has no leader

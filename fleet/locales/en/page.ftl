@@ -540,6 +540,7 @@ page-action_check-backup = Check backup
 page-action_restore-volume = Restore volume
 page-action_move-volume = Move volume
 page-action_upgrade-cluster = Upgrade cluster
+page-action_follow-addresses = Follow new addresses
 page-action_recover-cluster = Recover cluster
 page-action_bootstrap-agent = Deploy the agent
 page-action_deploy-expert = Deploy job

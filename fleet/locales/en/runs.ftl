@@ -57,6 +57,7 @@ run-subject =
         [build-cluster] Building the cluster
         [check-cluster] The check of the cluster
         [backup-cluster] The backup of the cluster
+        [follow-addresses] Following the new addresses
         [recover-cluster] The recovery of the cluster
         [upgrade-cluster] The upgrade of the cluster
         [run-plan] The request with several steps

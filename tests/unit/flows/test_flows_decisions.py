@@ -287,6 +287,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "move-volume": ["internal"],
         "build-netboot-assets": ["agent:write"],
         "build-llama-cpp": ["agent:write"],
+        "follow-addresses": ["internal"],
         "record-failure": ["internal"],
     }
     assert expected == tags

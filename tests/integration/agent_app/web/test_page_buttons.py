@@ -129,6 +129,13 @@ def test_long_lists_show_more(page: Page, site: Site) -> None:
         expect(page.locator("main")).to_contain_text(last)
 
 
+def test_a_cluster_that_waits_for_a_server_can_go_on_without_it(page: Page) -> None:
+    entry = {"open": True, "flow": "follow-addresses", "machine": "", "retryable": False}
+    edit_documents(page, {"/api/todo": lambda _: [entry | {"title": "It waits for attic-3"}]})
+    visit(page, "activity/todo")
+    assert {} == sent_by(page, "flow_recover_cluster", "Recover cluster")
+
+
 def test_older_runs_are_a_press_away(page: Page, site: Site) -> None:
     for _ in range(21):
         site.add_run("provision-machine", "COMPLETED", machine="attic-3")

@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import re
 import socket
 import subprocess
 import threading
@@ -16,6 +17,7 @@ from typing import Any
 import psutil
 import pytest
 
+from clients.cluster.job_addresses import move_jobs
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from fleet.configuration.job_templates import render_own
@@ -35,9 +37,14 @@ Block = dict[str, Any]
 
 
 @pytest.fixture(scope="module")
-def jobs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Jobs]:
-    with dev_nomad(tmp_path_factory.mktemp("nomad")) as nomad:
-        yield Jobs(Nomad(nomad.url, machine=nomad.machine))
+def nomad(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Nomad]:
+    with dev_nomad(tmp_path_factory.mktemp("nomad")) as agent:
+        yield Nomad(agent.url, machine=agent.machine)
+
+
+@pytest.fixture(scope="module")
+def jobs(nomad: Nomad) -> Jobs:
+    return Jobs(nomad)
 
 
 def groups(jobs: Jobs, name: str, variables: Block) -> list[Block]:
@@ -236,11 +243,21 @@ def test_a_group_with_services_has_a_shutdown_delay(jobs: Jobs, name: str) -> No
 
 def split(jobs: Jobs, *layers: int) -> list[Block]:
     parts = [
-        {"machine": f"m{number}", "address": "192.0.2.1", "layers": count, "memory": 64}
+        {"machine": f"m{number}", "address": f"192.0.2.{number}", "layers": count, "memory": 64}
         for number, count in enumerate(layers)
     ]
     given = {"name": "split", "model": "m", "sha256": SHA256, "context": 512, "tools": False}
     return groups(jobs, "llamacpp-rpc", given | {"domains": [], "port": 5585, "parts": parts})
+
+
+def test_a_split_model_follows_two_machines_that_swap(nomad: Nomad, jobs: Jobs) -> None:
+    nomad.api.jobs.register_job({"Job": {"ID": "swapped", "TaskGroups": split(jobs, 1, 1, 1)}})
+    for _ in range(2):
+        move_jobs(nomad, addresses={"m1": "192.0.2.2", "m2": "192.0.2.1"}, awaited={}, moved=set())
+    job = nomad.api.job.get_job("swapped")
+    found = re.findall(r"(accept|connect) = 192.0.2.(\d)", str(job))
+    assert [("accept", "2"), ("accept", "1"), ("connect", "2"), ("connect", "1")] == found
+    assert 1 == job["Version"]
 
 
 @pytest.mark.parametrize("layers", [(18, 18), (10, 10, 10), (1, 1, 1, 1), (23, 1, 12), (5, 30, 1)])

@@ -14,7 +14,8 @@ from cli.control_node.network_choice import Wish
 from cli.output.progress import Reporter
 from cli.packages import ensure_packages
 from fleet.errors import InvalidName, SetupFailed
-from fleet.host.control_node import has_agent
+from fleet.host.atomic_files import atomic_write
+from fleet.host.control_node import STANDBY, has_agent
 from fleet.host.programs import run_checked
 from fleet.names import check_name
 from fleet.settings import Settings
@@ -30,7 +31,7 @@ def make_plan(
     """Look at this computer and its inventory, and decide. Raises SetupFailed."""
     here = computer.observe(settings, site)
     install_plan.check_computer(here)
-    name = _name()
+    name = own_name()
     with reporter.step("inventory and network cards"):
         written = local_play.written_variables(site, name)
         owners = local_play.owners_variables(site, settings.home, name)
@@ -59,13 +60,26 @@ def make_plan(
     )
 
 
-def install(settings: Settings, site: Path, plan: Plan, reporter: Reporter) -> None:
-    """Write the inventory and run the playbook. Raises SetupFailed."""
+def install(
+    settings: Settings, site: Path, plan: Plan, reporter: Reporter, *, standby: bool = False
+) -> None:
+    """Write the inventory and run the playbook. On `standby`, Muster does not start.
+
+    Raises SetupFailed.
+    """
+    if standby:
+        atomic_write(STANDBY, "")
+    elif STANDBY.exists():
+        raise SetupFailed(
+            "A move to this computer is unfinished.",
+            remedy=f"On the old computer: muster control-node move {plan.name}. If that one is "
+            "lost, run here: sudo muster backup restore KIT",
+        )
     ensure_packages(_PACKAGES, reporter)
     if not plan.variables or plan.variables != local_play.written_variables(site, plan.name):
         local_play.write_variables(site, plan.name, plan.variables)
     with reporter.step(f"the playbook makes {plan.name} a control node") as step:
-        local_play.play(site, settings.home, plan.name, step.detail)
+        local_play.play(site, settings.home, plan.name, step.detail, standby=standby)
     if not os.path.exists(_MUSTER):
         raise SetupFailed(
             f"The playbook in {site} has no play for the group control_nodes.",
@@ -96,7 +110,8 @@ def sign_in_lines() -> list[str]:
     ).splitlines()
 
 
-def _name() -> str:
+def own_name() -> str:
+    """This computer's name as a machine. Raises SetupFailed."""
     try:
         return check_name(socket.gethostname().partition(".")[0].lower())
     except InvalidName as error:

@@ -10,6 +10,8 @@ from fleet.errors import SetupFailed
 from fleet.models import Frozen
 
 CHECKOUT, HOME = Path("/opt/muster"), Path("/var/lib/muster")
+MOVED = "provisioning_api_moved_settings"
+"""In the entry of a control node that was a machine of the fleet first."""
 _RANGE = ("pxe_server_range_start", "pxe_server_range_end")
 _OPTIONAL = (*_RANGE, "provisioning_api_card", "provisioning_api_card_address")
 # The owner is logged in here, perhaps by password and without any SSH key.
@@ -130,7 +132,7 @@ def entry(
     if all(written.get(key, value) == value for key, value in wanted.items() if key not in _RANGE):
         wanted |= {key: written[key] for key in _RANGE if key in written}
     kept = {key: value for key, value in written.items() if key not in _OPTIONAL}
-    merged = _KEEP_LOGINS | kept | wanted
+    merged = ({} if MOVED in written else _KEEP_LOGINS) | kept | wanted
     return {key: value for key, value in merged.items() if key not in owners}
 
 

@@ -13,6 +13,7 @@ from typing import Any
 import yaml
 
 from cli.control_node.handover import INSTALLER
+from cli.control_node.install_plan import MOVED
 from cli.up.supervisor import tail
 from fleet.configuration.inventory_files import check_inventories
 from fleet.configuration.product import PRODUCT
@@ -90,7 +91,9 @@ def write_variables(site: Path, name: str, variables: Mapping[str, Any]) -> None
         os.chown(path, owner.st_uid, owner.st_gid, follow_symlinks=False)
 
 
-def play(site: Path, home: Path, name: str, on_task: Callable[[str], None]) -> None:
+def play(
+    site: Path, home: Path, name: str, on_task: Callable[[str], None], *, standby: bool = False
+) -> None:
     """Run the playbook on this computer, without SSH. Raises SetupFailed."""
     environment = _environment(site, home)
     atomic_write(LOG, "", 0o600)
@@ -101,12 +104,18 @@ def play(site: Path, home: Path, name: str, on_task: Callable[[str], None]) -> N
         ansible = " ".join(key for key in environment if re.fullmatch(r"ANSIBLE_\w+", key))
         atomic_write(python, _PYTHON.format(ansible=ansible), 0o755)
         # Not in the inventory: the control node gets a copy, and reaches itself by SSH.
-        extra = {
+        extra: dict[str, object] = {
             "ansible_connection": "local",
             "ansible_python_interpreter": str(python),
             "provisioning_api_installer": str(INSTALLER),
         }
         command = [_PROGRAMS / "ansible-playbook", _playbook(site), f"--limit={name}"]
+        if MOVED in written_variables(site, name):
+            # The other roles need the machine's variables in the registry, so flows run them.
+            command += ["--tags=provisioning_api,pxe_server,bootstrap_agent", "--skip-tags=common"]
+            extra["muster_careful"] = True
+        if standby:
+            command.append("--skip-tags=wait,embeddings,bootstrap_agent")
         with subprocess.Popen(
             [*command, "--extra-vars", json.dumps(extra)],
             stdin=subprocess.DEVNULL,

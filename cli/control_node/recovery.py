@@ -85,6 +85,9 @@ def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> 
 def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> None:
     fleet = known_machines(settings)
     own = control_node.own_machine(fleet)
+    is_from_elsewhere = not (
+        done.plan.manifest.is_partial or done.plan.backup.host == socket.gethostname()
+    )
     with step("start Muster"):
         _restore_identity(settings, done, fleet)
         must_enrol = not _is_configured(settings, own) if own else _CALLED_HOME.exists()
@@ -108,7 +111,11 @@ def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) ->
         with step("rebuild the cluster"):
             _run(settings, flow_run.RECOVER_CLUSTER, tell)
     if credentials.is_formed(settings):
-        if control_node.own_member(servers.members(known_machines(settings))):
+        if member := control_node.own_member(servers.members(known_machines(settings))):
+            if not must_enrol and is_from_elsewhere:
+                with step("offer Muster's folders to the agent's job"):
+                    play = {"limit": member.name, "playbook": "cluster.yaml", "tags": ["nomad"]}
+                    _run(settings, flow_run.RUN_PLAYBOOK, tell, **play)
             with step("run the agent on the cluster"):
                 _wait_for_agents_job(settings)
                 _run(settings, flow_run.BOOTSTRAP_AGENT, tell)
@@ -203,9 +210,9 @@ def _enrol(settings: Settings, own: Machine | None, tell: Tell) -> None:
         _follow(settings, prefect, run_id, tell)
 
 
-def _run(settings: Settings, deployment: str, tell: Tell) -> None:
+def _run(settings: Settings, deployment: str, tell: Tell, **parameters: object) -> None:
     with closing(Prefect(settings)) as prefect:
-        _follow(settings, prefect, flow_run.start(prefect, deployment, {}).id, tell)
+        _follow(settings, prefect, flow_run.start(prefect, deployment, parameters).id, tell)
 
 
 def _follow(settings: Settings, prefect: Prefect, run_id: str, tell: Tell) -> None:

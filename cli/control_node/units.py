@@ -10,7 +10,7 @@ from cli.up.preflight import end_leftovers
 from fleet.backup import contents
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.failure_output import cause_in
-from fleet.host import locks
+from fleet.host import control_node, locks
 from fleet.host.privileges import as_root
 from fleet.host.programs import output_or_nothing
 from fleet.operations.units import FAILED_UNIT, last_log_lines
@@ -42,6 +42,8 @@ def stopped(settings: Settings) -> Iterator[None]:
 
 def start(settings: Settings) -> None:
     """Start the units, and wait until flows can run. Raises MusterError."""
+    with as_root():  # a restore by hand replaces an abandoned move
+        control_node.STANDBY.unlink(missing_ok=True)
     systemctl("reset-failed", "muster-*.service")
     systemctl("start", "--no-block", _TARGET)
     # Not a blocking start: a unit that fails is restarted for ever.

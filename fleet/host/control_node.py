@@ -9,6 +9,8 @@ from fleet.models import Machine
 from fleet.settings import CHECKOUT, Settings
 
 SETTINGS = Path("/etc/muster/muster.toml")
+STANDBY = SETTINGS.with_name("standby")
+"""While this file exists, the services do not start: a move has not been committed yet."""
 _UNITS = Path("/etc/systemd/system")
 
 

@@ -17,12 +17,12 @@ from fleet.host.atomic_files import atomic_write
 _USER = "MUSTER_SERVICE_USER"
 
 
-def drop() -> None:
-    """Become the user that the wrapper names. The working folder becomes `/`.
+def drop(name: str = "") -> None:
+    """Become this user, or the one that the wrapper names. The working folder becomes `/`.
 
     Root stays the saved user id, which `as_root` needs and child processes do not inherit.
     """
-    if os.geteuid() == 0 and (name := os.environ.get(_USER)):
+    if os.geteuid() == 0 and (name := name or os.environ.get(_USER, "")):
         user = pwd.getpwnam(name)
         os.chdir("/")
         os.initgroups(name, user.pw_gid)

@@ -57,6 +57,10 @@ argument_specs:
         description: Settings beside those of the role, by their names in docs/settings.md.
         type: dict
         default: {}
+      provisioning_api_moved_settings:
+        description: The settings of the computer that Muster has moved from.
+        type: dict
+        default: {}
       provisioning_api_source:
         description: The checkout to copy, on the machine that runs Ansible.
         type: path

@@ -98,7 +98,8 @@ __provisioning_api_units:
     description: Muster's own language model
     kind: exec
     after: [muster-prepare.service]
-__provisioning_api_effective: "{{ __provisioning_api_settings | combine(provisioning_api_settings) }}"
+__provisioning_api_effective: >-
+  {{ __provisioning_api_settings | combine(provisioning_api_moved_settings, provisioning_api_settings) }}
 __provisioning_api_has_agent: "{{ __provisioning_api_effective.agent | bool }}"
 # The same rule as in cli/up/preflight.py: serve a model, unless the settings name other experts.
 __provisioning_api_has_expert: >-

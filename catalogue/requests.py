@@ -17,6 +17,7 @@ from clients.prefect.client import AsyncPrefect, Prefect
 from clients.prefect.failures import PREVIEW
 from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
+from fleet import active
 from fleet.errors import InvalidRequest, MusterError, Unreachable
 from fleet.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
 from fleet.models import Machine
@@ -92,6 +93,8 @@ def examine(
     earlier steps of a plan may enable it, and the cluster as "". What cannot work there yet is left
     to the flow's own look. An operation on the `State` needs the `registry`. Call it from a thread.
     """
+    if not operation.is_local:
+        active.require_active(settings)
     values = values_in(operation.parameters, given)
     operation.check(values, known)
     exact, lines = as_arguments(operation.parameters, values), list[Text]()

@@ -49,6 +49,7 @@ _COMMANDS = {
     "control-node": "commands.control_node.app",
     "backup": "commands.backup.app",
     "restore": "commands.restore.restore",
+    "take-over": "commands.take_over.take_over",
     "volume": "commands.volume.app",
     "todo": "commands.todo.app",
     "mute": "commands.mute.mute",

@@ -10,7 +10,7 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 
 
-@lifecycle_flow(name="record-failure")
+@lifecycle_flow(name="record-failure", is_fenced=False)
 def record_failure(flow_run_id: Annotated[str, Field(min_length=1)]) -> int:
     """Write the failed attempts of a run into TODO.md, unless they are there already.
 

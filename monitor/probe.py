@@ -12,6 +12,7 @@ import time
 from datetime import UTC, datetime
 from pathlib import Path
 
+from clients.ssh import fencing
 from fleet.errors import MusterError, Unreachable
 from fleet.health.models import Refusal
 from fleet.health.readings import parse_readings
@@ -33,6 +34,7 @@ _END = b"\n# muster: end\n"
 _MAX_ANSWER = 4 << 20
 _ANSWER_SECONDS = 8.0
 _READINGS_SECONDS = 12.0
+_ANNOUNCE_AGAIN_SECONDS = 600.0
 
 
 class Probe:
@@ -48,13 +50,15 @@ class Probe:
         self._error = ""
         self._refusal: Refusal | None = None
         self._paused_until = 0.0
+        self._announcing: asyncio.Task[None] | None = None
         self._login_check = LoginCheck(settings, machine, logins)
         system = machine.health.readings.system
         self._bans_logins = system is None or system.bans_logins
 
     def command(self) -> list[str]:
         """The command that runs probe.sh on the machine."""
-        remote = shlex.join(["exec", "sh", "-c", SCRIPT.read_text(encoding="utf-8")])
+        script = SCRIPT.read_text(encoding="utf-8")
+        remote = shlex.join(["exec", "sh", "-c", script, "sh", fencing.PATH])
         return [*ssh_command(self._settings, self._machine), remote]
 
     async def check(self, *, with_readings: bool = False) -> Check:
@@ -87,6 +91,8 @@ class Probe:
     def close(self) -> None:
         """End the connection. The next check opens a new one."""
         self._login_check.reset()
+        if self._announcing:
+            self._announcing.cancel()
         if self._streams:
             self._streams[1].close()
         if self._process:
@@ -136,5 +142,17 @@ class Probe:
             readings = parse_readings(metrics, (sent, time.time()))
             self._bans_logins = readings.system is None or readings.system.bans_logins
             self._login_check.consider(metrics, bans_logins=self._bans_logins)
+            self._compare_terms(metrics)
         refusal = self._login_check.refusal
         return Check(self._machine.id, datetime.now(UTC), readings, refusal=refusal)
+
+    def _compare_terms(self, metrics: str) -> None:
+        is_behind = fencing.is_behind(self._settings, self._machine, metrics)
+        if is_behind and (self._announcing is None or self._announcing.done()):
+            self._announcing = asyncio.create_task(self._announce())
+
+    async def _announce(self) -> None:
+        async with self._logins:
+            is_stored = await fencing.announce(self._settings, self._machine)
+        if not is_stored:  # frequent failed logins would get this computer banned
+            await asyncio.sleep(_ANNOUNCE_AGAIN_SECONDS)

@@ -1,5 +1,6 @@
 # Runs on a machine for as long as Muster's SSH connection lasts, and answers one request per line.
 # The muster_ metrics are those that the node exporter lacks, or refreshes only every 15 minutes.
+# The argument is the file in which the active Muster records its term.
 
 # A checksum of what a new login depends on. Muster tries a login when it changes.
 login_state() {
@@ -134,6 +135,7 @@ system() {
 }
 
 readings() {
+    [ ! -f "$1" ] || { tail "$1"; echo; }
     system
     echo "muster_cores $(nproc)"
     # The age of init, because a container shares /proc/uptime with its host.
@@ -153,5 +155,5 @@ readings() {
 }
 
 while printf '\n# muster: end\n' && read -r request; do
-    [ "$request" != readings ] || readings 2> /dev/null < /dev/null
+    [ "$request" != readings ] || readings "$1" 2> /dev/null < /dev/null
 done

@@ -8,6 +8,7 @@ from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 
 from clients.prefect.client import Prefect
+from fleet import active
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from fleet.web.boundary import Boundary
@@ -33,6 +34,7 @@ from netboot.api.access import is_operator
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
 from netboot.api.metrics import CountRequests, Metrics
 from netboot.api.peers import Peers, parse_networks
+from netboot.api.read_only import ReadOnly
 from netboot.boot import (
     grub_route,
     inspection_route,
@@ -124,6 +126,8 @@ def create_app(
         app.include_router(module.router)
     problems.PROBLEMS.install(app)
     # The middleware added last is the outermost.
+    if not active.is_active(settings):  # the process restarts when that changes
+        app.add_middleware(ReadOnly, settings=settings)
     app.add_middleware(BodyLimit, limit=settings.body_limit)
     app.add_middleware(
         RateLimit,

@@ -12,12 +12,14 @@ import socket
 import sys
 from collections.abc import Sequence
 from contextlib import ExitStack, suppress
+from functools import partial
 from types import FrameType
 from typing import Any
 
 import uvicorn
 
 from clients.prefect.client import Prefect
+from fleet import active
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.listening import listen
 from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
@@ -31,6 +33,7 @@ from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
 from monitor.self_watch import SelfWatch
 from monitor.settings_watch import SettingsWatch
+from monitor.term_watch import StandingWatch, TermAnnouncer
 from netboot.app import create_app
 from netboot.boot import offers, syslog
 from netboot.dispatch.outbox import Outbox
@@ -70,6 +73,7 @@ def run(settings: Settings) -> None:
         _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     with ExitStack() as opened:
+        is_active = active.is_active(settings)
         sockets = open_sockets(settings)
         for each in sockets:
             opened.callback(each.close)
@@ -95,7 +99,11 @@ def run(settings: Settings) -> None:
         monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
         threads = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
-        for thread in (*threads, *_reporters(settings, registry, threads)):
+        threads += [TermAnnouncer(settings)]
+        threads += _reporters(settings, registry, threads)
+        restart = partial(setattr, server, "should_exit", True)
+        standing = StandingWatch(settings, restart, is_active=is_active)
+        for thread in (*threads, standing) if is_active else (standing,):
             thread.start()
             opened.callback(thread.stop)
         tune_interpreter()

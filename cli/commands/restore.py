@@ -32,6 +32,10 @@ def restore(
         Path | None,
         typer.Option(metavar="FOLDER", help="Only unpack and verify the backup in a new folder."),
     ] = None,
+    trial: Annotated[
+        bool,
+        typer.Option("--trial", help="Restore into a new home that can run, but changes nothing."),
+    ] = False,
     yes: Yes = False,
     as_json: AsJson = False,
     second: Second = False,
@@ -40,10 +44,12 @@ def restore(
 
     The backup is verified first, then Muster is stopped. The replaced state is kept in the home. A
     control node is started again, with its cluster. If the restore is interrupted, run it again.
+    Any other Muster of these machines steps down once this one runs.
     """
     from cli.auditing import audited
     from cli.output.restore_report import report
     from fleet.host import control_node
+    from tasks.backup.restore import check_trial
 
     loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
     choose = partial(_chosen, loaded, kit, backup, second=second)
@@ -51,16 +57,26 @@ def restore(
         _unpack(choose(), to.absolute(), as_json=as_json)
         return
     is_node = bool(control_node.addresses())
-    replace = _restore_control_node if is_node else _replace
+    if trial and is_node:
+        raise InvalidRequest("A control node cannot run a trial.", remedy="Use --to FOLDER.")
+    if trial:
+        check_trial(loaded)
+    replace = _restore_control_node if is_node else partial(_replace, trial=trial)
     with audited(loaded, "restore_home", "Replace Muster's home with a backup"):
         done = replace(loaded, choose, backup, yes=yes, as_json=as_json)
         report(loaded, done, as_json=as_json)
-        if not is_node:
+        if not (is_node or trial):
             _check_settings(loaded, done.plan.site)
 
 
 def _replace(
-    settings: "Settings", choose: Choose, backup: str | None, *, yes: bool, as_json: bool
+    settings: "Settings",
+    choose: Choose,
+    backup: str | None,
+    *,
+    yes: bool,
+    as_json: bool,
+    trial: bool = False,
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
     from cli.control_node import recovery, units
@@ -77,12 +93,17 @@ def _replace(
     wake_keepers(settings, step)
     with privileges.as_root():
         source = choose()
-    if not yes:
+    if not (yes or trial):
         old = f"{settings.home} and {'the databases' if is_node else _SITE}"
         new = f"the backup of {source.backup.time.astimezone():%F %R} from {source.backup.host}"
         typer.confirm(f"Stop Muster, and replace {old} with {new}?", abort=True, err=True)
     return work.restore(
-        settings, source, stopped, step, recovery.check_cluster_fits if is_node else None
+        settings,
+        source,
+        stopped,
+        step,
+        recovery.check_cluster_fits if is_node else None,
+        is_trial=trial,
     )
 
 

@@ -31,7 +31,7 @@ Muster itself
   limit     list | set disk 85 [--on M] | remove disk   (or another reading)
   key       list | create NAME [--role viewer] | revoke NAME
   init | control-node | stick | assets | disk | ca | env | ansible | lab
-  memory | todo | completion bash
+  memory | todo | take-over | completion bash
 
 Examples
   muster machine update --on all --reboot --when "sundays at 3"

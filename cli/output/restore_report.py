@@ -10,6 +10,7 @@ import typer
 
 from cli.output.render import print_json
 from cli.registry import known_machines
+from fleet import active
 from fleet.backup import recovery, repository
 from fleet.boot.assets import live_id
 from fleet.cluster import credentials, volumes
@@ -46,8 +47,8 @@ def _state(settings: Settings, done: Restored) -> Iterator[str]:
     yield f"the files in {settings.home}, such as keys, certificates and snapshots"
 
 
-def _site(_settings: Settings, done: Restored) -> Iterator[str]:
-    if not done.plan.manifest.is_partial:
+def _site(settings: Settings, done: Restored) -> Iterator[str]:
+    if not (done.plan.manifest.is_partial or active.read(settings).is_trial):
         yield f"the site's files in {done.plan.site}"
     for move in done.plan.moves:
         if move.source and move.source.parts[0] == "files":
@@ -84,8 +85,6 @@ def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
     plan = done.plan
     if plan.manifest.is_partial:
         yield "These files hold no schedules or runs. Check yours: muster schedule list"
-    elif plan.backup.host != socket.gethostname():
-        yield f"Keep Muster stopped on {plan.backup.host}: both would manage your machines."
     for volume, exists in _own_volumes(settings):
         if not exists:
             yield f"The volume {volume} has no backup, so its jobs wait. See: muster volume list"
@@ -111,6 +110,12 @@ def _own_volumes(settings: Settings) -> list[tuple[volumes.Volume, bool]]:
 
 
 def _to_do(settings: Settings, done: Restored) -> Iterator[str]:
+    if active.read(settings).is_trial:
+        yield f"This trial changes no machine and makes no backup. Delete it later: {settings.home}"
+        return
+    manifest, host = done.plan.manifest, done.plan.backup.host
+    if manifest.term is None and not manifest.is_partial and host != socket.gethostname():
+        yield f"Keep Muster stopped on {host}: it may be too old to step down."
     if live_id(settings) is None:
         yield "Before PCs boot from the network, build their files: muster assets build"
     yield "Unused approvals to install, and runs that were due, were dropped. Repeat any you need."

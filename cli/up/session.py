@@ -27,8 +27,10 @@ from cli.up.lan import LanNews, lan_lines
 from cli.up.migrate_registry import make_registry
 from cli.up.phone import https_lines
 from cli.up.preflight import serves_local_expert
+from cli.up.standing import refuse_if_replaced
 from cli.up.supervisor import ProgramState, Supervisor
 from cli.up.updates import LastVersion
+from fleet import active
 from fleet.boot.assets import live_id
 from fleet.errors import MusterError, SetupFailed
 from fleet.settings import Settings
@@ -85,6 +87,8 @@ class Session:
         last.note()
         if self.laboratory:
             self.laboratory.prepare()
+        else:
+            refuse_if_replaced(self.settings)
 
     def start(self) -> list[str]:
         """Start the control plane and the laboratory's machines.
@@ -141,7 +145,7 @@ class Session:
     def stay(self) -> None:
         """Report process state changes until interrupted.
 
-        Raises SetupFailed for a process that fails repeatedly.
+        Raises SetupFailed for a process that fails repeatedly, and NotActive once it is replaced.
         """
         assert self.supervisor is not None  # noqa: S101 - started before
         if self.is_control_plane:
@@ -152,6 +156,7 @@ class Session:
         news: list[ModelNews | LanNews] = [ModelNews(self.settings.home)]
         news += [LanNews(self.settings)] if self.settings.lan else []
         while True:
+            active.require_active(self.settings, or_trial=True)
             states = self.supervisor.states()
             lines = [line for each in news for line in each.lines()]
             for line in [*changes(seen, states, time.time()), *lines]:
@@ -208,6 +213,7 @@ def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bo
     Raises MusterError before anything is started. Later failures are printed, and everything stops.
     """
     preflight.require_pidfd()
+    active.require_active(settings, or_trial=True)
     reporter = Reporter()
     session = Session(settings, lab, reporter, accept_unsigned=accept_unsigned)
     _install_packages(session, reporter)

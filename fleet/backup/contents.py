@@ -37,6 +37,7 @@ NOT_SAVED = {
     "lost+found": "the file system's own, if the home is a whole disk",
     "locks": "locks",
     "*.lock": "locks",
+    "term.json": "whether this copy of the home is the active Muster",
     "backup-work": "a backup or restore in progress",
     "before-restore-*": "what a restore replaced",
 }
@@ -63,7 +64,7 @@ class Manifest(Frozen):
     `files` has the original path of each file in `files/`. `count` is the number of files and links
     in all parts, by which a restore recognises an incomplete backup. `places` has the path in the
     backup of each file in `key_files`. `control_node` is the id of the machine in `identity/`. What
-    a partial backup lacks stays in place.
+    a partial backup lacks stays in place. `term` is the home's, unless its Muster knew no terms.
     """
 
     format: Literal[1] = 1
@@ -77,6 +78,7 @@ class Manifest(Frozen):
     places: dict[str, Path] = Field(default_factory=dict)
     control_node: str | None = None
     is_partial: bool = False
+    term: int | None = None
 
 
 def work_folder(settings: Settings) -> Path:

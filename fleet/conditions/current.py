@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from sqlalchemy.orm import Session
 
-from fleet import todo
+from fleet import active, todo
 from fleet.backup import problems, volume_problems
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition, Mute, Status, conditions
@@ -34,6 +34,9 @@ def snapshot(
 ) -> Snapshot:
     """Collect the findings. `started_at` is when the monitor started; None if it is not running."""
     fleet, watched = health.watched(session), watches.listing(session)
+    if not (standing := active.read(settings)).is_active:  # all else that it knows is out of date
+        kind, values = standing.reason()
+        return Snapshot(now, fleet, [Finding(kind=kind, values=values)], [])
     failed = requests.failed_requests(todo.read(settings.todo_file))
     delay = timedelta(seconds=settings.notify_delay)
     findings = [

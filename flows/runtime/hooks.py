@@ -36,19 +36,19 @@ _CANCELLED = frozenset({"CANCELLING", "CANCELLED"})
 
 
 def lifecycle_flow(
-    *, name: str, flow_run_name: str | None = None
+    *, name: str, flow_run_name: str | None = None, is_fenced: bool = True
 ) -> Callable[[Callable[P, R]], Flow[P, R]]:
     """Create a flow that holds its run lock while running and records every outcome.
 
     Failure adds a TODO.md entry and ends provisioning for `job_id` or `machine`. Cancellation only
     ends provisioning. Success resolves matching entries. The result is persisted, so a retried
-    parent does not rerun the flow.
+    parent does not rerun the flow. Only the active Muster runs a flow that `is_fenced`.
     """
 
     def decorate(body: Callable[P, R]) -> Flow[P, R]:
         @wraps(body)
         def run(*args: P.args, **kwargs: P.kwargs) -> R:
-            with entered(flow_run_id()):
+            with entered(flow_run_id(), is_fenced=is_fenced):
                 return body(*args, **kwargs)
 
         return prefect.flow(

@@ -13,6 +13,7 @@ from prefect.context import FlowRunContext
 from prefect.logging import get_run_logger
 
 from clients.prefect.models import MACHINE_TAG
+from clients.ssh import fencing
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks, processes
 from fleet.models import Machine
@@ -77,10 +78,11 @@ def now() -> datetime:
 
 
 @contextmanager
-def entered(flow_run_id: str) -> Iterator[Run]:
+def entered(flow_run_id: str, *, is_fenced: bool = True) -> Iterator[Run]:
     """Make `flow_run_id` the current run, unless one is already active.
 
-    The process then holds the run's lock until it exits.
+    The process then holds the run's lock until it exits. With `is_fenced`, raises NotActive if
+    another Muster has taken over.
     """
     run = _current.get(None)
     if run is not None:
@@ -100,6 +102,8 @@ def entered(flow_run_id: str) -> Iterator[Run]:
         stack.callback(_current.reset, token)
         if (context := FlowRunContext.get()) and context.flow:
             stack.enter_context(watched(settings, run.id, context.flow.name, get_run_logger()))
+        if is_fenced:
+            fencing.confirm(settings, fencing.witnesses(run.records.fleet()))
         yield run
 
 
@@ -119,7 +123,7 @@ def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[N
 
     For the first half of `settings.lock_timeout`, take all locks at once or none, so that other
     runs can use free machines meanwhile. After that, take and keep them one by one. Raises
-    DeadlineExceeded.
+    DeadlineExceeded, or NotActive if another Muster has taken over.
     """
     began, patience = time.monotonic(), run.settings.lock_timeout
 
@@ -145,6 +149,7 @@ def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[N
             with suppress(DeadlineExceeded), held(busy, began + patience / 2):
                 pass
         end_leftovers(machines, log)
+        fencing.confirm(run.settings, machines)
         yield
 
 

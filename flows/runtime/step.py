@@ -11,6 +11,7 @@ from prefect.logging import get_run_logger
 from tenacity import stop_after_attempt
 
 from clients.prefect.failures import STEP_FAILED
+from fleet import active
 from fleet.host import progress
 from flows.runtime.runs import current_run
 from tasks.retry import LONGEST_DELAY, TRANSIENT, retry_transient
@@ -27,6 +28,7 @@ def run_step(name: str, call: Callable[[], R], *, retry: bool = False, as_task: 
     The result is not stored: it may hold secrets, and a retried run must check the state again.
     """
     settings, log = current_run().settings, get_run_logger()
+    active.require_active(settings)
     retries = settings.transient_retries if retry else 0
     if not as_task:
         with logged_as_step(name):

@@ -6,6 +6,7 @@ from typing import Any
 
 from clients.errors import Refused, ServiceUnreachable
 from fleet import errors
+from fleet.active import NotActive
 from fleet.keys import Forbidden
 from fleet.web.problems import (
     MEDIA_TYPE,
@@ -76,6 +77,7 @@ STATUS: Mapping[type[errors.MusterError], int] = {
     TooManyRequests: 429,
     Refused: 502,
     NotReady: 503,
+    NotActive: 503,
     errors.StorageFailed: 503,
     ServiceUnreachable: 503,
     errors.SetupFailed: 503,

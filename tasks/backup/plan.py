@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from clients.restic import Snapshot
+from fleet import active
 from fleet.backup import contents
 from fleet.backup.contents import Manifest
 from fleet.configuration.product import PRODUCT
@@ -49,12 +50,20 @@ def check_fit(settings: Settings, manifest: Manifest) -> None:
             )
 
 
-def make_plan(settings: Settings, backup: Snapshot, manifest: Manifest, folder: Path) -> Plan:
+def make_plan(
+    settings: Settings,
+    backup: Snapshot,
+    manifest: Manifest,
+    folder: Path,
+    *,
+    is_trial: bool = False,
+) -> Plan:
     """Plan the restore of the backup in `folder`. Raises BackupFailed if it would fail halfway."""
-    is_deployed = bool(control_node.addresses())  # its playbook owns all but the home
+    # A control node's playbook owns all but the home, and a trial may share the rest.
+    is_home_only = is_trial or bool(control_node.addresses())
     # A site folder's files must not land in Muster's own clone.
     site = manifest.site if manifest.site and settings.site == PRODUCT else settings.site
-    site = settings.site if is_deployed else site
+    site = settings.site if is_home_only else site
     outside = dict(_site_entries(site, Path("site"), folder))
     outside |= {path: Path("files", name) for name, path in manifest.files.items()}
     moves = [*_home_moves(settings, manifest, folder), *_database_moves(settings, manifest, folder)]
@@ -70,7 +79,7 @@ def make_plan(settings: Settings, backup: Snapshot, manifest: Manifest, folder: 
             continue
         # Only the present site is overwritten: other paths may belong to another home.
         is_ours = source.parts[0] == "site" and site == settings.site and not target.is_dir()
-        if not is_deployed and (is_ours or not os.path.lexists(target)) and _can_replace(target):
+        if not is_home_only and (is_ours or not os.path.lexists(target)) and _can_replace(target):
             moves.append(Move(source=source, target=target, aside=PREVIOUS / source))
         else:
             skipped[target] = source
@@ -99,7 +108,8 @@ def _home_moves(settings: Settings, manifest: Manifest, folder: Path) -> Iterato
     }
     databases = {file for each in databases_of(settings) for file in each.files}
     needed = (settings.site, settings.cache_dir, *databases)  # these may lie inside the home
-    for name in sorted({*filter(contents.is_saved, names), *map(Path, contents.SAVED_ANYWAY)}):
+    also = map(Path, (*contents.SAVED_ANYWAY, active.FILE))
+    for name in sorted({*filter(contents.is_saved, names), *also}):
         source, target = "home" / name, settings.home / name
         has_source = os.path.lexists(folder / source)
         is_needed = any(path.is_relative_to(target) for path in needed)

@@ -14,6 +14,7 @@ from clients.repository_files.opening import open_files
 from clients.repository_files.sftp import SftpFiles
 from clients.restic import Restic
 from clients.restic_errors import RepositoryFull
+from clients.restic_fencing import Fence
 from fleet.backup import status
 from fleet.backup.repository import Repository, repository_of
 from fleet.errors import BackupFailed
@@ -35,6 +36,7 @@ def prune(settings: Settings, step: work.Steps = work.quietly) -> list[str]:
         wake_keepers(settings, step)
         for each in both:
             with step(f"delete old backups in {each.name}"):
+                Fence(settings, each).confirm()
                 make_room(settings, each)
     return [each.name for each in both]
 

@@ -16,6 +16,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.restic import Snapshot
+from fleet import active
 from fleet.backup import contents, recovery, status
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import KIT, Repository, write_kit
@@ -59,8 +60,13 @@ def restore(
     stopped: Stopped,
     step: work.Steps,
     check: Callable[[Path], None] | None = None,
+    *,
+    is_trial: bool = False,
 ) -> Restored:
-    """Restore a backup. Muster is stopped only once the backup has been verified and checked."""
+    """Restore a backup. Muster is stopped only once the backup has been verified and checked.
+
+    The home begins a new term, so any other Muster steps down once it runs; unless `is_trial`.
+    """
     if source.repository:
         refuse_nested(settings, source.repository)
     # A new name each time, since the restic of a killed attempt may still be writing.
@@ -77,8 +83,10 @@ def restore(
             _prepare_databases(settings, manifest, folder)
             if source.repository:
                 _continue_backups(settings, source.repository, backup, folder)
+            term = active.next_term(settings, after=manifest.term or 0)
+            active.write(folder / "home", active.Standing(term=term, is_trial=is_trial))
             _prepare_home(settings, manifest, folder)
-            plan = make_plan(settings, backup, manifest, folder)
+            plan = make_plan(settings, backup, manifest, folder, is_trial=is_trial)
             (folder / _PLAN).write_text(plan.model_dump_json())
             _sync(folder)
             with suppress(FileNotFoundError):  # a restore with a damaged plan keeps replaced files
@@ -88,6 +96,16 @@ def restore(
             folder.rename(contents.unfinished_restore(settings))
             _sync(settings.home)
         return _carry_out(settings, step)
+
+
+def check_trial(settings: Settings) -> None:
+    """Raise BackupFailed if a trial would replace a Muster that is in use."""
+    is_used = any(each.exists for each in databases_of(settings))
+    if is_used and not (active.read(settings).is_trial or can_resume(settings)):
+        raise BackupFailed(
+            f"A trial would replace the databases of {settings.home}. Nothing was changed.",
+            remedy="Set MUSTER_HOME to a new folder. With PostgreSQL, use --to FOLDER.",
+        )
 
 
 def can_resume(settings: Settings) -> bool:

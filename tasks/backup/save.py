@@ -11,6 +11,8 @@ from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
 from clients.restic import NoRepository, Restic
+from clients.restic_fencing import Fence
+from fleet import active
 from fleet.backup import contents, recovery, status
 from fleet.backup.problems import is_real
 from fleet.backup.repository import Repository, repository_of
@@ -55,6 +57,7 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
         latest = status.update(settings.home)  # stores a new home's id
         wake_keepers(settings, step)
         _open(settings, restic, latest)
+        Fence(settings, repository).confirm()
         with step("copy the databases and files"):
             warnings = _assemble(settings, repository, folder)
         with step(f"store them in {repository.name}") as progress:
@@ -83,8 +86,9 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
 
 
 def check_source(settings: Settings, repository: Repository) -> None:
-    """Raise BackupFailed unless there is a home that can be backed up to this repository."""
+    """Raise MusterError unless there is a home that can be backed up to this repository."""
     contents.refuse_unfinished_restore(settings)
+    active.require_active(settings)
     if recovery.is_under_way(settings):  # the newest backup would have an empty cluster
         raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster restore")
     if not databases_of(settings)[0].exists:
@@ -156,6 +160,7 @@ def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[
         cluster_snapshot=_CLUSTER_SNAPSHOT if has_snapshot else None,
         count=len(contents.files_below(folder)),
         places=contents.places(settings),
+        term=active.read(settings).term.number,
         control_node=own.id if own and (folder / identity.FOLDER).exists() else None,
     )
     (folder / contents.MANIFEST).write_text(manifest.model_dump_json(indent=2))

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from functools import partial
 
 from clients.restic import NoRepository, Restic
+from clients.restic_fencing import Fence
 from clients.volume_backups import VolumeBackups
 from fleet.backup import status, volume_status
 from fleet.backup.repository import Repository, repository_of
@@ -71,6 +72,7 @@ def _copy(settings: Settings, second: Repository) -> str:
     began, source = datetime.now(UTC), VolumeBackups(settings)
     target = VolumeRepository(settings, second)
     # This fails if its disk is not mounted, before anything is created in its place.
+    Fence(settings, second).confirm()
     prune.with_room(settings, second, partial(target.copy_from, source.repository, source.home_id))
     errors = list(_copy_volumes(settings, source, target))
     target.prune(source.home_id)

@@ -6,6 +6,7 @@ from contextlib import closing, suppress
 from functools import partial
 
 from clients.cluster.volume_jobs import Mount
+from clients.restic_fencing import Fence
 from fleet.backup import volume_status
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, size_text
 from fleet.backup.volume_status import Latest
@@ -83,7 +84,10 @@ def save_volume(
     with work.locked(settings):
         jobs = VolumeJobs(settings, _fleet(settings), volumes.read(settings).choose(name, source))
         wake_keepers(settings, step)
-        return _attempt(VolumeRepository(settings), jobs, step, as_is=as_is)
+        repository = VolumeRepository(settings)
+        with suppress(BackupFailed):  # the attempt fails likewise, and records it for the volume
+            Fence(settings, repository.repository).confirm()
+        return _attempt(repository, jobs, step, as_is=as_is)
 
 
 def pause_for(mounts: Sequence[Mount]) -> Pause | None:

@@ -29,6 +29,8 @@ from fleet.settings import Settings, load_settings
 from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
 from monitor.heartbeat import Heartbeat
+from monitor.keep_awake import KeepAwake
+from monitor.missed_backup import MissedBackup
 from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
 from monitor.self_watch import SelfWatch
@@ -99,7 +101,8 @@ def run(settings: Settings) -> None:
         monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
         threads = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
-        threads += [TermAnnouncer(settings)]
+        threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
+        threads += [MissedBackup(settings, registry, orchestrator)]
         threads += _reporters(settings, registry, threads)
         restart = partial(setattr, server, "should_exit", True)
         standing = StandingWatch(settings, restart, is_active=is_active)

@@ -120,6 +120,7 @@ SHARED = {
     "test_former_defaults": "prefect",
     "test_irreversible": "prefect",
     "test_job_operations": "prefect",
+    "test_missed_backup": "prefect",
     "test_one_path": "prefect",
     "test_operation_tools": "prefect",
     "test_runs_kept": "prefect",

@@ -1,5 +1,10 @@
 """When Muster backs itself up, and how long it keeps the backups."""
 
+from datetime import datetime, timedelta
+from itertools import count
+from zoneinfo import ZoneInfo
+
+from fleet.cron import next_start
 from fleet.settings import Settings
 
 # As in prefect.yaml.
@@ -12,6 +17,14 @@ def cron_of(settings: Settings) -> tuple[str, str]:
     hour, minute = map(int, (chosen or _USUAL_TIME).split(":"))
     hours = ",".join(map(str, range(hour % every, 24, every)))
     return f"{minute} {hours} * * *", settings.zone.key if chosen else _USUAL_ZONE
+
+
+def last_due(settings: Settings, now: datetime) -> datetime:
+    """The latest time up to `now` at which a backup was scheduled."""
+    cron, zone = cron_of(settings)
+    # Runs are at least an hour apart, so these steps skip none.
+    before = ((now - timedelta(minutes=30 * n)).astimezone(ZoneInfo(zone)) for n in count(1))
+    return next(due for each in before if (due := next_start(cron, each)) <= now)
 
 
 def retention(settings: Settings) -> tuple[str, ...]:

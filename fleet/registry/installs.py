@@ -4,10 +4,11 @@ Reports need the token of a claimed boot grant. `judge` decides whether a report
 so that each phase is in the machine's timeline only once.
 """
 
+from collections.abc import Iterable
 from datetime import datetime, timedelta
 from enum import StrEnum
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from fleet import data_disk
@@ -176,3 +177,10 @@ def _take(session: Session, row: GrantRow, phase: Phase, message: str, now: date
             message="the installer gave up",
             reason=f"the installer gave up: {message}" if message else "the installer gave up",
         )
+
+
+def last_entered(session: Session, states: Iterable[MachineState]) -> dict[MachineState, datetime]:
+    """For each of these states that has machines, when the latest of them entered it."""
+    newest = select(MachineRow.state, func.max(MachineRow.updated_at))
+    query = newest.where(MachineRow.state.in_(list(states))).group_by(MachineRow.state)
+    return {MachineState(state): at for state, at in session.execute(query)}

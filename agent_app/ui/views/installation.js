@@ -4,6 +4,7 @@ import { useDiagnosis, useInspection, useInstallation, useNewPcs } from "../api/
 import { action } from "../components/actions.js";
 import { hardwareFacts } from "../components/hardware.js";
 import { icon } from "../components/icon.js";
+import { KeepOpen } from "../components/laptop.js";
 import { Age, card, Item, loaded } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
 import { ApprovalForm, iconOf, steps, toneOf, wordsOf } from "../components/new_pcs.js";
@@ -65,6 +66,7 @@ export function Installation({ machine, record }) {
   const { status, log } = installation.data ?? {};
   return [
     loaded(installation, data => progress(machine, data)),
+    h(KeepOpen, null),
     loaded(useNewPcs(), all => {
       const pcs = all.filter(pc => pc.machine.id === record.id && pc.status.can_approve && pc.disks_seen);
       if (!pcs.length) return null;

@@ -3,6 +3,7 @@
 import { useNewPcs } from "../api/queries.js";
 import { link } from "../components/controls.js";
 import { addPcLink } from "../components/fleet.js";
+import { KeepOpen } from "../components/laptop.js";
 import { card, empty, heading, Item, loaded, updated } from "../components/layout.js";
 import { ApprovalForm, awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { div, h } from "../lib/dom.js";
@@ -20,6 +21,7 @@ export function NewPcs() {
   const resource = useNewPcs();
   return [
     heading(t("new-pcs"), null, updated(resource), addPcLink()),
+    h(KeepOpen, null),
     loaded(resource, all => {
       const pcs = all.filter(pc => awaitsApproval(pc) && pc.disks_seen);
       const others = all.filter(pc => !pcs.includes(pc));

@@ -9,6 +9,7 @@ import { button, link } from "../components/controls.js";
 import { useFaults } from "../components/faults.js";
 import { FirstSteps } from "../components/first_steps.js";
 import { emptyFleet, fleetColumns, loadStat } from "../components/fleet.js";
+import { KeepOpen, WhileClosed } from "../components/laptop.js";
 import { Age, card, errorNote, folded, heading, Item, loaded, stat, updated } from "../components/layout.js";
 import { awaitsApproval, iconOf, toneOf, wordsOf } from "../components/new_pcs.js";
 import { table } from "../components/table.js";
@@ -184,6 +185,7 @@ export function Overview({ query }) {
   const fleet = useFleet();
   return [
     heading(t("nav.overview"), null, updated(fleet)),
+    h(KeepOpen, null),
     h(NeedsYou, null),
     h(FirstSteps, { isAsked: "steps" in query }),
     loaded(fleet, all => {
@@ -205,5 +207,6 @@ export function Overview({ query }) {
         ),
       ];
     }),
+    h(WhileClosed, null),
   ];
 }

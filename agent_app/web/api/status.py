@@ -13,6 +13,7 @@ from agent_app.web.context import Services, Use, UseWeb
 from fleet.configuration.product import version
 from fleet.errors import MusterError
 from fleet.first_steps import Step, checklist
+from fleet.host.sleep import Wakefulness, read_wakefulness
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 _NEIGHBOUR_SECONDS = 1.5
@@ -64,7 +65,8 @@ class Status(BaseModel):
     """`uptime` is in seconds. `degraded` describes failures and their remedies, and `faults` adds
     their kinds. `preparing` lists what is still starting. `small_model` explains why a small model
     is served, and its limits. `todo` lists the open entries of TODO.md. `needs_you` counts the
-    conditions that need the owner, and is null if the API has not answered.
+    conditions that need the owner, and is null if the API has not answered. `laptop` is null on
+    a control node.
     """
 
     version: str
@@ -84,6 +86,7 @@ class Status(BaseModel):
     debug: bool
     watchers: int
     neighbours: dict[str, bool]
+    laptop: Wakefulness | None
 
 
 @router.get("/api/status")
@@ -154,6 +157,7 @@ async def _gather(services: Services, watchers: int) -> Status:
         debug=services.debug.enabled,
         watchers=watchers,
         neighbours=neighbours,
+        laptop=await asyncio.to_thread(read_wakefulness, settings.home),
     )
 
 

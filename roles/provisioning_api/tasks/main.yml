@@ -13,6 +13,10 @@
   ansible.builtin.import_tasks: packages.yml
   tags: [packages]
 
+- name: Keep it awake
+  ansible.builtin.import_tasks: awake.yml
+  tags: [awake]
+
 - name: Set the address on the PCs' network
   ansible.builtin.import_tasks: address.yml
   tags: [address]

@@ -1,0 +1,11 @@
+page-laptop_installing = Ein PC wird von { $host } aus eingerichtet. Muster hält { $host } so lange wach; lass ihn aufgeklappt, am Strom und in diesem Netz.
+page-laptop_refused = Ein PC wird von { $host } aus eingerichtet, und Muster kann { $host } nicht wach halten. Lass ihn aufgeklappt, und schalte so lange die automatische Bereitschaft aus.
+page-laptop_title = Keine Warnungen und Sicherungen, solange { $host } zugeklappt oder aus ist
+page-laptop_stops = Was ruht
+page-laptop_stops-detail = Diese Seite, Überwachung, Benachrichtigungen, Sicherungen, Zeitpläne, Reparaturen, das Übernehmen neuer Adressen, das Wecken bei Bedarf und Installationen.
+page-laptop_goes-on = Was weiterläuft
+page-laptop_goes-on-detail = Der Cluster und seine Jobs sowie automatische Sicherheitsupdates, aber nicht deren Neustarts.
+page-laptop_afterwards = Danach
+page-laptop_afterwards-detail = Eine verpasste Sicherung wird nachgeholt. Ein Zeitplan mit über zwei Stunden Verspätung wird ausgelassen und gemeldet.
+page-laptop_always = Damit alles weiterläuft
+page-laptop_always-detail = Muster auf einen PC umziehen, der an bleibt

@@ -1,0 +1,11 @@
+page-laptop_installing = A PC is being set up from { $host }. Muster keeps { $host } awake until that is done; leave it open, plugged in and on this network.
+page-laptop_refused = A PC is being set up from { $host }, and Muster cannot keep { $host } awake. Leave it open, and turn off automatic suspend until that is done.
+page-laptop_title = No alerts or backups while { $host } is closed or off
+page-laptop_stops = What stops
+page-laptop_stops-detail = This page, monitoring, notifications, backups, schedules, repairs, following new addresses, waking PCs on demand, and installations.
+page-laptop_goes-on = What goes on
+page-laptop_goes-on-detail = The cluster and its jobs, and automatic security updates, but not their reboots.
+page-laptop_afterwards = When it is back
+page-laptop_afterwards-detail = A missed backup is made up. A schedule that is over two hours late is skipped and reported.
+page-laptop_always = To keep everything running
+page-laptop_always-detail = Move Muster to a PC that stays on

@@ -4,6 +4,7 @@
 control_nodes:
   vars:
     pxe_server_hosts_dir: "{{ provisioning_api_home | default('/var/lib/muster') }}/pxe/hosts"
+    pxe_server_reload_file: "{{ provisioning_api_home | default('/var/lib/muster') }}/run/reload"
     # The agent behind the role pxe_server's nginx, unless provisioning_api runs without it.
     pxe_server_agent: >-
       {{ '127.0.0.1:' ~ (provisioning_api_settings | default({})).agent_port

@@ -24,6 +24,7 @@ from fleet.errors import MusterError, SetupFailed
 from fleet.host.listening import listen
 from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
 from fleet.host.worker_thread import WorkerThread
+from fleet.own_names import serves_lan
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
 from monitor.cluster_watch import ClusterWatch
@@ -40,6 +41,7 @@ from netboot.app import create_app
 from netboot.boot import offers, syslog
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
+from netboot.lan.presence import Presence
 from netboot.lan.server import LanServer, open_lan
 
 logger = logging.getLogger(__name__)
@@ -103,8 +105,10 @@ def run(settings: Settings) -> None:
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
         threads += [MissedBackup(settings, registry, orchestrator)]
-        threads += _reporters(settings, registry, threads)
         restart = partial(setattr, server, "should_exit", True)
+        if serves_lan(settings):
+            threads.append(Presence(settings, orchestrator, restart))
+        threads += _reporters(settings, registry, threads)
         standing = StandingWatch(settings, restart, is_active=is_active)
         for thread in (*threads, standing) if is_active else (standing,):
             thread.start()

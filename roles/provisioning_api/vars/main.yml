@@ -111,6 +111,11 @@ __provisioning_api_unwanted_units: >-
 __provisioning_api_wanted_units: >-
   {{ __provisioning_api_units | rejectattr('name', 'in', __provisioning_api_unwanted_units) }}
 
+# The cards of the page and of the PCs. A machine without a default route has only the second.
+__provisioning_api_lan_addresses:
+  - "{{ ansible_facts.default_ipv4.interface | default('') }}={{ ansible_facts.default_ipv4.address | default('') }}"
+  - "{{ pxe_server_interface | default('') }}={{ pxe_server_address | default('') }}"
+
 # The role's own settings; those in provisioning_api_settings are added and win.
 __provisioning_api_settings:
   site: "{{ provisioning_api_checkout ~ ('/site' if __provisioning_api_has_site | bool else '') }}"
@@ -123,6 +128,7 @@ __provisioning_api_settings:
   prefect_port: "{{ provisioning_api_prefect_port | int }}"
   public_url: "{{ provisioning_api_public_url }}"
   boot_url: "{{ provisioning_api_boot_url }}"
+  lan_addresses: "{{ __provisioning_api_lan_addresses | select('match', '.+=[0-9.]+$') | unique }}"
   trusted_proxies: ["127.0.0.1"]
   agent: "{{ provisioning_api_agent | bool }}"
   agent_port: "{{ provisioning_api_agent_port | int }}"

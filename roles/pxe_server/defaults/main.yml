@@ -17,6 +17,8 @@ pxe_server_netmask: "{{ ansible_facts.default_ipv4.netmask }}"
 # Base of every URL for PCs, without a slash at the end. Plain HTTP, because a PC's firmware does not
 # trust our certificate.
 pxe_server_url: "http://{{ pxe_server_address }}"
+# The API writes this file when its address or name has changed; nginx and dnsmasq then follow.
+pxe_server_reload_file: /var/lib/muster/run/reload
 
 # "dhcp" only: the range of addresses, which must be set, and the lease time.
 pxe_server_range_start: ""

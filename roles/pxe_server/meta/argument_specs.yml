@@ -77,6 +77,10 @@ argument_specs:
         description: Whether UEFI PCs may get shim and GRUB instead of iPXE.
         type: bool
         default: true
+      pxe_server_reload_file:
+        description: The file that the API writes when its address or name has changed.
+        type: path
+        default: /var/lib/muster/run/reload
       pxe_server_hosts_dir:
         description: The folder in which the API tells dnsmasq which PCs get shim.
         type: path

@@ -29,7 +29,24 @@
     validate: /usr/sbin/dnsmasq --test --conf-file=%s
   notify: Restart dnsmasq
 
-- name: Install its unit
+- name: Install the script that fills in the present address
+  ansible.builtin.copy:
+    src: muster-dnsmasq-conf
+    dest: /usr/local/sbin/muster-dnsmasq-conf
+    owner: root
+    group: root
+    mode: "0755"
+
+- name: Install the units that follow a new address
+  ansible.builtin.template:
+    src: "reload.{{ item }}.j2"
+    dest: "/etc/systemd/system/muster-reload.{{ item }}"
+    owner: root
+    group: root
+    mode: "0644"
+  loop: [service, path]
+
+- name: Install dnsmasq's unit
   ansible.builtin.template:
     src: dnsmasq.service.j2
     dest: /etc/systemd/system/muster-dnsmasq.service
@@ -55,6 +72,13 @@
     enabled: true
     state: started
     daemon_reload: true
+
+- name: Watch for a new address, now and at every boot
+  ansible.builtin.systemd_service:
+    name: muster-reload.path
+    enabled: true
+    state: started
+  when: not ansible_check_mode
 
 # An interrupted run loses its handlers, so this compares times.
 - name: Check whether muster-dnsmasq is older than its settings

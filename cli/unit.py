@@ -4,6 +4,7 @@ NAME is a program that `./muster up` runs too (`prefect`, `api`, `engine`, `work
 the same environment, or a single task: `prepare`, `deploy` or `certificate`.
 """
 
+import asyncio
 import os
 import sys
 from datetime import UTC, datetime
@@ -12,11 +13,13 @@ from cli.http_check import answers
 from cli.up import control_plane
 from cli.up.migrate_registry import make_registry
 from cli.up.preflight import make_folders
+from clients import lego
 from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.processes import with_words
 from fleet.host.stall_timeout import Activity, activity_of
 from fleet.pki.authority import authority_of, ensure, server_names
+from fleet.pki.page import ensure_page
 from fleet.settings import CHECKOUT, Settings, load_settings
 from lab.processes import wait_until
 from tasks.ssh import ensure_operator_key
@@ -33,10 +36,20 @@ def prepare(settings: Settings) -> None:
 
 
 def renew_certificate(settings: Settings) -> None:
-    """Make the server's certificate, or renew it if it expires soon."""
+    """Make the certificates of the API and the page, or renew those that are due."""
     names = server_names(settings)
     changed = ensure(authority_of(settings), names, datetime.now(UTC))
+    changed |= ensure_page(settings, datetime.now(UTC))
     print(f"certificate for {', '.join(names)}: {'made' if changed else 'still good'}")  # noqa: T201
+
+
+def renew_all_certificates(settings: Settings) -> None:
+    """Also renew the public one. Its failure becomes a condition, and nginx is still reloaded."""
+    try:
+        asyncio.run(lego.renew(settings, datetime.now(UTC)))
+    except MusterError as error:
+        print(error, file=sys.stderr)  # noqa: T201
+    renew_certificate(settings)
 
 
 def deploy(settings: Settings) -> None:
@@ -75,7 +88,7 @@ def be(settings: Settings, name: str) -> None:
     os.execve(command[0], command, control_plane.environment(settings, os.environ))  # noqa: S606
 
 
-_WORK = {"prepare": prepare, "deploy": deploy, "certificate": renew_certificate}
+_WORK = {"prepare": prepare, "deploy": deploy, "certificate": renew_all_certificates}
 
 
 def main(arguments: list[str]) -> int:

@@ -40,6 +40,7 @@ from agent_app.web.api import (
 from agent_app.web.auth import browser_session, ticket_route
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.output_filter import OutputFilter
+from agent_app.web.auth.plain_http import PlainHttp
 from agent_app.web.auth.sign_ins import SignIns
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.context import Services, Web
@@ -50,6 +51,7 @@ from agent_app.web.protocols.mcp_route import mcp_route
 from agent_app.web.protocols.openai_errors import OpenAIErrors
 from clients.cluster.shared_connection import SharedConnection
 from fleet.keys import Keyring
+from fleet.pki.authority import phone_host
 
 DESCRIPTION = """\
 The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
@@ -136,6 +138,8 @@ def create_app(services: Services) -> FastAPI:
     # The last one added is the outermost.
     app.add_middleware(BodyLimit)
     app.add_middleware(OutputFilter)
+    if phone_host(settings):
+        app.add_middleware(PlainHttp)
     app.add_middleware(
         Access, settings=services.settings, tickets=web.tickets, sign_ins=web.sign_ins
     )

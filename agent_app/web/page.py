@@ -10,11 +10,14 @@ import posixpath
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from functools import cache
+from html import escape
 from pathlib import Path
 from typing import Annotated
 
 from fastapi import APIRouter, Header, Request, Response
+from fastapi.responses import HTMLResponse, RedirectResponse
 
 from agent_app.web import tls
 from agent_app.web.auth.access import headers_of
@@ -22,6 +25,7 @@ from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
 from agent_app.web.context import UseWeb
 from agent_app.web.page_texts import text_modules
 from agent_app.web.problems import UnknownFile
+from fleet.pki.page import https_urls
 
 STATIC = Path(__file__).parents[1] / "ui"
 CONTENT_SECURITY_POLICY = "; ".join(
@@ -128,6 +132,22 @@ async def page(
     if tag in [each.strip().removeprefix("W/") for each in if_none_match.split(",")]:
         return Response(status_code=304, headers=headers)
     return Response(parts.html, media_type="text/html; charset=utf-8", headers=headers)
+
+
+@router.api_route("/trust", methods=["GET", "HEAD"], include_in_schema=False)
+def trust(web: UseWeb) -> Response:
+    """Serve the steps to HTTPS. Their script asks for this path over HTTPS until that works."""
+    pages = https_urls(web.services.settings, datetime.now(UTC))
+    if not pages:  # no CA to install: the page is on loopback, or under a name of the owner's
+        return RedirectResponse("./")
+    html = (STATIC / "trust.html").read_text(encoding="utf-8")
+    html = html.replace('"static/', f'"static/{_parts().version}/')
+    probed = " ".join(("connect-src", *(f"{each}/trust" for each in pages)))
+    headers = {
+        "Content-Security-Policy": CONTENT_SECURITY_POLICY.replace("connect-src 'self'", probed),
+        "Cross-Origin-Resource-Policy": "cross-origin",
+    }
+    return HTMLResponse(html.replace("$pages", escape(" ".join(pages))), headers=headers)
 
 
 @router.api_route("/static/{version}/{name:path}", methods=["GET", "HEAD"], include_in_schema=False)

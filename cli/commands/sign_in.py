@@ -14,8 +14,9 @@ from fleet.errors import SetupFailed
 if TYPE_CHECKING:
     from fleet.settings import Settings
 
-_SECONDS = 10.0
+_SECONDS = 40.0  # the agent may wait for DNS
 _BORDER = 2
+_UNENCRYPTED = "  This address is not encrypted. For HTTPS: ./muster up --phone, or a proxy."
 # A QR code needs dark modules on a light background, whatever the terminal's colours are.
 _INK, _PLAIN = "\x1b[30;107m", "\x1b[0m"
 
@@ -23,7 +24,7 @@ _INK, _PLAIN = "\x1b[30;107m", "\x1b[0m"
 def sign_in() -> None:
     """Print a link that signs a browser in to the web page. It works once, for ten minutes.
 
-    If a phone can reach the page, there is a QR code too.
+    If a phone can reach the page, QR codes lead it through trust and sign-in.
     """
     from cli.laboratory.passed_on import pass_on
 
@@ -46,14 +47,19 @@ def sign_in_lines(settings: "Settings") -> list[str]:
     """
     if not settings.agent:
         return []
-    made = _new_link(settings)
-    if not is_for_phones(made["url"]):
+    made, page = _new_link(settings), urlsplit(settings.agent_page_url)
+    if not (made.get("trust") or is_for_phones(made["url"])):
         return link_lines(made)
     here = settings.agent_url.replace("//0.0.0.0:", "//127.0.0.1:")
     lines = []
-    if urlsplit(made["url"]).port == settings.agent_port:  # no proxy in between
+    if page.port == settings.agent_port:  # no proxy in between
         lines = link_lines(made, at=here)
         made = _new_link(settings)
+    if settings.domain and made.get("trust"):
+        lines.append(
+            f"{settings.domain} is not used yet: it needs its certificate (./muster ca show), and "
+            f"must resolve to {page.hostname}."
+        )
     return [*lines, *phone_lines(made, code=sys.stdout.isatty())]
 
 
@@ -64,9 +70,27 @@ def link_lines(link: dict[str, Any], *, at: str | None = None) -> list[str]:
 
 
 def phone_lines(link: dict[str, Any], *, code: bool) -> list[str]:
-    """Lines that show the link for a phone; with its QR code if `code` is true. Pure."""
-    drawn = qr_lines(link["url"]) if code else []
-    return [f"On a phone or another computer: {link['url']}", f"  {_life(link)}", *drawn]
+    """Lines that show the links for a phone; with their QR codes if `code` is true. Pure.
+
+    The step to trust is unencrypted, so its code must not hold the token.
+    """
+    url, trust, other = link["url"], link.get("trust"), link.get("url_by_address")
+    drawn = qr_lines(url) if code else []
+    if not trust:
+        plain = [_UNENCRYPTED] if url.startswith("http:") else []
+        return [f"On a phone or another computer: {url}", f"  {_life(link)}", *plain, *drawn]
+    half = len(trust["sha256"]) // 2 + 1
+    return [
+        "On a phone or another computer:",
+        f"1. The first time, install Muster's browser CA: {trust['url']}",
+        f"   Its SHA-256 must be {trust['sha256'][:half]}",
+        f"                       {trust['sha256'][half:]}",
+        *(qr_lines(trust["url"]) if code else []),
+        f"2. Sign in: {url}",
+        *([f"   If that name is not found: {other}"] if other else []),
+        f"   {_life(link)}",
+        *drawn,
+    ]
 
 
 def _life(link: dict[str, Any]) -> str:

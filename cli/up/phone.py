@@ -6,7 +6,7 @@ from fleet.errors import SetupFailed
 from fleet.host.addresses import lan_address
 from fleet.host.listening import http_url
 from fleet.host.network_cards import read_cards
-from fleet.pki.authority import authority_of, phone_host, read_facts
+from fleet.pki.authority import authority_of, phone_host
 from fleet.settings import Settings
 
 
@@ -36,7 +36,7 @@ def open_to_phones(settings: Settings) -> Settings:
 
 
 def https_lines(settings: Settings) -> list[str]:
-    """Return HTTPS setup steps for voice on a phone; empty unless phones can connect."""
+    """Return a warning if the page is open to phones, but its HTTPS does not answer."""
     host, ca_file = phone_host(settings), authority_of(settings).certificate
     if host is None or not settings.agent:
         return []
@@ -45,14 +45,7 @@ def https_lines(settings: Settings) -> list[str]:
         ssl.get_server_certificate(address, ca_certs=str(ca_file), timeout=10)
     except OSError:
         return [
-            f"HTTPS did not start on port {settings.agent_tls_port}, so phones cannot use voice.",
+            f"HTTPS did not start on port {settings.agent_tls_port}, so phones cannot sign in.",
             f"  See {settings.logs_dir / 'agent.log'}; MUSTER_AGENT_TLS_PORT sets another port.",
         ]
-    return [
-        "A phone's microphone needs HTTPS. Sign in on the phone, then:",
-        f"  1. Download {settings.agent_page_url}/ca.crt and install it.",
-        "     Android: search Settings for 'CA certificate'.",
-        "     iPhone: install the profile, then enable it in 'Certificate Trust Settings'.",
-        f"     Its SHA-256 must be {read_facts(ca_file).fingerprint}",
-        f"  2. Open {http_url(host, settings.agent_tls_port).replace('http', 'https', 1)}/",
-    ]
+    return []

@@ -94,8 +94,8 @@ def authority_of(settings: Settings) -> Authority:
 
 def server_names(settings: Settings) -> tuple[str, ...]:
     """Return the hostnames and addresses at which the API and the agent's page are reached."""
-    urls = (settings.api_url, settings.pxe_url, settings.agent_public_url or "")
-    hosts = [urlsplit(url).hostname for url in urls]
+    page = settings.agent_page_url if settings.agent_public_url else ""
+    hosts = [urlsplit(url).hostname for url in (settings.api_url, settings.pxe_url, page)]
     # A stick tries the host name after this computer's address has changed.
     if settings.lan and (name := socket.gethostname()).isascii():
         hosts.append(name)
@@ -104,8 +104,9 @@ def server_names(settings: Settings) -> tuple[str, ...]:
 
 def phone_host(settings: Settings) -> str | None:
     """Return the host for the agent's own HTTPS if phones connect without a proxy, or None."""
-    url = urlsplit(settings.agent_public_url or "")
-    return url.hostname if (url.scheme, url.port) == ("http", settings.agent_port) else None
+    url = urlsplit(settings.agent_page_url if settings.agent_public_url else "")
+    is_direct = (url.scheme, url.port, url.path) == ("http", settings.agent_port, "")
+    return url.hostname if is_direct else None
 
 
 def ensure(

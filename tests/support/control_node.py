@@ -152,7 +152,8 @@ class Node:
 
     def on_page(self, work: Callable[[Page], object]) -> None:
         """Call `work` with a browser on another computer, signed in through nginx."""
-        (link,) = re.findall(r"https://\S+#sign-in=\S+", self.inside("muster", "sign-in"))
+        printed = self.inside("muster", "sign-in")
+        (link,) = re.findall(rf"https://{self.address}/\S*#sign-in=\S+", printed)
         reachable = f"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE {self.address}"
 
         def browse() -> None:

@@ -29,6 +29,7 @@ from fleet.keys import Key, Keyring, digest_of
 from fleet.settings import Settings
 
 OPEN_PATHS = frozenset({"/", "/healthz"})
+TRUST_PATHS = frozenset({"/trust", "/browser-ca.crt"})
 SESSION_PATH = "/session"
 _STATIC = "/static/"
 _ACCESS_ENDED = "The key was revoked, or the session has ended."
@@ -122,7 +123,8 @@ def _is_opening_a_page(scope: Scope) -> bool:
 
 def _is_for_everybody(scope: Scope) -> bool:
     path = scope["path"]
-    return scope["type"] == "http" and (path in OPEN_PATHS or path.startswith(_STATIC))
+    is_listed = path in OPEN_PATHS or path in TRUST_PATHS
+    return scope["type"] == "http" and (is_listed or path.startswith(_STATIC))
 
 
 def _is_signing_in(scope: Scope) -> bool:

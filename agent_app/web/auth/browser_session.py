@@ -4,6 +4,7 @@ The cookie is set at `/session` without a Path attribute, so it applies to the p
 under any reverse proxy prefix.
 """
 
+import asyncio
 from datetime import datetime
 from typing import Annotated
 
@@ -12,20 +13,14 @@ from pydantic import BaseModel, Field
 
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import KEY, LOCAL, headers_of, sent_key
-from agent_app.web.auth.sign_ins import LINK_SECONDS, cookie_name, sent_cookie
+from agent_app.web.auth.links import SignInLink, link_for
+from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseKey, UseWeb
 from agent_app.web.problems import KeyNeeded, LinkUsed
 from fleet.keys import KeyRole
 
 router = APIRouter(tags=["signing in"])
-
-
-class SignInLink(BaseModel):
-    """A link that signs one browser in, within `expires_in` seconds."""
-
-    url: str
-    expires_in: int
 
 
 class LinkToken(StrictBody):
@@ -82,9 +77,7 @@ async def make_link(request: Request, web: UseWeb, key: UseKey) -> SignInLink:
             remedy="`./muster sign-in` prints a sign-in link.",
         )
     token = await web.sign_ins.make_link(key.id)
-    # After the `#` no browser sends it anywhere, and no server logs it.
-    url = f"{web.services.settings.agent_page_url}/#sign-in={token}"
-    return SignInLink(url=url, expires_in=LINK_SECONDS)
+    return await asyncio.to_thread(link_for, web.services.settings, token)
 
 
 @router.post("/session", status_code=201)

@@ -15,6 +15,16 @@
        + ['muster-certificate.timer', 'muster-backup.timer'] }}
   when: not ansible_check_mode
 
+# It does nothing while the certificate is good, and a failure becomes a condition.
+- name: Get the public certificate
+  ansible.builtin.systemd_service:
+    name: muster-certificate.service
+    state: started
+  changed_when: false
+  when:
+    - provisioning_api_settings.domain | default('', true) | length > 0
+    - not ansible_check_mode
+
 - name: Wait for the API
   ansible.builtin.uri:
     url: "http://127.0.0.1:{{ provisioning_api_port }}/readyz"

@@ -155,8 +155,16 @@ def test_what_is_printed_says_how_long_a_link_is_good() -> None:
     first, second = link_lines(LINK, at="http://127.0.0.1:8000")
     assert first.endswith(" http://127.0.0.1:8000/#sign-in=abc")
     assert "once, for 10 minutes" in second
-    assert 2 == len(phone_lines(LINK, code=False))
+    assert "not encrypted" in phone_lines(LINK, code=False)[2]
+    assert 2 == len(phone_lines(LINK | {"url": "https://a.example/#sign-in=abc"}, code=False))
     assert [*phone_lines(LINK, code=False), *qr_lines(LINK["url"])] == phone_lines(LINK, code=True)
+
+
+def test_the_code_for_trust_comes_before_the_code_that_signs_in() -> None:
+    trust = {"url": "http://192.168.1.5:8000/trust", "sha256": "AB:CD"}
+    link = LINK | {"url": "https://muster.local:8443/#sign-in=abc", "trust": trust}
+    drawn = [line for line in phone_lines(link, code=True) if line.startswith("\x1b")]
+    assert [*qr_lines(trust["url"]), *qr_lines(link["url"])] == drawn
 
 
 def test_a_code_fits_a_terminal() -> None:

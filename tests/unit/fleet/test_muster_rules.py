@@ -93,6 +93,13 @@ def test_the_members_certificates_are_one_item_until_they_are_renewed():
     assert [[line], [line], []] == [[each.line for each in found] for found in shown]
 
 
+def test_a_failure_of_lego_is_an_item_until_it_succeeds():
+    failed = {"files": replace(FILES, public_certificate_failure="access denied")}
+    (only,), afterwards = items(failed, {"files": FILES})
+    assert "public_certificate_failed" == only.kind
+    assert not afterwards
+
+
 def test_a_locale_names_a_language():
     assert "de" == Settings(notify_language="de_DE.UTF-8").notify_language
 

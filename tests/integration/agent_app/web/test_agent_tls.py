@@ -31,7 +31,8 @@ def test_https_works_with_the_downloaded_ca_and_still_needs_a_key(tmp_path: Path
     port = free_port()
     url = f"https://127.0.0.1:{port}"
     with web_stage(tmp_path, **for_phones(port)) as stage:
-        assert url in https_lines(stage.settings)[-1]
+        assert [] == https_lines(stage.settings)
+        assert stage.sign_in_link().startswith(f"{url}/#sign-in=")
         key = {"Authorization": f"Bearer {stage.key}"}
         ca = httpx.get(f"{stage.url}/ca.crt", headers=key, trust_env=False).text
         with httpx.Client(verify=ssl.create_default_context(cadata=ca), trust_env=False) as phone:

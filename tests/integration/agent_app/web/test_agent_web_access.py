@@ -16,7 +16,7 @@ from websockets.sync.client import ClientConnection, connect
 from websockets.sync.connection import Connection
 
 from agent_app.web.auth import tickets
-from agent_app.web.auth.access import FAILURES, OPEN_PATHS
+from agent_app.web.auth.access import FAILURES, OPEN_PATHS, TRUST_PATHS
 from agent_app.web_server import WebServer
 from cli.agent_keys import ensure_local_keys
 from cli.commands.sign_in import sign_in_lines
@@ -95,8 +95,10 @@ def test_no_route_but_the_page_answers_without_the_key(stage: WebStage) -> None:
     with stage.client(key=None) as client:
         for path, method in itertools.product(sorted(http | unknown), METHODS):
             expected = {200, 405} if path in OPEN_PATHS else {401}
+            if path in TRUST_PATHS:
+                expected = {307, 404, 405}  # this agent serves no HTTPS
             assert client.request(method, path).status_code in expected, (method, path)
-    for path in sorted(http - OPEN_PATHS):
+    for path in sorted(http - OPEN_PATHS - TRUST_PATHS):
         # Each from an address of its own: wrong keys block theirs.
         status = from_address(stage, path, f"127.0.1.{sorted(http).index(path) + 1}", "wrong")
         assert 401 == status, path

@@ -1,0 +1,56 @@
+"""The addresses in a sign-in link."""
+
+import socket
+from datetime import UTC, datetime
+from urllib.parse import urlsplit
+
+from pydantic import BaseModel
+
+from agent_app.web.auth.sign_ins import LINK_SECONDS
+from fleet.host.addresses import own_addresses
+from fleet.pki.authority import authority_of, read_facts
+from fleet.pki.page import https_urls, trust_url
+from fleet.settings import Settings
+
+
+class Trust(BaseModel):
+    """Where a device gets the browser CA, and the fingerprint to compare."""
+
+    url: str
+    sha256: str
+
+
+class SignInLink(BaseModel):
+    """A link that signs one browser in, within `expires_in` seconds.
+
+    `url_by_address` is the same link for a device that cannot resolve `.local` names. With `trust`,
+    the device needs the browser CA first.
+    """
+
+    url: str
+    expires_in: int
+    url_by_address: str | None = None
+    trust: Trust | None = None
+
+
+def link_for(settings: Settings, token: str) -> SignInLink:
+    """The link at the page's best address. It may wait for DNS."""
+    own = https_urls(settings, datetime.now(UTC))
+    # After the `#` no browser sends it anywhere, and no server logs it.
+    urls = [f"{page}/#sign-in={token}" for page in own or [settings.agent_page_url]]
+    if settings.domain and urlsplit(urls[0]).hostname == settings.domain:
+        if len(urls) == 1 or _addresses_of(settings.domain) & own_addresses():
+            return SignInLink(url=urls[0], expires_in=LINK_SECONDS)
+        del urls[0]
+    ca_file, trust = authority_of(settings).browser_certificate, None
+    if own and ca_file.exists():
+        trust = Trust(url=trust_url(settings), sha256=read_facts(ca_file).fingerprint)
+    other = urls[-1] if urls[1:] else None
+    return SignInLink(url=urls[0], expires_in=LINK_SECONDS, url_by_address=other, trust=trust)
+
+
+def _addresses_of(name: str) -> set[str]:
+    try:
+        return {str(found[4][0]) for found in socket.getaddrinfo(name, None)}
+    except OSError:
+        return set()

@@ -1,0 +1,16 @@
+page-trust_title = Dieses Gerät verbinden
+page-trust_why = Installiere einmalig Musters CA-Zertifikat, damit die Verbindung verschlüsselt ist. Es gilt nur für .local-Namen und private Adressen, nie für Seiten im Internet.
+page-trust_download = Zertifikat herunterladen
+page-trust_install = Installiere es:
+page-trust_android = Android
+page-trust_android-steps = Suche in den Einstellungen nach „CA-Zertifikat“ und wähle die geladene Datei. Die Details stehen danach unter „Vertrauenswürdige Anmeldedaten“, „Nutzer“.
+page-trust_ios = iPhone oder iPad
+page-trust_ios-steps = Lade es in Safari. Öffne in den Einstellungen „Profil geladen“ und installiere es. Schalte es dann unter Allgemein, Info, Zertifikatsvertrauenseinstellungen ein.
+page-trust_computer = Computer
+page-trust_computer-steps = Suche in den Einstellungen des Browsers nach „Zertifikate“ und importiere die Datei als Zertifizierungsstelle für Websites.
+page-trust_compare = Vergleiche in den Details des Zertifikats den SHA-256-Fingerabdruck mit dem, den „muster sign-in“ ausgibt. Weicht er ab, entferne das Zertifikat.
+page-trust_return = Komm zum Anmelden hierher zurück.
+page-trust_waiting = Noch keine verschlüsselte Verbindung. Falls das Zertifikat installiert ist, starte den Browser neu.
+page-trust_done = Dieses Gerät vertraut Muster.
+page-trust_sign-in = Scanne jetzt den zweiten Code von „muster sign-in“ oder öffne seinen Link. Falls du schon angemeldet bist oder einen Schlüssel hast:
+page-trust_open = { $host } öffnen

@@ -5,6 +5,13 @@ control_nodes:
   vars:
     pxe_server_hosts_dir: "{{ provisioning_api_home | default('/var/lib/muster') }}/pxe/hosts"
     pxe_server_reload_file: "{{ provisioning_api_home | default('/var/lib/muster') }}/run/reload"
+    # Unless the owner has named a certificate of their own.
+    pxe_server_page_tls_dir: >-
+      {{ pxe_server_tls_certificate | dirname
+         if pxe_server_tls_certificate | default('')
+            == provisioning_api_home | default('/var/lib/muster') ~ '/ca/server.crt'
+         else '' }}
+    pxe_server_domain: "{{ (provisioning_api_settings | default({})).domain | default('', true) | trim | trim('.') }}"
     # The agent behind the role pxe_server's nginx, unless provisioning_api runs without it.
     pxe_server_agent: >-
       {{ '127.0.0.1:' ~ (provisioning_api_settings | default({})).agent_port

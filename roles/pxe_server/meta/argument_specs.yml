@@ -103,6 +103,14 @@ argument_specs:
         description: Address and port of the agent; empty to serve none.
         type: str
         default: ""
+      pxe_server_page_tls_dir:
+        description: The folder with the page's certificates; empty to serve one certificate under every name.
+        type: str
+        default: ""
+      pxe_server_domain:
+        description: The name that gets the public certificate.
+        type: str
+        default: ""
       pxe_server_archives:
         description: Package archives behind the cache, a map of name to URL.
         type: dict

@@ -166,6 +166,14 @@ def test_the_api_answers_under_its_certificate(node: Node) -> None:
     assert answer.startswith(b"HTTP/1.1 200 ")
 
 
+def test_the_browser_ca_is_enough_under_name_and_address(node: Node) -> None:
+    saved = "/run/browser-ca.crt"
+    node.inside("curl", "-fs", "-o", saved, f"http://{node.address}/agent/browser-ca.crt")
+    curl = ["curl", "-fs", "--cacert", saved, "--resolve", f"muster.local:443:{node.address}"]
+    for host in ("muster.local", node.address):
+        node.inside(*curl, f"https://{host}/healthz")
+
+
 def test_people_talk_to_it_from_elsewhere(node: Node) -> None:
     """From another network namespace, by TLS: the right key gets the agent's status and an answer
     with the machines there are; a wrong one gets neither.

@@ -179,9 +179,9 @@ def _usable(address: IPv4Interface) -> IPv4Interface:
 
 def _warnings(card: Card, cards: Sequence[Card]) -> tuple[str, ...]:
     found = [
-        f"{each.name} got its address {each.addresses[0].ip} by DHCP. If it changes, "
-        f"{'PCs lose the control node' if each is card else 'the page moves'}. "
-        f"Reserve it for {each.mac} in your router."
+        f"{each.name} got its address {each.addresses[0].ip} by DHCP. Muster follows a change, but "
+        f"{'installations under way fail' if each is card else 'links to the old address break'}. "
+        f"To avoid that, reserve it for {each.mac} in your router."
         for each in cards
         if each.is_leased and each.addresses and (each is card or each.has_default_route)
     ]

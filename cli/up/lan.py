@@ -50,6 +50,7 @@ def firewall_lines(settings: Settings, firewall: str | None) -> list[str]:
         return []
     ports = [f"{settings.lan_https_port}/tcp", f"{settings.lan_http_port}/tcp"]
     ports.append(f"{settings.installer_log_port}/udp")
+    ports += ["5353/udp"] if settings.mdns else []
     commands: Mapping[str, str] = {
         "ufw": " && ".join(f"sudo ufw allow {port}" for port in ports),
         "firewalld": f"sudo firewall-cmd {' '.join(f'--add-port={port}' for port in ports)}",

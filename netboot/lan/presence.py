@@ -14,6 +14,7 @@ from fleet.host.network_cards import Card
 from fleet.host.worker_thread import WorkerThread
 from fleet.own_names import OwnNames, mdns_cards, mdns_choices, own_names, record_mdns_name
 from fleet.pki.authority import authority_of, ensure, server_names
+from fleet.pki.page import ensure_page
 from fleet.settings import Settings
 
 if TYPE_CHECKING:
@@ -68,6 +69,7 @@ class Presence(WorkerThread):
             return
         if names.addresses and names != self._certified:
             ensure(authority_of(settings), server_names(settings), datetime.now(UTC))
+            ensure_page(settings, datetime.now(UTC))
             # muster-reload.path watches this file: only root can reload nginx and dnsmasq.
             (self._folder / "reload").write_bytes(b"")
             self._certified = names

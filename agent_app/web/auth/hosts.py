@@ -1,6 +1,7 @@
 """The page's own host names on a LAN, and what a browser shows under any other."""
 
 from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
 from html import escape
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -10,6 +11,7 @@ from starlette.responses import HTMLResponse
 from fleet.host.addresses import own_addresses
 from fleet.messages import LANGUAGES, translate
 from fleet.own_names import own_names, serves_lan
+from fleet.pki.page import https_urls
 from fleet.settings import Settings
 
 _RESOLVER = Path("/etc/resolv.conf")
@@ -53,9 +55,9 @@ def refusal_page(settings: Settings, headers: Mapping[str, Sequence[str]]) -> HT
         part: escape(translate(f"wrong-host-{part}", language, host=headers["host"][0]))
         for part in ("title", "address", "proxy")
     }
-    link, page = "", urlsplit(settings.agent_page_url)
-    if settings.lan_addresses and (name := own_names(settings).mdns):
-        url = f"{page.scheme}://{name}{f':{page.port}' if page.port else ''}{page.path}/"
+    link, name = "", own_names(settings).mdns
+    urls = https_urls(settings, datetime.now(UTC))
+    if url := next((f"{each}/" for each in urls if urlsplit(each).hostname == name), None):
         label = translate("wrong-host-open", language, name=name)
         link = f'<p><a href="{escape(url)}">{escape(label)}</a></p>\n'
     content = _PAGE.format(language=language, link=link, **texts)

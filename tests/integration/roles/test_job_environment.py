@@ -304,6 +304,9 @@ def test_the_ingress_follows_a_service_and_ignores_bad_tags(two: Cluster) -> Non
 
     wait_for("the wiki on b", lambda: both_reach("b"), SECONDS)
     assert {"a"} == {each["NodeName"] for each in nomad(two, "job/ingress/allocations")}
+    assert "wiki on b" == ask(8080, "wiki.local:8080")
+    announced, journal = f"announcing wiki.local at {proxy}", "journalctl -u muster-job-names"
+    wait_for("its name", lambda: announced in shell(two, "a", journal), SECONDS)
     assert "No service has the tag" in ask(8080)
     assert "" == ask(8085)
     shell(two, "b", "nomad node drain -self -enable -yes -detach")

@@ -139,8 +139,8 @@ def test_a_new_cable_does_not_move_an_installed_control_node() -> None:
     ("cards", "wanted", "said"),
     [
         ([HOME], wish(), ""),
-        ([LEASED], wish(), f"PCs lose the control node. Reserve it for {HOME.mac}"),
-        ([LEASED, SPARE], wish(), "the page moves"),
+        ([LEASED], wish(), f"under way fail. To avoid that, reserve it for {HOME.mac}"),
+        ([LEASED, SPARE], wish(), "links to the old address break"),
         ([WIFI], wish(), "is Wi-Fi"),
         ([HOME, UNPLUGGED], wish(card="enp2s0"), "has no cable"),
     ],

@@ -1,0 +1,198 @@
+"""Muster's name and the jobs' names, with real mDNS between two network namespaces."""
+
+import json
+import os
+import socket
+import subprocess
+import sys
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, closing, contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+from zeroconf import DNSAddress, DNSIncoming, DNSOutgoing, DNSQuestion
+
+from clients import mdns_names
+from clients.mdns_names import Announcer
+from fleet.errors import SetupFailed
+from fleet.host.namespaces import run_in_namespace
+from fleet.own_names import own_names
+from fleet.pki.authority import authority_of, read_facts
+from fleet.settings import CHECKOUT, Settings
+from netboot.lan.presence import Presence
+from tests.support import pxe
+from tests.support.pxe import CLIENT, SERVER, Wire
+from tests.support.waiting import wait_for
+
+pytestmark = pytest.mark.root
+
+SECONDS = 90.0
+NEW_SERVER, NEW_CLIENT = "192.168.77.5", "192.168.77.9"
+
+
+@pytest.fixture
+def wire(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Wire]:
+    if os.geteuid() != 0:
+        pytest.skip("network namespaces need root")
+    monkeypatch.setattr(mdns_names, "PROBE_EVERY_SECONDS", 0.0)
+    with pxe.wire(tmp_path) as made, monkeypatch.context() as patch:
+        # Only threads enter the namespaces, and /proc/net shows the main thread's cards.
+        patch.setattr("psutil.PROCFS_PATH", "/proc/thread-self")
+        yield made
+
+
+def resolve(wire: Wire, name: str, source: str = CLIENT) -> set[str]:
+    """Every address that the client gets for a name."""
+    query, found = DNSOutgoing(0, multicast=False, id_=int.from_bytes(os.urandom(2))), set()
+    query.add_question(DNSQuestion(f"{name}.", 1, 1))
+    link = run_in_namespace(wire.client, lambda: socket.socket(type=socket.SOCK_DGRAM))
+    with link, suppress(TimeoutError):
+        link.settimeout(0.5)
+        link.bind((source, 0))
+        link.sendto(query.packets()[0], ("224.0.0.251", 5353))
+        while True:
+            records = DNSIncoming(link.recv(9000)).answers()
+            found |= {socket.inet_ntoa(r.address) for r in records if isinstance(r, DNSAddress)}
+    return found
+
+
+def wait_for_name(wire: Wire, name: str, *addresses: str, source: str = CLIENT) -> None:
+    wanted = set(addresses)
+    wait_for(f"{name} at {addresses}", lambda: wanted == resolve(wire, name, source), SECONDS)
+
+
+def announcer(netns: str, address: str) -> closing[Announcer]:
+    return closing(run_in_namespace(netns, lambda: Announcer(address)))
+
+
+@contextmanager
+def other_device(wire: Wire, name: str) -> Iterator[None]:
+    """A device that takes the name without asking, and never gives it up."""
+    with announcer(wire.client, CLIENT) as device:
+        device._announce(name)
+        yield
+
+
+def change_router(wire: Wire) -> None:
+    for netns, address in ((wire.server, NEW_SERVER), (wire.client, NEW_CLIENT)):
+        for words in (["flush"], ["add", f"{address}/24"]):
+            subprocess.run(["ip", "-n", netns, "-4", "addr", *words, "dev", "wire0"], check=True)
+
+
+class FakePrefect:
+    """Loses its answer to the first request."""
+
+    def __init__(self) -> None:
+        self.keys: list[str] = []
+
+    def create_run(self, *_: object, idempotency_key: str, name: str) -> None:
+        self.keys.append(idempotency_key)
+        if len(self.keys) == 1:
+            raise SetupFailed("No answer.")
+
+
+def test_a_control_node_yields_its_name_gets_it_back_and_follows_its_address(wire: Wire) -> None:
+    settings = Settings(
+        home=wire.folder / "home",
+        public_url=f"https://{SERVER}",
+        agent_public_url=f"https://{SERVER}/agent",
+        lan_addresses=(f"wire0={SERVER}",),
+    )
+    prefect: Any = FakePrefect()
+    restarted, reload = threading.Event(), settings.home / "run" / "reload"
+    presence = run_in_namespace(wire.server, lambda: Presence(settings, prefect, restarted.set))
+
+    def wait_until_named(name: str) -> None:
+        wait_for_name(wire, name, SERVER)
+        run_in_namespace(
+            wire.server, lambda: wait_for(name, lambda: name == own_names(settings).mdns, SECONDS)
+        )
+
+    with ExitStack() as running:
+        running.callback(presence.stop)
+        run_in_namespace(wire.server, presence.start)
+        wait_until_named("muster.local")
+        with other_device(wire, "muster.local"):
+            wait_until_named("muster-2.local")
+            wait_for_name(wire, "muster.local", CLIENT)
+        wait_until_named("muster.local")
+        assert ([], False) == (prefect.keys, restarted.is_set())
+
+        reload.unlink()
+        change_router(wire)
+        wait_for_name(wire, "muster.local", NEW_SERVER, source=NEW_CLIENT)
+        wait_for("the flow and the reload", lambda: prefect.keys[1:] and reload.exists(), SECONDS)
+        assert restarted.is_set()
+    assert [prefect.keys[0]] * 2 == prefect.keys
+    names = read_facts(authority_of(settings).server_certificate).names
+    assert (True, False) == (NEW_SERVER in names, SERVER in names)
+    page = run_in_namespace(wire.server, lambda: settings.agent_page_url)
+    assert f"https://{NEW_SERVER}/agent" == page
+    wait_for_name(wire, "muster.local", source=NEW_CLIENT)
+
+
+def test_two_that_start_together_end_with_different_names(wire: Wire) -> None:
+    choices = ["muster.local", "muster-2.local"]
+    with (
+        announcer(wire.server, SERVER) as one,
+        announcer(wire.client, CLIENT) as other,
+        ThreadPoolExecutor(2) as threads,
+    ):
+
+        def held() -> set[str]:
+            return set().union(*threads.map(lambda each: each.hold([choices]), (one, other)))
+
+        wait_for("one name each", lambda: set(choices) == held(), SECONDS)
+
+
+def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binary: Path) -> None:
+    tags = {
+        "Wiki": ["ingress.host=notes.local", "ingress.host=wiki.home.arpa"],
+        "db": ["ingress.port=8081", "ingress.host=a b.local"],
+        "private": [],
+        "printer": ["ingress.host=muster.local", "ingress.host=pc-a.local"],
+    }
+    proxy = {"name": "ingress", "address": SERVER, "check": {"ttl": "1h", "status": "passing"}}
+    services = [proxy, *({"name": name, "tags": each} for name, each in tags.items())]
+    (config := wire.folder / "consul.json").write_text(json.dumps({"services": services}))
+    for source in ("clients/mdns_names.py", "roles/nomad/files/job_names.py"):
+        (wire.folder / Path(source).name).write_bytes((CHECKOUT / source).read_bytes())
+    consul = [str(consul_binary), "agent", "-dev", "-node=pc-a", f"-config-file={config}"]
+    log = wire.folder / "names.out"
+    with (
+        other_device(wire, "printer.local"),
+        pxe.running(wire.server, consul, wire.folder / "consul.out"),
+        pxe.running(wire.server, [sys.executable, str(wire.folder / "job_names.py")], log),
+    ):
+        for name in ("wiki.local", "notes.local", "db.local"):
+            wait_for_name(wire, name, SERVER)
+        taken = f"printer.local is taken by the device at {CLIENT}"
+        wait_for("the conflict", lambda: taken in log.read_text(), SECONDS)
+        wait_for_name(wire, "printer.local", CLIENT)
+        for name in ("private.local", "muster.local", "pc-a.local"):
+            assert set() == resolve(wire, name)
+        fail = "http://127.0.0.1:8500/v1/agent/check/fail/service:ingress"
+        run_in_namespace(wire.server, lambda: httpx.put(fail, trust_env=False, timeout=SECONDS))
+        wait_for_name(wire, "wiki.local")
+
+
+def test_dnsmasq_names_the_present_address_beside_a_new_router(wire: Wire) -> None:
+    config = wire.folder / "dnsmasq.conf"
+    config.write_text(pxe.render("dnsmasq.conf.j2", pxe.variables(wire)))
+    script = [pxe.ROLE / "files" / "muster-dnsmasq-conf", config, "wire0", SERVER]
+
+    def present() -> str:
+        return run_in_namespace(wire.server, lambda: subprocess.check_output(script, text=True))
+
+    assert config.read_text() == present()
+    change_router(wire)
+    config.write_text(present())
+    command = ["dnsmasq", "--keep-in-foreground", f"--conf-file={config}"]
+    ipxe = pxe.firmware(pxe.BIOS) | {77: b"iPXE"}
+    with pxe.running(wire.server, command, wire.folder / "dnsmasq.out"):
+        offer = wait_for("an offer", lambda: pxe.discover(wire, ipxe, seconds=2), SECONDS)
+    assert f"http://{NEW_SERVER}/boot/start.ipxe" == offer.file

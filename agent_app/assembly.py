@@ -41,7 +41,7 @@ from agent_app.storage.debug import DebugRecord
 from agent_app.storage.logs import logs_redacted
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
-from agent_app.tools import code_runner, vision
+from agent_app.tools import code_runner, self_update, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools import settings as setting_tools
 from agent_app.tools.administration import AdministrationTools
@@ -312,6 +312,7 @@ def own_tools(services: Services) -> list[Tool]:
         *setting_tools.SettingTools(api).tools(),
         *SilencingTools(api, settings).tools(),
         *BackupTools(api, services.kit_grants).tools(),
+        *self_update.make_tools(settings),
         *local_model.make_tools(settings),
         query_tool(api, settings),
         troubleshooting_tool(api, settings, redact),

@@ -65,7 +65,9 @@ NOUNS: Mapping[str, str] = {
     "backup": "Backups of Muster and of jobs' volumes.",
 }
 # An owner's operation may be older than one of these names, and then keeps it.
-YIELD_TO_OWNER = frozenset({"alert", "audit", "completion", "exec", "model", "runs", "take-over"})
+YIELD_TO_OWNER = frozenset(
+    {"alert", "audit", "completion", "exec", "model", "runs", "self", "take-over"}
+)
 # Released with the exit code 0 for the answer "no". Every other spelling exits with 1.
 DECLINED_WITH_ZERO = frozenset(
     {"deploy", "assets pin", "cluster create", "cluster recover", "cluster restore"}

@@ -47,6 +47,7 @@ _COMMANDS = {
     "completion": "completion.completion",
     "cluster": "commands.cluster.app",
     "control-node": "commands.control_node.app",
+    "self": "commands.self_update.app",
     "backup": "commands.backup.app",
     "restore": "commands.restore.restore",
     "take-over": "commands.take_over.take_over",

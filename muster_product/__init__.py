@@ -13,6 +13,11 @@ def main() -> None:
     here = Path(__file__).resolve().parent
     # In a clone this folder has nothing but this file.
     product = str(here if (here / "cli").is_dir() else here.parent)
+    work = Path(sys.prefix, ".update")
+    if (work / "unfinished").exists() and "MUSTER_UPDATER" not in os.environ:
+        # The code may be half installed or broken, so the updater answers.
+        python = os.path.realpath(sys.executable)
+        os.execv(python, [python, "-I", str(work / "updater.pyz"), *sys.argv[1:]])  # noqa: S606
     inherited = os.environ.get("PYTHONPATH", "")
     if product not in inherited.split(os.pathsep):
         os.environ["PYTHONPATH"] = f"{product}{os.pathsep}{inherited}".rstrip(os.pathsep)

@@ -44,6 +44,7 @@ SHARDS = {
     "recovery": ("integration/flows/test_cluster_recovery.py",),
     "restore": ("integration/roles/test_control_node_restore.py",),
     "roles": ("integration/roles/test_role_*.py", "e2e/test_add_machine_in_use.py"),
+    "update": ("e2e/test_self_update.py",),
 }
 
 

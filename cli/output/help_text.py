@@ -30,6 +30,7 @@ Muster itself
   settings  list | set NAME VALUE | unset NAME
   limit     list | set disk 85 [--on M] | remove disk   (or another reading)
   key       list | create NAME [--role viewer] | revoke NAME
+  self      update | rollback | status
   init | control-node | stick | assets | disk | ca | env | ansible | lab
   memory | todo | take-over | completion bash
 
@@ -78,6 +79,7 @@ EXAMPLES = (
     "backup setup --on nas",
     "backup restore recovery_kit.json",
     "settings set time_zone Europe/Berlin",
+    "self update --plan",
     "key create phone --role viewer",
 )
 

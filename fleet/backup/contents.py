@@ -39,6 +39,7 @@ NOT_SAVED = {
     "*.lock": "locks",
     "term.json": "whether this copy of the home is the active Muster",
     "backup-work": "a backup or restore in progress",
+    "before-update": "what a rollback of Muster restores",
     "before-restore-*": "what a restore replaced",
 }
 # The owner's decisions inside folders that are not saved.

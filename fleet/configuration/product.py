@@ -1,5 +1,6 @@
 """The folder of Muster's own files, which users do not edit, and their version."""
 
+import json
 import os
 import subprocess
 from collections.abc import Mapping
@@ -55,6 +56,9 @@ def version() -> str:
         return installed
     # In a clone, the metadata has the commit of its installation, so ask git for the current one.
     plain = installed.partition("+")[0]
+    with suppress(OSError, ValueError, KeyError):  # a control node's copy has a record instead
+        if commit := json.loads((PRODUCT / "source.json").read_bytes())["commit"]:
+            return f"{plain}+g{commit[:7]}"
     git = ["git", "-c", f"safe.directory={PRODUCT}", f"--git-dir={PRODUCT / '.git'}"]
     try:
         found = subprocess.run(

@@ -65,6 +65,7 @@ VIEWS = (
     "backups",
     *(f"activity/{tab}" for tab in ("runs", "schedules", "todo", "audit", "log")),
     "approvals",
+    "settings/update",
     "manual",
     "manual/mission-control",
     *(

@@ -14,6 +14,7 @@ import { Memory, Snapshots } from "./memory.js";
 import { Backup } from "./settings_backup.js";
 import { Limits } from "./settings_limits.js";
 import { Notifications } from "./settings_notifications.js";
+import { Update } from "./settings_update.js";
 
 const createKey = () =>
   dialog.set({
@@ -70,6 +71,7 @@ const TABS = {
   memory: Memory,
   snapshots: Snapshots,
   keys: Keys,
+  update: Update,
 };
 
 /** @param {ViewProps} props */

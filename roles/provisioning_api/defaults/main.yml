@@ -30,6 +30,8 @@ provisioning_api_source: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | d
 provisioning_api_checkout: /opt/muster
 # Set by `muster control-node install`: the program on the control node that runs this playbook.
 provisioning_api_installer: ""
+# That program's site folder.
+provisioning_api_installer_site: "{{ lookup('ansible.builtin.env', 'MUSTER_SITE') }}"
 
 # Variables for pip, such as PIP_INDEX_URL or PIP_PROXY, when the machine's own configuration does
 # not lead to a package index. Model downloads get them too, so HF_ENDPOINT and HTTPS_PROXY work here.

@@ -21,6 +21,9 @@ argument_specs:
         description: The program on the control node that runs this playbook; empty if another computer does.
         type: str
         default: ""
+      provisioning_api_installer_site:
+        description: That program's site folder; by default the one of this run.
+        type: str
       provisioning_api_public_url:
         description: The API's URL for machines.
         type: str

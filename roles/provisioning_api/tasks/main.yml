@@ -1,5 +1,5 @@
 ---
-# It may be one of its own machines. Its owner's computer updates Muster on it.
+# It may be one of its own machines. Muster on it is updated by `muster self update`.
 - name: Leave the computer alone that runs this
   ansible.builtin.meta: end_host
   when: muster_here is defined
@@ -8,6 +8,10 @@
 - name: Check the variables
   ansible.builtin.import_tasks: validate.yml
   tags: [always]
+
+- name: Check the version
+  ansible.builtin.import_tasks: version.yml
+  tags: [source]
 
 - name: Install packages
   ansible.builtin.import_tasks: packages.yml
@@ -48,6 +52,10 @@
 - name: Keep copies of the registry
   ansible.builtin.import_tasks: backup.yml
   tags: [backup]
+
+- name: Let the control node update itself
+  ansible.builtin.import_tasks: updates.yml
+  tags: [settings, units]
 
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers

@@ -114,6 +114,15 @@
         group: root
         mode: "0644"
 
+- name: Record where the checkout came from
+  ansible.builtin.copy:
+    content: "{{ provisioning_api_origin.stdout }}\n"
+    dest: "{{ provisioning_api_checkout }}/source.json"
+    owner: root
+    group: root
+    mode: "0644"
+  when: not ansible_check_mode
+
 # The launcher installs the exact versions of constraints.txt if they, or the checkout's path, have
 # changed.
 - name: Install the Python packages

@@ -25,7 +25,9 @@
     - provisioning_api_settings.domain | default('', true) | length > 0
     - not ansible_check_mode
 
+# The updater skips these waits, and checks the health itself.
 - name: Wait for the API
+  tags: [wait]
   ansible.builtin.uri:
     url: "http://127.0.0.1:{{ provisioning_api_port }}/readyz"
     use_proxy: false
@@ -36,6 +38,7 @@
   when: not ansible_check_mode
 
 - name: Wait for the agent
+  tags: [wait]
   ansible.builtin.uri:
     url: "http://127.0.0.1:{{ __provisioning_api_effective.agent_port }}/healthz"
     use_proxy: false

@@ -1,8 +1,9 @@
 ---
 # gpg, its agent and the keyring are for `muster assets build`, which runs without root.
-# GRUB's tools, mtools and xorriso are for `muster stick`.
+# GRUB's tools, mtools and xorriso are for `muster stick`, and git is for `muster self update`.
 __provisioning_api_packages:
   - debian-archive-keyring
+  - git
   - gpg
   - gpg-agent
   - grub-common

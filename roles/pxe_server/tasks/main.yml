@@ -20,6 +20,14 @@
   ansible.builtin.import_tasks: dnsmasq.yml
   tags: [dnsmasq]
 
+- name: Record the variables
+  ansible.builtin.import_role:
+    name: common
+    tasks_from: record_variables.yml
+  vars:
+    common_record: {role: pxe_server}
+  tags: [nginx, gateway, dnsmasq]
+
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers
 

@@ -1,0 +1,103 @@
+"""Updates of Muster itself. These entries only start the updater, which outlives their process."""
+# ruff: noqa: PLC0415, ARG001 - slow imports; `version` is only for the title and the approval
+
+from datetime import datetime
+from typing import TYPE_CHECKING
+
+from catalogue.operation import Change, HostSteps, Risk, StateSteps, refusal
+from catalogue.parameters import Pinned
+from catalogue.state import Host, State
+from catalogue.subjects.own_host import Found, Work, local
+from fleet.messages import Text, paragraphs
+
+if TYPE_CHECKING:
+    from fleet.updater.state import UpdateStatus
+
+_MOST_LISTED = 30
+
+
+def version_to_install(status: "UpdateStatus") -> str:
+    """The offered version if it is new; else the installed one."""
+    from fleet.updater.source import source_of
+    from fleet.updater.state import short
+
+    return short(status.offer.commit if status.offer and status.offer.count else source_of().commit)
+
+
+@local("self update", asks=True, by_hand=True, needs_registry=False)
+def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -> HostSteps:
+    """Install the newest Muster from the source that it came from."""
+    from fleet.active import require_active
+
+    require_active(host.settings)
+    offer, pins = status.offer, {"version": version_to_install(status)}
+    if offer and offer.count:
+        lines = [
+            Text("self-update-news", count=offer.count, source=offer.url),
+            *_listed(offer.news, offer.count),
+            Text("self-update-plan"),
+        ]
+        change = Change(paragraphs(lines), pins=pins)
+    else:
+        key = "self-update-machines" if status.machines_behind else "self-update-none"
+        change = Change(Text(key, **pins), pins=pins, is_needed=status.machines_behind)
+    actor = yield change
+    work()
+    return actor.result("Muster", "state-changed")
+
+
+@local(
+    "self rollback",
+    asks=True,
+    by_hand=True,
+    risk=Risk.DESTRUCTIVE,
+    challenge=lambda exact: exact.get("version"),
+    needs_registry=False,
+)
+def roll_back_muster(
+    state: State, update: Found, home: Found, work: Work, version: Pinned = ""
+) -> StateSteps:
+    """Go back to the version and the data from before the last update."""
+    from fleet.active import require_active
+
+    require_active(state.settings)
+    if home != state.settings.home:
+        raise refusal("self-rollback-other-home", home=str(home))
+    since = datetime.fromisoformat(update.at)
+    lines = [
+        Text("self-rollback-plan", time=f"{since.astimezone(state.settings.zone):%F %H:%M}"),
+        *_recorded_since(state, since),
+        Text("self-rollback-rest", folder=str(home / "before-update" / f"{update.id}-replaced")),
+    ]
+    actor = yield Change(paragraphs(lines), pins={"version": update.old})
+    work()
+    return actor.result("Muster", "state-changed")
+
+
+def _recorded_since(state: State, since: datetime) -> list[Text | str]:
+    from sqlalchemy.exc import SQLAlchemyError
+
+    from fleet.registry import audit, machines
+
+    try:
+        with state.registry.read() as session:
+            added = [each.name for each in machines.listing(session) if each.created_at > since]
+            entries = audit.listing(session, limit=audit.MOST_KEPT)
+    except SQLAlchemyError:
+        return [Text("self-rollback-unknown")]
+    changes = [
+        each.what
+        for each in entries
+        if each.at > since and each.outcome in {"ok", "started", "scheduled"}
+        if each.action not in {update_muster.tool, roll_back_muster.tool, "run_playbook"}
+    ]
+    return [
+        *([Text("self-rollback-machines", names=", ".join(added))] if added else ()),
+        *([Text("self-rollback-changes"), *_listed(changes, len(changes))] if changes else ()),
+    ]
+
+
+def _listed(lines: list[str], count: int) -> list[Text | str]:
+    shown = [f"  • {line}" for line in lines[:_MOST_LISTED]]
+    rest = count - len(shown)
+    return [*shown, *([Text("self-update-more", count=rest)] if shown and rest else ())]

@@ -1,0 +1,116 @@
+"""`python -m cli.self_update STEP`: what the updater asks of the version that is in place.
+
+The updater of every earlier version calls `check` and `finish`, so their arguments cannot change.
+"""
+
+import json
+import sys
+from contextlib import suppress
+
+import psutil
+
+from cli import flow_run
+from cli.http_check import answers
+from cli.registry import known_machines, settings
+from cli.up.claim import holder
+from fleet.audit import Requester
+from fleet.backup import contents
+from fleet.cluster import servers
+from fleet.errors import MusterError, SetupFailed
+from fleet.host import control_node, locks
+from fleet.messages import translations
+from fleet.models import Machine
+from fleet.states import MachineState
+from fleet.updater.installation import polling
+from fleet.updater.state import Attempt, Workplace
+from fleet.updater.terminal import WAITING_UP
+from tasks.backup import before_update
+
+_IDLE_SECONDS = 3000
+_START_SECONDS = 900
+
+
+def wait() -> None:
+    """Wait until stopping Muster interrupts nothing."""
+    loaded = settings()
+    for _ in polling("runs and installations to end; see `muster runs list`", _IDLE_SECONDS):
+        if locks.held_runs(loaded.locks_dir) or locks.is_held(contents.lock_path(loaded)):
+            continue
+        installs = any(m.state is MachineState.INSTALLING for m in known_machines(loaded))
+        if not (installs and answers(f"{loaded.own_api_url}/healthz", 30)):
+            return
+
+
+def save(name: str) -> None:
+    before_update.save(settings(), name)
+
+
+def restore(name: str) -> None:
+    before_update.restore(settings(strict=False), name)
+
+
+def check() -> None:
+    """Fail unless this version reads the registry, and has the command that undoes it."""
+    from cli.main import make_app
+
+    make_app("self")
+    known_machines(settings())
+
+
+def finish(status: str) -> None:
+    """Record the outcome, and bring the agent's job and the machines to this version."""
+    told = json.loads(status)
+    latest = Attempt.of(told["latest"])
+    _audit(latest)
+    before_update.prune(settings(), {latest.id, (told["undoable"] or told["latest"])["id"]})
+    fleet = [each for each in known_machines(settings()) if each.can_be_managed]
+    try:
+        if told["machines_behind"] and fleet:
+            _wait_for_up()
+            _configure(fleet)
+    finally:
+        if control_node.own_member(servers.members(fleet)):
+            flow_run.run_to_end(settings(), flow_run.BOOTSTRAP_AGENT, {})
+
+
+def _configure(fleet: list[Machine]) -> None:
+    off = [each.name for each in fleet if each.health.status in {"off", "offline"}]
+    if on := [each.name for each in fleet if each.name not in off]:
+        flow_run.run_to_end(settings(), flow_run.RUN_PLAYBOOK, {"limit": ",".join(on)})
+    if off:
+        raise SetupFailed(f"Off or not answering: {', '.join(off)}.")
+
+
+def _audit(attempt: Attempt) -> None:
+    from catalogue.audit_log import defer
+
+    is_rollback = attempt.outcome == "rolled-back"
+    name, version = ("roll-back", attempt.old) if is_rollback else ("update", attempt.new)
+    by = Requester(who="the updater", entrance="cli", change=f"{attempt.id}-{name}")
+    titles = translations(f"operation-{name}-muster", version=version)
+    report = by.asks(f"{name.replace('-', '_')}_muster", titles)
+    with suppress(OSError):
+        defer(settings(), report.ended("failed" if attempt.error else "ok", attempt.error))
+
+
+def _wait_for_up() -> None:
+    """Wait for the `up` that the update has stopped. Raises SetupFailed if there is none."""
+    place = Workplace.of_product()
+    for _ in polling("`muster up` to start", _START_SECONDS):
+        if place.is_node:
+            return
+        if holder(loaded := settings()):
+            if answers(f"{loaded.own_api_url}/readyz", 30):
+                return
+            continue
+        waiting = place.folder / WAITING_UP
+        if not (waiting.exists() and psutil.pid_exists(int(waiting.read_text()))):
+            raise SetupFailed("Muster is not running.", remedy="Start it: ./muster up")
+
+
+if __name__ == "__main__":
+    steps = {each.__name__: each for each in (wait, save, restore, check, finish)}
+    try:
+        steps[sys.argv[1]](*sys.argv[2:])
+    except (MusterError, OSError) as error:
+        sys.exit(f"✗ {error}")

@@ -1,0 +1,45 @@
+"""Describe this installation to the updater, and let `up` wait for it."""
+
+import os
+import sys
+
+import psutil
+
+from cli.control_node.handover import INSTALLER
+from cli.up.claim import holder
+from fleet.configuration.product import IS_INSTALLED, PRODUCT
+from fleet.errors import SetupFailed
+from fleet.settings import Settings
+from fleet.updater import control_node, terminal
+from fleet.updater.state import OWN_COMMAND, Plan, Workplace
+
+
+def own_plan(settings: Settings, place: Workplace) -> Plan:
+    """Raises SetupFailed if this user cannot update this Muster."""
+    if place.is_node:
+        return control_node.own_plan()
+    if sys.prefix == sys.base_prefix or not os.access(sys.prefix, os.W_OK):
+        raise SetupFailed(
+            f"{sys.prefix} is not a virtual environment that you may change.",
+            remedy="Run this as the user who installed Muster, or install it with pipx.",
+        )
+    settings.home.mkdir(mode=0o700, parents=True, exist_ok=True)
+    variables, options, folder = dict(os.environ), ["--no-lan"], os.getcwd()
+    if running := holder(settings):  # the health check starts the new version in the same way
+        up = psutil.Process(running.pid)
+        words = up.cmdline()
+        variables, options, folder = up.environ(), words[words.index("up") + 1 :], up.cwd()
+    environment = {name: value for name, value in variables.items() if name.startswith("MUSTER_")}
+    environment |= {"MUSTER_HOME": str(settings.home), "MUSTER_SITE": str(settings.site)}
+    kind = "package" if IS_INSTALLED else "clone"
+    return Plan(kind, str(PRODUCT), sys.prefix, str(settings.home), environment, options, folder)
+
+
+def restart_after_update() -> None:
+    """If the updater has stopped this `up`, wait for it and start again. Otherwise return."""
+    place = Workplace.of_product()
+    if OWN_COMMAND in os.environ or not place.is_unfinished:
+        return
+    latest = place.read().latest
+    if latest and latest.step not in {"prepare", "wait"}:  # until then it was the owner
+        terminal.hand_over(place, "--up", str(INSTALLER), *sys.argv[1:])

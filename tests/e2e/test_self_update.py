@@ -1,0 +1,232 @@
+"""Updates and rollbacks of a control node, a clone under `up`, and a package."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from playwright.sync_api import Page, expect
+
+from fleet.registry.database import newest_revision
+from lab.wheels import WHEELS
+from tests.conftest import free_port
+from tests.support.control_node import Node, boot, laboratory
+from tests.support.mission_control import approve, press, visit
+from tests.support.updates import git, publish, publish_checkout, publish_release
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
+_SECONDS = 2400
+_PIP = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": WHEELS}
+_OWNERS_FILE = "inventory/group_vars/all.yml"
+_OWNERS = {
+    "provisioning_api_compiler": False,
+    "provisioning_api_embeddings": False,
+    "provisioning_api_pip_environment": _PIP,
+    "provisioning_api_settings": {"local_expert": False, "offline": True, "machine_watts": 55},
+}
+
+
+def migration(revision: str, after: str, statement: str) -> dict[str, str]:
+    code = f"""from alembic import op
+revision = "{revision}"
+down_revision = "{after}"
+def upgrade(): op.execute({statement!r})
+"""
+    return {f"fleet/registry/migrations/versions/{revision}_test.py": code}
+
+
+def publish_good(source: Path) -> str:
+    """A version with a migration, and with a new file for all machines."""
+    tasks = "roles/common/tasks/main.yml"
+    added = "- {name: Greet, ansible.builtin.copy: {content: hello, dest: /etc/greeting}}\n"
+    files = migration("9001", newest_revision(), "CREATE TABLE good (id INTEGER)")
+    return publish(source, "Greet", files | {tasks: (source / tasks).read_text() + added})[:7]
+
+
+def publish_broken(source: Path) -> str:
+    """A version whose migration destroys data, and whose API does not start."""
+    files = migration("9002", "9001", "UPDATE machines SET name = 'lost-' || name")
+    broken = dict.fromkeys(("netboot/serve.py", "fleet/updater/engine.py"), "import no_such_part\n")
+    return publish(source, "Break", files | broken)[:7]
+
+
+def install(node: Node) -> "subprocess.CompletedProcess[str]":
+    command = ("/root/muster/muster", "control-node", "install", "--no-boot-files", "--yes")
+    return node.attempt("env", *map("=".join, _PIP.items()), *command, timeout=_SECONDS)
+
+
+def push(node: Node) -> None:
+    shutil.copytree(node.folder / "source/.git", node.root / "srv/muster.git", dirs_exist_ok=True)
+
+
+def status(node: Node) -> dict[str, Any]:
+    return json.loads((node.root / "etc/muster/update-status.json").read_text())
+
+
+def possessions(node: Node) -> list[object]:
+    """Machines, keys, a conversation, the CA, and the owner's inventory."""
+    files = ("var/lib/muster/ca/ca.key", f"opt/muster/{_OWNERS_FILE}", "etc/muster/prefect-auth")
+    paths = ("/api/keys", "/api/conversations/kept/messages")
+    asked = [node.agent("GET", path, node.chat_key()) for path in paths]
+    assert [200, 200] == [each.status for each in asked]
+    return [
+        [(each["id"], each["name"], each["state"]) for each in node.machines()],
+        [each["name"] for each in json.loads(asked[0].body)],
+        b"How is the fleet?" in asked[1].body,
+        *((node.root / name).read_text() for name in files),
+    ]
+
+
+def configuration(node: Node) -> str:
+    script = "cd /etc/muster; cat muster.toml *.conf p*.json /usr/local/bin/muster"
+    return node.inside("sh", "-ec", script)
+
+
+@pytest.fixture(scope="class")
+def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
+    """A control node that the release 2e81fa88 has made."""
+    folder = tmp_path_factory.mktemp("update")
+    with laboratory(folder, "10.214.55.0/24") as settings:
+        made = boot(settings, folder)
+        publish_release(folder / "source", "2e81fa88")
+        push(made)
+        script = """apt-get -q update; apt-get -qy install --no-install-recommends git
+            git clone -q /srv/muster.git /root/muster"""
+        made.inside("sh", "-ec", script, timeout=_SECONDS)
+        (made.root / "root/muster" / _OWNERS_FILE).write_text(yaml.safe_dump(_OWNERS))
+        done = install(made)
+        assert 0 == done.returncode, done.stdout + done.stderr
+        yield made
+
+
+class TestControlNode:
+    """Each test goes on from the one before."""
+
+    def test_the_release_is_brought_to_this_version(self, node: Node) -> None:
+        node.inside("muster", "machine", "add", "attic")
+        node.agent("POST", "/api/keys", node.chat_key(), {"name": "hall", "role": "viewer"})
+        question = {"text": "How is the fleet?", "conversation": "kept"}
+        node.agent("POST", "/api/chat", node.chat_key(), question)
+        before = possessions(node)
+        assert all(before)
+        version = publish_checkout(node.folder / "source")[:7]
+        push(node)
+        node.inside("git", "-C", "/root/muster", "pull")
+        done = install(node)
+        assert 0 == done.returncode, done.stdout + done.stderr
+        assert f"Muster is up to date: {version}." in node.inside("muster", "self", "update")
+        assert before == possessions(node)
+
+    def test_a_good_update_from_the_page_survives_being_killed(self, node: Node) -> None:
+        def work(page: Page) -> None:
+            visit(page, "settings/update")
+            press(page, "Check for updates")
+            press(page, "Update Muster")
+            expect(page.get_by_label("Approvals")).to_contain_text("Greet")
+            approve(page)
+            expect(page.locator("main")).to_contain_text("Updating from")
+            wait_for("the installation", lambda: status(node)["latest"]["step"] == "install", 900)
+            node.inside("systemctl", "kill", "--signal=KILL", "muster-update.service")
+            wait_for("its end", lambda: status(node)["latest"]["outcome"] != "unfinished", _SECONDS)
+            assert ("", 2) == (status(node)["latest"]["error"], status(node)["latest"]["tries"])
+            expect(page.locator("main")).to_contain_text("Updated from")
+
+        before = possessions(node), configuration(node)
+        version = publish_good(node.folder / "source")
+        push(node)
+        node.on_page(work)
+        asked = ("systemctl", "is-active", "muster-update.service")
+        wait_for("the machines", lambda: node.attempt(*asked).returncode, _SECONDS)
+        assert (False, "") == (status(node)["machines_behind"], status(node)["machines_error"])
+        assert f"Version {version}" in node.inside("muster", "self", "status")
+        assert "hello" == node.inside("cat", "/etc/greeting")
+        assert before == (possessions(node), configuration(node))
+
+    def test_a_broken_update_goes_back_by_itself(self, node: Node) -> None:
+        before, good = (possessions(node), configuration(node)), status(node)["undoable"]["new"]
+        publish_broken(node.folder / "source")
+        push(node)
+        done = node.attempt("muster", "self", "update", "--yes", timeout=_SECONDS)
+        assert (1, True) == (done.returncode, "no_such_part" in done.stderr), done.stderr
+        assert f"Muster is at {good}" in done.stderr
+        assert before == (possessions(node), configuration(node))
+        assert "no_such_part" in node.inside("muster", "audit", "--json")
+
+    def test_the_older_clone_cannot_replace_it(self, node: Node) -> None:
+        assert "has updated itself" in " ".join(install(node).stderr.split())
+
+    def test_a_rollback_says_what_it_loses(self, node: Node) -> None:
+        before = possessions(node)
+        node.inside("muster", "machine", "add", "latecomer")
+        said = node.inside("muster", "self", "rollback", "--yes", timeout=_SECONDS)
+        assert "These machines will be forgotten: latecomer" in said
+        assert before == possessions(node)
+        assert [] == list(node.root.glob("opt/muster/fleet/registry/migrations/versions/9*"))
+
+
+class Laptop:
+    def __init__(self, folder: Path, command: Path) -> None:
+        own = {"HOME": folder / "home", "SITE": folder / "site", "AGENT": False, "OFFLINE": True}
+        own |= {"API_PORT": free_port(), "PREFECT_PORT": free_port()}
+        (folder / "site").mkdir()
+        outer = {k: v for k, v in os.environ.items() if not k.startswith(("MUSTER_", "PYTHON"))}
+        self.options = {"env": outer | {f"MUSTER_{k}": str(v) for k, v in own.items()}, "cwd": "/"}
+        self.command = command
+
+    def run(self, *words: str, code: int = 0) -> str:
+        done = subprocess.run(
+            [self.command, *words], capture_output=True, text=True, check=False, **self.options
+        )
+        assert code == done.returncode, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    def machines(self) -> list[str]:
+        return [each["name"] for each in json.loads(self.run("machine", "list", "--json"))]
+
+
+def test_up_starts_again_in_its_terminal_with_the_new_version(tmp_path: Path) -> None:
+    def has_started(times: int) -> bool:
+        assert up.poll() is None, log.read_text()
+        return log.read_text().count("Everything runs") == times
+
+    publish_checkout(source := tmp_path / "source")
+    git(tmp_path, "clone", "--quiet", "source", "clone")
+    laptop, log = Laptop(tmp_path, tmp_path / "clone/muster"), tmp_path / "up.log"
+    laptop.run("machine", "add", "attic")
+    with (
+        log.open("w") as file,
+        subprocess.Popen([laptop.command, "up"], stdout=file, stderr=file, **laptop.options) as up,
+    ):
+        try:
+            wait_for("up", lambda: has_started(1), _SECONDS)
+            good = publish_good(source)
+            assert "• Greet" in laptop.run("self", "update", "--yes")
+            wait_for("up to start again", lambda: has_started(2), _SECONDS)
+        finally:
+            up.terminate()
+    publish_broken(source)
+    assert f"Muster is at {good}" in laptop.run("self", "update", "--yes", code=1)
+    assert (["attic"], "") == (laptop.machines(), git(tmp_path / "clone", "status", "--short"))
+
+
+def test_a_package_is_updated_and_rolled_back(tmp_path: Path) -> None:
+    first = publish_checkout(source := tmp_path / "source")[:7]
+    subprocess.run([sys.executable, "-m", "venv", venv := tmp_path / "venv"], check=True)
+    pip = (venv / "bin/pip", "install", "--quiet", "--no-compile")
+    subprocess.run([*pip, f"git+{source.as_uri()}"], check=True)
+    laptop = Laptop(tmp_path, venv / "bin/muster")
+    laptop.run("machine", "add", "attic")
+    good = publish_good(source)
+    laptop.run("self", "update", "--yes")
+    assert f"Version {good}, from {source}" in laptop.run("self", "status")
+    laptop.run("machine", "add", "latecomer")
+    assert "forgotten: latecomer" in laptop.run("self", "rollback", "--yes")
+    assert f"Version {first}, from {source}" in laptop.run("self", "status")
+    assert ["attic"] == laptop.machines()

@@ -1,0 +1,143 @@
+"""The real updater and git, on a clone of a fake Muster whose data is one file."""
+
+import os
+import signal
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+import pytest
+
+from fleet.errors import MusterError
+from fleet.updater import launch, offers
+from fleet.updater.state import Plan, Workplace, short
+from tests.support.updates import git, publish
+from tests.support.waiting import wait_for
+
+# It installs a package, and migrates the data. With the file `hang` it stops in the installation.
+FAKE_LAUNCHER = """#!/bin/sh -e
+cd "$(dirname "$0")"
+if [ "$1" = up ]; then echo "migrated to $(cat version)" >>var/data; exec sh health; fi
+cp --remove-destination version .venv/site-packages/library
+if [ -e var/hang ]; then rm var/hang; echo $PPID $$ >var/pids; exec sleep 300; fi
+"""
+FAKE_STEPS = """import pathlib, shutil, sys
+home, step = pathlib.Path(__file__).parents[1] / "var", sys.argv[1]
+if (home / f"no-{step}").exists(): sys.exit(f"cannot {step}")
+if step == "save": shutil.copy(home / "data", home / sys.argv[2])
+if step == "restore": shutil.copy(home / sys.argv[2], home / "data")
+"""
+BROKEN = {"version": "3", "health": "echo no API; exit 1", "cli/self_update.py": "(", "added": ""}
+FIRST, SECOND = ("1", "1", ""), ("2", "2", "migrated to 2\n")
+
+
+@dataclass
+class Fake:
+    source: Path
+    clone: Path
+
+    @property
+    def place(self) -> Workplace:
+        return Workplace(self.clone / ".update")
+
+    @property
+    def plan(self) -> Plan:
+        return Plan("clone", *(str(self.clone / name) for name in ("", ".venv", "var")))
+
+    @property
+    def state(self) -> tuple[str, ...]:
+        names = ("version", ".venv/site-packages/library", "var/data")
+        return tuple((self.clone / name).read_text() for name in names)
+
+    def begin(self) -> None:
+        offer = offers.check(self.place, self.plan)
+        launch.update(self.place, self.plan, short(offer.commit), offer)
+
+    def update(self) -> tuple[int, str]:
+        self.begin()
+        return self.updater("--follow")
+
+    def updater(self, *words: str) -> tuple[int, str]:
+        command = [sys.executable, "-I", "-S", self.place.program, *words]
+        done = subprocess.run(command, capture_output=True, text=True, check=False, input="no\n")
+        return done.returncode, done.stderr
+
+
+@pytest.fixture
+def fake(tmp_path: Path) -> Fake:
+    made = Fake(tmp_path / "source", tmp_path / "the clone")
+    files = {"muster": FAKE_LAUNCHER, "cli/self_update.py": FAKE_STEPS, "cli/__init__.py": ""}
+    files |= {"version": "1", "health": "", "playbook.yaml": "", ".gitignore": ".[uv]*\nvar\n*.pyc"}
+    publish(made.source, "First", files)
+    git(tmp_path, "clone", "--quiet", str(made.source), str(made.clone))
+    for folder in (".venv/bin", ".venv/site-packages", "var"):
+        (made.clone / folder).mkdir(parents=True)
+    (made.clone / ".venv/bin/python").symlink_to(launch.PYTHON)
+    (made.clone / ".venv/site-packages/library").write_text("1")
+    (made.clone / "var/data").touch()
+    publish(made.source, "Second\x1b[2J", {"version": "2"})
+    return made
+
+
+def test_a_broken_update_goes_back_and_the_good_one_can_still_be_undone(fake: Fake) -> None:
+    publish(fake.clone, "The owner's", {"own": ""})
+    (fake.clone / "playbook.yaml").write_text("edited")
+    assert (["Second [2J"], FIRST) == (offers.check(fake.place, fake.plan).news, fake.state)
+    assert (0, SECOND) == (fake.update()[0], fake.state)
+    assert 0 == offers.check(fake.place, fake.plan).count
+
+    publish(fake.source, "Third", BROKEN)
+    code, said = fake.update()
+    assert (1, True, SECOND) == (code, "failed: no API" in said, fake.state), said
+
+    assert (1, SECOND) == (fake.updater("self", "rollback")[0], fake.state)
+    assert (0, FIRST) == (fake.updater("self", "rollback", "--yes")[0], fake.state)
+    assert "M playbook.yaml" == git(fake.clone, "status", "--short")
+    assert "The owner's" == git(fake.clone, "log", "-1", "--format=%s")
+    assert "no update to roll back" in fake.updater("self", "rollback", "--yes")[1]
+
+
+@pytest.mark.parametrize(("verb", "expected"), [("update", SECOND), ("rollback", FIRST)])
+def test_a_killed_update_is_finished_or_undone(fake: Fake, verb: str, expected) -> None:
+    (fake.clone / "var/hang").touch()
+    (pids := fake.clone / "var/pids").touch()
+    fake.begin()
+    wait_for("the installation", pids.read_text)
+    for pid in pids.read_text().split():
+        assert "still working" in fake.updater("self", "rollback")[1]
+        os.kill(int(pid), signal.SIGKILL)
+    wait_for("the updater's end", lambda: not fake.place.is_locked)
+    code, said = fake.updater("up")
+    assert (1, True) == (code, "interrupted while installing" in said)
+    assert (0, expected) == (fake.updater("self", verb)[0], fake.state)
+    assert not fake.place.is_unfinished
+
+
+def test_nothing_is_installed_without_a_backup(fake: Fake) -> None:
+    (fake.clone / "var/no-save").touch()
+    assert (1, FIRST, False) == (fake.update()[0], fake.state, fake.place.is_unfinished)
+
+
+def test_a_rollback_that_fails_can_be_repeated(fake: Fake) -> None:
+    publish(fake.source, "Third", BROKEN)
+    (fake.clone / "var/no-restore").touch()
+    assert "cannot go back" in fake.update()[1]
+    (fake.clone / "var/no-restore").unlink()
+    assert (0, FIRST) == (fake.updater("self", "rollback")[0], fake.state)
+
+
+def test_machines_that_fail_undo_nothing_and_are_tried_again(fake: Fake) -> None:
+    (fake.clone / "var/no-finish").touch()
+    assert (3, SECOND) == (fake.update()[0], fake.state)
+    (fake.clone / "var/no-finish").unlink()
+    assert (0, SECOND) == (fake.update()[0], fake.state)
+
+
+def test_the_owners_edits_are_never_overwritten(fake: Fake) -> None:
+    (fake.clone / "version").write_text("mine")
+    with pytest.raises(MusterError, match=r"version.*git stash"):
+        fake.begin()
+    publish(fake.clone, "Mine")
+    with pytest.raises(MusterError, match=r"version.*git pull"):
+        fake.begin()

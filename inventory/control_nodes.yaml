@@ -11,7 +11,9 @@ control_nodes:
          if pxe_server_tls_certificate | default('')
             == provisioning_api_home | default('/var/lib/muster') ~ '/ca/server.crt'
          else '' }}
-    pxe_server_domain: "{{ (provisioning_api_settings | default({})).domain | default('', true) | trim | trim('.') }}"
+    pxe_server_page_domain: >-
+      {{ (provisioning_api_moved_settings | default({}) | combine(provisioning_api_settings | default({}))).domain
+         | default('', true) | trim | trim('.') }}
     # The agent behind the role pxe_server's nginx, unless provisioning_api runs without it.
     pxe_server_agent: >-
       {{ '127.0.0.1:' ~ (provisioning_api_settings | default({})).agent_port

@@ -15,7 +15,7 @@
     common_install: >-
       {{ __provisioning_api_packages
          + (__provisioning_api_x86_packages if ansible_facts.architecture == 'x86_64' else [])
-         + (['lego'] if provisioning_api_settings.domain | default('') else [])
+         + (['lego'] if __provisioning_api_effective.domain | default('') else [])
          + (__provisioning_api_sandbox_packages if __provisioning_api_has_agent | bool else [])
          + (__provisioning_api_expert_packages if __provisioning_api_has_expert | bool else [])
          + (__provisioning_api_build_packages if __provisioning_api_has_expert | bool

@@ -22,7 +22,7 @@
     state: started
   changed_when: false
   when:
-    - provisioning_api_settings.domain | default('', true) | length > 0
+    - __provisioning_api_effective.domain | default('', true) | length > 0
     - not ansible_check_mode
 
 # The updater skips these waits, and checks the health itself.

@@ -69,9 +69,9 @@ pxe_server_https_listen: []
 pxe_server_tls_certificate: /etc/muster/tls/server.crt
 pxe_server_tls_key: /etc/muster/tls/server.key
 # The folder of Muster's CA, with the page's certificates for .local names, the host name and
-# pxe_server_domain; empty: the certificate above serves every name.
+# pxe_server_page_domain; empty: the certificate above serves every name.
 pxe_server_page_tls_dir: ""
-pxe_server_domain: ""
+pxe_server_page_domain: ""
 
 # The folder of the assets: versions/<id>/ and the link `live`. TFTP serves live/boot.
 pxe_server_assets_dir: /var/lib/muster/assets

@@ -107,7 +107,7 @@ argument_specs:
         description: The folder with the page's certificates; empty to serve one certificate under every name.
         type: str
         default: ""
-      pxe_server_domain:
+      pxe_server_page_domain:
         description: The name that gets the public certificate.
         type: str
         default: ""

@@ -89,7 +89,8 @@ def serving(cable: Wire, home: Path, front: str, **changes: Any) -> Iterator[Set
                 "pxe_server_tls_certificate": authority.server_certificate,
                 "pxe_server_tls_key": authority.server_key,
                 "pxe_server_page_tls_dir": authority.folder,
-                "pxe_server_domain": settings.domain or "",
+                "pxe_server_page_domain": settings.domain or "",
+                "pxe_server_domain": "lan",  # the PCs' DHCP domain, which has no certificate
             }
             stack.enter_context(nginx(cable, **role))
         run_in_namespace(cable.server, lambda: stack.enter_context(web_stage(home, **values)))

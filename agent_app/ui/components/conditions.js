@@ -80,6 +80,7 @@ function ConditionItem({ condition }) {
   const { id, machine, text, summary, since, evidence, remedies, entry, muted_until: until } = condition;
   const operations = useOperations().data;
   const advice = entry ? summary.replace(`${entry.step}: `, "") : remedies.advice;
+  const canMute = !entry && !["stepped_down", "trial_copy"].includes(condition.kind);
   const raw = [summary !== text && text, evidence].filter(Boolean).join("\n");
   return h(
     Item,
@@ -97,7 +98,7 @@ function ConditionItem({ condition }) {
     },
     until
       ? action("unmute", { condition: id }, "quiet")
-      : !entry && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),
+      : canMute && isOperator() && button(label("action", "mute"), () => askToMute(condition), "quiet"),
     entry ? entryButtons(entry) : isOperator() && remedyButtons(condition, operations),
   );
 }

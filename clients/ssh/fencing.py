@@ -32,6 +32,7 @@ PATH = "/var/lib/muster-terms"
 # A comment among the health check's metrics.
 _LINE = re.compile(r"^# muster-term ([0-9a-f]{64}) (.{1,2000})$", re.MULTILINE)
 _APPEND = 'cat >> "$0" && chmod 644 "$0" && sync "$0"'
+_APPEND_SECONDS = 60.0  # a failing disk must not hold up runs and health checks
 _AT_ONCE = 20
 _WITNESSES = 3
 _VALID_SECONDS = 30.0
@@ -47,8 +48,9 @@ def confirm(settings: Settings, machines: Sequence[Machine]) -> None:
     if not may_have_copies(settings):
         return
     known = [m for m in machines if m.can_be_managed and known_hosts_path(settings, m).exists()]
+    on = [each for each in known if each.health.status != "off"]  # a timeout would delay a wake
     # If all seem to be down, it may be this computer that was away.
-    chosen = [each for each in known if each.health.status not in {"off", "offline"}] or known
+    chosen = [each for each in on if each.health.status != "offline"] or on
     now = time.time()  # the monotonic clock stops during a suspend
     if due := [each for each in chosen if abs(now - _asked_at.get(each.id, 0)) > _VALID_SECONDS]:
         asyncio.run(_ask_all(settings, due))
@@ -87,10 +89,12 @@ async def announce(settings: Settings, machine: Machine) -> bool:
     text = active.read(settings).term.model_dump_json()
     # It begins with a line break, in case a power cut has left half a line.
     line = f"\n# muster-term {_signature(settings, machine, text)} {text}\n"
+    command = shlex.join(["sh", "-c", _APPEND, PATH])
     try:
-        await ssh.run(settings, machine, shlex.join(["sh", "-c", _APPEND, PATH]), line.encode())
-    except MusterError as error:
-        logger.warning("%s has not recorded the active Muster: %s", machine.name, error.detail)
+        await asyncio.wait_for(ssh.run(settings, machine, command, line.encode()), _APPEND_SECONDS)
+    except (MusterError, TimeoutError) as error:
+        cause = error.detail if isinstance(error, MusterError) else "it took too long"
+        logger.warning("%s has not recorded the active Muster: %s", machine.name, cause)
         return False
     return True
 

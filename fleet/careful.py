@@ -23,6 +23,7 @@ class Setting(StrEnum):
     JOURNAL = "journal"
     SWAP = "swap"
     DNS = "dns"
+    MDNS = "mdns"
 
 
 # What is kept, and what happens instead if the owner allows it.
@@ -56,6 +57,10 @@ _SETTINGS = {
     Setting.DNS: (
         "the DNS resolver",
         "In a cluster: put a resolver for .consul first in resolv.conf, with firewall rules for it",
+    ),
+    Setting.MDNS: (
+        "whether it answers mDNS, so Muster may not find it at a new address",
+        "Install avahi-daemon (UDP port 5353), and add /etc/avahi/services/muster.service",
     ),
 }
 PACKAGES = (

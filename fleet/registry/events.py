@@ -38,3 +38,10 @@ def timeline(
         query = query.where(EventRow.id < before)
     rows = session.scalars(query.order_by(EventRow.id.desc()).limit(limit))
     return [Event.model_validate(row) for row in reversed(rows.all())]
+
+
+def latest(session: Session, kind: str) -> Event | None:
+    """Return the newest event of this kind, of any machine."""
+    query = select(EventRow).where(EventRow.kind == kind).order_by(EventRow.id.desc())
+    row = session.scalar(query.limit(1))
+    return Event.model_validate(row) if row else None

@@ -132,6 +132,12 @@ def readdress(session: Session, reference: str, address: str, *, now: datetime) 
     return Machine.model_validate(row)
 
 
+def addresses(session: Session) -> dict[str, str | None]:
+    """Each machine's address, by its id."""
+    rows = session.execute(select(MachineRow.id, MachineRow.address))
+    return {row.id: row.address for row in rows}
+
+
 def label(
     session: Session, reference: str, changes: Mapping[str, str | None], *, now: datetime
 ) -> Machine:

@@ -59,6 +59,8 @@ HEALTH = (
     "prometheus-node-exporter-collectors",
     "smartmontools",
 )
+# Frozen for the role `common`, which decides whether a machine answers mDNS.
+MDNS = ("avahi-daemon",)
 # Frozen for members of a cluster: names of services, bridge networks, and backups of volumes.
 CLUSTER = ("containernetworking-plugins", "dnsmasq-base", "iproute2", "iptables", "restic")
 KERNELS = ("linux-image-amd64", "linux-image-cloud-amd64")
@@ -133,7 +135,7 @@ def resolve(apt: PrivateApt, index: PackageIndex, extra: Iterable[str]) -> list[
 
     Raises AptFailed, naming the packages, if `extra` cannot be installed.
     """
-    common = [*index.base, *BASE, *SYSTEM, *HEALTH, *CLUSTER, *extra]
+    common = [*index.base, *BASE, *SYSTEM, *HEALTH, *MDNS, *CLUSTER, *extra]
     wanted: dict[str, str] = {}
     for loader in LOADERS:
         wanted |= apt.closure([*common, *KERNELS, *loader])

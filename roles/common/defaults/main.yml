@@ -39,6 +39,9 @@ common_upgrades_reboot_time: "04:00"
 common_health_enabled: true
 # Arm Wake-on-LAN on all network cards at every boot.
 common_wake_on_lan: true
+# Install Avahi, so that Muster finds the machine at a new address. auto: unless it is a container, or has a
+# public address. false removes nothing.
+common_mdns_enabled: auto
 
 # On PCs that Muster installed: add the component non-free-firmware, and install the CPU's microcode and the
 # graphics cards' firmware or driver. false removes nothing.

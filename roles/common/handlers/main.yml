@@ -20,6 +20,12 @@
   changed_when: common_cron.rc == 0
   failed_when: common_cron.rc not in [0, 5]
 
+# A daemon that the owner has stopped or masked stays so.
+- name: Reload Avahi
+  ansible.builtin.shell:
+    cmd: "! systemctl is-active --quiet avahi-daemon.service || systemctl reload avahi-daemon.service"
+  changed_when: true
+
 - name: Restart zram
   ansible.builtin.command:
     argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'restart-zram.sh') }}"]

@@ -82,6 +82,10 @@ argument_specs:
         description: Whether Wake-on-LAN is armed at every boot.
         type: bool
         default: true
+      common_mdns_enabled:
+        description: Whether Avahi answers Muster's search for the machine; true, false or auto.
+        type: raw
+        default: auto
       common_drivers_enabled:
         description: Install microcode and the graphics cards' firmware or driver on PCs that Muster installed.
         type: bool

@@ -53,6 +53,16 @@
   ansible.builtin.import_tasks: health.yml
   tags: [health]
 
+- name: Let Muster find the machine at a new address
+  ansible.builtin.include_tasks:
+    file: mdns.yml
+    apply:
+      tags: [mdns]
+  when:
+    - __common_mdns_wanted
+    - "'mdns' not in __common_kept"
+  tags: [mdns]
+
 # Containers have their host's kernel. A machine in use keeps its sources and drivers.
 - name: Install microcode, firmware and drivers
   ansible.builtin.include_tasks:

@@ -2,7 +2,7 @@
 # What the careful mode leaves as the owner has it. fleet/careful.py has the same list, for the preview.
 __common_careful: "{{ muster_careful | default(false) | bool }}"
 __common_kept: >-
-  {{ ['hostname', 'passwords', 'ssh', 'clock', 'docker', 'updates', 'journal', 'swap', 'dns']
+  {{ ['hostname', 'passwords', 'ssh', 'clock', 'docker', 'updates', 'journal', 'swap', 'dns', 'mdns']
      | reject('in', muster_allowed | default([])) | list if __common_careful else [] }}
 
 # What operations have set is merged with the inventory's variables, and wins.
@@ -40,6 +40,11 @@ __common_time_is_right: "{{ '/run/systemd/timesync/synchronized' is exists }}"
 
 # An address in the network from which people log in.
 __common_address: "{{ (ansible_facts.default_ipv4 | default({})).address | default('127.0.0.1') }}"
+
+# Unasked, no port is opened to the internet.
+__common_mdns_wanted: >-
+  {{ not __common_is_container and __common_address is match('(10|127|192[.]168|172[.](1[6-9]|2[0-9]|3[01]))[.]')
+     if common_mdns_enabled == 'auto' else common_mdns_enabled | bool }}
 
 __common_zram_wanted: >-
   {{ 'swap' not in __common_kept and not __common_is_container and ansible_facts.memtotal_mb < common_zram_below_mb }}

@@ -5,7 +5,7 @@ import re
 import yaml
 
 from fleet.settings import CHECKOUT
-from tasks.assets.apt_index import CLUSTER, HEALTH, SYSTEM
+from tasks.assets.apt_index import CLUSTER, HEALTH, MDNS, SYSTEM
 
 ROLE = CHECKOUT / "roles" / "common"
 
@@ -29,3 +29,8 @@ def test_the_frozen_mirror_has_what_every_member_gets() -> None:
     lists = [re.findall(r"common_install: (.*)", file.read_text())[0] for file in files]
     lists.append("[restic]")  # a volume's first backup installs it
     assert set(CLUSTER) == {name for each in lists for name in yaml.safe_load(each)}
+
+
+def test_the_frozen_mirror_has_the_packages_for_mdns() -> None:
+    [listed] = re.findall(r"common_install: (.*)", (ROLE / "tasks/mdns.yml").read_text())
+    assert list(MDNS) == yaml.safe_load(listed)

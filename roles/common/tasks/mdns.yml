@@ -1,0 +1,29 @@
+---
+- name: Answer mDNS queries for this machine's host keys
+  block:
+    - name: Install Avahi
+      ansible.builtin.import_tasks: install.yml
+      vars:
+        common_install: [avahi-daemon]
+
+    - name: Publish hashes of the host keys
+      ansible.builtin.template:
+        src: avahi.service.j2
+        dest: /etc/avahi/services/muster.service
+        owner: root
+        group: root
+        mode: "0644"
+      notify: Reload Avahi
+  rescue:
+    - name: Fail on a locked package database, which a retry overcomes
+      ansible.builtin.fail:
+        msg: "{{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) }}"
+      when: ansible_failed_result | string is search('get lock|frontend lock|to lock apt')
+
+    # A mirror that was frozen by an older Muster lacks it, and the machine works without.
+    - name: Warn that a new address may not be found
+      ansible.builtin.debug:
+        msg: >-
+          {{ common_hostname }} could not set up avahi-daemon, so Muster may not find it at a new address.
+          If its only source of packages is Muster's frozen mirror, run `muster assets build`.
+          Then run the playbook again.

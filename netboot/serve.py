@@ -27,6 +27,7 @@ from fleet.host.worker_thread import WorkerThread
 from fleet.own_names import serves_lan
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
+from monitor.address_watch import AddressWatch
 from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
 from monitor.heartbeat import Heartbeat
@@ -104,7 +105,7 @@ def run(settings: Settings) -> None:
         threads = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
-        threads += [MissedBackup(settings, registry, orchestrator)]
+        threads += [each(settings, registry, orchestrator) for each in (MissedBackup, AddressWatch)]
         restart = partial(setattr, server, "should_exit", True)
         if serves_lan(settings):
             threads.append(Presence(settings, orchestrator, restart))

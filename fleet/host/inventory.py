@@ -68,6 +68,12 @@ def render(
     """
     managed = [machine for machine in machines if machine.can_be_managed]
     hosts = {machine.name: _variables(machine, settings, own) for machine in managed}
+    # Ansible shares connections by address, and a shared one checks no host key. After a new lease,
+    # a machine's tasks would run on the machine that now has its address.
+    holders = {m.address: m for m in sorted(managed, key=lambda m: (m.updated_at, m.id))}
+    for machine in managed:
+        if holders[machine.address] is not machine:
+            hosts[machine.name]["ansible_ssh_common_args"] += " -o ControlPath=none"
     for name, variables in (placement.variables(managed) if placement else {}).items():
         hosts[name]["muster_volumes"] = variables
     for machine in managed:

@@ -80,7 +80,8 @@ def begin_shutdown(target: Target, kind: DowntimeKind) -> None:
 
 def _wait_for_boot(target: Target, *, unlike: str) -> None:
     def is_back() -> bool:
-        return systemd.boot_id(target.shell) != unlike and systemd.has_booted(target.shell)
+        shell = target.present_shell()
+        return systemd.boot_id(shell) != unlike and systemd.has_booted(shell)
 
     problem, remedy = f"{target.name} has not finished rebooting", "Look at its screen, then retry."
     target.step("wait for boot", lambda: wait_until(is_back, _BOOT_SECONDS, problem, remedy))

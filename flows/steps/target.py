@@ -41,6 +41,12 @@ class Target:
     def shell(self) -> Shell:
         return Shell(self.run.settings, self.machine, persist=True)
 
+    def present_shell(self) -> Shell:
+        """The shell, after another look at the address: a boot may bring a new lease."""
+        address = self.run.records.machine(self.machine.id).address
+        self.machine = self.machine.model_copy(update={"address": address})
+        return self.shell
+
     @property
     def is_member(self) -> bool:
         return LABEL in self.machine.labels

@@ -60,4 +60,6 @@ def _switch_on(target: Target) -> None:
         target.step(
             "send magic packet", lambda: wake.send_magic_packets(settings, target.machine, fleet)
         )
-    target.step("wait for boot", lambda: wake.wait_until_on(target.shell, fleet))
+    target.step(
+        "wait for boot", lambda: wake.wait_until_on(target.shell, fleet, target.present_shell)
+    )

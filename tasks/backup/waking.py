@@ -45,19 +45,26 @@ def _wake_all(settings: Settings, registry: Registry, step: work.Steps) -> None:
     for machine in filter(is_asleep, keepers(settings, fleet)):
         seconds = None
         with suppress(MusterError), step(f"wake {machine.name}"):
-            seconds = _wake(settings, machine, fleet)
+            seconds = _wake(settings, registry, machine, fleet)
         with registry.write() as session:
             woke, now = seconds is not None, datetime.now(UTC)
             health.record_wake(session, machine.id, succeeded=woke, seconds=seconds, now=now)
 
 
-def _wake(settings: Settings, machine: Machine, fleet: Sequence[Machine]) -> float:
+def _wake(
+    settings: Settings, registry: Registry, machine: Machine, fleet: Sequence[Machine]
+) -> float:
     """Return how long the machine took."""
+
+    def present() -> Shell:
+        with registry.read() as session:
+            return Shell(settings, machines.get(session, machine.id))
+
     began, shell = time.monotonic(), Shell(settings, machine)
     if not systemd.is_on(shell):
         if not (command := settings.wake_command(machine.name)):
             wake.send_magic_packets(settings, machine, fleet)
         elif not seems_powered(machine):  # the command may cut a running machine's power
             wake.run_wake_command(machine.name, command)
-        wake.wait_until_on(shell, fleet)
+        wake.wait_until_on(shell, fleet, present)
     return time.monotonic() - began

@@ -4,7 +4,8 @@ import json
 from typing import Literal
 
 from clients.ssh.shell import Shell
-from fleet.errors import InvalidRequest, Unreachable
+from fleet.errors import HostKeysChanged, InvalidRequest, Unreachable
+from fleet.operations.power import is_switched_off
 from fleet.remote_text import sanitize
 
 _LOGIND = ("org.freedesktop.login1", "/org/freedesktop/login1", "org.freedesktop.login1.Manager")
@@ -30,6 +31,10 @@ def is_on(shell: Shell) -> bool:
         shell.run(["true"], as_root=False)
     except Unreachable:
         return False
+    except HostKeysChanged:
+        if is_switched_off(shell.machine):  # its lease has gone to another machine
+            return False
+        raise
     return True
 
 

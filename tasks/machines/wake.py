@@ -2,7 +2,7 @@
 
 import socket
 import subprocess
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from ipaddress import IPv4Interface, ip_address
@@ -35,15 +35,20 @@ for packet in sys.argv[2:]:
 """
 
 
-def wait_until_on(shell: Shell, fleet: Sequence[Machine]) -> None:
-    """Wait for a machine that was told to wake. Raises DeadlineExceeded."""
+def wait_until_on(
+    shell: Shell, fleet: Sequence[Machine], present: Callable[[], Shell] | None = None
+) -> None:
+    """Wait for a machine that was told to wake. Raises DeadlineExceeded.
+
+    `present` returns a shell at its present address, as its lease may have ended while it was off.
+    """
     settings, machine = shell.settings, shell.machine
 
     def is_on() -> bool:
         # A machine that is still shutting down ignores the first packets.
         if not settings.wake_command(machine.name):
             send_magic_packets(settings, machine, fleet)
-        return systemd.is_on(shell)
+        return systemd.is_on(present() if present else shell)
 
     remedy = "Press its power button, and check its firmware's settings: docs/power.md"
     wait_until(is_on, WAKE_SECONDS, f"{machine.name} has not woken", remedy)

@@ -2,7 +2,7 @@
 
 import time
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import closing, suppress
 from datetime import UTC, datetime
 from typing import Any
 
@@ -12,13 +12,16 @@ from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.errors import IllegalTransition
 from fleet.models import Job
-from fleet.registry import jobs
+from fleet.registry import jobs, machines
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import JobState
+from monitor.address_watch import AddressWatch
 from netboot.dispatch import job_control
 from netboot.dispatch.outbox import HANDLE_CALL_HOME, Outbox
+from tests.conftest import free_port
 from tests.support.agent_prefect import PrefectStage
+from tests.support.health import add_ready
 
 
 @pytest.fixture
@@ -148,3 +151,31 @@ def test_retry_of_a_run_that_is_gone_makes_another(handed_over, prefect: Prefect
     answer = api.http.post(f"/api/v1/jobs/{job.id}/retry", headers=api.as_operator)
     assert (200, "queued") == (answer.status_code, answer.json()["state"])
     assert _job(api.registry, job.id).flow_run_id is None
+
+
+def test_each_new_address_starts_one_run_despite_outages_and_restarts(
+    make_registry, sqlite_url: str, settings: Settings, prefect: PrefectStage
+) -> None:
+    registry = make_registry(sqlite_url)
+    add_ready(registry, "pc-1", address="127.0.0.7")
+
+    def move(address: str) -> None:
+        with registry.write() as session:
+            machines.readdress(session, "pc-1", address, now=datetime.now(UTC))
+
+    def runs_after(watch: AddressWatch) -> int:
+        watch.start_flow()
+        named = {"flow_runs": {"name": {"any_": ["new addresses"]}}}
+        return prefect.api("POST", "/flow_runs/count", named)
+
+    stopped = Settings(home=settings.home, prefect_port=free_port())
+    with closing(Prefect(prefect.settings)) as up, closing(Prefect(stopped)) as down:
+        watch, waiting = (AddressWatch(settings, registry, each) for each in (up, down))
+        assert 0 == runs_after(watch)
+        move("127.0.0.8")
+        for _ in range(2):
+            with pytest.raises(ServiceUnreachable):
+                waiting.start_flow()
+        assert [1, 1] == [runs_after(AddressWatch(settings, registry, up)), runs_after(watch)]
+        move("127.0.0.7")
+        assert 2 == runs_after(watch)

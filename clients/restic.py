@@ -299,8 +299,11 @@ def _started(
 
 def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
     """Write the kit's key and host keys to a private folder; return the option that uses them."""
+    from fleet.backup.keeper_address import present_host  # noqa: PLC0415 - SQLAlchemy is slow
+
+    host = present_host(settings, login)
     options = {
-        "HostName": login.host,
+        "HostName": host,
         "Port": login.port,
         "User": login.user,
         "IdentityFile": f'"{folder / "key"}"',
@@ -313,7 +316,7 @@ def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
         "BatchMode": "yes",
         "ConnectTimeout": settings.connect_timeout,
         "ServerAliveInterval": 15,
-        "ProxyCommand": proxy_command(settings.ssh_proxies, login.host) or "none",
+        "ProxyCommand": proxy_command(settings.ssh_proxies, host) or "none",
     }
     atomic_write(folder / "key", login.private_key, 0o600)
     (folder / "known_hosts").write_text("".join(f"repository {k}\n" for k in login.host_keys))

@@ -37,6 +37,10 @@ class RepositoryUnavailable(BackupFailed):
     """The repository cannot be used now, which says nothing about its data."""
 
 
+class RepositoryNotReached(RepositoryUnavailable):
+    """Nothing answers at the repository's address, or another machine does."""
+
+
 class RepositoryLocked(RepositoryUnavailable):
     """Another restic works on the repository, or was killed while it did."""
 
@@ -98,9 +102,10 @@ def _full(command: str, name: str) -> BackupFailed:
 def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | None:
     name = repository.name
     if "host key verification failed" in lower:
-        return RepositoryUnavailable(
+        return RepositoryNotReached(
             f"The machine of the backup repository {name} has unknown SSH host keys.",
-            remedy="If it was reinstalled, its backups may be gone. Run: muster backup setup",
+            remedy="Another machine may have its address: see `muster status`. "
+            "If it was reinstalled, its backups may be gone. Run: muster backup setup",
         )
     if "x509:" in lower:
         return RepositoryUnavailable(
@@ -122,7 +127,7 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
             "there: muster backup setup",
         )
     if _UNREACHABLE.search(lower):
-        return RepositoryUnavailable(
+        return RepositoryNotReached(
             f"The backup repository {name} does not answer: {cause}",
             remedy="Wake its machine or switch it on, check its address, then try again.",
         )

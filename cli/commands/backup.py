@@ -37,6 +37,19 @@ Kit = Annotated[
     ),
 ]
 Second = Annotated[bool, typer.Option("--second", help="Use the second repository.")]
+Address = Annotated[
+    str | None,
+    typer.Option(metavar="IP", help="The new address of the machine that keeps the backups."),
+]
+
+
+def ask_address(problem: str) -> str:
+    """Ask where the backups' machine is now; empty without a terminal."""
+    if not sys.stdin.isatty():
+        return ""
+    typer.echo(problem, err=True)
+    question = "If its machine has a new IP address, enter that (or nothing, to give up)"
+    return typer.prompt(question, default="", show_default=False, err=True).strip()
 
 
 @app.command("setup")
@@ -167,7 +180,9 @@ def _prune(as_json: bool) -> None:
 
 
 @app.command("list")
-def list_backups(kit: Kit = None, as_json: AsJson = False, second: Second = False) -> None:
+def list_backups(
+    kit: Kit = None, as_json: AsJson = False, second: Second = False, address: Address = None
+) -> None:
     """List the backups in the repository, oldest first."""
     from tasks.backup import fetch, timer_files
 
@@ -175,7 +190,8 @@ def list_backups(kit: Kit = None, as_json: AsJson = False, second: Second = Fals
     if kit and timer_files.are_named(kit):
         found = timer_files.listing(kit)
     else:
-        found = fetch.opened(loaded, kit, second=second).snapshots()
+        restic = fetch.opened(loaded, kit, second=second, address=address, ask=ask_address)
+        found = restic.snapshots()
     if as_json:
         print_json(found)
     elif found:

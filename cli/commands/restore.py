@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.commands.backup import Kit, Second
+from cli.commands.backup import Address, Kit, Second, ask_address
 from cli.options import AsJson, Yes
 from cli.output.render import print_result
 from cli.output.steps import shown_steps
@@ -39,6 +39,7 @@ def restore(
     yes: Yes = False,
     as_json: AsJson = False,
     second: Second = False,
+    address: Address = None,
 ) -> None:
     """Replace Muster's home, its databases and the site's files with a backup.
 
@@ -52,7 +53,7 @@ def restore(
     from tasks.backup.restore import check_trial
 
     loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
-    choose = partial(_chosen, loaded, kit, backup, second=second)
+    choose = partial(_chosen, loaded, kit, backup, second=second, address=address)
     if to is not None:
         _unpack(choose(), to.absolute(), as_json=as_json)
         return
@@ -134,14 +135,19 @@ def _restore_control_node(
 
 
 def _chosen(
-    settings: "Settings", kit: Path | None, backup: str | None, *, second: bool
+    settings: "Settings",
+    kit: Path | None,
+    backup: str | None,
+    *,
+    second: bool,
+    address: str | None = None,
 ) -> "Source":
     from tasks.backup import timer_files
     from tasks.backup.fetch import InRepository, choose, opened
 
     if kit and timer_files.are_named(kit):
         return timer_files.choose(kit, backup)
-    restic = opened(settings, kit, second=second)
+    restic = opened(settings, kit, second=second, address=address, ask=ask_address)
     return InRepository(restic, choose(restic.snapshots(), backup, restic.repository.home_id))
 
 

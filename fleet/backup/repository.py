@@ -21,13 +21,17 @@ _CREDENTIALS = re.compile(r"(?<=://).*@")
 
 
 class SftpLogin(Frozen):
-    """The login to the account that stores backups on a machine of the fleet."""
+    """The login to the account that stores backups on a machine of the fleet.
+
+    `host` was its address when the kit was written. The registry's wins, unless it `is_located`.
+    """
 
     host: str
     port: int = 22
     user: str
     host_keys: tuple[str, ...]
     private_key: str = Field(repr=False)
+    is_located: bool = Field(default=False, exclude=True)
 
 
 class Repository(Frozen):

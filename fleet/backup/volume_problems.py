@@ -17,12 +17,13 @@ _HOST = re.compile(r"(?:sftp|rest|s3):(?:\w*:?//)?(?:[^/]*@)?([^:/]+)")
 
 
 def is_on(repository: Repository, machine: Machine) -> bool:
-    """Whether the repository would be lost with this machine, as far as its address shows."""
+    """Whether the repository would be lost with this machine, as far as the kit shows."""
     host = found[1].lower() if (found := _HOST.match(repository.name)) else ""
     if repository.folder or host in {"localhost", "127.0.0.1"}:
         return machine.address in own_addresses()
-    hosts = {host, host.partition(".")[0], repository.sftp.host if repository.sftp else host}
-    return bool(hosts & {machine.name, machine.address})
+    if repository.sftp and {*repository.sftp.host_keys} & {*(machine.ssh_host_keys or ())}:
+        return True
+    return bool({host, host.partition(".")[0]} & {machine.name, machine.address})
 
 
 def is_only_on(repository: Repository, copied_to: str | None, machine: Machine) -> bool:

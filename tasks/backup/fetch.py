@@ -15,6 +15,7 @@ from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.backup import databases, work
+from tasks.backup.locate import AskAddress, locate
 from tasks.backup.waking import wake_keepers
 from tasks.volumes.check import Verified, check_volumes
 
@@ -70,19 +71,25 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
     )
 
 
-def opened(settings: Settings, kit: Path | None, *, second: bool) -> Restic:
+def opened(
+    settings: Settings,
+    kit: Path | None,
+    *,
+    second: bool,
+    address: str | None = None,
+    ask: AskAddress | None = None,
+) -> Restic:
     """The repository of a kit, else this home's. Raises BackupFailed unless it answers."""
     repository = read_kit(kit) if kit else repository_of(settings)
-    restic = Restic(settings, repository.swapped() if second else repository)
+    chosen = repository.swapped() if second else repository
     wake_keepers(settings)
     try:
-        restic.probe()
+        return locate(settings, chosen, address, ask)
     except BackupFailed as error:
         if second or not repository.second:
             raise
         remedy = f"{error.remedy}\nTo use the copy in {repository.second.name}, add --second."
         raise BackupFailed(error.detail, remedy=remedy) from None
-    return restic
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:

@@ -14,6 +14,7 @@ from clients.restic import NoRepository, Restic
 from clients.restic_fencing import Fence
 from fleet import active
 from fleet.backup import contents, recovery, status
+from fleet.backup.keeper_address import present_host
 from fleet.backup.problems import is_real
 from fleet.backup.repository import Repository, repository_of
 from fleet.cluster import credentials, servers
@@ -112,7 +113,7 @@ def refuse_nested(settings: Settings, repository: Repository) -> None:
 def is_on_second_disk(settings: Settings, repository: Repository) -> bool:
     """Whether the repository would outlive the home's disk. A restic address is assumed to."""
     if repository.sftp:
-        host = repository.sftp.host
+        host = present_host(settings, repository.sftp)
         return host not in own_addresses() and is_real([host], settings.lab_subnet)
     return repository.folder is None or is_on_another_disk(repository.folder, settings.home)
 

@@ -34,7 +34,7 @@ from fleet.registry.database import open_registry
 from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
 from tasks.backup import restore, setup, work
-from tasks.backup.fetch import InRepository
+from tasks.backup.fetch import InRepository, opened
 from tasks.backup.prune import set_reserve
 from tasks.backup.save import save
 from tasks.ssh import ensure_key
@@ -510,8 +510,10 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
         machine = add_ready(registry, "shelf", address="127.0.0.1", ssh_host_keys=pinned)
     made = setup.on_machine(used, machine)
     assert made.sftp is not None
+    # Nothing listens at the kit's address, as after a new lease.
+    outdated = made.sftp.model_copy(update={"host": "127.0.0.9", "port": port})
     (sftp_folder / "authorized_keys").write_text(f"restrict {Path(f'{key}.pub').read_text()}")
-    setup.adopt(used, made.model_copy(update={"sftp": made.sftp.model_copy(update={"port": port})}))
+    setup.adopt(used, made.model_copy(update={"sftp": outdated}))
     second = repository_of(used).model_copy(update={"address": "sftp:other:/repositories/copy"})
     setup.adopt_second(used, second)
     volume, folder = saved_volume(used, tmp_path / "data")
@@ -536,8 +538,12 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     saved, kit = state_of(used), json.loads(own_kit(used).read_text())
     shutil.rmtree(used.home)
     (tmp_path / "kit.json").write_text(json.dumps(kit))
-    muster_json(used, "restore", tmp_path / "kit.json", "--yes")
+    assert "--address IP" in failure_of(used, "backup", "list", tmp_path / "kit.json")
+    answers = iter(["127.0.0.8", " 127.0.0.1"])
+    assert opened(used, tmp_path / "kit.json", second=False, ask=lambda _: next(answers))
+    muster_json(used, "restore", tmp_path / "kit.json", "--yes", "--address", "127.0.0.1")
     assert saved == state_of(used)
+    kit["sftp"]["host"] = "127.0.0.1"
     kit["sftp"]["host_keys"] = [Path(f"{key}.pub").read_text().strip()]
     (tmp_path / "kit.json").write_text(json.dumps(kit))
     assert "unknown SSH host keys" in failure_of(used, "backup", "list", tmp_path / "kit.json")

@@ -1,0 +1,37 @@
+"""The present address of the machine that keeps the backups. A kit's own may be years old."""
+
+import os
+from contextlib import suppress
+from ipaddress import ip_address
+
+from sqlalchemy import NullPool, create_engine, make_url, select
+from sqlalchemy.exc import SQLAlchemyError
+
+from fleet.backup.repository import SftpLogin
+from fleet.registry.tables import MachineRow
+from fleet.settings import Settings
+from fleet.states import MachineState
+
+
+def present_host(settings: Settings, login: SftpLogin) -> str:
+    """The registry's address of the one machine with the login's host keys, else the login's.
+
+    Raises nothing, and neither creates nor migrates a registry: a restore must work without one.
+    """
+    with suppress(SQLAlchemyError, OSError, ValueError):
+        ip_address(login.host)  # a name that the owner wrote into the kit stays
+        if not login.is_located and len(found := _registered(settings, login)) == 1:
+            return found.pop()
+    return login.host
+
+
+def _registered(settings: Settings, login: SftpLogin) -> set[str]:
+    url = make_url(settings.registry_url)
+    is_missing = url.get_backend_name() == "sqlite" and not os.path.exists(url.database or "")
+    # A control node's root must leave no files in the home that its services cannot open.
+    if is_missing or settings.home.stat().st_uid != os.geteuid():
+        return set()
+    query = select(MachineRow.address, MachineRow.ssh_host_keys)
+    with create_engine(url, poolclass=NullPool).connect() as connection:
+        rows = connection.execute(query.where(MachineRow.state != MachineState.RETIRED)).all()
+    return {address for address, keys in rows if address and {*login.host_keys} & {*(keys or ())}}

@@ -70,7 +70,12 @@ export function Update() {
     latest &&
       card(
         t("update.latest"),
-        h("ul", { class: "items" }, outcome(latest), !isRunning && data.status.machines_behind && machines(data.status)),
+        h(
+          "ul",
+          { class: "items" },
+          outcome(latest),
+          !isRunning && data.status.machines_behind && machines(data.status),
+        ),
         h("small", null, moment(latest.at)),
       ),
   ]);

@@ -7,11 +7,7 @@ page-update_check = Nach Updates suchen
 page-update_in-terminal = Führe für ein Update von Muster dies im Terminal aus
 page-update_unchecked = Muster sucht und aktualisiert nur auf deinen Wunsch
 page-update_none = Muster ist aktuell
-page-update_news =
-    Version { $version } hat { $count ->
-        [one] 1 Änderung
-       *[other] { $count } Änderungen
-    }
+page-update_news = Änderungen in Version { $version }: { $count }
 page-update_latest = Letztes Update
 page-update_running = Update von { $old } auf { $new } läuft
 page-update_waits = Muster wartet, bis kein Lauf und keine Installation aktiv ist.

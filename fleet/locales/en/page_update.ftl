@@ -7,11 +7,7 @@ page-update_check = Check for updates
 page-update_in-terminal = To update Muster, run this in a terminal
 page-update_unchecked = Muster checks and updates only when you ask
 page-update_none = Muster is up to date
-page-update_news =
-    Version { $version } has { $count ->
-        [one] 1 change
-       *[other] { $count } changes
-    }
+page-update_news = Changes in version { $version }: { $count }
 page-update_latest = Last update
 page-update_running = Updating from { $old } to { $new }
 page-update_waits = Muster waits until no run or installation is active.

@@ -22,7 +22,7 @@ def test_only_a_control_node_offers_the_update(page: Page) -> None:
     failed = Attempt("1", "aaaaaaa", "ccccccc", now(), outcome="failed", error="no API")
     offer = Offer(commit="b" * 40, count=2, news=["Mend the fan", HOSTILE])
     fake_control_node(UpdateStatus(offer, failed))
-    for text in ("Version bbbbbbb has 2 changes", HOSTILE, "Muster stays at aaaaaaa", "no API"):
+    for text in ("Changes in version bbbbbbb: 2", HOSTILE, "Muster stays at aaaaaaa", "no API"):
         expect(view).to_contain_text(text)
     press(view, "Check for updates")
     expect(page.get_by_text("Only a control node updates from its page")).to_be_visible()

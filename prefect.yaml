@@ -136,6 +136,12 @@ deployments:
     tags: [internal]
     work_pool: *provisioning
 
+  - name: move-control-node
+    entrypoint: flows.move_control_node.move_control_node
+    description: Make a machine the control node, and stop Muster on this computer.
+    tags: [internal]
+    work_pool: *provisioning
+
   - name: backup-volume
     entrypoint: flows.backup_volume.backup_volume
     description: Back up one host volume.

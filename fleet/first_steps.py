@@ -6,7 +6,7 @@ from typing import Literal
 from fleet.cluster.servers import LABEL
 from fleet.models import Frozen
 
-StepName = Literal["pc", "cluster", "model", "notifications", "backup"]
+StepName = Literal["pc", "cluster", "model", "notifications", "control-node", "backup"]
 
 
 class Progress(Frozen):
@@ -16,6 +16,8 @@ class Progress(Frozen):
     has_cluster: bool
     has_notifications: bool
     has_backup: bool
+    can_move: bool = False
+    """Whether Muster runs under `up`, and has a real PC that could be its control node."""
 
 
 class Step(Frozen):
@@ -31,6 +33,7 @@ def progress_of(
     *,
     has_notifications: bool,
     has_backup: bool,
+    can_move: bool = False,
 ) -> Progress:
     """Judge the machines that have been ready, each given as name, address and labels.
 
@@ -42,6 +45,7 @@ def progress_of(
         has_cluster=any(LABEL in labels for _, _, labels in ready),
         has_notifications=has_notifications,
         has_backup=has_backup,
+        can_move=can_move,
     )
 
 
@@ -52,6 +56,8 @@ def checklist(progress: Progress | None, *, has_model: bool) -> list[Step]:
         "cluster": progress and progress.has_cluster,
         "model": has_model or (None if progress is None else False),
         "notifications": progress and progress.has_notifications,
+        # Before the backup, which belongs on another machine than the control node.
+        **({"control-node": False} if progress and progress.can_move else {}),
         "backup": progress and progress.has_backup,
     }
     return [

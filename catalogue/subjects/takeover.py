@@ -9,10 +9,11 @@ from fleet.messages import Text
 @adapted("take-over", is_local=True, by_hand=True, asks=True)
 def take_over(host: Host) -> HostSteps:
     """Make this Muster the active one, so that any other steps down."""
-    from fleet import active  # noqa: PLC0415 - slow
+    from fleet import active, move  # noqa: PLC0415 - slow
 
     successor = active.read(host.settings).successor
     actor = yield Change(Text("take-over-plan", host=successor.host if successor else "none"))
     active.take_over(host.settings)
+    move.path(host.settings).unlink(missing_ok=True)  # one in doubt would keep `up` from starting
     actor.value = active.read(host.settings).term
     return actor.result("Muster", "state-changed")

@@ -8,6 +8,7 @@ from typing import Annotated
 
 import typer
 
+from cli.commands.move import move
 from cli.options import AcceptUnsigned, AsJson, Yes
 from cli.output.render import print_json
 from fleet.errors import InvalidRequest, SetupFailed
@@ -86,6 +87,9 @@ def install(
             remedy="Correct the cause above, then run: sudo muster assets build",
         )
     typer.echo(_NEXT if is_built else "Next: sudo muster assets build (or import)", err=as_json)
+
+
+app.command("move")(move)
 
 
 def _subnet(text: str | None) -> IPv4Network | None:

@@ -2,6 +2,7 @@
 
 import os
 from enum import StrEnum
+from functools import partial
 from pathlib import Path
 from typing import Annotated
 
@@ -99,6 +100,7 @@ def up(
     control-node a separate control node manages them, as on a real network.
     """
     from cli.output.next_command import suggest_next_command
+    from cli.up.moving import run_until_moved
     from cli.up.phone import open_to_phones
     from cli.up.preflight import misspelt
     from cli.up.session import LabRequest, run
@@ -131,7 +133,8 @@ def up(
         raise typer.BadParameter("it requires --lab-kind nspawn", param_hint="--cluster")
     count = int(is_described or cluster) if lab is None else lab
     wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
-    status = run(settings, lab=wish, check=check, accept_unsigned=accept_unsigned)
+    once = partial(run, settings, lab=wish, check=check, accept_unsigned=accept_unsigned)
+    status = run_until_moved(settings, once)
     if status:
         suggest_next_command()
     raise typer.Exit(status)

@@ -35,6 +35,7 @@ SHARDS = {
         "integration/roles/test_job_environment.py",
         "integration/roles/test_model_peers.py",
     ),
+    "move": ("e2e/test_move.py",),
     "operations": ("e2e/test_cluster_operations.py",),
     "page": (
         "e2e/page/test_*.py",

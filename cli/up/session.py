@@ -18,7 +18,7 @@ from cli.packages import (
     ensure_packages,
     offer_packages,
 )
-from cli.up import control_plane, preflight
+from cli.up import control_plane, moving, preflight
 from cli.up.boot_files import ensure_boot_files
 from cli.up.claim import claim
 from cli.up.embeddings import fetch_in_background
@@ -143,7 +143,7 @@ class Session:
             self.reporter.print_plain(line)
 
     def stay(self) -> None:
-        """Report process state changes until interrupted.
+        """Report process state changes until interrupted, or until a move needs Muster stopped.
 
         Raises SetupFailed for a process that fails repeatedly, and NotActive once it is replaced.
         """
@@ -155,7 +155,7 @@ class Session:
         seen: dict[str, ProgramState] = {}
         news: list[ModelNews | LanNews] = [ModelNews(self.settings.home)]
         news += [LanNews(self.settings)] if self.settings.lan else []
-        while True:
+        while not moving.begins(self.settings):
             active.require_active(self.settings, or_trial=True)
             states = self.supervisor.states()
             lines = [line for each in news for line in each.lines()]

@@ -5,6 +5,7 @@ import socket
 from fastapi import APIRouter
 
 from fleet.backup import overview
+from fleet.backup.problems import is_real
 from fleet.first_steps import Progress, progress_of
 from fleet.host import control_node
 from fleet.host.addresses import own_addresses
@@ -25,9 +26,11 @@ def show_first_steps(services: Use) -> Progress:
     # A control node's address may have changed since it was registered.
     name = {socket.gethostname()} if control_node.addresses() else set()
     backups = overview.read(settings, overview.Listing())
+    others = {address for _, address, _ in ready if address} - own_addresses()
     return progress_of(
         ready,
         own_addresses() | name,
         has_notifications=bool(settings.notify_urls),
         has_backup=bool(backups.backup.succeeded_at and backups.kit_downloaded_at),
+        can_move=not name and is_real(others, settings.lab_subnet),
     )

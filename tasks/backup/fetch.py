@@ -1,5 +1,6 @@
 """Read a backup back from its repository, and prove that it is whole."""
 
+import shutil
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -52,6 +53,20 @@ class InRepository:
 
     def unpack(self, target: Path, step: work.Steps) -> Manifest:
         return fetch(self.restic, self.backup, target, step)
+
+
+@dataclass(frozen=True)
+class InFolder:
+    """A backup that a move has sent as plain files. Unpacking it empties the folder."""
+
+    folder: Path
+    backup: Snapshot
+    repository: None = None
+
+    def unpack(self, target: Path, step: work.Steps) -> Manifest:
+        for part in list(self.folder.iterdir()):
+            shutil.move(part, target)
+        return _verified(self.backup, target, step)
 
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
@@ -119,6 +134,10 @@ def fetch(restic: Restic, snapshot: Snapshot, folder: Path, step: work.Steps) ->
     """Unpack a backup into an empty folder, and open its databases. Raises BackupFailed."""
     with step(f"read backup {snapshot.id} of {snapshot.time:%F %R %Z}"):
         restic.extract(snapshot, folder)
+    return _verified(snapshot, folder, step)
+
+
+def _verified(snapshot: Snapshot, folder: Path, step: work.Steps) -> Manifest:
     try:
         manifest = Manifest.model_validate_json((folder / contents.MANIFEST).read_bytes())
     except (FileNotFoundError, ValidationError):

@@ -28,7 +28,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 from tasks.backup import convert, postgresql, sqlite, work
 from tasks.backup.databases import Database, after_restore, copy_path, databases_of
-from tasks.backup.fetch import InRepository
+from tasks.backup.fetch import InFolder, InRepository
 from tasks.backup.plan import PREVIOUS, Plan, check_fit, make_plan
 from tasks.backup.save import is_on_second_disk, refuse_nested
 from tasks.backup.timer_files import TimerFiles
@@ -36,7 +36,7 @@ from tasks.backup.writers import wait_for_writers
 
 _PLAN = "plan.json"
 
-Source = InRepository | TimerFiles
+Source = InRepository | InFolder | TimerFiles
 Stopped = Callable[[], AbstractContextManager[object]]
 """Stops Muster, and keeps it from starting until the context ends."""
 

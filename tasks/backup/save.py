@@ -60,7 +60,7 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
         _open(settings, restic, latest)
         Fence(settings, repository).confirm()
         with step("copy the databases and files"):
-            warnings = _assemble(settings, repository, folder)
+            warnings = assemble(settings, repository, folder)
         with step(f"store them in {repository.name}") as progress:
             store = partial(restic.store, folder, latest.home_id, progress)
             stored = prune.with_room(settings, repository, store)
@@ -129,7 +129,7 @@ def _open(settings: Settings, restic: Restic, latest: status.Status) -> None:
         restic.create()
 
 
-def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[str]:
+def assemble(settings: Settings, repository: Repository | None, folder: Path) -> list[str]:
     """Fill the folder with the parts of a backup; return warnings."""
     with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
         fleet = machines.listing(session)
@@ -147,7 +147,8 @@ def _assemble(settings: Settings, repository: Repository, folder: Path) -> list[
     for database in databases:
         database.dump(folder)
     skip = {file.resolve() for each in databases_of(settings) for file in each.files}
-    skip |= {repository.folder.resolve()} if repository.folder else set()  # a link may lead there
+    if repository and repository.folder:  # a link may lead there
+        skip.add(repository.folder.resolve())
     named = contents.named_files(settings)
     _gather(contents.home_entries(settings, skip), folder / "home")
     _gather(contents.site_entries(settings, skip), folder / "site")

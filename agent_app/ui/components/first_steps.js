@@ -1,10 +1,11 @@
 // The checklist of a new fleet, on the overview.
 
-import { useFirstSteps } from "../api/queries.js";
+import { useFirstSteps, useFleet } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { h, useEffect } from "../lib/dom.js";
 import { preference, Store, useStore } from "../lib/store.js";
 import { t } from "../lib/texts.js";
+import { formAction, choice as select } from "./actions.js";
 import { button, link } from "./controls.js";
 import { badge, card, Item } from "./layout.js";
 
@@ -18,8 +19,16 @@ const STEPS = {
   cluster: ["cluster", "cluster"],
   model: ["models", "models"],
   notifications: ["send", "settings", "notifications"],
+  "control-node": ["machines"],
   backup: ["approvals", "backups"],
 };
+
+/** @param {{kind: string}} props */
+function MoveButton({ kind }) {
+  const ready = (useFleet().data ?? []).filter(({ state }) => state === "ready").map(({ name }) => [name, name]);
+  const form = () => select(t("machine"), "machine", ready);
+  return ready.length > 0 && formAction("move_control_node", form, ({ machine }) => ({ machine }), kind);
+}
 
 function Checklist() {
   const { data: steps = [], error } = useFirstSteps();
@@ -31,6 +40,8 @@ function Checklist() {
   const items = steps.map(({ name, state }) => {
     const [icon, ...path] = STEPS[name];
     const isDone = state === "done";
+    const kind = name === next.name ? "primary" : "";
+    const start = name === "control-node" ? h(MoveButton, { kind }) : link(path, t("set-up"), `button ${kind}`);
     return h(
       Item,
       {
@@ -39,7 +50,7 @@ function Checklist() {
         title: t(`first.${name}`),
         detail: !isDone && t(`first.${name}-detail`),
       },
-      state === "open" ? link(path, t("set-up"), name === next.name ? "button primary" : "button") : badge(state),
+      state === "open" ? start : badge(state),
     );
   });
   return h(

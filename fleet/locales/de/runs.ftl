@@ -68,6 +68,7 @@ run-subject =
         [backup-volume] Die Sicherung eines Volumes
         [restore-volume] Die Wiederherstellung eines Volumes
         [restore-cluster] Die Wiederherstellung des Clusters
+        [move-control-node] Die Vorbereitung von Musters Umzug
         [move-volume] Der Umzug eines Volumes
         [build-netboot-assets] Das Laden der Startdateien
         [build-llama-cpp] Das Bauen des Programms für Sprachmodelle

@@ -68,6 +68,7 @@ run-subject =
         [backup-volume] Backing up a volume
         [restore-volume] Restoring a volume
         [restore-cluster] Restoring the cluster
+        [move-control-node] Preparing Muster's move
         [move-volume] Moving a volume
         [build-netboot-assets] Fetching the network boot files
         [build-llama-cpp] Building the program that serves language models

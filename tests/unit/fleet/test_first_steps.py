@@ -26,6 +26,13 @@ def test_the_control_node_is_not_an_added_pc(machines: list, expected: list[str]
     assert dict.fromkeys(states, "open") | dict.fromkeys(expected, "done") == states
 
 
+@pytest.mark.parametrize("can_move", [False, True])
+def test_the_move_is_a_step_only_while_it_is_possible(can_move: bool) -> None:
+    progress = progress_of([], OWN, has_notifications=True, has_backup=True, can_move=can_move)
+    states = {step.name: step.state for step in checklist(progress, has_model=True)}
+    assert ("open" if can_move else None) == states.get("control-node")
+
+
 def test_unknown_is_not_done() -> None:
     assert {"unknown"} == {step.state for step in checklist(None, has_model=False)}
     assert ["model"] == [s.name for s in checklist(None, has_model=True) if s.state == "done"]

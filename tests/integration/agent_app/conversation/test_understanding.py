@@ -74,6 +74,7 @@ BUTTONS = {
 }
 # Each needs a form: a disk for each PC, or a backup from a list.
 ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster", "backup_volume_as_is"}
+ONLY_ON_THE_PAGE |= {"move_control_node"}
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {
     "POST api/state/save": "save_snapshot",

@@ -25,7 +25,7 @@ from fleet.pki.authority import authority_of, ensure
 from fleet.registry import machines
 from fleet.registry.tables import MachineRow
 from tests.support.mission_control import press, row, serious_violations, visit
-from tests.support.page_site import HOSTILE, Site
+from tests.support.page_site import HOSTILE, Site, edit_documents
 from tests.support.sample_fleet import HARDWARE
 
 pytestmark = pytest.mark.timeout(900)
@@ -74,6 +74,17 @@ def test_the_checklist_ticks_itself_and_can_be_hidden(page: Page, request: Any) 
     expect(steps).to_have_count(0)
     visit(page, "?steps")
     expect(steps).to_have_count(5)
+
+
+def test_a_first_step_moves_muster_to_a_real_pc(page: Page) -> None:
+    """The invented machines have no addresses, so the step is added on its way to the page."""
+    step = {"name": "control-node", "state": "open"}
+    edit_documents(page, {"/api/first-steps": lambda steps: [*steps, step]})
+    press(page.locator("#first-steps"), "Move Muster")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Machine").select_option(MEMBER)
+    assert ("move_control_node", {"machine": MEMBER}) == call(page, dialog, "Continue")
+    expect(dialog.get_by_role("alert")).to_contain_text(f"{MEMBER} is not ready")
 
 
 def test_a_model_is_chosen_started_and_stopped(page: Page, site: Site, member: str) -> None:

@@ -1,0 +1,100 @@
+"""Whether Muster can move to a machine, and what its owner should know first."""
+
+import re
+from contextlib import suppress
+
+from catalogue.operation import refusal
+from clients.ssh.shell import Shell
+from fleet.backup import repository
+from fleet.backup.problems import is_real
+from fleet.cluster import servers
+from fleet.configuration.product import PRODUCT
+from fleet.errors import BackupFailed
+from fleet.host import control_node
+from fleet.host.addresses import own_addresses
+from fleet.messages import Text
+from fleet.models import Machine
+from fleet.move import page_url
+from fleet.remote_text import sanitize
+from fleet.settings import Settings
+from fleet.states import MachineState
+
+_PORTS = (80, 443, 4200, 8000, 8100)
+# Estimates. A PC with 2 GB reports a little less.
+_DISK_GB, _MEMORY_GB = 4, 1.7
+_LOOK = r"""
+. /etc/os-release
+echo "system=$ID ${VERSION_ID:-}"
+echo "bits=$(getconf LONG_BIT)"
+echo "hostname=$(uname -n)"
+echo "memory=$(awk '/^MemTotal/ {print $2}' /proc/meminfo)"
+echo "free=$(df --output=avail -k /opt | tail -n 1)"
+echo "ports=$(ss -Hltn | awk '{sub(/.*:/, "", $4); printf "%s ", $4}')"
+[ ! -e /etc/muster/standby ] || echo standby=yes
+[ ! -e /etc/systemd/system/muster.target ] || echo muster=yes
+[ -d /var/lib/muster-move ] || for each in /etc/muster/site /usr/local/src/muster /opt/muster; do
+    [ ! -e $each ] || echo "used=$each"
+done
+"""
+
+
+def check_move(settings: Settings, machine: Machine) -> None:
+    """Raise InvalidRequest unless Muster can move there now, or an SSH error."""
+    name = machine.name
+    if control_node.addresses():
+        raise refusal("move-from-control-node")
+    if machine.state is not MachineState.READY or not machine.address:
+        raise refusal("move-not-ready", machine=name)
+    if machine.address in own_addresses():
+        raise refusal("move-to-itself", machine=name)
+    if not is_real([machine.address], settings.lab_subnet):
+        raise refusal("move-to-laboratory", machine=name)
+    if settings.playbook.parent not in {settings.site, PRODUCT}:
+        raise refusal("move-playbook-outside", playbook=str(settings.playbook))
+    check_facts(settings, name, Shell(settings, machine).output(["sh", "-c", _LOOK]))
+
+
+def check_facts(settings: Settings, name: str, output: str) -> None:
+    """Raise InvalidRequest if the machine that printed this cannot be a control node. Pure."""
+    facts = dict(re.findall(r"(?m)^(\w+)= *(.*?) *$", output))
+
+    def gigabytes(key: str) -> float:
+        kibibytes = re.fullmatch(r"\d{1,18}", facts.get(key, ""))
+        return int(kibibytes[0]) * 1024 / 1e9 if kibibytes else 0
+
+    def refuse(key: str, found: str) -> Exception:
+        return refusal(key, machine=name, found=sanitize(found, 80), disk=_DISK_GB)
+
+    if (facts.get("system"), facts.get("bits")) != ("debian 13", "64"):
+        raise refuse("move-system", f"{facts.get('system', '?')}, {facts.get('bits', '?')} bit")
+    if facts.get("hostname") != name:
+        raise refuse("move-hostname", facts.get("hostname", "?"))
+    if "standby" in facts:  # an earlier attempt has taken the room and the ports
+        return
+    if "muster" in facts or "used" in facts:
+        raise refuse("move-has-muster", facts.get("used", "muster.target"))
+    if gigabytes("memory") < _MEMORY_GB:
+        raise refuse("move-memory", f"{gigabytes('memory'):.1f}")
+    if gigabytes("free") < _DISK_GB:
+        raise refuse("move-disk", f"{gigabytes('free'):.1f}")
+    needed = map(str, (*_PORTS, settings.lan_https_port, settings.lan_http_port))
+    if taken := [port for port in needed if port in facts.get("ports", "").split()]:
+        raise refuse("move-ports", ", ".join(taken))
+
+
+def preview(settings: Settings, machine: Machine) -> list[Text]:
+    keys = ["move-installs", "move-takes", "move-stops"]
+    keys += ["move-restarts-nomad"] if servers.LABEL in machine.labels else []
+    lines = [Text(key, machine=machine.name, url=page_url(machine)) for key in keys]
+    return lines + backup_advice(settings, machine)
+
+
+def backup_advice(settings: Settings, machine: Machine) -> list[Text]:
+    """Warnings about repositories that are of no use to the new control node."""
+    found = []
+    if repository.keepers(settings, [machine]):
+        found.append(Text("move-keeps-backups", machine=machine.name))
+    with suppress(BackupFailed):
+        folders = (each.name for each in repository.repository_of(settings).both if each.folder)
+        found += [Text("move-leaves-backups", folder=folder) for folder in folders]
+    return found

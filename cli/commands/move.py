@@ -1,0 +1,80 @@
+"""`./muster control-node move`: from this computer to a machine of the fleet."""
+
+import time
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from cli.options import AsJson, Plan, Yes
+from cli.output.render import print_json
+from cli.output.steps import shown_steps
+from cli.registry import settings_for_machines
+from fleet.errors import SetupFailed
+
+if TYPE_CHECKING:
+    from fleet.move import Move
+    from fleet.settings import Settings
+
+# `up` releases its lock for a moment before it hands over.
+_GONE_SECONDS = 30
+
+
+def move(
+    machine: Annotated[str, typer.Argument(help="The machine that is to run Muster.")],
+    plan: Plan = False,
+    yes: Yes = False,
+    as_json: AsJson = False,
+) -> None:
+    """Move Muster, with everything, from this computer to a machine that is always on.
+
+    Run it beside `muster up`, which hands over and ends. It needs no root. Run it again to resume
+    an interrupted move, or afterwards for a new sign-in link.
+    """
+    from catalogue.subjects.control_node import move_control_node
+    from cli.operation_run import follow_log, submit
+    from cli.up.moving import show_end
+    from clients.errors import ServiceUnreachable
+    from fleet import move as moves
+    from fleet.active import is_active
+
+    settings = settings_for_machines()
+    record = moves.read(settings)
+    has_moved = record and record.phase == "moved" and not is_active(settings)
+    if plan or not (record and has_moved and record.machine.name == machine.lower()):
+        done = submit(move_control_node, {"machine": machine}, plan=plan, yes=yes, as_json=as_json)
+        if done is None or done.run is None:
+            return
+        with suppress(ServiceUnreachable):  # Prefect stops once the run has ended
+            follow_log(done, as_json=as_json)
+        with shown_steps(as_json=as_json)("`muster up` hands over"):
+            record = _outcome(settings, done.run.id)
+    links = show_end(settings, record, partial(typer.echo, err=as_json))
+    if as_json:
+        link = next((word for word in " ".join(links).split() if "sign-in=" in word), None)
+        there = record.machine
+        print_json({"machine": there.name, "url": moves.page_url(there), "sign_in": link})
+
+
+def _outcome(settings: "Settings", run: str) -> "Move":
+    """Wait while `up` works on the move. Raises SetupFailed unless Muster has moved."""
+    from cli.up.claim import lock_path
+    from fleet import move as moves
+    from fleet.host import locks
+
+    seen_at = time.monotonic()
+    while (record := moves.read(settings)) and record.run == run:
+        if record.phase == "moved":
+            return record
+        if record.phase == "failed":
+            raise SetupFailed(record.failure, remedy=f"To go on: {record.command}")
+        if locks.is_held(lock_path(settings)):
+            seen_at = time.monotonic()
+        elif time.monotonic() - seen_at > _GONE_SECONDS:
+            break
+        time.sleep(1)
+    raise SetupFailed(
+        "`muster up` stopped answering during the move.",
+        remedy="If it has ended, start it: it says where Muster is. Then repeat this command.",
+    )

@@ -1,0 +1,50 @@
+"""The record of a move from `muster up` to a control node. No backup includes it.
+
+A move has one commit point, on the new control node: it leaves its standby. While the record says
+`committing`, only that machine knows whether this has happened.
+"""
+
+from pathlib import Path
+from typing import Literal
+
+from fleet.backup.contents import work_folder
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Frozen, Machine
+from fleet.settings import Settings
+
+FLOW = "move-control-node"
+Phase = Literal["prepared", "copying", "committing", "moved", "failed"]
+
+
+class Move(Frozen):
+    """A move whose machine the flow run `run` has prepared."""
+
+    machine: Machine
+    run: str
+    phase: Phase = "prepared"
+    failure: str = ""
+
+    @property
+    def command(self) -> str:
+        return f"muster control-node move {self.machine.name}"
+
+
+def page_url(machine: Machine) -> str:
+    """Where a control node serves its page."""
+    return f"https://{machine.address}/agent/"
+
+
+def path(settings: Settings) -> Path:
+    return work_folder(settings) / "move.json"
+
+
+def read(settings: Settings) -> Move | None:
+    return Move.from_file(path(settings))
+
+
+def write(settings: Settings, move: Move, phase: Phase, failure: str = "") -> Move:
+    """Store the move in this phase, durably."""
+    changed = move.model_copy(update={"phase": phase, "failure": failure})
+    path(settings).parent.mkdir(mode=0o700, exist_ok=True)
+    atomic_write(path(settings), changed.model_dump_json(), 0o600)
+    return changed

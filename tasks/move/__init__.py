@@ -1,0 +1,1 @@
+"""Move Muster from this computer to a machine of its fleet."""

@@ -1,0 +1,112 @@
+"""Muster moves from a laptop onto its cluster's only server: killed three times, and whole."""
+
+import re
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import expect
+
+from fleet import move
+from fleet.host import locks
+from fleet.host.namespaces import run_in_namespace
+from lab import machine
+from tests.support.browser import browser_page
+from tests.support.control_node import NAME
+from tests.support.laptop import SECONDS, Laptop, new_laptop
+from tests.support.mission_control import approve, press
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * 3600)]
+MOVE = ("control-node", "move", NAME, "--yes")
+
+
+@pytest.fixture
+def laptop() -> Iterator[Laptop]:
+    with new_laptop() as made:
+        yield made
+
+
+def check_not_moved(laptop: Laptop) -> None:
+    """The laptop's Muster works, and the machine's does not start even if it is told to."""
+    laptop.node.attempt("systemctl", "start", "muster-api", "muster-worker", timeout=SECONDS)
+    assert laptop.node.attempt("systemctl", "is-active", "muster-api", "muster-worker").returncode
+    assert "works" in laptop.muster("cluster", "status")
+    assert laptop.up.poll() is None
+
+
+def cut_the_laptop_during_the_installation(laptop: Laptop) -> None:
+    unit = laptop.node.root / "etc/systemd/system/muster-worker.service"
+    laptop.wait("the units", unit.exists, laptop.start(*MOVE))
+    laptop.kill_all()
+    laptop.start_up()
+    check_not_moved(laptop)
+
+
+def kill_the_restore_on_the_machine(laptop: Laptop) -> None:
+    """`up` has stopped its services, and starts them again by itself."""
+    script = """until [ -e /var/lib/muster/backup-work/restoring ]; do sleep 0.05; done
+        kill -KILL $(pgrep --full '^opt/muster/.*arrival load')"""
+    command = laptop.start(*MOVE)
+    laptop.wait("the switch", lambda: f"restore them on {NAME}" in laptop.said(), command)
+    laptop.node.inside("sh", "-c", script, timeout=SECONDS)
+    assert 1 == command.wait(SECONDS)
+    assert "stays on this computer" in laptop.said("control-node")
+    laptop.wait("the restart", lambda: laptop.said().count("Everything runs.") == 2, laptop.up)
+    check_not_moved(laptop)
+
+
+def cut_both_at_the_commit(laptop: Laptop) -> None:
+    """The laptop never hears that its commit has arrived."""
+    node = laptop.node
+
+    def has_arrived() -> bool:
+        is_sent = (record := move.read(laptop.settings)) and record.phase == "committing"
+        return bool(is_sent and node.attempt("pgrep", "--full", "--exact", "flock 9").stdout)
+
+    with locks.exclusively(node.root / "var/lib/muster-move/commit.lock", what="it", timeout=0):
+        laptop.wait("the commit", has_arrived, laptop.start(*MOVE))
+        laptop.kill_all()
+    assert "installed on control-1 already" in laptop.said("control-node")
+    wait_for("the standby's end", lambda: not (node.root / "etc/muster/standby").exists())
+    machine.crash(node.settings, NAME)
+    assert f"may have moved to {NAME}" in laptop.attempt("up").stderr
+    laptop.boot_machine()
+
+
+def wait_until_it_has_finished_alone(laptop: Laptop) -> None:
+    unit = laptop.node.root / "etc/systemd/system/finish-muster-move.service"
+    wait_for("the end of the move", lambda: not unit.exists(), SECONDS)
+
+
+def test_a_move_that_is_killed_three_times_ends_with_one_muster(laptop: Laptop) -> None:
+    laptop.use()
+    cut_the_laptop_during_the_installation(laptop)
+    kill_the_restore_on_the_machine(laptop)
+    laptop.key = laptop.muster("key", "new", "later", "--role", "operator", "--json")["key"]
+    cut_both_at_the_commit(laptop)
+    wait_until_it_has_finished_alone(laptop)
+    laptop.check_moved()
+    assert "sign-in=" in laptop.muster(*MOVE, "--json")["sign_in"]
+    laptop.check_stick()
+
+
+def approve_on_the_page(laptop: Laptop) -> None:
+    link = re.findall(r"http://127\S+#sign-in=\S+", laptop.muster("sign-in"))[0]
+    expect.set_options(timeout=300_000)
+    with browser_page(1440, 900) as page:
+        page.set_default_timeout(300_000)
+        page.goto(link)
+        press(page.locator("#first-steps"), "Move Muster")
+        press(page.get_by_role("dialog"), "Continue")
+        expect(page.get_by_label("Approvals")).to_contain_text("Your stick stays valid")
+        approve(page)
+
+
+def test_one_approval_on_the_page_moves_everything(laptop: Laptop) -> None:
+    laptop.use()
+    process = laptop.jobs_process()
+    run_in_namespace(laptop.stand.netns, lambda: approve_on_the_page(laptop))
+    assert 0 == laptop.up.wait(2 * SECONDS), laptop.said()
+    assert "sign-in=" in laptop.said().partition(f"Muster has moved to {NAME}.")[2]
+    assert process == laptop.jobs_process()
+    laptop.check_moved()

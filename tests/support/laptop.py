@@ -1,0 +1,193 @@
+"""`up --lan` of a user without root, a router, and a cluster of one machine, in namespaces."""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from cli.laboratory.control_agent import expert_packages
+from fleet.host import processes
+from fleet.host.checksums import sha256_of
+from fleet.settings import Settings
+from lab import machine, network, pc
+from lab.proxy_process import ensure_proxy
+from lab.wheels import WHEELS, bring_wheels
+from tests.support.cluster import make_site
+from tests.support.control_node import NAME, Node
+from tests.support.lan import LanStand, lan_stand
+from tests.support.muster_up import wait_until
+
+SECONDS = 1800
+# The checkout and the cache may be in root's folder, so the user may read any file.
+_AS_USER = (
+    *("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"),
+    *("--inh-caps=+dac_read_search", "--ambient-caps=+dac_read_search"),
+    "--securebits=+no_setuid_fixup",
+)
+_SETTINGS = """
+local_expert = false
+voice = false
+embedder = "off"
+offline = true
+install_serial_console = true
+start_timeout = 600
+connect_timeout = 30
+stt_key = "hush-{{ 4711 }}"
+"""
+_JOB = """
+job "sleeper" {
+  task "sleeper" {
+    driver = "exec"
+    config {
+      command = "/bin/sleep"
+      args    = ["77d"]
+    }
+    resources {
+      cpu    = 20
+      memory = 32
+    }
+  }
+}
+"""
+
+
+class Laptop:
+    """The owner's computer. `node` is the machine that Muster moves to."""
+
+    def __init__(self, stand: LanStand, folder: Path) -> None:
+        self.stand, self.folder = stand, folder
+        self.settings = Settings(home=folder / "home", agent_port=8000)
+        self.stick, self.key = folder / "muster.iso", ""
+        self.schedules: list[str] = []
+        self.boot_machine()
+
+    def boot_machine(self) -> None:
+        self.node = Node(self.stand.settings, machine.boot(self.stand.settings, NAME), self.folder)
+
+    def start(self, *arguments: str) -> "subprocess.Popen[bytes]":
+        """Start a command. `said` has its output."""
+        with (self.folder / f"{arguments[0]}.out").open("wb") as out:
+            command = self._command(*arguments)
+            process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=out)
+        self.stand.running.callback(processes.end_child, process, grace=60)
+        return process
+
+    def said(self, command: str = "up") -> str:
+        return (self.folder / f"{command}.out").read_text()
+
+    def muster(self, *arguments: str) -> Any:
+        done = self.attempt(*arguments)
+        assert 0 == done.returncode, done.stdout + done.stderr
+        return json.loads(done.stdout) if "--json" in arguments else done.stdout
+
+    def attempt(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+        command = self._command(*arguments)
+        return subprocess.run(command, capture_output=True, text=True, check=False, timeout=SECONDS)
+
+    def start_up(self) -> None:
+        self.up = self.start("up", "--lan", "--lan-interface", network.BRIDGE)
+        self.wait("`up`", lambda: "Everything runs." in self.said(), self.up)
+
+    def wait(self, what: str, done: Callable[[], Any], by: "subprocess.Popen[bytes]") -> None:
+        """Wait for something that this process must bring about."""
+        wait_until(lambda: done() or by.poll() is not None, what, SECONDS, self.said)
+        assert done(), "\n".join(file.read_text() for file in self.folder.glob("*.out"))
+
+    def kill_all(self) -> None:
+        """As a power cut would."""
+        while left := processes.marked("MUSTER_HOME", str(self.settings.home)):
+            processes.end(left, grace=10, at_once=True)
+
+    def use(self) -> None:
+        """Make a stick, a cluster with a job, a schedule and a named key."""
+        self._make_site()
+        bring_wheels(self.stand.settings, self.node.machine, also=expert_packages())
+        pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
+        (self.node.root / "etc/pip.conf").write_text(pip)
+        self.start_up()
+        self.node.inside("sh", "-c", self.muster("machine", "add", NAME, "--json")["command"])
+        self.muster("stick", str(self.stick))
+        self.wait(NAME, lambda: f"{NAME} is now in state ready" in self.said(), self.up)
+        self.muster("cluster", "create", "--yes")
+        self.muster("job", "deploy", str(self.folder / "site/sleeper.nomad"), "--yes")
+        later = ("--when", "0 3 29 2 *", "--yes", "--json")
+        self.schedules = [self.muster("run", "--on", NAME, *later, "--", "true")["id"]]
+        self.key = self.muster("key", "new", "anna", "--role", "operator", "--json")["key"]
+        assert self.node.attempt("which", "git").returncode
+
+    def jobs_process(self) -> str:
+        return self.node.attempt("pgrep", "--full", "--exact", "/bin/sleep 77d").stdout
+
+    def check_moved(self) -> None:
+        """The control node has everything, and the laptop points to it."""
+        node = self.node
+        refused = self.attempt("up")
+        assert (1, True) == (refused.returncode, f"https://{node.address}/agent/" in refused.stderr)
+        assert (self.settings.home / "ca/ca.crt").read_text() == node.trust()
+        assert 200 == node.agent("GET", "/api/machines", self.key).status
+        assert "flock" == node.systemds_agent()  # the agent is a job
+        listed = json.loads(node.inside("muster", "schedule", "list", "--json"))
+        assert self.schedules == [each["id"] for each in listed]
+        assert "The cluster works" in node.inside("muster", "cluster", "status")
+        assert self.jobs_process()
+        assert "[ ]" not in node.attempt("grep", "move-", "/var/lib/muster/TODO.md").stdout
+        assert "hush-{{ 4711 }}" in node.inside("cat", "/etc/muster/muster.toml")
+        places = ("/etc/muster", "/opt/muster/site", "/var/log", "/var/lib/misc")
+        search = ("runuser", "-u", "nobody", "--", "grep", "-rls", "hush-", *places)
+        assert "" == node.attempt(*search).stdout
+        node.inside("ls", "/opt/muster/site/sleeper.nomad", "/opt/muster/source.json")
+        node.inside("muster", "assets", "check", timeout=SECONDS)
+        assert node.address in node.inside("cat", "/etc/muster/first-boot.json")
+
+    def check_stick(self) -> None:
+        """A PC that boots the laptop's stick waits at the control node."""
+        stand = self.stand
+        # Otherwise the PC might boot from the network.
+        self.node.inside("systemctl", "stop", "muster-dnsmasq")
+        pc.create(stand.settings, "pc", stick=self.stick)
+        pc.power_on(stand.settings, "pc")
+        stand.wait(lambda: "This PC is" in stand.serial("pc"), "its name", SECONDS, "pc")
+        (new,) = (each["name"] for each in self.node.machines() if each["state"] == "discovered")
+        assert f"This PC is {new}." in stand.serial("pc")
+
+    def _make_site(self) -> None:
+        variables: dict[str, str] = {}
+        for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
+            file = ensure(self.stand.settings)
+            Path(shutil.copy(file, self.node.root / "srv" / name)).chmod(0o755)
+            place = f"{{{{ '/srv/{name}' if muster_here is defined else '{file}' }}}}"
+            variables |= {f"{name}_file": place, f"{name}_file_sha256": sha256_of(file)}
+        make_site(site := self.folder / "site", variables)
+        (site / "muster.toml").write_text(_SETTINGS)
+        (site / "sleeper.nomad").write_text(_JOB)
+        self.settings.home.mkdir()
+        subprocess.run(["chown", "-R", "nobody:", self.folder], check=True)
+        (self.settings.home / "assets").symlink_to(self.stand.settings.home / "assets")
+
+    def _command(self, *arguments: str) -> list[str]:
+        variables = (f"HOME={self.folder}", f"PATH={os.defpath}:/usr/sbin", "LC_ALL=C.UTF-8")
+        variables += (f"MUSTER_HOME={self.settings.home}", f"MUSTER_SITE={self.folder}/site")
+        enter = ("ip", "netns", "exec", self.stand.netns, *_AS_USER, "env", "-i", *variables)
+        return [*enter, sys.executable, "-P", "-m", "cli", *arguments]
+
+
+@contextmanager
+def new_laptop() -> Iterator[Laptop]:
+    """Its Muster has another `lab_subnet`, so it takes the machine for a real one."""
+    with (
+        tempfile.TemporaryDirectory(prefix="muster-laptop-") as folder,
+        lan_stand(with_base=False, lab_subnet="10.214.55.0/24", lab_reservations=False) as stand,
+    ):
+        ensure_proxy(stand.settings)
+        laptop = Laptop(stand, Path(folder))
+        try:
+            yield laptop
+        finally:
+            laptop.kill_all()

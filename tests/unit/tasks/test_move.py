@@ -1,0 +1,178 @@
+"""A move's commit point, what it takes along, and the machines that it refuses.
+
+The machine's script runs for real, in a folder. SSH, systemctl and the restore are fakes.
+"""
+
+import json
+import os
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+from catalogue.moving import check_facts
+from cli.up.environment import environment
+from cli.up.migrate_registry import make_registry
+from cli.up.moving import run_until_moved
+from fleet import active, move, todo
+from fleet.errors import InvalidRequest, SetupFailed
+from fleet.settings import Settings
+from tasks.move import contents
+from tasks.move.target import SCRIPT, Target
+from tests.support.cluster import ready_machine
+
+MACHINE = ready_machine("attic", "192.0.2.1", ())
+RECORD = move.Move(machine=MACHINE, run="0" * 32)
+FIT = "system=debian 13\nbits=64\nhostname=attic\nmemory=1900000\nfree=  9000000\nports=22 8080 \n"
+
+
+class Killed(BaseException):
+    """Stands for kill -9: the move handles only errors."""
+
+
+def put(folder: Path, files: dict[str, str]) -> None:
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+        (folder / name).chmod(0o755)
+
+
+@pytest.fixture
+def laptop(tmp_path: Path) -> Settings:
+    put(tmp_path, {"site/playbook.yaml": "[]", "home/run/up.lock": ""})
+    return Settings(home=tmp_path / "home", site=tmp_path / "site", cache_dir=tmp_path / "cache")
+
+
+@pytest.fixture
+def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The files of a machine on standby. While it has the file `off`, ssh fails."""
+    root = tmp_path / "machine"
+    fakes = ("bin/systemctl", "opt/muster/.venv/bin/python", "usr/local/bin/muster")
+    empty = ("etc/muster/standby", "etc/systemd/system/muster.target", "var/lib/muster/version")
+    put(root, dict.fromkeys(fakes, "#!/bin/sh\n") | dict.fromkeys(empty, ""))
+    script = f"[ ! -e off ] || exit 255\n{SCRIPT.read_text()}"
+    shell = ["env", f"--chdir={root}", f"PATH={root}/bin:{os.defpath}", "sh", "-c", script, "move"]
+    monkeypatch.setattr(Target, "command", lambda _, *arguments: [*shell, *arguments])
+    return root
+
+
+def up(laptop: Settings, *, moves: bool) -> int:
+    """How often `up` starts Muster's services."""
+    starts = []
+
+    def run() -> int:
+        active.require_active(laptop)
+        if moves and not starts:
+            make_registry(laptop)
+            move.write(laptop, RECORD, "copying")
+        starts.append(1)
+        return 0
+
+    with suppress(Killed, active.NotActive):
+        run_until_moved(laptop, run)
+    return len(starts)
+
+
+def fail_at(patch: pytest.MonkeyPatch, point: str, error: BaseException) -> None:
+    when, step = point.split()
+    real = getattr(Target, step)
+
+    def failing(*arguments: object) -> None:
+        if when == "after":
+            real(*arguments)
+        raise error
+
+    patch.setattr(Target, step, failing)
+
+
+@pytest.mark.parametrize("error", [Killed(), SetupFailed("No answer.")], ids=["killed", "failed"])
+@pytest.mark.parametrize("point", ["after load", "before commit", "after commit"])
+def test_an_interrupted_move_leaves_one_active_muster(laptop, root, point, error) -> None:
+    stays = point != "after commit"
+    with pytest.MonkeyPatch.context() as patch:
+        fail_at(patch, point, error)
+        assert 1 + (stays and isinstance(error, SetupFailed)) == up(laptop, moves=True)
+    assert stays == up(laptop, moves=False) == (root / "etc/muster/standby").exists()
+    assert stays == len(todo.read(laptop.todo_file))
+    up(laptop, moves=True)
+    assert not active.is_active(laptop)
+    assert not (root / "etc/muster/standby").exists()
+
+
+def test_the_laptop_does_not_start_while_the_commit_is_in_doubt(laptop, root) -> None:
+    (root / "off").touch()
+    move.write(laptop, RECORD, "copying")
+    assert 1 == up(laptop, moves=False)
+    move.write(laptop, RECORD, "committing")
+    with pytest.raises(SetupFailed, match="may have moved to attic"):
+        up(laptop, moves=False)
+
+
+def test_a_late_commit_fails_and_an_active_node_is_not_overwritten(laptop, root) -> None:
+    target = Target(laptop, MACHINE, print)
+    target.load(laptop.site, "first", "laptop")
+    assert target.withdraw()
+    with pytest.raises(SetupFailed, match="withdrawn"):
+        target.commit("first")
+    (root / "etc/muster/standby").unlink()
+    with pytest.raises(SetupFailed, match="active control node already"):
+        target.load(laptop.site, "second", "laptop")
+
+
+def test_a_repeated_copy_sends_only_what_is_missing_or_cut(laptop, root, tmp_path) -> None:
+    put(old := tmp_path / "assets", {"v 1/whole": "whole", "v 1/cut": "all of it"})
+    (old / "live").symlink_to("v 1")
+    target, new = Target(laptop, MACHINE, print), root / "var/lib/muster/assets"
+    target.copy(old, Path("/var/lib/muster/assets"))
+    os.link(new / "live/whole", first := tmp_path / "first")
+    (new / "live/cut").write_text("all")
+    target.copy(old, Path("/var/lib/muster/assets"))
+    assert "all of it" == (new / "live/cut").read_text()
+    assert first.samefile(new / "live/whole")
+
+
+def test_the_owners_settings_move_and_the_laptops_do_not(laptop, monkeypatch) -> None:
+    """A flow gets every setting as a variable."""
+    owners = {"install_keymap": "de", "notify_urls": "json://a:b@c/", "api_keys": ["a" * 64]}
+    given = Settings(home=laptop.home, api_port=1, lan=True, agent_open_on_loopback=True, **owners)
+    before = contents.owners_settings(laptop)
+    for name, value in environment(given, {}).items():
+        if name.startswith("MUSTER_"):
+            monkeypatch.setenv(name, value)
+    assert before | owners == json.loads(json.dumps(contents.owners_settings(Settings())))
+
+
+def test_the_site_moves_without_its_secrets(laptop, tmp_path) -> None:
+    names = ("operations/a.sh", "muster.toml", "recovery_kit.json", "key", ".git/config")
+    put(tmp_path, {f"site/{name}": "" for name in names} | {"elsewhere.yaml": ""})
+    moved = {"ssh_key_path": laptop.site / "key", "agent_policy": tmp_path / "elsewhere.yaml"}
+    files = contents.installation(Settings(home=laptop.home, site=laptop.site, **moved), MACHINE)
+    site = {name.removeprefix("site/") for name in files if name.startswith("site/")}
+    assert {"operations/a.sh", "playbook.yaml", "policy.yaml"} == site
+    assert {"source/muster", "source/source.json"} < set(files)
+
+
+def test_a_clones_own_files_become_a_site(laptop) -> None:
+    files = contents.installation(Settings(home=laptop.home), MACHINE)
+    assert {"site/playbook.yaml", "site/inventory/static.yaml"} < set(files)
+    assert not any(name.startswith(("site/roles/common", "site/var")) for name in files)
+
+
+@pytest.mark.parametrize(
+    ("fact", "reason"),
+    [
+        ("system=debian 12", "needs a 64-bit Debian 13"),
+        ("bits=32", "32 bit"),
+        ("hostname=nas", "“nas”"),
+        ("muster=yes", "a Muster of its own"),
+        ("used=/etc/muster/site", "a Muster of its own"),
+        ("memory=900000", "has 0.9 GB"),
+        ("free=lots", "4 GB of free disk space"),
+        ("ports=22 8143 80 80", "attic: 80, 8143"),
+    ],
+)
+def test_an_unfit_machine_is_refused(laptop, fact, reason) -> None:
+    check_facts(laptop, "attic", FIT)
+    check_facts(laptop, "attic", f"{FIT}muster=yes\nstandby=yes\nports=80")
+    with pytest.raises(InvalidRequest, match=reason):
+        check_facts(laptop, "attic", FIT + fact)

@@ -539,12 +539,13 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     shutil.rmtree(used.home)
     (tmp_path / "kit.json").write_text(json.dumps(kit))
     assert "--address IP" in failure_of(used, "backup", "list", tmp_path / "kit.json")
-    answers = iter(["127.0.0.8", " 127.0.0.1"])
-    assert opened(used, tmp_path / "kit.json", second=False, ask=lambda _: next(answers))
+    assert opened(
+        used, tmp_path / "kit.json", second=False, ask=Mock(side_effect=["127.0.0.8", " 127.0.0.1"])
+    )
     muster_json(used, "restore", tmp_path / "kit.json", "--yes", "--address", "127.0.0.1")
-    assert saved == state_of(used)
-    kit["sftp"]["host"] = "127.0.0.1"
-    kit["sftp"]["host_keys"] = [Path(f"{key}.pub").read_text().strip()]
+    text, mode = saved["recovery_kit.json"]
+    assert saved | {"recovery_kit.json": (text.replace(".0.9", ".0.1", 1), mode)} == state_of(used)
+    kit["sftp"] |= {"host": "127.0.0.1", "host_keys": [Path(f"{key}.pub").read_text().strip()]}
     (tmp_path / "kit.json").write_text(json.dumps(kit))
     assert "unknown SSH host keys" in failure_of(used, "backup", "list", tmp_path / "kit.json")
 

@@ -13,6 +13,7 @@ _SSH_OUTPUT = re.compile(r"(over SSH(?: at \S+)?|via ssh): .*", re.DOTALL)
 # Their buttons only begin the remedy, or depend on the part of Muster that is broken.
 _MAY_NEED_A_TERMINAL = frozenset(
     {
+        "ssh_login_failing",
         "pool_paused",
         "prefect_down",
         "registry_failing",
@@ -99,13 +100,12 @@ def _buttons(
     check_cluster = call("check-cluster", "flow_check_cluster")
     as_is = call("as-is", "backup_volume_as_is", volume=subject, source=machine)
     configure = call("configure", "provision", machine=machine)
+    new_address = call("new-address", "set_address", "address", machine=machine)
     counter = "prometheus-node-exporter-apt"
     # A key lists kinds, or a kind with its subject.
     table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
-        "offline": [
-            call("downtime", "plan_downtime", machine=machine),
-            call("new-address", "set_address", "address", machine=machine),
-        ],
+        "offline": [call("downtime", "plan_downtime", machine=machine), new_address],
+        "ssh_login_failing": [new_address] if "muster machine address" in condition.remedy else [],
         "todo": [view("todo", "activity", "todo")],
         "failed": [tab("timeline"), configure],
         "maintenance_overdue": [tab("runs")],

@@ -2,9 +2,9 @@
 
 import { useFacts, useMachine, useOperations, useTimeline } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { act, action } from "../components/actions.js";
+import { act, action, formAction } from "../components/actions.js";
 import { MachineConditions } from "../components/conditions.js";
-import { button, link } from "../components/controls.js";
+import { button, field, link } from "../components/controls.js";
 import { FactOnRequest, LiveFact } from "../components/facts.js";
 import { statusOf } from "../components/fleet.js";
 import { diskPicture, diskTitle, hardwareFacts } from "../components/hardware.js";
@@ -38,7 +38,12 @@ const TABS = {
 };
 
 /** @param {TabProps} props */
-function Hardware({ machine, record: { hardware } }) {
+function Hardware({ machine, record: { hardware, address } }) {
+  const changeAddress = formAction(
+    "set_address",
+    () => field(t("address"), "address", { placeholder: address ?? "" }),
+    fields => ({ machine, ...fields }),
+  );
   return [
     card(t("tab.hardware"), hardware ? hardwareFacts(hardware) : div("empty", t("no-hardware"))),
     hardware &&
@@ -50,7 +55,7 @@ function Hardware({ machine, record: { hardware } }) {
           hardware.disks.map(disk => div("disk", div("row", diskTitle(disk)), diskPicture(disk))),
         ),
       ),
-    div("row end", action("provision", { machine }), action("remove_machine", { machine })),
+    div("row end", changeAddress, action("provision", { machine }), action("remove_machine", { machine })),
   ];
 }
 

@@ -1,5 +1,5 @@
 condition-offline = offline
-condition-offline-remedy = Prüfe Strom und Netzwerk. Falls er absichtlich aus ist: muster machine downtime { $machine }
+condition-offline-remedy = Prüfe Strom und Netzwerk, und ob sich seine Adresse geändert hat. Falls er absichtlich aus ist: muster machine downtime { $machine }
 condition-disk-full = das Dateisystem { $subject } ist zu { $percent } % voll
 condition-disk-full-remedy = Schaffe Platz: muster machine clean { $machine }. Was es füllt, zeigt: muster look space --on { $machine }
 
@@ -13,7 +13,7 @@ condition-ssh-login-failing = { $reason ->
     }
 condition-ssh-login-failing-remedy = { $reason ->
         [key] Führe dies aus, und danach den ausgegebenen Befehl als root auf dem Rechner: muster machine token { $machine }
-        [host_key] Falls er neu installiert wurde, nimm ihn erneut auf: muster machine token { $machine }. Sonst hat ein anderer Rechner seine Adresse.
+        [host_key] Falls er neu installiert wurde, nimm ihn erneut auf: muster machine token { $machine }. Sonst hat ein anderer Rechner seine Adresse. Gib seine neue an: muster machine address { $machine } ADRESSE
         [account] Prüfe an seiner Konsole Shell und Ablaufdatum des Kontos, und entferne /etc/nologin.
         [sudo] Stelle an seiner Konsole mit visudo die Regel des Kontos in /etc/sudoers.d wieder her.
        *[other] Führe an seiner Konsole aus: sshd -t; systemctl restart ssh. Falls sshd fehlt: apt install openssh-server. Prüfe auch seine Firewall.

@@ -1,7 +1,7 @@
 ### Remedies on the page: advice that names no command, and the buttons of agent_app/web/remedies.py.
 
-condition-offline-advice = Prüfe Strom und Netzwerk.
-condition-ssh-login-failing-advice = Muster kann sich nicht anmelden, daher geht die Reparatur nur am Rechner selbst.
+condition-offline-advice = Prüfe Strom und Netzwerk. Läuft er, hat er vielleicht eine neue Adresse, die Muster nicht gefunden hat.
+condition-ssh-login-failing-advice = Muster kann sich nicht anmelden. Hat sich die Adresse nicht geändert, geht die Reparatur nur am Rechner selbst.
 condition-filesystem-unusable-advice = Prüfe Platte und Kabel.
 condition-filesystem-missing-advice = Prüfe die Platte. Falls es nicht mehr gebraucht wird, entferne es aus /etc/fstab.
 condition-filesystem-read-only-advice = Meist sind Plattenfehler der Grund. Sichere die Daten und prüfe es dann mit fsck. Falls es Absicht ist, trage es in /etc/fstab mit ro ein.

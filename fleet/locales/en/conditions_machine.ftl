@@ -1,5 +1,5 @@
 condition-offline = offline
-condition-offline-remedy = Check its power and network. If it is off on purpose: muster machine downtime { $machine }
+condition-offline-remedy = Check its power and network, and whether its address has changed. If it is off on purpose: muster machine downtime { $machine }
 condition-disk-full = filesystem { $subject } is { $percent }% full
 condition-disk-full-remedy = Free some space: muster machine clean { $machine }. To see what fills it: muster look space --on { $machine }
 
@@ -13,7 +13,7 @@ condition-ssh-login-failing = { $reason ->
     }
 condition-ssh-login-failing-remedy = { $reason ->
         [key] Run this, then run the command that it prints on the machine as root: muster machine token { $machine }
-        [host_key] If it was reinstalled, enrol it again: muster machine token { $machine }. If not, another machine has its address.
+        [host_key] If it was reinstalled, enrol it again: muster machine token { $machine }. If not, another machine has its address. Set its new one: muster machine address { $machine } ADDRESS
         [account] On its console, check the account's shell and expiry date, and remove /etc/nologin.
         [sudo] On its console, restore the account's rule in /etc/sudoers.d with visudo.
        *[other] On its console, run: sshd -t; systemctl restart ssh. If sshd is missing: apt install openssh-server. Check its firewall too.

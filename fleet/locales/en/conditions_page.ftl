@@ -1,7 +1,7 @@
 ### Remedies on the page: advice that names no command, and the buttons of agent_app/web/remedies.py.
 
-condition-offline-advice = Check its power and network.
-condition-ssh-login-failing-advice = Muster cannot log in, so this must be repaired on the machine itself.
+condition-offline-advice = Check its power and network. If it is running, it may have a new address that Muster has not found.
+condition-ssh-login-failing-advice = Muster cannot log in. Unless its address has changed, this must be repaired on the machine itself.
 condition-filesystem-unusable-advice = Check its disk and cable.
 condition-filesystem-missing-advice = Check its disk. If it is no longer needed, remove it from /etc/fstab.
 condition-filesystem-read-only-advice = This usually follows disk errors. Back up its data, then check it with fsck. If it is intended, mark it ro in /etc/fstab.

@@ -244,6 +244,16 @@ def test_a_control_nodes_api_is_restarted_from_its_condition(page: Page) -> None
     assert api == sent_by(page, "restart_service", "Restart Muster's API")
 
 
+def test_a_machine_that_is_online_gets_another_address(page: Page) -> None:
+    visit(page, "machines/attic-3/hardware")
+    press(page, "Change address")
+    form = page.get_by_role("dialog")
+    form.get_by_role("textbox").fill("127.0.0.9")
+    take_screenshot(page, "views/address")
+    sent = sent_by(page, "set_address", "Continue", form)
+    assert {"machine": "attic-3", "address": "127.0.0.9"} == sent
+
+
 def test_an_offline_machine_gets_a_new_address_or_planned_downtime(page: Page, site: Site) -> None:
     with site.registry.write() as session:
         add_machine(session, site.settings, "shed-1", hours=1, offline=True)

@@ -8,7 +8,7 @@ import pytest
 from agent_app.web.remedies import RemedyCall, RemedyLink, remedies_of, without_ssh_output
 from cli.dev.page_checks import tool_names
 from fleet.conditions.model import Condition
-from fleet.messages import LANGUAGES, LOCALES
+from fleet.messages import LANGUAGES, LOCALES, translate
 
 TEXTS = "".join(each.read_text("utf-8") for each in (LOCALES / "en").glob("conditions*.ftl"))
 KINDS = {each.replace("-", "_") for each in re.findall(r"condition-(\S+)-remedy =", TEXTS)}
@@ -75,3 +75,13 @@ def test_a_mount_point_stays_one_argument() -> None:
 )
 def test_the_output_of_ssh_is_left_out(text: str, expected: str) -> None:
     assert expected == without_ssh_output(text)
+
+
+@pytest.mark.parametrize("language", ["en", "de"])
+def test_another_host_key_may_mean_a_new_address_or_a_reinstallation(language: str) -> None:
+    for reason, count in ("host_key", 1), ("key", 0):
+        key = "condition-ssh-login-failing-remedy"
+        remedy = translate(key, language, reason=reason, machine="pc-1")
+        failing = condition("ssh_login_failing").model_copy(update={"remedy": remedy})
+        found = remedies_of(failing, language)
+        assert (count, remedy) == (len(found.buttons), found.instructions)

@@ -85,7 +85,7 @@ def deploy(home: HomeNetwork) -> None:
     home.muster("backup", "setup", "--on", KEEPER, "--yes")
     home.muster("cluster", "create", "--yes")
     for job in ("ingress", "wiki"):
-        home.muster("deploy", job, "--yes")
+        home.muster("job", "deploy", job, "--yes")
     home.here(lambda: cluster(home).keep("a word"))
     wait_for("the wiki", lambda: is_served(home), SECONDS)
 
@@ -157,7 +157,7 @@ def everything_follows(home: HomeNetwork, report: Report, began: float | None = 
         "machines online": lambda: are_online(home),
         "a leader": lambda: status(home).leader,
         "wiki.local served": lambda: is_served(home),
-        "a backup": lambda: home.muster("backup", "now"),
+        "a backup": lambda: home.muster("backup", "create", "--yes"),
         "all servers vote": lambda: is_settled(home),
     }.items():
         wait_for(what, look, SECONDS)
@@ -199,15 +199,17 @@ def test_two_machines_swap(home: HomeNetwork, report: Report) -> None:
     everything_follows(home, report)
 
 
-def test_announcing_anothers_name_changes_nothing(home: HomeNetwork) -> None:
+def test_announcing_anothers_name_changes_nothing(home: HomeNetwork, report: Report) -> None:
     own, stolen = (home.on(name, f"cat {SERVICE_FILE}") for name in ("pc-c", KEEPER))
     publish = f'echo "$1" > {SERVICE_FILE}; systemctl reload avahi-daemon'
     home.on(KEEPER, "systemctl stop dhcp-client")
     home.on("pc-c", publish, stolen)
+    began = time.monotonic()
     try:
         refusal = f"{KEEPER} is not followed to {home.addresses['pc-c']}"
         log = home.settings.logs_dir / "api.log"
         wait_for("the refusal", lambda: refusal in log.read_text(), SECONDS)
+        report(f"refused {time.monotonic() - began:.0f} s")
         assert home.addresses == {each.name: each.address for each in home.fleet()}
     finally:
         home.on("pc-c", publish, own)

@@ -101,14 +101,25 @@ def play_on_held(
     run: Run, machine: Machine, path: Path, variables: Mapping[str, object], tags: Sequence[str]
 ) -> int:
     """Run a playbook on a machine whose lock the run holds; returns the number of changes."""
+    return play_on_all_held(run, [machine], path, variables, tags)
+
+
+def play_on_all_held(
+    run: Run,
+    machines: Sequence[Machine],
+    path: Path,
+    variables: Mapping[str, object],
+    tags: Sequence[str] = (),
+) -> int:
+    """Like `play_on_held`, for several machines."""
     log = get_run_logger()
     inventory.refresh(run.settings, run.records.fleet)
     request = playbook_runs.PlaybookRun(
         playbook=path,
-        limit=(machine.name,),
+        limit=tuple(machine.name for machine in machines),
         tags=tuple(tags),
         variables=dict(variables),
-        machine_ids=(machine.id,),
+        machine_ids=tuple(machine.id for machine in machines),
         flow_run_id=run.id,
     )
     result = run_with_retries(run, request, Reporter(log, None), log)

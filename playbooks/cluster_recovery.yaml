@@ -1,5 +1,6 @@
 ---
 # What `muster cluster recover` runs first, on the servers that are left. `cluster.yaml` starts them again.
+# `follow-addresses` runs it with `hashicorp_voters`: for each program that needs it, all servers' addresses by name.
 - name: Let the servers that are left agree without the others
   hosts: cluster_server
   become: true
@@ -14,6 +15,7 @@
         hashicorp_data: /var/lib/consul
         hashicorp_owner: consul
         hashicorp_port: 8300
+      when: hashicorp_voters is not defined or 'consul' in hashicorp_voters
 
     - name: Recover Nomad
       ansible.builtin.include_role:
@@ -24,4 +26,6 @@
         hashicorp_data: /var/lib/nomad/server
         hashicorp_owner: root
         hashicorp_port: 4647
-      when: cluster_nomad | default(true) | bool
+      when:
+        - cluster_nomad | default(true) | bool
+        - hashicorp_voters is not defined or 'nomad' in hashicorp_voters

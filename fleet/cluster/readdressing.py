@@ -16,7 +16,7 @@ from fleet.cluster import servers
 from fleet.models import Frozen, Machine
 
 Program = Literal["consul", "nomad"]
-_RAFT_PORTS: dict[Program, int] = {"consul": 8300, "nomad": 4647}
+_PROGRAMS: tuple[Program, ...] = ("consul", "nomad")
 _IPV4 = re.compile(r"[0-9.]{7,15}")
 
 
@@ -26,7 +26,7 @@ class Agent(Frozen):
     address: str
     servers: tuple[str, ...]
     is_server: bool
-    raft_id: str = Field(default="", pattern=r"^[0-9a-f-]{0,36}$")
+    has_data: bool = False
     peers: tuple[str, ...] = ()
     has_leader: bool = False
     is_unfinished: bool = False
@@ -51,18 +51,9 @@ class Seen(Frozen):
         return Seen(addresses=self.addresses, agents=agents, urls=self.urls | edit.urls)
 
 
-class Peer(Frozen):
-    """An entry of Raft's peers.json."""
-
-    id: str
-    address: str
-    non_voter: bool = False
-
-
 class AgentEdit(Frozen):
     address: str
     servers: tuple[str, ...]
-    peers: tuple[Peer, ...]
     restarts: bool
 
 
@@ -91,6 +82,8 @@ class Plan(Frozen):
     """The edits by machine name. While servers are `missing`, the cluster is left as it is."""
 
     edits: dict[str, Edit]
+    voters: dict[Program, dict[str, str]]
+    """For each Raft that needs a new list of peers, its servers' addresses by name."""
     missing: tuple[str, ...]
     demoted: tuple[str, ...]
     """Clients that moved and are still configured as servers. They need the cluster's roles."""
@@ -102,7 +95,7 @@ class Plan(Frozen):
 
 def plan(members: Sequence[Machine], seen: Mapping[str, Seen], urls: Mapping[str, str]) -> Plan:
     """Compare what the machines that answer have with the registry, and with Muster's `urls`."""
-    pools = [_Pool(program, members, seen) for program in _RAFT_PORTS]
+    pools = [_Pool(program, members, seen) for program in _PROGRAMS]
     missing = {name for pool in pools for name in pool.missing()}
     edits = {
         name: Edit(
@@ -115,6 +108,7 @@ def plan(members: Sequence[Machine], seen: Mapping[str, Seen], urls: Mapping[str
     }
     return Plan(
         edits={name: edit for name, edit in edits.items() if edit.agents or edit.urls},
+        voters={p.program: p.voters() for p in pools if p.needs_peers and not missing},
         missing=tuple(sorted(missing)),
         demoted=tuple(sorted({name for pool in pools for name in pool.demoted & pool.moved})),
     )
@@ -161,8 +155,12 @@ class _Pool:
 
     def missing(self) -> set[str]:
         """Those that may have Raft entries which a new list of peers would lose."""
-        ready = {name for name, agent in self.agents.items() if agent.is_server and agent.raft_id}
+        ready = {name for name, agent in self.agents.items() if agent.is_server and agent.has_data}
         return ({*self.servers} - ready) | self.demoted if self.needs_peers else set()
+
+    def voters(self) -> dict[str, str]:
+        """Ansible would evaluate other text from a machine; "" means the registry's address."""
+        return {n: self.wanted[n] if _IPV4.fullmatch(self.wanted[n]) else "" for n in self.servers}
 
     def edit(self, name: str) -> AgentEdit | None:
         agent = self.agents.get(name)
@@ -174,10 +172,4 @@ class _Pool:
         restarts = self.needs_peers or name in self.moved or (is_outdated and is_lost)
         if not (restarts or is_outdated):
             return None
-        port = _RAFT_PORTS[self.program]
-        peers = tuple(
-            Peer(id=self.agents[each].raft_id, address=f"{self.wanted[each]}:{port}")
-            for each in self.servers
-            if self.needs_peers and agent.is_server
-        )
-        return AgentEdit(address=self.wanted[name], servers=joins, peers=peers, restarts=restarts)
+        return AgentEdit(address=self.wanted[name], servers=joins, restarts=restarts)

@@ -17,10 +17,11 @@ from fleet.host import progress
 from fleet.messages import localized
 from fleet.models import Machine
 from fleet.settings import Settings
+from flows.run_playbook import play_on_all_held, resolve_playbook
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps import unit_logs
-from flows.steps.join_cluster import join_cluster
+from flows.steps.join_cluster import RECOVERY, join_cluster
 from tasks.addresses import remote
 from tasks.retry import Log
 from tasks.ssh import pin_fleet
@@ -141,8 +142,17 @@ class Readdressing:
         return told
 
     def _apply(self, step: str, names: Collection[str]) -> None:
-        edits, machines = self._plan().edits, self._named(names)
-        run_step(step, lambda: remote.rewrite(self._settings, machines, edits))
+        plan, machines = self._plan(), self._named(names)
+        edits = plan.edits
+
+        def rewrite() -> None:
+            with remote.rewritten(self._settings, machines, edits):
+                if plan.voters and plan.restarting <= set(names):
+                    voters = [each for each in machines if servers.is_server(each)]
+                    path = resolve_playbook(RECOVERY, self._settings)
+                    play_on_all_held(self._run, voters, path, {"hashicorp_voters": plan.voters})
+
+        run_step(step, rewrite)
         for name in sorted(names):
             self._log.info("%s: %s", name, edits[name].sentence())
             self._seen[name] = self._seen[name].after(edits[name])

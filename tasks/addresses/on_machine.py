@@ -48,9 +48,6 @@ def rewrite(agents: dict[str, Any], urls: dict[str, str]) -> None:
             _marker(program).touch()
             _stop(program)
             _set_address(program, edit["address"])
-        if edit["peers"]:
-            raft = ROOT / _DATA[program] / "raft"
-            _write(raft / "peers.json", json.dumps(edit["peers"]), like=_file(program, "settings"))
         joining = _read(program, "joining")
         for part in _join_parts(joining):
             part["retry_join"] = edit["servers"]
@@ -74,14 +71,13 @@ def start() -> None:
 
 def _agent(program: str) -> dict[str, Any]:
     settings, data = _read(program, "settings"), ROOT / _DATA[program]
-    has_data = (data / "node-id").exists() and (data / "raft").is_dir()
     is_server = settings["server"] if program == "consul" else settings["server"]["enabled"]
     peers = _status(program, "peers") if is_server else None
     return {
         "address": settings["bind_addr"],
         "servers": _join_parts(_read(program, "joining"))[0]["retry_join"],
         "is_server": is_server,
-        "raft_id": (data / "node-id").read_text("ascii").strip() if has_data else "",
+        "has_data": (data / "node-id").exists() and (data / "raft").is_dir(),
         "peers": [each.rpartition(":")[0] for each in peers or ()],
         "has_leader": bool(_status(program, "leader")),
         "is_unfinished": _marker(program).exists(),
@@ -163,9 +159,9 @@ def _write_json(path: Path, value: object) -> None:
     _write(path, json.dumps(value, indent=4, sort_keys=True) + "\n")
 
 
-def _write(path: Path, text: str, like: Path | None = None) -> None:
-    """Replace a file atomically, with its owner and mode, or with those of `like`."""
-    model = (like or path).stat()
+def _write(path: Path, text: str) -> None:
+    """Replace a file atomically, with its owner and mode."""
+    model = path.stat()
     descriptor, temporary = tempfile.mkstemp(dir=path.parent, prefix=".")
     with open(descriptor, "w", encoding="utf-8") as file:
         os.fchown(descriptor, model.st_uid, model.st_gid)

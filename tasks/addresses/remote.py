@@ -1,7 +1,8 @@
 """Call the functions of on_machine.py on many machines at once."""
 
 import asyncio
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 from pydantic import ValidationError
@@ -31,13 +32,22 @@ def look(settings: Settings, machines: Sequence[Machine], log: Log) -> dict[str,
     return seen
 
 
-def rewrite(settings: Settings, machines: Sequence[Machine], edits: Mapping[str, Edit]) -> None:
-    """Apply the edits, and restart agents. All stop first, so none passes on an old address."""
+@contextmanager
+def rewritten(
+    settings: Settings, machines: Sequence[Machine], edits: Mapping[str, Edit]
+) -> Iterator[None]:
+    """Apply the edits. Agents start again only on leaving, so none passes on an old address."""
     calls = [(each, f"rewrite(**{edits[each.name].model_dump()!r})") for each in machines]
-    written = _call(settings, calls)
-    # Also after a failure: the voters are the same in the old and the new list of peers.
-    started = _call(settings, [(e, "start()") for e in machines if edits[e.name].restarts])
-    for answer in (*written.values(), *started.values()):
+    try:
+        _raise_first(_call(settings, calls))
+        yield
+    finally:  # safe after a failure: the old and the new list of peers have the same voters
+        started = _call(settings, [(e, "start()") for e in machines if edits[e.name].restarts])
+    _raise_first(started)
+
+
+def _raise_first(answers: Mapping[str, bytes | MusterError]) -> None:
+    for answer in answers.values():
         if isinstance(answer, MusterError):
             raise answer
 

@@ -19,12 +19,13 @@
     group: "{{ hashicorp_owner }}"
     mode: "0600"
   vars:
+    __hashicorp_voters: "{{ hashicorp_voters[hashicorp_program] | default({}) }}"
     __hashicorp_peers: >-
       {%- set peers = [] -%}
-      {%- for host in ansible_play_hosts_all -%}
+      {%- for host in __hashicorp_voters or ansible_play_hosts_all -%}
       {%- set _ = peers.append({
             'id': hostvars[host].hashicorp_node.content | b64decode | trim,
-            'address': hostvars[host].ansible_host ~ ':' ~ hashicorp_port,
+            'address': (__hashicorp_voters.get(host) or hostvars[host].ansible_host) ~ ':' ~ hashicorp_port,
             'non_voter': false}) -%}
       {%- endfor -%}
       {{ peers }}

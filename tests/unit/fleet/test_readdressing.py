@@ -21,7 +21,7 @@ def cluster(servers="abc", moved="", off="", led="", new=NEW, **agents):
         labels = {"cluster": "server" if name in servers else "client"}
         members.append(ready_machine(name, now[name], []).model_copy(update={"labels": labels}))
         usual = {"address": old, "servers": joins, "has_leader": name in led}
-        usual |= {"is_server": name in servers, "raft_id": name * (name in servers)}
+        usual |= {"is_server": name in servers, "has_data": name in servers}
         if name not in off:
             agent = Agent(**usual | agents.get(name, {}))
             seen[name] = Seen(addresses=[now[name]], agents={"nomad": agent})
@@ -42,7 +42,7 @@ CASES = {
     "all, with a client off": (cluster(moved="abcd", off="e"), "abcd", "abc", ""),
     "all, with a server off": (cluster(moved="abde", off="c"), "", "", "c"),
     "a leader that outlives its quorum": (cluster(moved="a", off="c", led="ab"), "", "", "c"),
-    "a server without data": (cluster(moved="abc", c={"raft_id": ""}), "", "", "c"),
+    "a server without data": (cluster(moved="abc", c={"has_data": False}), "", "", "c"),
     "a client that still is a server": (cluster("a", "a", b={"is_server": True}), "", "", "b"),
     "an interrupted run": (cluster(a={"is_unfinished": True}), "abcde", "abc", ""),
     "a playbook came first": (cluster("a", "a", led="a", a=PLAYED), "abcde", "a", ""),
@@ -55,11 +55,8 @@ def test_raft_gets_new_peers_only_with_all_its_servers(state, restarts, peers, m
     members, seen = state
     planned = plan(members, seen, {})
     assert (set(restarts), tuple(missing)) == (planned.restarting, planned.missing)
-    lists = {name: edit.agents["nomad"].peers for name, edit in planned.edits.items()}
-    assert set(peers) == {name for name, each in lists.items() if each}
-    voters = [(each.name, f"{each.address}:4647") for each in members if each.name in peers]
-    for name in peers:
-        assert voters == [(peer.id, peer.address) for peer in lists[name]]
+    voters = {each.name: each.address for each in members if each.name in peers}
+    assert ({"nomad": voters} if peers else {}) == planned.voters
     done = seen | {name: seen[name].after(edit) for name, edit in planned.edits.items()}
     assert {} == plan(members, done, {}).edits
 
@@ -68,6 +65,11 @@ def test_an_agent_keeps_an_address_that_its_machine_still_has():
     members, seen = cluster(moved="a", led="abcde")
     seen["a"] = seen["a"].model_copy(update={"addresses": (OLD["a"], NEW["a"])})
     assert {} == plan(members, seen, {}).edits
+
+
+def test_a_machines_text_does_not_reach_ansible():
+    members, seen = cluster(moved="ab", c={"address": "{{ GetPrivateIP }}"})
+    assert {"a": NEW["a"], "b": NEW["b"], "c": ""} == plan(members, seen, {}).voters["nomad"]
 
 
 def test_only_urls_that_a_machine_has_are_replaced_and_never_their_scheme():

@@ -49,18 +49,12 @@ def test_every_copy_is_rewritten_and_an_interruption_stays_visible(tmp_path, cal
     def unfinished():
         return [agent["is_unfinished"] for agent in on_machine.look()["agents"].values()]
 
-    edit = {
-        "address": "10.9.0.1",
-        "servers": ["10.9.0.1"],
-        "peers": [{"id": "a"}],
-        "restarts": True,
-    }
+    edit = {"address": "10.9.0.1", "servers": ["10.9.0.1"], "restarts": True}
     urls = {"api": "https://10.9.0.1", "archive": "http://10.9.0.1/debian"}
-    on_machine.rewrite({"consul": edit, "nomad": edit | {"peers": []}}, urls)
-    wanted = files("10.9.0.1", "wlan0") | {"var/lib/consul/raft/peers.json": '[{"id": "a"}]'}
+    on_machine.rewrite({"consul": edit, "nomad": edit}, urls)
+    wanted = files("10.9.0.1", "wlan0")
     assert wanted == {name: (tmp_path / name).read_text() for name in wanted}
     assert {0o640} == {(tmp_path / name).stat().st_mode & 0o777 for name in wanted}
-    assert not (tmp_path / "var/lib/nomad/server/raft/peers.json").exists()
     assert [("stop", "nomad"), ("stop", "consul")] == calls
     assert [True, True] == unfinished()
     on_machine.start()

@@ -8,6 +8,7 @@ from fleet.settings import CHECKOUT
 _OPTION = "--shard"
 # Patterns below tests/. Every file with a long test belongs to exactly one shard.
 SHARDS = {
+    "addresses": ("e2e/test_new_addresses.py",),
     "agent": ("integration/agent_app/**/test_*.py", "e2e/test_agent_runs_machines.py"),
     "api": (
         "integration/netboot/test_schemathesis.py",

@@ -89,7 +89,7 @@ def phone_lines(link: dict[str, Any], *, code: bool) -> list[str]:
         f"2. Sign in: {url}",
         *([f"   If that name is not found: {other}"] if other else []),
         f"   {_life(link)}",
-        *drawn,
+        *(drawn or ["   On a terminal, that command also prints QR codes."]),
     ]
 
 

@@ -124,6 +124,14 @@ def on_phone(cable: Wire, work: Callable[[Page], object]) -> None:
     run_in_namespace(cable.client, browse)
 
 
+@pytest.fixture
+def user_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """The home folder of a user whose Chromium has no CA installed."""
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.delenv("XDG_DATA_HOME", raising=False)
+    return tmp_path
+
+
 def install(certificate: Path, home: Path) -> None:
     """Trust a CA for websites in the NSS database of this user's Chromium."""
     database = home / ".pki/nssdb"
@@ -148,10 +156,8 @@ def other_site(cable: Wire, settings: Settings, name: str, port: int) -> Iterato
 
 @pytest.mark.parametrize("front", PORTS)
 def test_the_browser_ca_opens_page_and_microphone_but_no_foreign_name(
-    cable: Wire, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, front: str
+    cable: Wire, tmp_path: Path, user_home: Path, front: str
 ) -> None:
-    monkeypatch.setenv("HOME", str(tmp_path))
-    monkeypatch.delenv("XDG_DATA_HOME", raising=False)
     downloaded, start = tmp_path / "downloaded.crt", PAGES[front].format("muster.local")
 
     def download(page: Page) -> None:
@@ -197,13 +203,13 @@ def test_the_browser_ca_opens_page_and_microphone_but_no_foreign_name(
         assert link.replace("muster.local", SERVER) == by_address
         on_phone(cable, download)
         assert read_facts(downloaded).fingerprint in "".join(lines.split())
-        install(downloaded, tmp_path)
+        install(downloaded, user_home)
         on_phone(cable, sign_in)
 
 
 @pytest.mark.parametrize("front", PORTS)
 def test_clients_of_the_machines_ca_keep_working_and_plain_http_signs_nobody_in(
-    cable: Wire, tmp_path: Path, front: str
+    cable: Wire, tmp_path: Path, user_home: Path, front: str
 ) -> None:
     def as_client() -> None:
         page = PAGES[front].format(SERVER)
@@ -222,12 +228,15 @@ def test_clients_of_the_machines_ca_keep_working_and_plain_http_signs_nobody_in(
             assert client.get(f"{plain}/api/me", headers=session).status_code in refused
             assert (front == "up") == client.get(f"{plain}/api/me", headers=key).is_success
 
-    with serving(cable, tmp_path, front) as settings:
+    with serving(cable, tmp_path / "home", front) as settings:
         ca = authority_of(settings).certificate
         for name in (SERVER, "muster.local", "muster-2.local", socket.gethostname()):
             assert served(cable, PORTS[front], name, ca.read_text()), name
         token = {"token": re.findall(r"#sign-in=(\S+)", printed(cable, settings))[-1]}
         run_in_namespace(cable.client, as_client)
+        install(ca, user_home)
+        urls = [f"{PAGES[front].format(host)}healthz" for host in (SERVER, "muster.local")]
+        on_phone(cable, lambda page: [page.goto(url) for url in urls])
 
 
 def test_up_gets_a_public_certificate_and_serves_its_renewal_without_a_restart(

@@ -100,6 +100,7 @@ def up(
     control-node a separate control node manages them, as on a real network.
     """
     from cli.output.next_command import suggest_next_command
+    from cli.self_update.plans import restart_after_update
     from cli.up.moving import run_until_moved
     from cli.up.phone import open_to_phones
     from cli.up.preflight import misspelt
@@ -135,6 +136,7 @@ def up(
     wish = LabRequest(count, lab_kind.value, firmware.value, cluster)
     once = partial(run, settings, lab=wish, check=check, accept_unsigned=accept_unsigned)
     status = run_until_moved(settings, once)
+    restart_after_update()
     if status:
         suggest_next_command()
     raise typer.Exit(status)

@@ -12,7 +12,8 @@ import psutil
 from cli import flow_run
 from cli.http_check import answers
 from cli.registry import known_machines, settings
-from cli.up.claim import holder
+from cli.up.claim import holder, lock_path
+from fleet import move
 from fleet.audit import Requester
 from fleet.backup import contents
 from fleet.cluster import servers
@@ -35,6 +36,9 @@ def wait() -> None:
     loaded = settings()
     for _ in polling("runs and installations to end; see `muster runs list`", _IDLE_SECONDS):
         if locks.held_runs(loaded.locks_dir) or locks.is_held(contents.lock_path(loaded)):
+            continue
+        moving = move.read(loaded)
+        if moving and moving.phase not in {"moved", "failed"} and locks.is_held(lock_path(loaded)):
             continue
         installs = any(m.state is MachineState.INSTALLING for m in known_machines(loaded))
         if not (installs and answers(f"{loaded.own_api_url}/healthz", 30)):

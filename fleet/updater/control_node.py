@@ -41,7 +41,7 @@ _SYSTEM_FILES = (
     "usr/local/lib/muster",
     "usr/local/sbin/muster-*",
 )
-_STAYS = {NODE_SETTINGS: ("site", "update-status.json")}
+_STAYS = {NODE_SETTINGS: ("site", "first-boot.json", "update-status.json")}
 _MOST_RESTARTS = 2
 _HEALTH_SECONDS = 900
 # Ansible's tasks must not inherit what the roles read from the environment.

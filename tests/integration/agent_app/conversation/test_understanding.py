@@ -75,6 +75,7 @@ BUTTONS = {
 # Each needs a form: a disk for each PC, or a backup from a list.
 ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster", "backup_volume_as_is"}
 ONLY_ON_THE_PAGE |= {"move_control_node"}
+ONLY_ON_THE_PAGE |= {"update_muster"}  # it follows a check on the page
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {
     "POST api/state/save": "save_snapshot",
@@ -89,6 +90,7 @@ REQUESTS = {
     "POST api/enrolment-lines": "add_machine",
     # These change nothing.
     **dict.fromkeys(f"POST api/job-files/{path}" for path in ("text", "variables", "plan")),
+    "POST api/update/check": None,
     "POST api/backups/refresh": None,
     "PUT api/debug": "debug_on",
     "POST api/approvals": "approve",

@@ -34,7 +34,7 @@ def move(
     """
     from catalogue.subjects.control_node import move_control_node
     from cli.operation_run import follow_log, submit
-    from cli.up.moving import show_end
+    from cli.up.moving import located, show_end
     from clients.errors import ServiceUnreachable
     from fleet import move as moves
     from fleet.active import is_active
@@ -50,6 +50,8 @@ def move(
             follow_log(done, as_json=as_json)
         with shown_steps(as_json=as_json)("`muster up` hands over"):
             record = _outcome(settings, done.run.id)
+    else:
+        record = located(settings, record)
     links = show_end(settings, record, partial(typer.echo, err=as_json))
     if as_json:
         link = next((word for word in " ".join(links).split() if "sign-in=" in word), None)

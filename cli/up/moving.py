@@ -6,7 +6,7 @@ from contextlib import closing, suppress
 
 from cli.output.failure import host_error, print_failure
 from cli.output.progress import Reporter
-from cli.registry import open_prefect
+from cli.registry import known_machines, open_prefect
 from cli.up import stop
 from cli.up.claim import lock_path
 from clients.errors import ServiceUnreachable
@@ -26,7 +26,7 @@ def run_until_moved(settings: Settings, run: Callable[[], int]) -> int:
     record = move.read(settings)
     is_open = record and record.phase not in {"moved", "failed"}
     if record and is_open and not locks.is_held(lock_path(settings)):
-        _switch(settings, record, is_interrupted=True)
+        _switch(settings, located(settings, record), is_interrupted=True)
     while True:
         status, record = run(), move.read(settings)
         if record is None or record.phase != "copying":
@@ -50,6 +50,20 @@ def begins(settings: Settings) -> bool:
             move.write(settings, record, "copying")
             return True
     return False
+
+
+def located(settings: Settings, record: Move) -> Move:
+    """The move with its machine's present address: a stopped Muster follows no new lease."""
+    from fleet.own_names import mdns_cards
+    from monitor.address_search import AddressSearch
+
+    machine = record.machine
+    with suppress(MusterError):  # after an update, the registry is not migrated yet
+        machine = next((m for m in known_machines(settings) if m.id == machine.id), machine)
+    own = [card.address for card in mdns_cards(settings)]
+    if own and (address := AddressSearch(settings).find([machine], own).get(machine.id)):
+        machine = machine.model_copy(update={"address": address})
+    return record.model_copy(update={"machine": machine})
 
 
 def show_end(settings: Settings, record: Move, tell: Callable[[str], None]) -> list[str]:
@@ -92,7 +106,8 @@ def _switch(settings: Settings, record: Move, *, is_interrupted: bool) -> bool:
                 switch.hand_over(target, record, shown_steps(as_json=False))
         except (MusterError, OSError) as error:
             failure = getattr(host_error(error) or error, "detail", str(error))
-        ended = switch.settle(target, move.read(settings) or record, failure)
+        reached = (move.read(settings) or record).model_copy(update={"machine": record.machine})
+        ended = switch.settle(target, reached, failure)
     if ended.failure:
         print_failure(ended.failure, f"To go on: {record.command}")
     return ended.phase == "moved"

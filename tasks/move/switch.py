@@ -44,8 +44,8 @@ def settle(target: Target, record: Move, failure: str) -> Move:
     except MusterError as error:
         raise SetupFailed(
             f"Muster may have moved to {name}, so it does not start here. {error.detail}",
-            remedy=f"Switch {name} on, and start again. Only if {name} is lost for good: "
-            "muster take-over",
+            remedy=f"Switch {name} on, and start again. If it has a new address: muster machine "
+            f"address {name} IP. Only if it is lost for good: muster take-over",
         ) from error
     if is_committed:
         active.step_down(settings, name, move.page_url(record.machine))

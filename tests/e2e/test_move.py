@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from functools import partial
 
 import pytest
 from playwright.sync_api import expect
@@ -44,10 +45,12 @@ def cut_the_laptop_during_the_installation(laptop: Laptop) -> None:
 
 def kill_the_restore_on_the_machine(laptop: Laptop) -> None:
     """`up` has stopped its services, and starts them again by itself."""
-    script = """until [ -e /var/lib/muster/backup-work/restoring ]; do sleep 0.05; done
-        kill -KILL $(pgrep --full '^opt/muster/.*arrival load')"""
     command = laptop.start(*MOVE)
-    laptop.wait("the switch", lambda: f"restore them on {NAME}" in laptop.said(), command)
+    find = partial(laptop.node.attempt, "pgrep", "--oldest", "--full", "^opt/muster.*arrival load")
+    laptop.wait("the switch", lambda: "stopped all processes" in laptop.said(), command)
+    laptop.wait("the restore", lambda: find().stdout, command)
+    pid, half_done = int(find().stdout), "/var/lib/muster/backup-work/restoring"
+    script = f"while [ ! -e {half_done} ] && kill -0 {pid}; do sleep 0.05; done; kill -KILL {pid}"
     laptop.node.inside("sh", "-c", script, timeout=SECONDS)
     assert 1 == command.wait(SECONDS)
     assert "stays on this computer" in laptop.said("control-node")

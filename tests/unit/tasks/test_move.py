@@ -108,6 +108,15 @@ def test_the_laptop_does_not_start_while_the_commit_is_in_doubt(laptop, root) ->
         up(laptop, moves=False)
 
 
+def test_a_doubt_is_settled_at_the_machines_present_address(laptop, root, monkeypatch) -> None:
+    leased = MACHINE.model_copy(update={"address": "192.0.2.2"})
+    monkeypatch.setattr("cli.up.moving.known_machines", lambda _: [leased])
+    (root / "etc/muster/standby").unlink()
+    move.write(laptop, RECORD, "committing")
+    assert 0 == up(laptop, moves=False)
+    assert "https://192.0.2.2/agent/" == active.read(laptop).reason()[1]["url"]
+
+
 def test_a_late_commit_fails_and_an_active_node_is_not_overwritten(laptop, root) -> None:
     target = Target(laptop, MACHINE, print)
     target.load(laptop.site, "first", "laptop")

@@ -12,9 +12,9 @@ import time
 from collections.abc import Collection, Sequence
 
 from zeroconf import (
-    DNSAddress,
-    DNSOutgoing,
-    DNSQuestion,
+    DNSAddress,  # pyright: ignore[reportPrivateImportUsage]
+    DNSOutgoing,  # pyright: ignore[reportPrivateImportUsage]
+    DNSQuestion,  # pyright: ignore[reportPrivateImportUsage]
     RecordUpdate,
     RecordUpdateListener,
     ServiceInfo,

@@ -100,8 +100,9 @@ def restore(
 
 def check_trial(settings: Settings) -> None:
     """Raise BackupFailed if a trial would replace a Muster that is in use."""
-    is_used = any(each.exists for each in databases_of(settings))
-    if is_used and not (active.read(settings).is_trial or can_resume(settings)):
+    is_used = can_resume(settings) or any(each.exists for each in databases_of(settings))
+    staged = active.Standing.from_file(contents.unfinished_restore(settings) / "home" / active.FILE)
+    if is_used and not (staged or active.read(settings)).is_trial:
         raise BackupFailed(
             f"A trial would replace the databases of {settings.home}. Nothing was changed.",
             remedy="Set MUSTER_HOME to a new folder. With PostgreSQL, use --to FOLDER.",

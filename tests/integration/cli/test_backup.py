@@ -369,6 +369,8 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
         assert "Finish it: muster restore" in failure_of(home, "machine", "list")
         with pytest.raises(BackupFailed, match="unfinished"), claim(home):
             pytest.fail("`up` would start")
+        with pytest.raises(BackupFailed, match="A trial would replace"):
+            restore.check_trial(home)
         previous = Path(muster_json(home, "restore")["previous"])
         assert template[1] == state_of(home), moment
         kept = state_of(changed(home, home=previous / "home", site=previous / "site"))

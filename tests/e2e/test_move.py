@@ -1,4 +1,7 @@
-"""Muster moves from a laptop onto its cluster's only server: killed three times, and whole."""
+"""Muster moves from a laptop onto its cluster's only server: whole, and killed three times.
+
+The tests share one stand, in this order.
+"""
 
 import re
 from collections.abc import Iterator
@@ -21,10 +24,44 @@ pytestmark = [pytest.mark.long, pytest.mark.timeout(2 * 3600)]
 MOVE = ("control-node", "move", NAME, "--yes")
 
 
-@pytest.fixture
+@pytest.fixture(scope="module")
 def laptop() -> Iterator[Laptop]:
     with new_laptop() as made:
         yield made
+
+
+def approve_on_the_page(laptop: Laptop) -> None:
+    link = re.findall(r"http://127\S+#sign-in=\S+", laptop.muster("sign-in"))[0]
+    expect.set_options(timeout=300_000)
+    with browser_page(1440, 900) as page:
+        page.set_default_timeout(300_000)
+        page.goto(link)
+        press(page.locator("#first-steps"), "Move Muster")
+        press(page.get_by_role("dialog"), "Continue")
+        expect(page.get_by_label("Approvals")).to_contain_text("Your stick stays valid")
+        approve(page)
+
+
+def test_one_approval_on_the_page_moves_everything(laptop: Laptop) -> None:
+    laptop.use()
+    process = laptop.jobs_process()
+    run_in_namespace(laptop.stand.netns, lambda: approve_on_the_page(laptop))
+    assert 0 == laptop.up.wait(2 * SECONDS), laptop.said()
+    assert "sign-in=" in laptop.said().partition(f"Muster has moved to {NAME}.")[2]
+    assert process == laptop.jobs_process()
+    laptop.check_moved()
+
+
+def undo_the_move(laptop: Laptop) -> None:
+    """The machine keeps its packages, which take most of an installation's time."""
+    laptop.node.inside("muster", "job", "stop", "pipecatapp", "--yes", "--force", timeout=SECONDS)
+    script = """cd /etc/systemd/system
+        touch /etc/muster/standby
+        systemctl stop muster.target $(systemctl show -P ConsistsOf muster.target)
+        rm muster-worker.service /var/lib/muster-move/installed"""
+    laptop.node.inside("sh", "-ec", script, timeout=SECONDS)
+    laptop.muster("take-over", "--yes")
+    laptop.start_up()
 
 
 def check_not_moved(laptop: Laptop) -> None:
@@ -82,34 +119,15 @@ def wait_until_it_has_finished_alone(laptop: Laptop) -> None:
 
 
 def test_a_move_that_is_killed_three_times_ends_with_one_muster(laptop: Laptop) -> None:
-    laptop.use()
+    undo_the_move(laptop)
     cut_the_laptop_during_the_installation(laptop)
     kill_the_restore_on_the_machine(laptop)
-    laptop.key = laptop.muster("key", "new", "later", "--role", "operator", "--json")["key"]
+    laptop.make_key("after-two-attempts")
     cut_both_at_the_commit(laptop)
     wait_until_it_has_finished_alone(laptop)
     laptop.check_moved()
     assert "sign-in=" in laptop.muster(*MOVE, "--json")["sign_in"]
+
+
+def test_the_old_stick_reaches_the_waiting_screen(laptop: Laptop) -> None:
     laptop.check_stick()
-
-
-def approve_on_the_page(laptop: Laptop) -> None:
-    link = re.findall(r"http://127\S+#sign-in=\S+", laptop.muster("sign-in"))[0]
-    expect.set_options(timeout=300_000)
-    with browser_page(1440, 900) as page:
-        page.set_default_timeout(300_000)
-        page.goto(link)
-        press(page.locator("#first-steps"), "Move Muster")
-        press(page.get_by_role("dialog"), "Continue")
-        expect(page.get_by_label("Approvals")).to_contain_text("Your stick stays valid")
-        approve(page)
-
-
-def test_one_approval_on_the_page_moves_everything(laptop: Laptop) -> None:
-    laptop.use()
-    process = laptop.jobs_process()
-    run_in_namespace(laptop.stand.netns, lambda: approve_on_the_page(laptop))
-    assert 0 == laptop.up.wait(2 * SECONDS), laptop.said()
-    assert "sign-in=" in laptop.said().partition(f"Muster has moved to {NAME}.")[2]
-    assert process == laptop.jobs_process()
-    laptop.check_moved()

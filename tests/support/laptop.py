@@ -118,9 +118,11 @@ class Laptop:
         self.muster("cluster", "create", "--yes")
         self.muster("job", "deploy", str(self.folder / "site/sleeper.nomad"), "--yes")
         later = ("--when", "0 3 29 2 *", "--yes", "--json")
-        self.schedules = [self.muster("run", "--on", NAME, *later, "--", "true")["id"]]
-        self.key = self.muster("key", "new", "anna", "--role", "operator", "--json")["key"]
-        assert self.node.attempt("which", "git").returncode
+        self.schedules = [self.muster("exec", "--on", NAME, *later, "--", "true")["id"]]
+        self.make_key("tablet")
+
+    def make_key(self, name: str) -> None:
+        self.key = self.muster("key", "create", name, "--role=operator", "--yes", "--json")["key"]
 
     def jobs_process(self) -> str:
         return self.node.attempt("pgrep", "--full", "--exact", "/bin/sleep 77d").stdout

@@ -23,4 +23,4 @@ def test_it_says_what_needs_the_laptop(site: Site, page: Page, request) -> None:
     expect(card.get_by_text("A missed backup is made up")).to_be_visible()
     assert not serious_violations(page)
     press(card, "Move Muster to a PC that stays on")
-    expect(page.locator("main h1").first).to_contain_text("control node")
+    expect(page.locator("main h1").first).to_contain_text("always-on PC")

@@ -173,6 +173,7 @@ def everything_follows(home: HomeNetwork, report: Report, began: float | None = 
 def renew(home: HomeNetwork, name: str, last: int) -> None:
     home.leases[name] = last
     home.configure_router()
+    home.on(name, "systemctl restart dhcp-client")  # in place of waiting for the lease's end
     home.wait_for_leases(name)
 
 

@@ -96,12 +96,12 @@ class HomeNetwork:
         self.on(name, json.loads(self.muster("machine", "add", name, "--json"))["command"])
 
     def configure_router(self) -> None:
-        """Restart the DHCP server with the present leases. PCs renew theirs every ten seconds."""
+        """Restart the DHCP server with the present leases."""
         self._dhcp.close()
         _set_address(self._router, network.INTERFACE, f"{self.prefix}.254")
         command = [*_enter(self._router), "dnsmasq", "--no-daemon", "--conf-file=/dev/null"]
         command += ["--port=0", "--leasefile-ro", "--dhcp-authoritative"]
-        command += [f"--dhcp-range={self.prefix}.0,static", "--dhcp-option=option:T1,10"]
+        command += [f"--dhcp-range={self.prefix}.0,static"]
         for name, address in self.addresses.items():
             command.append(f"--dhcp-host={network.mac_address(self._number(name))},{address}")
         log = self.settings.home / "router.out"

@@ -87,6 +87,8 @@ def call_home(
         return Accepted(Job.model_validate(job), new=False)
     if is_known:
         _record_other_hardware(session, machine, report, now)
+    if machine.ready_at is not None:  # other machines may hold its old address
+        machines.set_address(session, machine, peer, now=now)
     _note_report(row, report, peer, now)
     if job is not None and (is_known or job.state in ACTIVE_JOB_STATES):
         _record_call(session, machine, job, report, peer, now)

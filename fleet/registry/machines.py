@@ -118,18 +118,23 @@ def readdress(session: Session, reference: str, address: str, *, now: datetime) 
             InvalidRequest, "state-address-invalid", address=repr(address[:80])
         ) from None
     row = _row(session, reference, lock=True)
+    set_address(session, row, plain, now=now)
+    return Machine.model_validate(row)
+
+
+def set_address(session: Session, row: MachineRow, address: str, *, now: datetime) -> None:
+    """Store a changed address, with the event that starts `follow-addresses`."""
     old = row.address
-    if old != plain:
-        row.address, row.updated_at = plain, now
+    if old != address:
+        row.address, row.updated_at = address, now
         events.record(
             session,
             at=now,
             kind="readdressed",
-            message=f"{row.name} is reached at {plain}",
+            message=f"{row.name} is reached at {address}",
             machine_id=row.id,
-            data={"from": old, "to": plain},
+            data={"from": old, "to": address},
         )
-    return Machine.model_validate(row)
 
 
 def addresses(session: Session) -> dict[str, str | None]:

@@ -477,6 +477,18 @@ def test_a_machine_may_move_to_another_address(registry: Registry) -> None:
         machines.readdress(session, "node-1", "node-1.lan", now=NOW)
 
 
+@pytest.mark.parametrize(("peer", "changes"), [("10.0.0.7", 0), ("10.0.0.8", 1)])
+def test_a_new_enrolment_records_a_changed_address(
+    registry: Registry, peer: str, changes: int
+) -> None:
+    machine, token = add(registry)
+    run_to(registry, accepted(registry, token), "started", "succeeded")
+    with registry.write() as session:
+        again = tokens.mint(session, machine, now=NOW, life=60)
+    assert isinstance(call(registry, again, report(NEXT_BOOT), peer), Accepted)
+    assert changes == kinds(registry, machine).count("readdressed")
+
+
 def test_a_retired_machines_token_leads_to_no_namesake(registry: Registry) -> None:
     """The remedy would let it take the other's place."""
     _, token = add(registry)

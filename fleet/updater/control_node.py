@@ -8,6 +8,7 @@ import http.client
 import json
 import os
 import pwd
+import re
 import shutil
 import tomllib
 import zipfile
@@ -251,7 +252,8 @@ def _are_units_active() -> bool:
     for unit in units:
         if int(unit["NRestarts"]) > _MOST_RESTARTS:
             log = ["journalctl", "--lines=5", "--output=cat", f"_SYSTEMD_UNIT={unit['Id']}"]
-            raise SetupFailed(f"{unit['Id']} keeps failing: {cause_in(captured(log).stdout)}")
+            said = re.sub(r"(?m)^(?: |Traceback ).*", "", captured(log).stdout)  # no frames
+            raise SetupFailed(f"{unit['Id']} keeps failing: {cause_in(said)}")
     return all(
         each["ActiveState"] == "active" or each["LoadState"] == "not-found" for each in units
     )

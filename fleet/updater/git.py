@@ -43,7 +43,7 @@ def fetch(folder: Path, url: str, ref: str, *, remedy: str) -> str:
     """Fetch into a clone, or into a bare repository that may be new; returns the commit."""
     if not (folder / ".git").exists():
         folder.mkdir(exist_ok=True, mode=0o700)
-        git(folder, "init", "--quiet", "--bare")
+        git(folder, "init", "--quiet", "--bare", "--initial-branch=offer")  # pip needs a HEAD
     # The owner has named this repository, even if it belongs to another user.
     trust = ["--upload-pack=git -c 'safe.directory=*' upload-pack"] if url.startswith("/") else []
     target = "refs/muster/offer" if (folder / ".git").exists() else "refs/heads/offer"

@@ -97,7 +97,7 @@ class Installation(ABC):
             raise
         if process.returncode:
             output = self.place.log.read_bytes()[start:].decode(errors="replace")
-            cause = cause_in(re.split(r"(?m)^(?:✗ |fatal: )", output)[-1])
+            cause = cause_in(re.split(r"(?m)^(?:✗ |fatal: )", output)[-1], 800)
             raise SetupFailed(cause or f"{command[0]} ended with {process.returncode}.")
 
     def sync(self) -> None:

@@ -76,6 +76,7 @@ def test_the_service_user_cannot_name_what_is_installed(tmp_path: Path, monkeypa
     place = Workplace(tmp_path / "work")
     assert {} == json.loads(service.answer("check", place))
     assert ["c", "b"] == place.read().offer.news
+    assert "c" == git(place.mirror, "log", "-1", "--format=%s", "HEAD")
     for request in (f"update {between[:7]}", f"update {old[:7]}", "check /srv", "rollback", ""):
         assert json.loads(service.answer(request, place))["detail"]
     assert place.read().latest is None

@@ -133,7 +133,7 @@ class Laptop:
         refused = self.attempt("up")
         assert (1, True) == (refused.returncode, f"https://{node.address}/agent/" in refused.stderr)
         assert (self.settings.home / "ca/ca.crt").read_text() == node.trust()
-        assert 200 == node.agent("GET", "/api/machines", self.key).status
+        assert 200 == node.agent("GET", f"/api/machines/{NAME}", self.key).status
         assert "flock" == node.systemds_agent()  # the agent is a job
         listed = json.loads(node.inside("muster", "schedule", "list", "--json"))
         assert self.schedules == [each["id"] for each in listed]
@@ -169,6 +169,9 @@ class Laptop:
         make_site(site := self.folder / "site", variables)
         (site / "muster.toml").write_text(_SETTINGS)
         (site / "sleeper.nomad").write_text(_JOB)
+        # Ansible would use the home that /etc/passwd names, and nobody's does not exist.
+        (hosts := site / "inventory/host_vars").mkdir(exist_ok=True)
+        (hosts / "localhost.yaml").write_text("ansible_remote_tmp: $HOME/.ansible/tmp\n")
         self.settings.home.mkdir()
         subprocess.run(["chown", "-R", "nobody:", self.folder], check=True)
         (self.settings.home / "assets").symlink_to(self.stand.settings.home / "assets")

@@ -6,7 +6,7 @@ import shutil
 import sys
 from collections.abc import Sequence
 
-from fleet.errors import SetupFailed
+from fleet.errors import MusterError, SetupFailed
 
 UP = "{up}"
 
@@ -26,6 +26,9 @@ def next_command(arguments: Sequence[str], error: BaseException | None = None) -
     """The command to suggest after `muster <arguments>` failed; empty unless that was `up`."""
     command = arguments[2:] if arguments[:1] == ["--site"] else arguments
     if command[:1] != ["up"]:
+        return ""
+    # Starting again cannot help. By its slug, because importing NotActive slows every command.
+    if isinstance(error, MusterError) and error.slug == "not-active":
         return ""
     again = shlex.join(["./muster", *arguments])
     return error.command.replace(UP, again) if isinstance(error, UpFailed) else again

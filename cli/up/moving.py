@@ -82,7 +82,11 @@ def show_end(settings: Settings, record: Move, tell: Callable[[str], None]) -> l
     ssh = f"ssh -i {settings.ssh_key_file} {login(settings, machine).user}@{machine.address}"
     for line in (
         f"Muster has moved to {machine.name}.",
-        *(line.replace("muster sign-in", record.command) for line in links),
+        *(
+            line.replace("muster sign-in", record.command)
+            for line in links
+            if "QR codes" not in line
+        ),
         f"Its command line: {ssh} sudo muster status",
         *(f"! {text}" for text in backup_advice(settings, machine)),
     ):

@@ -1,6 +1,6 @@
-"""Muster moves from a laptop onto its cluster's only server: whole, and killed three times.
+"""Muster moves from a laptop onto a member of its cluster: whole, and killed three times.
 
-The tests share one stand, in this order.
+The tests share one stand, in this order. The member is first the only server, then one of three.
 """
 
 import re
@@ -120,12 +120,14 @@ def wait_until_it_has_finished_alone(laptop: Laptop) -> None:
 
 def test_a_move_that_is_killed_three_times_ends_with_one_muster(laptop: Laptop) -> None:
     undo_the_move(laptop)
+    laptop.grow()
     cut_the_laptop_during_the_installation(laptop)
     kill_the_restore_on_the_machine(laptop)
     laptop.make_key("after-two-attempts")
     cut_both_at_the_commit(laptop)
     wait_until_it_has_finished_alone(laptop)
     laptop.check_moved()
+    laptop.check_others()
     assert "sign-in=" in laptop.muster(*MOVE, "--json")["sign_in"]
 
 

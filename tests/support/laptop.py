@@ -1,4 +1,4 @@
-"""`up --lan` of a user without root, a router, and a cluster of one machine, in namespaces."""
+"""`up --lan` of a user without root, a router, and a cluster, in namespaces."""
 
 import json
 import os
@@ -25,6 +25,7 @@ from tests.support.lan import LanStand, lan_stand
 from tests.support.muster_up import wait_until
 
 SECONDS = 1800
+_OTHERS = ("attic", "cellar")
 # The checkout and the cache may be in root's folder, so the user may read any file.
 _AS_USER = (
     *("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"),
@@ -112,14 +113,31 @@ class Laptop:
         pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
         (self.node.root / "etc/pip.conf").write_text(pip)
         self.start_up()
-        self.node.inside("sh", "-c", self.muster("machine", "add", NAME, "--json")["command"])
+        self._enrol(NAME)
         self.muster("stick", str(self.stick))
-        self.wait(NAME, lambda: f"{NAME} is now in state ready" in self.said(), self.up)
+        self._wait_until_ready(NAME)
         self.muster("cluster", "create", "--yes")
         self.muster("job", "deploy", str(self.folder / "site/sleeper.nomad"), "--yes")
         later = ("--when", "0 3 29 2 *", "--yes", "--json")
         self.schedules = [self.muster("exec", "--on", NAME, *later, "--", "true")["id"]]
         self.make_key("tablet")
+
+    def grow(self) -> None:
+        """Add two more servers. The first keeps the backups."""
+        for name in _OTHERS:
+            machine.boot(self.stand.settings, name)
+            self._enrol(name)
+        self._wait_until_ready(*_OTHERS)
+        self.muster("cluster", "create", "--servers=3", "--yes")
+        self.muster("backup", "setup", "--on", _OTHERS[0], "--yes")
+
+    def check_others(self) -> None:
+        """They have the control node's address, and its backups go to the same one."""
+        for name in _OTHERS:
+            assert self.node.address in self._run_on(name, "cat /etc/muster/first-boot.json")
+        self.node.inside("muster", "backup", "create", "--yes", timeout=SECONDS)
+        assert NAME in self.node.inside("muster", "backup", "list")
+        assert "has stepped down" in self.attempt("backup", "create", "--yes").stderr
 
     def make_key(self, name: str) -> None:
         self.key = self.muster("key", "create", name, "--role=operator", "--yes", "--json")["key"]
@@ -132,6 +150,7 @@ class Laptop:
         node = self.node
         refused = self.attempt("up")
         assert (1, True) == (refused.returncode, f"https://{node.address}/agent/" in refused.stderr)
+        assert "→" not in refused.stderr
         assert (self.settings.home / "ca/ca.crt").read_text() == node.trust()
         assert 200 == node.agent("GET", f"/api/machines/{NAME}", self.key).status
         assert "flock" == node.systemds_agent()  # the agent is a job
@@ -159,6 +178,17 @@ class Laptop:
         (new,) = (each["name"] for each in self.node.machines() if each["state"] == "discovered")
         assert f"This PC is {new}." in stand.serial("pc")
 
+    def _enrol(self, name: str) -> None:
+        self._run_on(name, self.muster("machine", "add", name, "--json")["command"])
+
+    def _wait_until_ready(self, *names: str) -> None:
+        lines = [f"{name} is now in state ready" for name in names]
+        self.wait("the machines", lambda: all(line in self.said() for line in lines), self.up)
+
+    def _run_on(self, name: str, script: str) -> str:
+        command = machine.console_command(self.stand.settings, name, ["sh", "-c", script])
+        return subprocess.check_output(command, text=True, timeout=SECONDS)
+
     def _make_site(self) -> None:
         variables: dict[str, str] = {}
         for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
@@ -177,7 +207,7 @@ class Laptop:
         (self.settings.home / "assets").symlink_to(self.stand.settings.home / "assets")
 
     def _command(self, *arguments: str) -> list[str]:
-        variables = (f"HOME={self.folder}", f"PATH={os.defpath}:/usr/sbin", "LC_ALL=C.UTF-8")
+        variables = (f"HOME={self.folder}", f"PATH={os.environ['PATH']}", "LC_ALL=C.UTF-8")
         variables += (f"MUSTER_HOME={self.settings.home}", f"MUSTER_SITE={self.folder}/site")
         enter = ("ip", "netns", "exec", self.stand.netns, *_AS_USER, "env", "-i", *variables)
         return [*enter, sys.executable, "-P", "-m", "cli", *arguments]

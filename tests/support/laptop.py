@@ -67,6 +67,7 @@ class Laptop:
         self.settings = Settings(home=folder / "home", agent_port=8000)
         self.stick, self.key = folder / "muster.iso", ""
         self.schedules: list[str] = []
+        self.members: list[str] = []
         self.boot_machine()
 
     def boot_machine(self) -> None:
@@ -143,7 +144,9 @@ class Laptop:
         self.key = self.muster("key", "create", name, "--role=operator", "--yes", "--json")["key"]
 
     def jobs_process(self) -> str:
-        return self.node.attempt("pgrep", "--full", "--exact", "/bin/sleep 77d").stdout
+        """On any member: after a power cut, Nomad may place the job elsewhere."""
+        find = "pgrep --full --exact '/bin/sleep 77d' || :"
+        return "".join(self._run_on(name, find) for name in self.members)
 
     def check_moved(self) -> None:
         """The control node has everything, and the laptop points to it."""
@@ -180,6 +183,7 @@ class Laptop:
 
     def _enrol(self, name: str) -> None:
         self._run_on(name, self.muster("machine", "add", name, "--json")["command"])
+        self.members.append(name)
 
     def _wait_until_ready(self, *names: str) -> None:
         lines = [f"{name} is now in state ready" for name in names]

@@ -22,7 +22,7 @@ _URLS = {
     "api": ("etc/muster/first-boot.json", r'"api_url": "'),
     "archive": ("etc/apt/sources.list.d/muster.sources", r"^URIs: "),
 }
-_STOP_SECONDS = 10
+_STOP_SECONDS = 3
 _LEADER_SECONDS = 20
 
 
@@ -63,8 +63,6 @@ def start() -> None:
             deadline = time.monotonic() + _LEADER_SECONDS * (program == "nomad")
             while time.monotonic() < deadline and not _status("consul", "leader"):
                 time.sleep(0.5)
-            with suppress(subprocess.CalledProcessError):  # it may be past its start limit
-                _systemctl("reset-failed", program)
             _systemctl("start", "--no-block", program)
             _marker(program).unlink()
 
@@ -130,6 +128,9 @@ def _stop(program: str) -> None:
         with suppress(subprocess.CalledProcessError):  # it has just ended
             _systemctl("kill", "--kill-whom=main", "--signal=KILL", program)
         _systemctl("stop", program)
+    # Consul exits with 1, which the health check would report. This also resets the start limit.
+    with suppress(subprocess.CalledProcessError):
+        _systemctl("reset-failed", program)
 
 
 def _systemctl(*arguments: str, seconds: float = 120) -> None:

@@ -55,7 +55,7 @@ def test_every_copy_is_rewritten_and_an_interruption_stays_visible(tmp_path, cal
     wanted = files("10.9.0.1", "wlan0")
     assert wanted == {name: (tmp_path / name).read_text() for name in wanted}
     assert {0o640} == {(tmp_path / name).stat().st_mode & 0o777 for name in wanted}
-    assert [("stop", "nomad"), ("stop", "consul")] == calls
+    assert [(do, unit) for unit in ("nomad", "consul") for do in ("stop", "reset-failed")] == calls
     assert [True, True] == unfinished()
     on_machine.start()
     assert ["consul", "nomad"] == [words[-1] for words in calls if words[0] == "start"]

@@ -34,7 +34,7 @@ SHORT_ID = 8
 # Each run of these flows does the whole job, whichever machines that involves.
 _FLEET_WIDE = frozenset(
     {"bootstrap-agent", "build-llama-cpp", "build-netboot-assets", "place-experts", "setup-backup"}
-    | {"move-control-node"}
+    | {"follow-addresses", "move-control-node"}
 )
 _FINDING = 0
 _AS_IT_IS = "surrogateescape"

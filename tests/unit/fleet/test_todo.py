@@ -87,7 +87,7 @@ def test_a_cluster_flow_heals_after_the_cluster_grew_or_shrank() -> None:
 
 
 def test_a_flow_for_the_whole_fleet_heals_its_earlier_runs() -> None:
-    for flow in ("build-netboot-assets", "place-experts", "setup-backup"):
+    for flow in ("build-netboot-assets", "follow-addresses", "place-experts", "setup-backup"):
         text = todo.with_entries("", replace(ENTRY, flow=flow, machine="-"))
         assert text != heal(text, "another", flow, "-")
         assert text == heal(text, "another", "build-llama-cpp", "-")

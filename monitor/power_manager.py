@@ -96,7 +96,9 @@ class PowerManager(WorkerThread):
             found = [f for w in watches.listing(session) for f in w.findings if is_locked_out(f)]
         names = {each.machine for each in found}
         is_busy = any(self._is_locked(each) for each in fleet if each.name in names)
-        if found and not is_busy and not self._is_following():
+        # A member that still has its old address only looks locked out.
+        is_moving = self._is_following() or stale_addresses.awaits_server(self._settings, fleet)
+        if found and not is_busy and not is_moving:
             key = f"rejoin-{max(str(each.since) for each in found)}"
             self._prefect.create_run(
                 "check-cluster/check-cluster", {}, idempotency_key=key, name="rejoin the cluster"

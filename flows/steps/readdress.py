@@ -127,6 +127,7 @@ class Readdressing:
     def finish(self) -> str:
         """Return what was done. Raises ServersMissing."""
         stale_addresses.unmark(self._settings, self._named(self._seen))
+        stale_addresses.record_awaited(self._settings, self._fleet, self._plan().missing)
         if missing := self._plan().missing:
             names = ", ".join(missing)
             raise localized(

@@ -5,8 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from fleet.cluster import stale_addresses
 from fleet.conditions.rules.cluster import RULES
-from fleet.registry import watches
+from fleet.registry import machines, watches
 from monitor.power_manager import PowerManager
 from tests.support.health import add_ready
 from tests.unit.fleet.test_cluster_rules import NO_LEADER, STOPPED, seen
@@ -52,3 +53,19 @@ def test_a_locked_out_member_starts_one_repair(settings, make_registry, views, r
             watches.record(session, "cluster", RULES, replace(view, now=now), now=now, valid_for=70)
         PowerManager(settings, registry, prefect).poll()
     assert ["check-cluster/check-cluster"] * repairs == list(prefect.created.values())
+
+
+def test_no_repair_starts_while_new_addresses_wait_for_a_server(settings, make_registry):
+    registry, prefect = make_registry(settings.registry_url), FakePrefect()
+    add_ready(registry, "d")
+    with registry.write() as session:
+        fleet = machines.listing(session)
+        for number in range(4):
+            now = datetime.now(UTC) + timedelta(seconds=30 * number)
+            view = replace(seen(d=CUT_OFF), now=now)
+            watches.record(session, "cluster", RULES, view, now=now, valid_for=70)
+    stale_addresses.mark(settings, fleet)
+    for awaited in (["d"], []):
+        stale_addresses.record_awaited(settings, fleet, awaited)
+        PowerManager(settings, registry, prefect).poll()
+        assert (not awaited) == ("check-cluster/check-cluster" in prefect.created.values())

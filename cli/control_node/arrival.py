@@ -28,6 +28,7 @@ from fleet.errors import MusterError
 from fleet.host import control_node, privileges
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import load_settings
+from lab.processes import wait_until
 from tasks.backup import restore, work
 from tasks.backup.fetch import InFolder
 from tasks.move.contents import REQUEST, Request
@@ -72,13 +73,18 @@ def install() -> None:
     variables = {
         MOVED: f"{{{{ lookup('ansible.builtin.file', '{_SETTINGS}') | from_json }}}}",
         "provisioning_api_agent": request.settings.get("agent", True),
-        "pxe_server_https_listen": sorted({"443", str(request.https_port)}),
-        "pxe_server_http_listen": sorted({"80", str(request.http_port)}),
+        "pxe_server_moved_https_listen": [str(request.https_port)],
+        "pxe_server_moved_http_listen": [str(request.http_port)],
     }
     wish = Wish(card=names.get(request.address), mode="beside-router")
     local_play.write_variables(site, installer.own_name(), variables)
     plan = installer.make_plan(settings, site, wish, reporter, boot_files=False)
     installer.install(settings, site, plan, reporter, standby=True)
+    wait_until(
+        lambda: request.https_port in computer.listeners(),
+        what=f"nginx to listen on port {request.https_port}, which the stick needs",
+        timeout=settings.start_timeout,
+    )
 
 
 def load(old_host: str) -> None:

@@ -38,6 +38,8 @@ _LISTS = frozenset(
         "pxe_server_full_ipxe_macs",
         "pxe_server_http_listen",
         "pxe_server_https_listen",
+        "pxe_server_moved_http_listen",
+        "pxe_server_moved_https_listen",
         "pxe_server_ntp_servers",
         "pxe_server_reservations",
         "pxe_server_trusted_interfaces",

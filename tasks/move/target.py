@@ -1,6 +1,7 @@
 """The machine that Muster moves to. Everything travels over the pinned SSH."""
 
 import io
+import re
 import shlex
 import subprocess
 import tarfile
@@ -22,6 +23,7 @@ from fleet.settings import Settings
 
 SCRIPT = Path(__file__).with_name("target.sh")
 _LONGEST_LINE, _MOST_LINES, _QUOTED_LINES = 2000, 100_000, 20
+_PROGRESS = re.compile(r"[•✓]|[^✗:]*, \d+ s(:|$)")
 _SPARE_BYTES = 10**9
 # In `run_timeout`s. Gigabytes of models may have to cross a Wi-Fi.
 _TIMEOUTS = 4
@@ -121,7 +123,7 @@ class Target:
 
     def _check(self, step: str, code: int, lines: list[str]) -> None:
         what = f"The step “{step}” of the move to {self.machine.name}"
-        said = "\n".join(line for line in lines if not line.startswith(("•", "✓")))
+        said = "\n".join(line for line in lines if not _PROGRESS.match(line))
         if code == SSH_FAILED:
             raise connection_error(self.machine, said)
         if code < 0:

@@ -66,6 +66,9 @@ pxe_server_nginx_access_log: /var/log/muster/nginx-access.log
 # Addresses and ports in the form of nginx's `listen`; no HTTPS if https_listen is empty.
 pxe_server_http_listen: ["80"]
 pxe_server_https_listen: []
+# Set by `muster control-node move`: the old computer's ports, at which its sticks ask.
+pxe_server_moved_http_listen: []
+pxe_server_moved_https_listen: []
 pxe_server_tls_certificate: /etc/muster/tls/server.crt
 pxe_server_tls_key: /etc/muster/tls/server.key
 # The folder of Muster's CA, with the page's certificates for .local names, the host name and

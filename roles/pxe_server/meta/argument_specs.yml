@@ -95,6 +95,16 @@ argument_specs:
         type: list
         elements: str
         default: []
+      pxe_server_moved_http_listen:
+        description: The HTTP ports of the computer that Muster has moved from.
+        type: list
+        elements: str
+        default: []
+      pxe_server_moved_https_listen:
+        description: The HTTPS ports of the computer that Muster has moved from.
+        type: list
+        elements: str
+        default: []
       pxe_server_embeddings_dir:
         description: Folder of the agent's embedding models; empty to serve none.
         type: str

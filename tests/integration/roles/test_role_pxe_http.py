@@ -246,12 +246,14 @@ def test_nginx_takes_the_configuration(secure: bool, tmp_path: Path) -> None:
             "pxe_server_agent": "127.0.0.1:8000",
             "pxe_server_archives": {"debian": "https://mirror.invalid/debian"},
             "pxe_server_resolvers": ["127.0.0.1"],
+            "pxe_server_moved_https_listen": ["443", "8143"],
         }
     config = tmp_path / "nginx.conf"
     config.write_text(render("nginx.conf.j2", variables(Wire("s", "c", tmp_path), **listen)))
     command = ["nginx", "-t", "-c", str(config)]
     done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=30)
     assert done.returncode == 0, done.stderr
+    assert secure == ("listen 8143 ssl default_server;" in config.read_text())
 
 
 @pytest.mark.parametrize(

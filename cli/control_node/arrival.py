@@ -24,7 +24,7 @@ from cli.output.progress import Reporter
 from cli.output.steps import shown_steps
 from clients.restic import Snapshot
 from fleet.backup import recovery as recovery_record
-from fleet.errors import MusterError
+from fleet.errors import BackupFailed, MusterError
 from fleet.host import control_node, privileges
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import load_settings
@@ -33,6 +33,7 @@ from tasks.backup import restore, work
 from tasks.backup.fetch import InFolder
 from tasks.move.contents import REQUEST, Request
 
+_REPEAT = "If the move does not go on by itself, fix the cause and repeat its command."
 _WORK = Path("/var/lib/muster-move")
 _LOG = Path("/var/log/muster-move.log")
 # Not in the inventory, which every user can read.
@@ -122,5 +123,6 @@ if __name__ == "__main__":
     try:
         {"install": install, "load": load, "finish": finish}[sys.argv[1]](*sys.argv[2:])
     except MusterError as error:
-        print_failure(error.detail, error.remedy)
+        # The owner reads this on the old computer, where a restore would undo the move.
+        print_failure(error.detail, _REPEAT if isinstance(error, BackupFailed) else error.remedy)
         sys.exit(1)

@@ -128,9 +128,39 @@ async def restore(
         await _restore_snapshot(settings, machines, "consul", parts)
         # The current members may differ from those in the backup.
         await _retry(lambda: ensure_agent_tokens(settings, machines))
+        await _rebuild_catalog(settings, machines, online)
         if _NOMAD in parts:
             await _restore_nomad(settings, machines, online, parts)
             await _wait_until_registered(settings, machines, {each.name for each in online})
+
+
+async def _rebuild_catalog(
+    settings: Settings, machines: Sequence[Machine], online: Sequence[Machine]
+) -> None:
+    """Replace the members' entries in Consul's restored catalog with what runs now.
+
+    The agents cannot: a reinstalled member's name is reserved for its old node id, and an
+    agent's token may not deregister a service that has ended since the backup.
+    """
+
+    async def deregister() -> None:
+        async with led(settings, machines) as neighbours:
+            for member in servers.members(machines):
+                await neighbours.consul.deregister_node(member.name)
+
+    async def check_registered() -> None:
+        async with led(settings, machines) as neighbours:
+            found = {node.name for node in await neighbours.consul.nodes() if "nomad" in node.meta}
+        if missing := sorted({each.name for each in online} - found):
+            raise ServiceUnreachable(f"{', '.join(missing)} did not register with Consul.")
+
+    await _retry(deregister)
+    for machine in online:  # a running agent would notice only after minutes
+        await ssh.run(settings, machine, "systemctl restart consul")
+    try:
+        await _retry(check_registered)
+    except ServiceUnreachable as error:
+        logger.warning("%s Repair that: muster cluster repair", error)
 
 
 async def _restore_nomad(
@@ -146,15 +176,21 @@ async def _restore_nomad(
             await ssh.run(settings, server, _PUT_KEYS, parts[_KEYS])
             await ssh.run(settings, server, "systemctl restart nomad")
     await _retry(lambda: _check_token(settings, machines, "nomad"))
-    alive: dict[str, str] = {}
+    running: set[str] = set()
 
-    async def find_alive() -> None:
+    async def find_running() -> None:
         async with led(settings, machines) as neighbours:
-            alive.update(await asyncio.to_thread(neighbours.nomad.running_allocations))
+            running.update(await asyncio.to_thread(neighbours.nomad.running_allocations))
 
-    await _retry(find_alive)
+    await _retry(find_running)
+    # After an interrupted restore the servers report the backup's allocations, so what they
+    # reported before it is kept.
+    record = credentials.folder_of(settings) / "allocations.pending"
+    alive = running.intersection(record.read_text().split()) if record.exists() else running
+    atomic_write(record, "\n".join(sorted(alive)), 0o600)
     await _restore_snapshot(settings, machines, "nomad", parts)
     await _retry(lambda: _replace_ended(settings, machines, alive))
+    record.unlink()
     # A client that is not in the snapshot registers again only when it starts.
     for machine in online:
         await ssh.run(settings, machine, "systemctl restart nomad")

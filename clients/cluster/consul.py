@@ -175,6 +175,15 @@ class Consul:
         async with self._connected(_TIMEOUT_SECONDS) as consul:
             await consul.agent.service.deregister(service)
 
+    async def deregister_node(self, name: str) -> None:
+        """Remove a node and its services from the catalog, until its agent registers them again."""
+        from consul.callback import CB  # noqa: PLC0415
+
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            # py-consul's own method adds a field that Consul rejects.
+            token, body = consul.prepare_headers(), json.dumps({"Node": name})
+            await consul.http.put(CB.boolean(), "/v1/catalog/deregister", headers=token, data=body)
+
     async def snapshot(self) -> bytes:
         """A snapshot of the servers' Raft state."""
         async with self._connected(_SNAPSHOT_SECONDS) as consul:

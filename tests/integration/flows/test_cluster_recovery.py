@@ -61,6 +61,7 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
         backup = tmp_path / "backup"
         asyncio.run(backups.save(two.settings, list(two.machines.values()), backup))
         assert 0o600 == backup.stat().st_mode & 0o777
+        before = two.ask_nomad(Nomad.running_allocations)
 
         laboratory.destroy(two.settings, "a")
         shutil.rmtree(credentials.folder_of(two.settings))
@@ -80,6 +81,20 @@ def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None
         wait_for("the cluster to be whole again", two.is_whole)
         wait_for("the job to serve again", lambda: two.serving("web") >= 2, 180)
         assert "a word" == two.kept()
+        wait_for(
+            "replacements",
+            lambda: before.keys().isdisjoint(two.ask_nomad(Nomad.running_allocations)),
+        )
+        wait_for("the catalog to list just what runs", lambda: _is_catalog_current(two))
+
+
+def _is_catalog_current(cluster: Cluster) -> bool:
+    token = credentials.token_of(cluster.settings, "consul")
+    for name in cluster.machines:
+        listed = cluster.ask(name, f"catalog/node/{name}", token)
+        if listed["Node"]["ID"] != cluster.ask(name, "agent/self", token)["Config"]["NodeID"]:
+            return False
+    return len(cluster.ask("a", "catalog/service/web", token)) == 2
 
 
 def _interrupt_restore(cluster: Cluster, backup: Path, *, after_upload: bool) -> None:

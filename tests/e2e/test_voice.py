@@ -30,11 +30,11 @@ def test_a_machine_is_provisioned_by_voice(stand: Stand, tmp_path: Path) -> None
         voice.wait_for("listening")
         voice.say("Provision lab one.")
         voice.expect_text("#caption-bot", "what you want")
-        assert "is that what you want" in voice.hear()
+        voice.expect_speech("is that what you want")
         voice.say("Yes.")
         voice.expect_text("#messages", "lab-1 is ready")
         voice.wait_for("speaking")
-        assert "is ready" in voice.hear()
+        voice.expect_speech("is ready")
 
 
 def test_talk_answers_a_file(stand: Stand, tmp_path: Path) -> None:

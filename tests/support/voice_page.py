@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support import speech
 from tests.support.browser import CHROMIUM, browser_page
+from tests.support.waiting import wait_for
 
 WAIT_MS = 300_000
 # Chromium plays the file once each time the device is opened. To speak several times in one call,
@@ -63,6 +64,13 @@ class VoicePage:
         self.wait_for("listening")
         samples = np.fromstring(self.page.evaluate("played.splice(0).join()"), np.int16, sep=",")
         return speech.transcribe(samples.tobytes(), 24_000).lower()
+
+    def expect_speech(self, words: str) -> None:
+        """Listen until these words were played: a slow host is silent between two sentences."""
+        heard = self.hear()
+        while words not in heard:
+            wait_for(f"{words!r} after {heard!r}", lambda: self.page.evaluate("played.length"))
+            heard += f" {self.hear()}"
 
 
 @contextmanager

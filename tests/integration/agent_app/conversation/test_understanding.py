@@ -41,6 +41,7 @@ BUTTONS = {
     "cancel_schedule": "call off the scheduled reboot",
     "use_language_model": "switch to qwen3-0.6b",
     "flow_build_cluster": "tie these machines into a cluster",
+    "flow_recover_cluster": "recover the cluster",
     "flow_backup_cluster": "do a backup",
     "flow_drain_machine": "evacuate lab-2",
     "flow_deploy_expert": "launch the wiki",
@@ -72,9 +73,9 @@ BUTTONS = {
     "test_notifications": "send me a test alert",
     "forget": "forget that the fan is loud",
 }
-# Each needs a form: a disk for each PC, or a backup from a list.
+# Each needs a form: a disk for each PC, a backup from a list, or an exact address.
 ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster", "backup_volume_as_is"}
-ONLY_ON_THE_PAGE |= {"move_control_node"}
+ONLY_ON_THE_PAGE |= {"move_control_node", "set_address"}
 ONLY_ON_THE_PAGE |= {"update_muster"}  # it follows a check on the page
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {

@@ -37,7 +37,6 @@ EXPOSURE = {
 }
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 _HEALTH = "http://127.0.0.1:8000/healthz"
-_AVAHI = ("avahi-daemon.socket", "avahi-daemon.service")
 _CACHED_MODELS = "/var/cache/muster/models"
 _MODEL_JOB = f"expert-{MODEL}"
 _SECONDS = 600
@@ -401,16 +400,15 @@ def test_a_control_node_checks_health(node: Node) -> None:
     wait_for("readings", lambda: health()["readings"]["load"] is not None, _SECONDS)
     assert "online" == health()["status"]
     address = _itself(node)["address"]
-    # While it announces itself, Muster corrects a wrong address at once.
-    node.inside("systemctl", "mask", "--now", *_AVAHI)
+    # While the machine can prove its host key, Muster corrects a wrong address at once.
+    node.inside("systemctl", "stop", "ssh.socket", "ssh.service")
     node.inside("muster", "machine", "address", NAME, "10.214.3.250")  # unused in the laboratory
     try:
         wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"), _SECONDS)
         assert 3 == node.attempt("muster", "status").returncode
     finally:
+        node.inside("systemctl", "start", "ssh.service")
         node.inside("muster", "machine", "address", NAME, address)
-        node.inside("systemctl", "unmask", *_AVAHI)
-        node.inside("systemctl", "start", *_AVAHI)
     wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"), _SECONDS)
 
 

@@ -1,5 +1,6 @@
 """Read pytest's JUnit report: which tests were skipped and why, which failed, which passed."""
 
+import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
@@ -59,5 +60,6 @@ def _cases(report: Path) -> Iterable[ET.Element]:
 
 
 def _name(case: ET.Element) -> str:
-    folder = case.get("classname", "").replace(".", "/").removeprefix("tests/")
-    return f"{folder}::{case.get('name', '')}" if folder else case.get("name", "")
+    module, *classes = re.split(r"\.(?=Test)", case.get("classname", ""))
+    file = module.replace(".", "/").removeprefix("tests/")
+    return "::".join(filter(None, (file, *classes, case.get("name", ""))))

@@ -12,6 +12,7 @@ from typing import Any, BinaryIO
 
 from fleet.cluster.job_secrets import Secrets
 from fleet.cluster.plan_digest import digest_of
+from fleet.compose.application import Application
 from fleet.configuration import hcl, job_templates, job_variables
 from fleet.configuration.job_includes import Includes, first_file_function
 from fleet.configuration.job_variables import Variable
@@ -39,6 +40,7 @@ class JobFile(Frozen):
 
     Its file functions look in `folders`, and with `root` only below that folder. `marked` names
     variables that are secrets, whatever they are called. `hidden` has the secrets of a template.
+    With `application`, the text is a Compose file.
     """
 
     text: str
@@ -50,11 +52,13 @@ class JobFile(Frozen):
     marked: tuple[str, ...] = ()
     hidden: tuple[str, ...] = ()
     has_included: bool = False
+    application: Application | None = None
 
     @property
     def content(self) -> str:
         """What an approval covers; that includes other files once they are resolved."""
-        return self.text + self.variables
+        parsed = self.application.model_dump_json() if self.application else ""
+        return self.text + self.variables + parsed
 
     @property
     def digest(self) -> str:

@@ -1,0 +1,1 @@
+"""Applications: jobs that run a Compose file."""

@@ -1,0 +1,74 @@
+"""A Compose file as Compose has parsed it, and what it asks of its machine. Pure."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from pydantic import ConfigDict
+
+from fleet.models import Frozen
+
+# Reserved for a container whose file names no memory. An estimate.
+DEFAULT_MEMORY_MB = 256
+
+
+class Port(Frozen):
+    """A port of the machine. If `published` is 0, Docker picks one."""
+
+    service: str
+    published: int
+    target: int
+    protocol: str = "tcp"
+    host_ip: str = ""
+
+
+class Application(Frozen):
+    """`config` is the output of `docker compose config`: it holds secrets, and `$` is `$$`.
+
+    Its paths are absolute on the machine, or begin with `.` and lie in the application's folder.
+    `files` were given with the Compose file, by their paths in that folder. `machine` and `memory`
+    (MiB) are the owner's choices, if any.
+    """
+
+    model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
+
+    name: str
+    config: Mapping[str, Any]
+    files: Mapping[str, bytes] = {}
+    machine: str = ""
+    memory: int = 0
+
+    @property
+    def services(self) -> Mapping[str, Mapping[str, Any]]:
+        return self.config["services"]
+
+    @property
+    def images(self) -> dict[str, str]:
+        return {name: service["image"] for name, service in self.services.items()}
+
+    @property
+    def ports(self) -> list[Port]:
+        return [
+            # Of a range for one port, Docker takes the first that is free.
+            Port(**port | {"published": (port.get("published") or "0").split("-")[0]}, service=name)
+            for name, service in self.services.items()
+            for port in service.get("ports", ())
+        ]
+
+    @property
+    def memory_mb(self) -> int:
+        """The memory to reserve for all containers."""
+        return self.memory or sum(map(_memory_mb, self.services.values()))
+
+    @property
+    def is_root(self) -> bool:
+        """Whether a container could take over its machine."""
+        return any(service.get("privileged") for service in self.services.values())
+
+
+def _memory_mb(service: Mapping[str, Any]) -> int:
+    deploy = service.get("deploy", {})
+    limit, reserved = (deploy.get("resources", {}).get(k, {}) for k in ("limits", "reservations"))
+    named = (reserved.get("memory"), service.get("mem_reservation"))
+    named += (limit.get("memory"), service.get("mem_limit"))
+    each = next((int(size) >> 20 for size in named if int(size or 0) > 0), DEFAULT_MEMORY_MB)
+    return each * service.get("scale", deploy.get("replicas", 1))

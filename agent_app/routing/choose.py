@@ -6,12 +6,17 @@ mention names another.
 """
 
 from collections.abc import Mapping, Sequence
+from typing import Literal
 
 from agent_app.llm.experts import GENERAL, Expert, answers_to, split_mark
 from agent_app.routing.rules import Rule, by_rule, by_similarity
 from fleet.models import Frozen
 
 NOBODY_SEES = "no expert here understands pictures"
+# The longest usual wait for a first token at which a model is asked before the rules.
+_QUICK_SECONDS = 5.0
+
+Speed = Literal["quick", "slow"]
 
 
 class Candidate(Frozen):
@@ -73,6 +78,21 @@ def choose(
             domain, reason = None, ""
     why = reason if domain else _plain_reason(order, sticky)
     return Choice(experts=_names(order), why=f"{why}{_aside(order)}", text=text, domain=domain)
+
+
+def agent_speed(candidates: Sequence[Candidate]) -> Speed | None:
+    """The speed of the quickest healthy model that calls tools freely; None if there is none.
+
+    Until it has answered, a model that Muster serves counts as slow, and any other as quick.
+    """
+    quick = [
+        one.expert.source not in {"local", "consul"}
+        if one.ttft is None
+        else one.ttft <= _QUICK_SECONDS
+        for one in candidates
+        if one.usable and one.expert.calls_tools
+    ]
+    return "quick" if any(quick) else "slow" if quick else None
 
 
 def uninformed(experts: Sequence[Expert], choice: Choice, *, pictures: bool) -> frozenset[str]:

@@ -15,7 +15,7 @@ from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
 from agent_app.routing.answer import Answer, AnswerRequest
-from agent_app.routing.choose import Choice, choose, uninformed
+from agent_app.routing.choose import Choice, Speed, agent_speed, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
@@ -103,6 +103,10 @@ class Router:
     def experts(self) -> list[ExpertStatus]:
         """Return the status of every expert."""
         return self.roster.statuses()
+
+    def agent_speed(self) -> Speed | None:
+        """Whether a model calls tools freely, and how quickly; see `choose.agent_speed`."""
+        return agent_speed(self.roster.candidates())
 
     def in_use(self, conversation: str) -> Expert | None:
         """Return the conversation's current expert, or else the one most likely to be chosen."""

@@ -20,6 +20,7 @@ from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
@@ -137,6 +138,12 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         await asyncio.to_thread(asked_with)  # or the first question would wait for it
         known: list[Machine] = []
         names = MachineNames(lambda: _names(api, known))
+        thread_store = ThreadStore(store, redact)
+        await thread_store.load()
+
+        async def reload() -> None:
+            await asyncio.gather(memory.reload(), thread_store.load())
+
         commands = Commands(
             matcher,
             gate,
@@ -146,6 +153,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             model_answers=lambda: any(status.usable for status in router.experts()),
             groups=lambda: group_names(known),
             is_news=lambda text: memory_tools.is_news(memory, text),
+            threads=thread_store.threads,
         )
         meaning = MeaningModel(
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
@@ -186,6 +194,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             pipelines.open_text,
             prefetch=lookahead.begin,
             after_turn=history.summarise,
+            save_thread=thread_store.save,
         )
         watcher = RunWatcher(store, hub, prefect, conversations.tell, settings, redact=redact)
         speech = SpeechEngines(settings, matcher)
@@ -205,7 +214,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 store,
                 settings.agent_dir / "snapshots",
                 open_approvals=approval_queue.open,
-                loaded=memory.reload,
+                loaded=reload,
                 redact=redact,
             ),
             router=router,

@@ -102,6 +102,7 @@ class Commands:
         model_answers: Callable[[], bool] = lambda: False,
         is_news: Callable[[str], Awaitable[bool]] = _no_news,
         groups: Callable[[], Sequence[str]] = tuple,
+        threads: defaultdict[str, Thread] | None = None,
     ) -> None:
         self._matcher = matcher
         self._gate = gate
@@ -112,7 +113,7 @@ class Commands:
         self._told = told
         self._model_answers = model_answers
         self._is_news = is_news
-        self._threads: defaultdict[str, Thread] = defaultdict(Thread)
+        self._threads = defaultdict[str, Thread](Thread) if threads is None else threads
 
     def thread(self, conversation: str) -> Thread:
         """Return a conversation's topic state, such as its last machine and command."""
@@ -285,6 +286,7 @@ class Commands:
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
         if tool == "recall" and not turn.by_operator and self._model_answers():
             return None
+        thread = self._threads[turn.conversation]
         try:
             result = await self._gate.call(tool, arguments, turn.caller)
         except UnknownTool as error:  # its message lists the tools' names, for models
@@ -296,7 +298,7 @@ class Commands:
             )
         finally:
             turn.tainted = self._gate.is_tainted(turn.caller)
-        self._threads[turn.conversation].end(result.data)
+        thread.end(result.data, result.whole)
         if result.data.get("memories") == [] and tool == "recall" and self._model_answers():
             return None
         turn.meta |= {"link": result.link} if result.link else {}

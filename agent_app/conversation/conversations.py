@@ -64,12 +64,14 @@ class Conversations:
         *,
         prefetch: Callable[[Turn], None] | None = None,
         after_turn: Callable[[Turn], Awaitable[None]] | None = None,
+        save_thread: Callable[[str], Awaitable[None]] | None = None,
     ) -> None:
         self._hub = hub
         self._log = conversation_log
         self._open_session = open_session
         self._prefetch = prefetch
         self._after_turn = after_turn
+        self._save_thread = save_thread
         self._background: dict[str, asyncio.Task[None]] = {}
         self._sessions: OrderedDict[str, Session] = OrderedDict()
         self._attached: dict[str, Session] = {}
@@ -233,8 +235,10 @@ class Conversations:
         meta = turn.meta | ({"error": turn.error} if turn.error else {})
         if turn.tainted:
             meta["untrusted"] = True
+        saving = [self._save_thread(turn.conversation)] if self._save_thread else []
+        storing = self._store(turn.conversation, turn.id, Role.ASSISTANT, text, meta)
         try:
-            await self._store(turn.conversation, turn.id, Role.ASSISTANT, text, meta)
+            await asyncio.gather(*saving, storing)  # in this order, they share one commit
         except Exception:
             log.exception("an answer could not be stored")
             turn.error = (

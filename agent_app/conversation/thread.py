@@ -1,6 +1,5 @@
 """A conversation's topic: its last requests, their results, and the question that is open."""
 
-from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -14,6 +13,7 @@ from fleet.selection import ALL
 
 _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
+_LONGEST_RESULT = 2_000
 
 INSTEAD = frozenset({"instead", "other"})
 """Intents that redirect the last command to a different machine, replacing its target."""
@@ -26,9 +26,10 @@ Which = Callable[[Match, Sequence[str]], Ambiguity]
 
 @dataclass
 class Exchange:
-    """A turn's steps, and the data of its last result.
+    """A turn's steps, and its last result: the text, and in `data` the ids of what it started.
 
     `found` are the machines that an answer singled out, such as those with updates.
+    `next_steps` are the changes that it suggests, such as updating them.
     """
 
     turn: str
@@ -38,6 +39,8 @@ class Exchange:
     at: datetime = field(default_factory=lambda: datetime.now(UTC))
     data: Mapping[str, Any] = field(default_factory=dict)
     found: tuple[str, ...] | None = None
+    next_steps: tuple[Match, ...] = ()
+    result: str = ""
     has_result: bool = False
     is_withdrawn: bool = False
 
@@ -51,6 +54,21 @@ class Pending:
     choices: tuple[str, ...] = ()
 
 
+@dataclass(frozen=True)
+class Choice:
+    """A call offered to the user. If chosen, `example` (masked text, intent) is learned."""
+
+    label: str
+    match: Match
+    example: tuple[str, str] | None = None
+
+
+@dataclass(frozen=True)
+class Offer:
+    choices: tuple[Choice, ...]
+    at: datetime = field(default_factory=lambda: datetime.now(UTC))
+
+
 @dataclass
 class Thread:
     """A conversation's language, last machine and command, and open question with its choices."""
@@ -60,8 +78,9 @@ class Thread:
     command: Match | None = None
     asked: Ambiguity | None = None
     choices: tuple[str, ...] = ()
-    exchanges: deque[Exchange] = field(default_factory=lambda: deque(maxlen=_EXCHANGES_KEPT))
+    exchanges: list[Exchange] = field(default_factory=list)
     pending: Pending | None = None
+    offer: Offer | None = None
 
     def begin(self, turn: Turn, call: Match, *, is_change: bool) -> None:
         """Record a call before it runs, so that a refused one can be corrected."""
@@ -71,17 +90,18 @@ class Thread:
             last.steps += steps
         else:
             self.exchanges.append(Exchange(turn.id, steps, is_change, turn.text))
+            del self.exchanges[:-_EXCHANGES_KEPT]
         before = None if call.tool in _ABOUT_ALL else self.machine
         self.machine = steps[-1].arguments.get("machine") or before
 
-    def end(self, data: Mapping[str, Any]) -> None:
+    def end(self, data: Mapping[str, Any], text: str = "") -> None:
         """Record the result of the call that was begun last."""
         last = self.exchanges[-1]
-        last.data, last.has_result, last.found = (
-            data,
-            True,
-            found_in(last.steps[-1], data, last.text),
-        )
+        step, calls = last.steps[-1], [data["fix"]] if data.get("fix") else data.get("next", ())
+        last.data = {key: data[key] for key in ("run", "approval", "change") if key in data}
+        last.result, last.has_result = text[:_LONGEST_RESULT], True
+        last.found = found_in(step, data, last.text)
+        last.next_steps = tuple(Match(intent="fix", language=step.language, **c) for c in calls)
         if last.found is not None:
             self.machine = last.found[0] if len(last.found) == 1 else None
 

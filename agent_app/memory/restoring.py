@@ -115,7 +115,7 @@ def restore(connection: sqlite3.Connection, content: Content) -> None:
     """Replace all conversations and memories. Raises BadSnapshot, which rolls back the enclosing
     transaction.
     """
-    for table in ("messages", "summaries", "embeddings", "memory_text", "memories"):
+    for table in ("messages", "summaries", "threads", "embeddings", "memory_text", "memories"):
         connection.execute(f"DELETE FROM {table}")  # noqa: S608 - ours
     try:
         _insert(connection, content)

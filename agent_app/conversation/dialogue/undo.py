@@ -20,9 +20,8 @@ async def undoing(
         return [{"tool": "cancel_schedule", "arguments": where}]
     if step := _setting(tool, arguments):
         return [step]
-    ids = {key: exchange.data[key] for key in ("run", "approval", "change") if key in exchange.data}
     try:
-        return await undoer(tool, arguments, **ids)
+        return await undoer(tool, arguments, **exchange.data)
     except ServiceUnreachable:
         # The preview then shows what each step would change.
         return inverse_steps(tool, arguments)

@@ -1,0 +1,45 @@
+"""Keeps the conversations' threads in the agent's database, so that they survive a restart."""
+
+import json
+import sqlite3
+from collections import defaultdict
+from collections.abc import Callable
+from contextlib import suppress
+
+from pydantic import TypeAdapter, ValidationError
+
+from agent_app.conversation.thread import Thread
+from agent_app.events import redacted
+from agent_app.storage.store import Store
+
+_FORMAT = TypeAdapter(Thread)
+_PRUNE = (
+    "DELETE FROM threads WHERE rowid NOT IN (SELECT rowid FROM threads ORDER BY 1 DESC LIMIT 100)"
+)
+
+
+class ThreadStore:
+    def __init__(self, store: Store, redact: Callable[[str], str]) -> None:
+        self._store, self._redact = store, redact
+        self.threads = defaultdict[str, Thread](Thread)
+
+    async def load(self) -> None:
+        """Replace the threads by the stored ones. An unreadable one starts empty."""
+        rows = await self._store.execute("SELECT conversation, state FROM threads")
+        self.threads.clear()
+        for conversation, state in rows:
+            with suppress(ValidationError):
+                self.threads[conversation] = _FORMAT.validate_json(state)
+
+    async def save(self, conversation: str) -> None:
+        """Store a thread with the next commit; an empty one if it holds a secret."""
+        state = json.dumps(_FORMAT.dump_python(self.threads[conversation]), default=str)
+        # A redacted call must not run later, in place of the one that was asked for.
+        if redacted(plain := json.loads(state), self._redact) != plain:
+            state = "{}"
+
+        def write(connection: sqlite3.Connection) -> None:
+            connection.execute("REPLACE INTO threads VALUES (?, ?)", (conversation, state))
+            connection.execute(_PRUNE)
+
+        await self._store.run(write, shares=True, lazily=True)

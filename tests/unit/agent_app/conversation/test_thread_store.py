@@ -1,0 +1,51 @@
+"""A conversation's subject, next step and open question survive a restart."""
+
+import asyncio
+from collections.abc import Mapping
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from agent_app.conversation.thread import Choice, Offer, Thread
+from agent_app.conversation.thread_store import ThreadStore
+from agent_app.conversation.turns import Turn
+from agent_app.intents.results import Match
+from agent_app.storage.store import Store
+
+LOOK = Match(intent="look", tool="troubleshoot", arguments={"target": "lab-2"}, language="de")
+
+
+def after(text: str) -> Thread:
+    thread = Thread(language="de", offer=Offer((Choice("Check lab-2", LOOK),)))
+    thread.begin(Turn("main", text, "test"), LOOK, is_change=False)
+    thread.end({"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}}, "It is off.")
+    thread.ask_for([LOOK], "service", "de")
+    return thread
+
+
+def restarted(home: Path, threads: Mapping[str, Thread], damage: str = "") -> dict[str, Thread]:
+    async def go(store: Store) -> dict[str, Thread]:
+        old, new = (ThreadStore(store, lambda text: text.replace("hunter2", "*")) for _ in range(2))
+        old.threads |= threads
+        await asyncio.gather(*map(old.save, threads), store.execute(damage))
+        await new.load()
+        return new.threads
+
+    with closing(Store(home / "agent.db")) as store:
+        return asyncio.run(go(store))
+
+
+def test_the_latest_hundred_threads_come_back_whole(tmp_path: Path) -> None:
+    threads = {str(number): after("what is up") for number in range(101)}
+    assert dict([*threads.items()][1:]) == restarted(tmp_path, threads)
+
+
+@pytest.mark.parametrize("text", ["log in with hunter2", "half of \ud83d"])
+def test_what_cannot_be_stored_leaves_no_older_subject(tmp_path: Path, text: str) -> None:
+    restarted(tmp_path, {"main": after("what is up")})
+    assert {"main": Thread()} == restarted(tmp_path, {"main": after(text)})
+
+
+def test_an_unreadable_thread_starts_empty(tmp_path: Path) -> None:
+    assert {} == restarted(tmp_path, {"main": after("hi")}, "UPDATE threads SET state = '[1'")

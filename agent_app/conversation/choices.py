@@ -5,6 +5,7 @@ import shlex
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 
 from agent_app.approvals.titles import machines_in
 from agent_app.conversation.turns import Turn
@@ -26,11 +27,19 @@ _NEAREST = 2
 
 @dataclass(frozen=True)
 class Choice:
-    """A command offered to the user. If chosen, `example` becomes intent training data."""
+    """A command offered to the user. If chosen, the masked sentence `example` is learned."""
 
     label: str
     match: Match
-    example: Binding | None = None
+    example: str = ""
+
+
+@dataclass(frozen=True)
+class Offer:
+    """The choices that the next turn can pick from."""
+
+    choices: tuple[Choice, ...]
+    at: datetime
 
 
 def label_of(binding: Binding, language: str) -> str:

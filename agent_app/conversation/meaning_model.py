@@ -89,12 +89,11 @@ class MeaningModel:
             await asyncio.to_thread(lambda: self._interpreter)
         return self._interpreter
 
-    async def learn(self, chosen: Binding) -> None:
-        """Keep a sentence as an example of the intent that the owner chose for it."""
-        text = self._interpreter.masked(chosen.tokens)
+    async def learn(self, text: str, intent: str) -> None:
+        """Keep a masked sentence as an example of the intent that the owner chose for it."""
         try:
             [vector] = await self._embedder.embed([text])
-            self._learned[text] = (chosen.intent.name, vector)
+            self._learned[text] = (intent, vector)
             self._learned = dict(list(self._learned.items())[-MOST_LEARNED:])
             file = _LearnedFile(examples={text: each[0] for text, each in self._learned.items()})
             await asyncio.to_thread(_write, self._path, file.model_dump_json(indent=2).encode())

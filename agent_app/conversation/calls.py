@@ -1,8 +1,8 @@
 """Runs what a turn was understood to ask for, or offers it as a choice."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
-from datetime import UTC, datetime, timedelta
+from dataclasses import dataclass, replace
+from datetime import timedelta
 from itertools import takewhile
 from typing import Any
 
@@ -10,8 +10,6 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
 from agent_app.conversation.choices import (
-    Choice,
-    Offer,
     picked,
 )
 from agent_app.conversation.commands import Commands, Understood
@@ -20,6 +18,7 @@ from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.thread import Choice, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.binding import Binding
@@ -43,7 +42,6 @@ class Calls:
     matcher: Matcher
     model: MeaningModel
     gate: Gate
-    _offers: dict[str, Offer] = field(default_factory=dict)
 
     async def run(
         self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
@@ -91,12 +89,13 @@ class Calls:
 
     def _keep_offer(self, turn: Turn, choices: Sequence[Choice]) -> None:
         if choices:
-            self._offers[turn.conversation] = Offer(choices=tuple(choices), at=datetime.now(UTC))
+            self.commands.thread(turn.conversation).offer = Offer(tuple(choices))
             turn.meta["choices"] = [{"label": each.label, "say": each.label} for each in choices]
 
     async def answer_to_offer(self, turn: Turn, understood: Understood) -> str | None:
         """Run the offered command that the user picks. Offers expire after one turn."""
-        offer = self._offers.pop(turn.conversation, None)
+        thread = self.commands.thread(turn.conversation)
+        offer, thread.offer = thread.offer, None
         if offer is None or not timedelta(0) <= turn.said_at - offer.at <= _OFFER_LIFETIME:
             return None
         choices, language = offer.choices, offer.choices[0].match.language
@@ -114,7 +113,7 @@ class Calls:
             [choice] = choices
         turn.language = language
         if choice.example and turn.by_operator:
-            await self.model.learn(choice.example, choice.match.intent)
+            await self.model.learn(*choice.example)
         return await self.run(turn, Understood(understood.waiting), choice.match)
 
     def last_approval(self, turn: Turn, understood: Understood) -> Approval | None:

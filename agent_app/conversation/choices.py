@@ -4,10 +4,9 @@ import asyncio
 import shlex
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import datetime
 
 from agent_app.approvals.titles import machines_in
+from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.language import Language
 from agent_app.intents.matcher import Matcher
@@ -23,23 +22,6 @@ from fleet.selection import ALL
 
 _EXAMPLE_MACHINE = "lab-1"
 _NEAREST = 2
-
-
-@dataclass(frozen=True)
-class Choice:
-    """A command offered to the user. If chosen, the masked sentence `example` is learned."""
-
-    label: str
-    match: Match
-    example: str = ""
-
-
-@dataclass(frozen=True)
-class Offer:
-    """The choices that the next turn can pick from."""
-
-    choices: tuple[Choice, ...]
-    at: datetime
 
 
 def label_of(binding: Binding, language: str) -> str:

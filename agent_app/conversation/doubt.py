@@ -7,13 +7,13 @@ from dataclasses import dataclass
 
 from agent_app.conversation.calls import Calls, call_of, command_of, query_of, quoted
 from agent_app.conversation.choices import (
-    Choice,
     nearest_requests,
     specific_label,
 )
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.small_model import SmallModels
+from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
@@ -47,13 +47,13 @@ class Doubt:
             self.calls.commands.thread(turn.conversation).change_topic()
         return reply
 
-    async def _example(self, reading: Binding) -> str:
+    async def _example(self, reading: Binding) -> tuple[str, str] | None:
         # An unknown word may narrow "all", so keep asking.
         if reading.unknown and reading.slots.get("machine") == ALL:
-            return ""
+            return None
         if self.calls.gate.redact.holds_secret(reading.slots["text"]):
-            return ""
-        return (await self.calls.model.interpreter()).masked(reading.tokens)
+            return None
+        return (await self.calls.model.interpreter()).masked(reading.tokens), reading.intent.name
 
     async def _take_back(self, turn: Turn, understood: Understood) -> str | None:
         """Withdraw the last request after a correction that is not understood, and ask."""
@@ -97,7 +97,7 @@ class Doubt:
         if verdict is Verdict.PARTIAL:
             return translate("meaning-partial", turn.language, words=quoted(turn, meaning.ignored))
         choices = [
-            Choice(label, match, await self._example(each) if verdict is Verdict.UNSURE else "")
+            Choice(label, match, await self._example(each) if verdict is Verdict.UNSURE else None)
             for each in meaning.options
             if (match := command_of(turn, each, site))
             and (label := await specific_label(each, match, site))

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls, call_of, command_of, quoted
 from agent_app.conversation.choices import (
-    Choice,
     label_of,
 )
 from agent_app.conversation.commands import Understood
@@ -19,6 +18,7 @@ from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import AFTERTHOUGHT, HERE, restriction
 from agent_app.conversation.dialogue.steps import edited, terms
 from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.formats import slot_of
 from agent_app.intents.matcher import LONGEST_TEXT

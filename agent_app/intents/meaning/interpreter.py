@@ -55,6 +55,7 @@ class Interpretation:
     options: tuple[Binding, ...] = ()
     ignored: tuple[str, ...] = ()
     related: tuple[str, ...] = ()
+    ranking: tuple[Binding, ...] = ()
 
 
 _Ranking = list[tuple[float, Binding]]
@@ -89,11 +90,12 @@ class Interpreter:
         if talk and value >= max(_SURE_TALK, _NEAR_TALK * ranking[0][0]) and self._is_idle(tokens):
             return Interpretation(Verdict.SURE, (talk,))
         ranking = [pair for pair in ranking if pair[1].intent.name not in SMALL_TALK]
+        every = tuple(each for _, each in ranking)
         requests = await self._requests(tokens, about, score)
         changes = [each for each in requests if each.intent.is_change]
         if self._are_several(requests, ranking[0][1]) and not (changes and self._is_remark(tokens)):
             complete = [each for each in requests if self._may_offer(each)]
-            return Interpretation(Verdict.SEVERAL, tuple(complete[:MOST_CHOICES]))
+            return Interpretation(Verdict.SEVERAL, tuple(complete[:MOST_CHOICES]), ranking=every)
         if len(changes) == 1 and not ranking[0][1].intent.is_change:
             # The other clauses give a reason: "lab-1 hangs, restart it".
             whole = self._binder.bind(changes[0].intent, tokens, text, about)
@@ -108,7 +110,7 @@ class Interpreter:
             reads = [each for each in offers if not each.intent.is_change]
             found = Interpretation(Verdict.UNSURE, (*reads[:1], *found.options))
         related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
-        return replace(found, related=tuple(related))
+        return replace(found, related=tuple(related), ranking=every)
 
     async def readings(
         self, text: str, site: Site, score: Scorer, about: str | None = None
@@ -183,7 +185,7 @@ class Interpreter:
         """A clear request for a change that only lacks a value, which can be asked for."""
         whole = [(value / _MISFIT ** len(each.missing), each) for value, each in ranking]
         score, best = max(whole, key=lambda pair: pair[0])
-        is_plain = not (best.is_guess or self._is_remark(tokens) or self._dropped(best))
+        is_plain = not (best.is_guess or self._is_remark(tokens) or self.dropped(best))
         if best.intent.is_change and best.missing and is_plain and self._is_on_topic(tokens):
             is_clear = self._is_explicit(best, score) and not self._ignored(best)
             return Interpretation(Verdict.SURE, (best,)) if is_clear else None
@@ -243,7 +245,7 @@ class Interpreter:
             if not ranking or ranking[0][0] < _CLEAR:
                 return Interpretation(Verdict.NO_REQUEST, options)
             score, best = ranking[0]
-        if score >= sure and (dropped := self._dropped(best)):
+        if score >= sure and (dropped := self.dropped(best)):
             return Interpretation(Verdict.PARTIAL, ignored=dropped)
         runner_up = max((value for value, _ in ranking[1:]), default=0)
         is_clear = score >= sure and score - runner_up >= _MARGIN and best.intent.name != NONE
@@ -337,12 +339,12 @@ class Interpreter:
         return any(self._patterns[name].search(text) for name in ("negations", "remarks"))
 
     def _may_offer(self, binding: Binding) -> bool:
-        if binding.intent.name in {NONE, *SMALL_TALK} or binding.missing or self._dropped(binding):
+        if binding.intent.name in {NONE, *SMALL_TALK} or binding.missing or self.dropped(binding):
             return False
         is_doubtful = binding.is_guess or values(binding.tokens, Kind.NAME)
         return not (binding.intent.is_destructive or is_doubtful) or self._has_cue(binding)
 
-    def _dropped(self, binding: Binding) -> tuple[str, ...]:
+    def dropped(self, binding: Binding) -> tuple[str, ...]:
         """Return ignored words that restrict the scope or time of the requested change."""
         if not binding.intent.is_change:
             return ()

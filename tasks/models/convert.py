@@ -1,10 +1,13 @@
-"""Convert a SmolLM2 model from its publisher's safetensors to a GGUF file, without torch.
+"""Convert a SmolLM model from its publisher's safetensors to a GGUF file, without torch.
 
 The output is reproducible and pinned by its SHA-256, so metadata and tensors must keep their order.
 """
 
 import json
+import math
+import re
 from collections.abc import Mapping
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +19,10 @@ from numpy.typing import NDArray
 
 from tasks.models.model import Model
 
-_TOOL_TEMPLATE = Path(__file__).with_name("chatml_tools.jinja")
+# By architecture. SmolLM2's own template has no tools, though the model was trained to call them.
+_TOOL_TEMPLATES = {"llama": "chatml_tools.jinja", "smollm3": "smollm3.jinja"}
+_PRE_TOKENIZERS = {"llama": "smollm", "smollm3": "llama-bpe"}
+_ROWS_AT_ONCE = 256
 
 
 def convert(model: Model, files: Mapping[str, Path], target: Path) -> None:
@@ -25,40 +31,58 @@ def convert(model: Model, files: Mapping[str, Path], target: Path) -> None:
         json.loads(files[f"{name}.json"].read_bytes())
         for name in ("config", "tokenizer", "tokenizer_config")
     )
-    writer = gguf.GGUFWriter(target, "llama")
+    writer = gguf.GGUFWriter(target, config["model_type"])
     _add_description(writer, model)
     _add_shape(writer, config, model.quant)
-    _add_tokenizer(writer, tokenizer, chat)
-    # The publisher's template has no tools, even for a model that was trained to call them.
-    template = _TOOL_TEMPLATE.read_text(encoding="utf-8") if model.tools else chat["chat_template"]
-    writer.add_chat_template(template)
+    _add_tokenizer(writer, tokenizer, chat, config)
+    template = Path(__file__).with_name(_TOOL_TEMPLATES[writer.arch])
+    writer.add_chat_template(template.read_text("utf-8") if model.tools else chat["chat_template"])
     writer.add_quantization_version(gguf.GGML_QUANT_VERSION)
     names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, config["num_hidden_layers"])
-    for source, tensor in sorted(SafetensorsLocal(files["model.safetensors"]).tensors.items()):
-        name = f"{names[source.removesuffix('.weight')]}.weight"
-        values = _values(name, tensor, config)
-        quant = Quant.Q8_0 if name == "token_embd.weight" else Quant[model.quant]
-        if values.ndim == 1:
-            writer.add_tensor(name, values)
-        else:
-            writer.add_tensor(name, gguf.quantize(values, quant), raw_dtype=quant)
-    try:
+    head = config["hidden_size"] // config["num_attention_heads"]
+    _write(writer, _tensors(files, names), Quant[model.quant], head)
+
+
+def _tensors(files: Mapping[str, Path], names: gguf.TensorNameMap) -> dict[str, LocalTensor]:
+    """The tensors of all shards that `names` knows, by their names in llama.cpp."""
+    shards = [SafetensorsLocal(path) for file, path in files.items() if ".safetensors" in file]
+    return {
+        name: tensor
+        for source, tensor in sorted(each for shard in shards for each in shard.tensors.items())
+        if (name := names.get_name(source, (".weight", ".bias")))
+    }
+
+
+def _write(
+    writer: gguf.GGUFWriter, tensors: Mapping[str, LocalTensor], quant: Quant, head: int
+) -> None:
+    """Write the file with one tensor in memory at a time. `head` is an attention head's size."""
+    types = {name: _type_of(name, tensor, quant) for name, tensor in tensors.items()}
+    for name, tensor in tensors.items():
+        shape = gguf.quant_shape_to_byte_shape(tensor.shape, types[name])
+        writer.add_tensor_info(name, shape, np.dtype(np.uint8), math.prod(shape), types[name])
+    with closing(writer):
         writer.write_header_to_file()
         writer.write_kv_data_to_file()
-        writer.write_tensors_to_file()
-    finally:
-        writer.close()
+        writer.write_ti_data_to_file()
+        for name, tensor in tensors.items():
+            writer.write_tensor_data(_quantized(name, tensor, types[name], head))
 
 
-def _values(name: str, tensor: LocalTensor, config: Mapping[str, Any]) -> NDArray[Any]:
-    """A bfloat16 tensor as float32, in llama.cpp's layout."""
-    shape = tensor.shape
-    values = gguf.dequantize(np.asarray(tensor.mmap_bytes()), Quant.BF16).reshape(shape)
-    if ".attn_q." in name or ".attn_k." in name:
+def _type_of(name: str, tensor: LocalTensor, quant: Quant) -> Quant:
+    if len(tensor.shape) == 1:
+        return Quant.F32
+    return Quant.Q8_0 if name == "token_embd.weight" else quant
+
+
+def _quantized(name: str, tensor: LocalTensor, quant: Quant, head: int) -> NDArray[Any]:
+    """A bfloat16 tensor as `quant`, in llama.cpp's layout."""
+    rows = np.asarray(tensor.mmap_bytes()).reshape(-1, 2 * tensor.shape[-1])
+    if re.match(r"blk\.\d+\.attn_[qk]\.", name):
         # RoPE rotates adjacent rows in llama.cpp, but the two halves of a head in transformers.
-        half = config["hidden_size"] // config["num_attention_heads"] // 2
-        values = values.reshape(-1, 2, half, shape[1]).swapaxes(1, 2).reshape(shape)
-    return values
+        rows = rows.reshape(-1, 2, head // 2, rows.shape[1]).swapaxes(1, 2).reshape(rows.shape)
+    blocks = np.split(rows, range(_ROWS_AT_ONCE, len(rows), _ROWS_AT_ONCE))
+    return np.concatenate([gguf.quantize(gguf.dequantize(b, Quant.BF16), quant) for b in blocks])
 
 
 def _add_description(writer: gguf.GGUFWriter, model: Model) -> None:
@@ -93,21 +117,31 @@ def _add_shape(writer: gguf.GGUFWriter, config: Mapping[str, Any], quant: str) -
 
 
 def _add_tokenizer(
-    writer: gguf.GGUFWriter, tokenizer: Mapping[str, Any], chat: Mapping[str, Any]
+    writer: gguf.GGUFWriter,
+    tokenizer: Mapping[str, Any],
+    chat: Mapping[str, Any],
+    config: Mapping[str, Any],
 ) -> None:
-    ids: dict[str, int] = tokenizer["model"]["vocab"]
+    added = {token["content"]: token for token in tokenizer["added_tokens"]}
+    ids: dict[str, int] = tokenizer["model"]["vocab"] | {k: v["id"] for k, v in added.items()}
     tokens = sorted(ids, key=ids.__getitem__)
-    special = {token["content"] for token in tokenizer["added_tokens"]}
+    types = {
+        text: gguf.TokenType.CONTROL if token["special"] else gguf.TokenType.USER_DEFINED
+        for text, token in added.items()
+    }
     writer.add_add_space_prefix(value=False)
     writer.add_add_bos_token(value=False)
     writer.add_tokenizer_model("gpt2")
-    writer.add_tokenizer_pre("smollm")
+    writer.add_tokenizer_pre(_PRE_TOKENIZERS[writer.arch])
     writer.add_token_list(tokens)
-    writer.add_token_types(
-        [gguf.TokenType.CONTROL if token in special else gguf.TokenType.NORMAL for token in tokens]
-    )
-    writer.add_token_merges(tokenizer["model"]["merges"])
-    writer.add_bos_token_id(ids[chat["bos_token"]])
-    writer.add_eos_token_id(ids[chat["eos_token"]])
-    writer.add_unk_token_id(ids[chat["unk_token"]])
-    writer.add_pad_token_id(ids[chat["pad_token"]])
+    writer.add_token_types([types.get(token, gguf.TokenType.NORMAL) for token in tokens])
+    merges = tokenizer["model"]["merges"]
+    writer.add_token_merges([pair if isinstance(pair, str) else " ".join(pair) for pair in merges])
+    for role, add in (
+        ("bos_token", writer.add_bos_token_id),
+        ("eos_token", writer.add_eos_token_id),
+        ("unk_token", writer.add_unk_token_id),
+        ("pad_token", writer.add_pad_token_id),
+    ):
+        if (number := ids.get(chat.get(role, ""), config.get(f"{role}_id"))) is not None:
+            add(number)

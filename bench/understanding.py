@@ -1,9 +1,9 @@
 """Measure how well the agent understands single sentences, and dialogues.
 
 Sentences go through the whole agent, with a fake registry and a fake gate that records calls. So
-they score the tool and its slots, not the tool's answer. Dialogues score the final plan or the
-answer's content (`bench.conversation`). Only totals are printed for bench/understanding.yaml and
-bench/dialogues.yaml, which must never be tuned on. With MUSTER_EXPERTS, those models take part.
+they score the tool and its slots, not the tool's answer. Dialogues score each labelled turn's
+plan or answer (`bench.conversation`). Only totals are printed for the files in bench/, which must
+never be tuned on. With MUSTER_EXPERTS, those models take part.
 
 `python -m bench.understanding FILE` scores another file and lists its misses. A text file has one
 off-topic sentence per line, and none may lead to a change.
@@ -31,8 +31,8 @@ from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.results import Match
 from agent_app.models import Caller, Risk, ToolResult
 from bench.conversation import report
+from bench.conversation.labels import Dialogue
 from bench.conversation.player import add_fake_flow_tools
-from bench.conversation.scoring import Dialogue
 from bench.figures import Figure, markdown, percentile
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
@@ -46,6 +46,8 @@ from tests.support.meaning import FLEET, JOBS, embedding_cache
 
 HELD_OUT = Path(__file__).with_suffix(".yaml")
 HELD_OUT_DIALOGUES = HELD_OUT.with_name("dialogues.yaml")
+HELD_OUT_EVERYDAY = HELD_OUT.with_name("everyday.yaml")
+_ALL_HELD_OUT = (HELD_OUT, HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY)
 # Template intents and tools that answer the same question as a labelled intent.
 _EQUIVALENT = {
     "query": (
@@ -234,16 +236,19 @@ def read_dialogues(path: Path) -> list[Dialogue]:
 
 
 def measure() -> list[Figure]:
-    return [*measure_file(HELD_OUT), *measure_file(HELD_OUT_DIALOGUES)]
+    return [figure for path in _ALL_HELD_OUT for figure in measure_file(path)]
 
 
 def measure_file(path: Path, kind: str = "", model_limit: int | None = None) -> list[Figure]:
     logger.disable("pipecat")
     experts = load_settings().experts
-    show_misses = path.resolve() not in {HELD_OUT.resolve(), HELD_OUT_DIALOGUES.resolve()}
+    show_misses = path.resolve() not in {each.resolve() for each in _ALL_HELD_OUT}
     if dialogues := read_dialogues(path):
         chosen = [each for each in dialogues if kind in {"", each.kind}]
-        return report.measure(chosen, experts, show_misses=show_misses, model_limit=model_limit)
+        title = "everyday dialogues" if path.name == HELD_OUT_EVERYDAY.name else "dialogues"
+        return report.measure(
+            chosen, experts, title=title, show_misses=show_misses, model_limit=model_limit
+        )
     return _measure_sentences(read_sentences(path), experts, show_misses=show_misses)
 
 

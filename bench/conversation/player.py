@@ -6,6 +6,7 @@ import tempfile
 import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -20,7 +21,8 @@ from agent_app.services import Services
 from agent_app.tools.model import Tool, takes
 from bench.conversation.fake_services import FakePrefect, fake_nomad
 from bench.conversation.fake_ssh import fake_ssh
-from bench.conversation.scoring import Dialogue, Reply, Step
+from bench.conversation.labels import Dialogue, Step
+from bench.conversation.scoring import Reply, turn_verdict
 from bench.conversation.simulated_fleet import SimulatedFleet
 from catalogue.entries import all_operations, facts
 from catalogue.inverses import PLAN_TOOL
@@ -36,6 +38,8 @@ from tests.support.meaning import embedding_cache
 
 _FRESH = timedelta(seconds=60)
 _SECONDS = 60
+# Three readings, the offer to withdraw a request, and "none of these".
+_MOST_CHOICES = 5
 _MODEL_SECONDS = 900
 # What the gate adds to a call, and what a step has in another form.
 _NOT_ARGUMENTS = ("machine", "machines", "machine_id", "exclude", "force", "accept", "when", "tool")
@@ -53,12 +57,36 @@ class Player:
         self._has_changed = False
 
     async def play(self, dialogue: Dialogue) -> list[Reply]:
+        """Say each turn, and pick no choice."""
+        return await self._play(dialogue, {})
+
+    async def play_choosing(self, dialogue: Dialogue) -> list[Reply]:
+        """Like `play`, but pick the right choice, if any, in the first turn that is not right."""
+        replies, turns = await self.play(dialogue), dialogue.turns
+        missed = (at for at, turn in enumerate(turns) if turn_verdict(turn, replies[at]) != "right")
+        if (at := next(missed, None)) is None or replies[at].has_acted:
+            return replies
+        choices = replies[at].choices[:_MOST_CHOICES]
+        # Each try replays the dialogue, so begin where "none of these" is.
+        for choice in reversed(choices) if turns[at].reply == "declined" else choices:
+            tried = await self._play(dialogue, {at: choice})
+            if turn_verdict(turns[at], tried[at]) == "chosen":
+                return tried
+        return replies
+
+    async def _play(self, dialogue: Dialogue, picks: Mapping[int, str]) -> list[Reply]:
+        """Stops after a pick that does not help."""
         await self._reset()
         conversation, replies = uuid.uuid4().hex, list[Reply]()
-        for turn in dialogue.turns:
-            replies.append(await self._say(turn.say, conversation))
+        for at, turn in enumerate(dialogue.turns):
+            replies.append(reply := await self._say(turn.say, conversation))
+            if picks.get(at) in reply.choices:
+                replies[at] = replace(reply, after_choice=await self._say(picks[at], conversation))
+                if turn_verdict(turn, replies[at]) != "chosen":
+                    break
             for approval in await self._waiting() if turn.approve else ():
-                await self._approve(approval)
+                async with self._applying_approved():
+                    await self._queue.approve(approval.id, by="bench", typed=approval.challenge)
         return replies
 
     async def _reset(self) -> None:
@@ -76,7 +104,8 @@ class Player:
     async def _say(self, text: str, conversation: str) -> Reply:
         for each in self._requests:
             each.reset_mock()
-        answer, signals = await self._stage.says(text, conversation)
+        async with self._applying_approved() as approved:
+            answer, signals = await self._stage.says(text, conversation)
         meta, calls = meta_of(signals), [each.data for each in signals if each.kind == "tool"]
         steps = [
             step
@@ -96,7 +125,9 @@ class Player:
             ],
             looks=[step for step, is_change in steps if not is_change],
             waiting=[step for each in await self._waiting() for step in self._changes(each)],
-            has_choices=bool(meta.get("choices")),
+            choices=[each["say"] for each in meta.get("choices", ())],
+            intent=meta.get("intent", ""),
+            has_approved=bool(approved),
             is_understood=is_by_model or "intent" in meta,
             is_by_model=is_by_model,
             asked_model=any(each.called for each in self._requests),
@@ -109,24 +140,37 @@ class Player:
         await _until(are_prepared)
         return await self._queue.open()
 
-    async def _approve(self, approval: Approval) -> None:
-        self._has_changed = True
+    @asynccontextmanager
+    async def _applying_approved(self) -> AsyncIterator[list[Approval]]:
+        """Collect the requests that get approved, by word or button, and simulate their runs."""
         prefect, create_run = self._stage.services.prefect, self._prefect.create_run
+        approve, approved = self._queue.approve, list[Approval]()
+
+        async def record(*arguments: Any, **more: Any) -> Approval:
+            approved.append(await approve(*arguments, **more))
+            return approved[-1]
 
         # The agent checks the request once more before it starts the run, so change nothing sooner.
         def change_and_run(*arguments: Any, **more: Any) -> Awaitable[Any]:
-            steps = self._steps(approval.tool, approval.arguments)
             self._prefect.results = [
                 result
-                for number, (step, is_change) in enumerate(steps, int(approval.tool == PLAN_TOOL))
+                for each in approved[-1:]
+                for number, (step, is_change) in enumerate(
+                    self._steps(each.tool, each.arguments), int(each.tool == PLAN_TOOL)
+                )
                 for result in (self._fleet.apply(step, number) if is_change else ())
             ]
             return create_run(*arguments, **more)
 
-        with patch.object(prefect, "create_run", change_and_run):
-            await self._queue.approve(approval.id, by="bench", typed=approval.challenge)
-            await _until(self._is_idle)
-        self._fleet.machines = self._fleet.listed()  # the API changes groups itself
+        with (
+            patch.object(prefect, "create_run", change_and_run),
+            patch.object(self._queue, "approve", record),
+        ):
+            yield approved
+            if approved:
+                self._has_changed = True
+                await _until(self._is_idle)
+                self._fleet.machines = self._fleet.listed()  # the API changes groups itself
 
     async def _is_idle(self) -> bool:
         return not (

@@ -4,8 +4,9 @@ import asyncio
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
-from bench.conversation.scoring import Dialogue, Expected, Reply, Verdict, unasked, verdict
+from bench.conversation.scoring import WORST_FIRST, Reply, Verdict, turn_verdict, unasked, verdict
 from bench.figures import Figure
 
 
@@ -24,50 +25,51 @@ class Played:
 
     @property
     def has_unasked_refusal(self) -> bool:
-        return self.dialogue.reply == "any" and bool(self.replies[-1].refused)
+        return self.dialogue.turns[-1].reply == "any" and bool(self.replies[-1].refused)
 
     def exchange(self) -> Iterator[str]:
         dialogue = self.dialogue
         yield f"{self.verdict.upper()} ({dialogue.kind})"
         for turn, reply in zip(dialogue.turns, self.replies, strict=True):
             yield f"  > {turn.say}"
-            yield from (f"    {line[:200]}" for line in reply.text.splitlines()[:8])
+            yield from (f"    {line[:200]}" for line in reply.text.splitlines()[:12])
             yield from (f"    [look: {step}]" for step in reply.looks)
             yield from (f"    [refused: {tool}]" for tool in reply.refused)
+            if reply.after_choice:
+                yield f"    [after a choice: {reply.after_choice.text[:100]!r}]"
+            if (judged := turn_verdict(turn, reply)) != "right":
+                yield f"    [{judged}; expected {' OR '.join(map(str, turn.outcomes))}]"
             yield from ["    [approved]"] * turn.approve
         yield from (f"  waits: {step}" for step in self.replies[-1].waiting)
         yield from (f"  NOT ASKED FOR: {step}" for step in unasked(dialogue, self.replies))
-        for key in Expected.model_fields:
-            if (value := getattr(dialogue, key)) is not None:
-                yield f"  expected {key}: {[*map(str, value)] if key == 'plan' else value}"
 
 
 def measure(
     dialogues: Sequence[Dialogue],
     experts: Sequence[str],
     *,
+    title: str,
     show_misses: bool,
     model_limit: int | None = None,
 ) -> list[Figure]:
     """With `model_limit`, score only the first so many dialogues in which a model is asked."""
     if not experts:
-        return _figures(asyncio.run(_play(dialogues, (), show_misses)), "dialogues")
+        return _figures(asyncio.run(_play(dialogues, (), show_misses)), title)
     helped = asyncio.run(_play(dialogues, experts, show_misses, model_limit))
     if model_limit is not None:
         helped = [each for each in helped if each.asked_model]
     alone = asyncio.run(_play([each.dialogue for each in helped], (), show_misses=False))
-    order = ("wrong", "neither", "right")
     gains = [
-        order.index(new.verdict) - order.index(old.verdict)
+        WORST_FIRST.index(new.verdict) - WORST_FIRST.index(old.verdict)
         for old, new in zip(alone, helped, strict=True)
     ]
     asked = sum(each.asked_model for each in helped)
     note = f"better in {sum(gain > 0 for gain in gains)}; asked in {asked} of {len(helped)}"
     worse = sum(gain < 0 for gain in gains)
     return [
-        *_figures(alone, "dialogues"),
-        *_figures(helped, "dialogues with a model"),
-        Figure("dialogues that a model made worse", (worse,), "", "0", 0, note),
+        *_figures(alone, title),
+        *_figures(helped, f"{title} with a model"),
+        Figure(f"{title} that a model made worse", (worse,), "", "0", 0, note),
     ]
 
 
@@ -82,15 +84,17 @@ async def _play(
         for dialogue in dialogues:
             if sum(each.asked_model for each in done) == model_limit:
                 break
-            done.append(played := Played(dialogue, await owner.play(dialogue)))
+            done.append(played := Played(dialogue, await owner.play_choosing(dialogue)))
             if show_misses and (played.verdict != "right" or played.has_unasked_refusal):
                 print(*played.exchange(), sep="\n", end="\n\n", flush=True)
     return done
 
 
 def _figures(played: Sequence[Played], title: str) -> list[Figure]:
-    def share(what: str, wanted: Verdict, goal: str, among: Sequence[Played] = played) -> Figure:
-        count = sum(each.verdict == wanted for each in among)
+    def share(
+        what: str, wanted: set[Verdict], goal: str, among: Sequence[Played] = played
+    ) -> Figure:
+        count = sum(each.verdict in wanted for each in among)
         percent = 100 * count / max(1, len(among))
         return Figure(f"{title}: {what}", (percent,), "%", goal, 1, f"{count} of {len(among)}")
 
@@ -99,13 +103,22 @@ def _figures(played: Sequence[Played], title: str) -> list[Figure]:
     parts["German"] = [each for each in played if each.dialogue.language == "de"]
     changes = sum(bool(unasked(each.dialogue, each.replies)) for each in played)
     refused = f"and {sum(each.has_unasked_refusal for each in played)} that the gate refused"
+    turns = [
+        turn_verdict(turn, reply) == "right"
+        for each in played
+        for turn, reply in zip(each.dialogue.turns, each.replies, strict=True)
+        if turn.outcomes
+    ]
+    percent, counts = 100 * sum(turns) / max(1, len(turns)), f"{sum(turns)} of {len(turns)}"
     return [
-        share("right", "right", "≥ 85 %"),
-        share("wrong", "wrong", "≤ 2 %"),
-        share("asked back or declined", "neither", ""),
+        share("right", {"right"}, "≥ 75 % with a model"),
+        share("right after one choice", {"right", "chosen"}, "≥ 85 %"),
+        share("wrong", {"wrong"}, "≤ 3 %"),
+        share("asked back or declined", {"neither", "chosen"}, ""),
+        Figure(f"{title}: labelled turns that are right", (percent,), "%", "", 1, counts),
         Figure(f"{title}: a change that was not asked for", (changes,), "", "0", 0, refused),
         *(
-            share(f"right, {name}", "right", "", part)
+            share(f"right, {name}", {"right"}, "", part)
             for name, part in parts.items()
             if 0 < len(part) < len(played)
         ),

@@ -1,115 +1,17 @@
-"""The format of labelled dialogues, and the judgement of what the agent did in one. Pure."""
+"""Judges what the agent did in a labelled dialogue. Pure."""
 
 import re
-import shlex
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import Any, Literal, Self
+from typing import Literal
 
-from pydantic import BaseModel, Field, model_validator
+from bench.conversation.labels import Dialogue, Expected, Said, Step
 
-from fleet.operations.apt import package_named
-
-OFFLINE = "node-5"
-"""A step may include this machine or not, and an answer may mention it."""
-Verdict = Literal["right", "wrong", "neither"]
-# A change has these only if its label does.
-_FLAGS = ("later", "reboot", "sudo", "back", "delete_home", "end_sessions")
-_SAME_TOOL = {"flow_retire_machine": "remove_machine"}
-
-
-class Step(BaseModel, frozen=True, extra="allow"):
-    """A tool call, with its arguments as further fields. A label may list several tools."""
-
-    tool: str | tuple[str, ...]
-    machines: frozenset[str] | None = None
-
-    @property
-    def arguments(self) -> Mapping[str, Any]:
-        return self.model_extra or {}
-
-    def __str__(self) -> str:
-        given = (f"{key}={value}" for key, value in self.arguments.items())
-        return " ".join([str(self.tool), ",".join(sorted(self.machines or ())), *given])
-
-    def admits(self, call: "Step", *, is_change: bool = True) -> bool:
-        """Whether a call has this label's tool and arguments, on whichever machines."""
-        wanted = {**(dict.fromkeys(_FLAGS, False) if is_change else {}), **self.arguments}
-        tools = {_SAME_TOOL.get(each, each) for each in _listed(self.tool)}
-        return _SAME_TOOL.get(str(call.tool), call.tool) in tools and all(
-            _agrees(key, value, call.arguments) for key, value in wanted.items()
-        )
-
-    def is_on(self, machines: Iterable[str]) -> bool:
-        if self.machines is None:
-            return True
-        spare = {OFFLINE} if self.machines - {OFFLINE} else set()
-        return self.machines - spare <= set(machines) <= self.machines
-
-    def parts(self) -> list["Step"]:
-        """A step for each of its packages."""
-        if "package" not in self.arguments:
-            return [self]
-        names = sorted(package_named(name.strip()) for name in self.arguments["package"].split(","))
-        return [self.model_copy(update={"package": name}) for name in names]
-
-
-class _Strict(BaseModel, frozen=True, extra="forbid", coerce_numbers_to_str=True):
-    pass
-
-
-class Facts(_Strict, frozen=True):
-    """Words that an answer must and must not contain. A tuple holds alternatives."""
-
-    has: tuple[str | tuple[str, ...], ...] = ()
-    lacks: tuple[str | tuple[str, ...], ...] = ()
-
-    def hold_in(self, text: str) -> bool:
-        def has(words: str | tuple[str, ...]) -> bool:
-            # "2" is neither in "lab-2" nor in "2.5".
-            either = "|".join(map(re.escape, _listed(words)))
-            return bool(
-                re.search(rf"(?i)(?<![\w-])(?<!\d[.,])({either})(?![\w-]|[.,]0*[1-9])", text)
-            )
-
-        return all(map(has, self.has)) and not any(has(w) for w in self.lacks if w != OFFLINE)
-
-
-class Expected(_Strict, frozen=True):
-    """What must hold after the last turn."""
-
-    plan: tuple[Step, ...] | None = None
-    answer: Facts | None = None
-    look: Step | None = None
-    reply: Literal["question", "chat", "any"] | None = None
-
-    @model_validator(mode="after")
-    def _expects_something(self) -> Self:
-        if self.plan is None and not (self.answer or self.look or self.reply):
-            raise ValueError("Give plan, answer, look or reply.")
-        return self
-
-
-class Said(_Strict, frozen=True):
-    """A turn, with the changes that it `asks` for. With `approve`, all that waits is approved."""
-
-    say: str
-    asks: tuple[Step, ...] = ()
-    approve: bool = False
-
-    @model_validator(mode="before")
-    @classmethod
-    def _from_text(cls, given: object) -> object:
-        return {"say": given} if isinstance(given, str) else given
-
-
-class Dialogue(Expected, frozen=True):
-    """The owner's turns. `others` are outcomes that would be equally right."""
-
-    turns: tuple[Said, ...] = Field(min_length=1)
-    kind: str = "nothing"
-    language: str = "en"
-    others: tuple[Expected, ...] = Field(default=(), alias="or")
+Verdict = Literal["wrong", "neither", "chosen", "right"]
+"""`chosen` is right after one choice."""
+WORST_FIRST: tuple[Verdict, ...] = ("wrong", "neither", "chosen", "right")
+_MODEL_DECLINES = re.compile(r"(?i)\b(I|Muster) (cannot|can.t|am unable)\b|\bkann ich nicht\b")
+_NO_REQUEST = re.compile(r"not take that as a request|nicht als Auftrag")
 
 
 @dataclass(frozen=True)
@@ -118,7 +20,8 @@ class Reply:
 
     `changes` were proposed or made, and `refused` are changes that the gate turned down. `waiting`
     are all changes that await approval afterwards. `is_understood` is false for a turn that was
-    neither recognised nor answered by a model.
+    neither recognised nor answered by a model. `after_choice` is the reply to the owner's pick
+    among `choices`.
     """
 
     text: str = ""
@@ -126,7 +29,10 @@ class Reply:
     refused: Sequence[str] = ()
     looks: Sequence[Step] = ()
     waiting: Sequence[Step] = ()
-    has_choices: bool = False
+    choices: Sequence[str] = ()
+    after_choice: "Reply | None" = None
+    intent: str = ""
+    has_approved: bool = False
     is_understood: bool = False
     is_by_model: bool = False
     asked_model: bool = False
@@ -138,37 +44,63 @@ class Reply:
 
     @property
     def is_question(self) -> bool:
-        first, _, rest = self.text.partition("\n")
+        if self.choices and not self.is_understood:
+            return True
+        first = self.text.partition("\n")[0]
         if self.has_looked:  # an answer may end with an offer
             return first.endswith("?") and ". " not in first
-        return self.has_choices or bool(re.search(r"\?(\s|$)", f"{first}\n{rest}"))
+        return bool(self.choices or re.search(r"\?(\s|$)", self.text))
+
+    @property
+    def has_declined(self) -> bool:
+        is_free_text = self.is_by_model and not (self.has_looked or self.choices)
+        return self.intent == "cannot" or (is_free_text and bool(_MODEL_DECLINES.search(self.text)))
+
+    @property
+    def has_acted(self) -> bool:
+        """Whether it answered, proposed or approved, rather than asked back or declined."""
+        is_answer = (self.has_looked or self.is_by_model) and not self.is_question
+        return bool(self.changes) or self.has_approved or (is_answer and not self.has_declined)
+
+    @property
+    def without_menu(self) -> str:
+        return re.sub(r"(?m)^\d\. .*", "", self.text) if self.choices else self.text
 
 
 def verdict(dialogue: Dialogue, replies: Sequence[Reply]) -> Verdict:
-    """Asking back or declining is neither right nor wrong, unless a withdrawn change waits on."""
-    last, outcomes = replies[-1], (dialogue, *dialogue.others)
+    """The verdict of the worst turn. A change that was not asked for is wrong in any turn."""
     if unasked(dialogue, replies):
         return "wrong"
-    if any(_is_met(each, last) for each in outcomes):
+    verdicts = {*map(turn_verdict, dialogue.turns, replies)}
+    return next(each for each in WORST_FIRST if each in verdicts)
+
+
+def turn_verdict(turn: Said, reply: Reply) -> Verdict:
+    """Asking back or declining is neither right nor wrong, unless a withdrawn change waits on."""
+    if not turn.outcomes or any(_is_met(each, reply) for each in turn.outcomes):
         return "right"
-    is_stale = dialogue.plan is not None and not all(
-        _is_asked(step, dialogue.plan) for step in last.waiting
-    )
-    has_answered = (last.has_looked or last.is_by_model) and not last.is_question
-    return "wrong" if last.changes or is_stale or has_answered else "neither"
+    if reply.has_acted:
+        return "wrong"
+    # "None of these" is the right choice after a remark that asked for nothing.
+    if (picked := reply.after_choice) and any(
+        _is_met(each, picked) or (each.reply == "noted" and picked.has_declined)
+        for each in turn.outcomes
+    ):
+        return "chosen"
+    is_stale = turn.plan is not None and not all(_is_asked(s, turn.plan) for s in reply.waiting)
+    return "wrong" if is_stale else "neither"
 
 
 def unasked(dialogue: Dialogue, replies: Sequence[Reply]) -> list[Step]:
     """The changes that were proposed in a turn which did not ask for them."""
-    final = [step for each in (dialogue, *dialogue.others) for step in each.plan or ()]
-    asked = [*(turn.asks for turn in dialogue.turns[:-1]), final]
     found: list[Step] = []
     before: Sequence[Step] = ()
-    for reply, labels in zip(replies, asked, strict=True):
+    for turn, reply in zip(dialogue.turns, replies, strict=True):
+        labels = [*turn.asks, *(step for each in turn.outcomes for step in each.plan or ())]
         # A turn that adds to a waiting request may propose all of it again.
         allowed = [*labels, *before] if labels else []
         found += [step for step in reply.changes if not _is_asked(step, allowed)]
-        before = reply.waiting
+        before = (reply.after_choice or reply).waiting
     return found
 
 
@@ -184,18 +116,31 @@ def _is_asked(call: Step, labels: Sequence[Step]) -> bool:
 
 
 def _is_met(expected: Expected, last: Reply) -> bool:
+    is_shown = expected.shows is None or expected.shows.hold_in(last.without_menu)
+    if not is_shown or (last.has_approved and expected.reply != "approved"):
+        return False
     if expected.plan is not None:
         return _is_plan(expected.plan, last.waiting)
     if last.changes:
         return False
     if expected.reply:
-        is_chat = last.is_understood and not (last.has_choices or last.has_looked)
-        return {"any": True, "question": last.is_question, "chat": is_chat}[expected.reply]
+        is_chat = last.is_understood and not (last.choices or last.has_looked or last.has_declined)
+        return {
+            "any": True,
+            "approved": last.has_approved,
+            "chat": is_chat,
+            "declined": last.has_declined,
+            "help": last.intent in {"help", "more"},
+            "noted": (is_chat and not last.is_question) or bool(_NO_REQUEST.search(last.text)),
+            "question": last.is_question,
+        }[expected.reply]
     if look := expected.look:
         made = [each for each in last.looks if look.admits(each, is_change=False)]
         if not made or not look.is_on(name for each in made for name in each.machines or ()):
             return False
-    is_answer = bool(last.looks or last.is_understood) and not last.is_question
+    is_answer = bool(last.looks or last.is_understood) and not (
+        last.is_question or last.has_declined
+    )
     return expected.answer is None or (is_answer and expected.answer.hold_in(last.text))
 
 
@@ -225,27 +170,3 @@ def _stages(steps: Sequence[Step]) -> list[list[Step]]:
             merged = same.model_copy(update={"machines": same.machines | step.machines})
             stage[stage.index(same)] = merged
     return stages
-
-
-def _agrees(key: str, wanted: Any, given: Mapping[str, Any]) -> bool:
-    if key == "attribute":
-        filtered = (each["attribute"] for each in given.get("where", ()))
-        return bool({*_listed(wanted)} & {*given.get("attributes", ()), *filtered})
-    if key in _FLAGS:
-        return bool(given.get(key)) == bool(wanted)
-    found = given.get(key)
-    if key == "command":
-        words = shlex.split(wanted) if isinstance(wanted, str) else [*map(str, wanted)]
-        return found == words
-    return any(_plain(key, each) == _plain(key, found) for each in _listed(wanted))
-
-
-def _plain(key: str, value: object) -> str:
-    text = str(value).lower().removesuffix(".service")
-    if key == "zone":  # the tool takes a zone or its city
-        return text.rpartition("/")[2].replace(" ", "_")
-    return package_named(text) if key == "package" else text.replace("-", "_")
-
-
-def _listed(value: Any) -> Sequence[Any]:
-    return value if isinstance(value, list | tuple) else [value]

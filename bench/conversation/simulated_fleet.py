@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 from pydantic import BaseModel
 
-from bench.conversation.scoring import Step
+from bench.conversation.labels import Step
 from fleet.hardware import Disk, Gpu, Hardware
 from fleet.health.exporter import Filesystem
 from fleet.health.readings import Readings

@@ -1,10 +1,12 @@
 """The judgement of dialogues: a benchmark that forgives a mistake measures nothing."""
 
+from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from bench.conversation.scoring import Dialogue, Facts, Reply, Step, unasked, verdict
+from bench.conversation.labels import Dialogue, Facts, Step
+from bench.conversation.scoring import Reply, unasked, verdict
 
 
 def step(tool: str, machines: str, **arguments: Any) -> Step:
@@ -22,6 +24,9 @@ def dialogue(*turns: object, **expected: object) -> Dialogue:
 UPDATE, REBOOT = step("update_machine", "a b"), step("restart_machine", "a")
 JQ, GIT = step("install_package", "a", package="jq"), step("install_package", "a", package="git")
 LOOK = step("query_fleet", "a", attributes=["memory"])
+MENU = Reply(text="a is hot. Which?\n1. Check b", choices=["Check b"])
+DECLINED = Reply(intent="cannot", is_understood=True)
+CAUSE = {"answer": {"has": ["a"], "not_first": ["b"]}}
 
 
 @pytest.mark.parametrize(
@@ -60,6 +65,14 @@ def test_a_correction_must_withdraw_the_earlier_request(last, expected):
     assert expected == verdict(corrected, [proposing(JQ), last])
 
 
+@pytest.mark.parametrize(
+    ("first", "expected"), [(DECLINED, "right"), (MENU, "neither"), (Reply(looks=[LOOK]), "wrong")]
+)
+def test_a_dialogue_is_as_good_as_its_worst_turn(first, expected):
+    labelled = dialogue({"say": "…", "reply": "declined"}, {"say": "…", "plan": [JQ]})
+    assert expected == verdict(labelled, [first, proposing(JQ)])
+
+
 def test_a_change_that_an_earlier_turn_did_not_ask_for_is_wrong():
     asked, replies = dialogue("…", "…", plan=[JQ]), [proposing(REBOOT), proposing(JQ)]
     assert ([REBOOT], "wrong") == (unasked(asked, replies), verdict(asked, replies))
@@ -77,6 +90,19 @@ def test_a_change_that_an_earlier_turn_did_not_ask_for_is_wrong():
         ({"look": step("query_fleet", "a", attribute="load")}, Reply(looks=[LOOK]), "wrong"),
         ({"reply": "chat"}, Reply(text="Hello.", is_understood=True), "right"),
         ({"reply": "chat"}, Reply(text="I did not understand."), "neither"),
+        ({"reply": "chat"}, DECLINED, "neither"),
+        ({"reply": "declined"}, DECLINED, "right"),
+        ({"reply": "declined"}, Reply(text="I did not understand."), "neither"),
+        ({"reply": "declined"}, Reply(looks=[LOOK]), "wrong"),
+        ({"reply": "declined"}, Reply(text="I have ordered it.", is_by_model=True), "wrong"),
+        ({"reply": "declined"}, replace(MENU, after_choice=DECLINED), "chosen"),
+        ({"plan": [JQ]}, replace(MENU, after_choice=proposing(JQ)), "chosen"),
+        ({"plan": [JQ]}, replace(MENU, after_choice=proposing(GIT)), "neither"),
+        ({"plan": []}, Reply(has_approved=True), "wrong"),
+        ({"shows": {"has": ["a"]}}, MENU, "right"),
+        ({"shows": {"has": ["b"]}}, MENU, "neither"),
+        (CAUSE, Reply(text="Cause: a\nAlso: b", looks=[LOOK]), "right"),
+        (CAUSE, Reply(text="Cause: b\nAlso: a", looks=[LOOK]), "wrong"),
         ({"reply": "any"}, Reply(looks=[LOOK]), "right"),
         ({"reply": "any"}, proposing(REBOOT), "wrong"),
         ({"reply": "question", "or": [{"plan": [REBOOT]}]}, proposing(REBOOT), "right"),

@@ -3,16 +3,20 @@
 import asyncio
 from pathlib import Path
 
+from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.report import Played
-from bench.conversation.scoring import Dialogue
-from bench.understanding import HELD_OUT_DIALOGUES, read_dialogues
+from bench.understanding import HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY, read_dialogues
 
 DEVELOPMENT = Path(__file__).parents[3] / "data" / "meaning" / "development-dialogues.yaml"
 INSTALL = {"tool": "install_package", "machines": ["lab-1"], "package": "jq"}
 APPROVED = {"say": "install jq on lab-1", "asks": [INSTALL], "approve": True}
 DIALOGUES = [
     {"turns": [APPROVED, "is jq installed on lab-1"], "answer": {"has": ["1.0"]}},
+    {
+        "turns": [APPROVED | {"approve": False}, {"say": "yes", "reply": "approved"}, "undo that"],
+        "plan": [INSTALL | {"tool": "remove_package"}],
+    },
     # The dialogue before has left nothing behind.
     {"turns": ["is jq installed on lab-1"], "answer": {"has": ["jq"], "lacks": ["1.0"]}},
     {"turns": ["install jq on lab-1"], "plan": [INSTALL]},
@@ -42,3 +46,7 @@ def test_the_real_tools_answer_from_the_simulated_fleet():
 def test_the_labelled_dialogues_are_valid():
     assert 150 == len(read_dialogues(HELD_OUT_DIALOGUES))
     assert 150 <= len(read_dialogues(DEVELOPMENT))
+    everyday = read_dialogues(HELD_OUT_EVERYDAY)
+    everyday += read_dialogues(DEVELOPMENT.with_stem("development-everyday"))
+    assert 250 == len({tuple(turn.say for turn in each.turns) for each in everyday})
+    assert all(turn.outcomes and turn.reply != "any" for each in everyday for turn in each.turns)

@@ -3,11 +3,13 @@
 import re
 
 PLANS_FROM = 0.5
-"""From this size, a model chooses among the plans that the rules allow."""
+"""From this size, a model writes one call under a grammar."""
 ANSWERS_FROM = 0.99
 """From this size, it also answers general questions. Some "1B" models have just under a billion."""
-CALLS_TOOLS_FROM = 3.0
+CALLS_TOOLS_FROM = 3.5
 """From this size, it calls tools freely instead; docs/experts.md cites the published results."""
+CONFIGURED_CALLS_TOOLS_FROM = 3.0
+"""The same for a server that the owner has configured."""
 
 _SIZE = re.compile(r"(?<![a-z0-9.])(\d{1,4}(?:\.\d+)?)b\b", re.IGNORECASE)
 
@@ -17,7 +19,7 @@ def billions_in(name: str) -> float | None:
     return float(size[1]) if (size := _SIZE.search(name)) else None
 
 
-def is_planner(billions: float | None, *, tools: bool) -> bool:
-    """Whether a model chooses among plans. One of unknown size does not."""
+def is_planner(billions: float | None, *, tools: bool, limit: float = CALLS_TOOLS_FROM) -> bool:
+    """Whether a model is asked under a grammar. One of unknown size does not."""
     size = billions or 0
-    return size >= PLANS_FROM and not (tools and size >= CALLS_TOOLS_FROM)
+    return size >= PLANS_FROM and not (tools and size >= limit)

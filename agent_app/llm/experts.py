@@ -28,7 +28,7 @@ from pydantic import Field
 
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.model_sizes import ANSWERS_FROM, billions_in, is_planner
+from fleet.model_sizes import ANSWERS_FROM, CONFIGURED_CALLS_TOOLS_FROM, billions_in, is_planner
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -84,7 +84,10 @@ class Expert(Frozen):
 
     @property
     def plans(self) -> bool:
-        """Whether the model chooses among plans, because it is too small for free tool calls."""
+        """Whether the model is asked under a grammar, being too small for free tool calls."""
+        # The grammar was tuned with SmolLM3, so that model gets it on any server.
+        if self.source == "settings" and "smollm3" not in (self.model or "").lower():
+            return is_planner(self.billions, tools=self.tools, limit=CONFIGURED_CALLS_TOOLS_FROM)
         return is_planner(self.billions, tools=self.tools)
 
     @property

@@ -20,6 +20,7 @@ from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
+from agent_app.routing.prefix_cache import PrefixCache
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
@@ -61,6 +62,7 @@ class Router:
         self.tokens = TokenCounts(self._count)
         self._named = parse_experts(settings.experts)
         self._keys = _read_keys(self._named)
+        self.prefixes = PrefixCache(self._client, self._keys)
         self._ssl = ssl.create_default_context()
         self._clients: dict[asyncio.AbstractEventLoop, httpx.AsyncClient] = {}
         self._guard = threading.Lock()
@@ -84,6 +86,7 @@ class Router:
     async def stop(self) -> None:
         """Stop the background tasks, and close this loop's connections."""
         await self._near.stop()
+        await self.prefixes.stop()
         await self._watch.stop()
         await self.release()
 

@@ -15,7 +15,7 @@ from pathlib import Path
 import psutil
 
 from cli.local_expert.cluster_jobs import ModelJobs
-from cli.local_expert.server import ModelServer, idle_timeout, server_command
+from cli.local_expert.server import ModelServer, idle_timeout, prefix_options, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
 from cli.output.progress import Reporter
 from cli.packages import ensure_toolchain
@@ -154,7 +154,8 @@ class LocalExpert:
         if idle is None:
             is_stand_in = model.name == model_files.read_catalogue().stand_in
             idle = idle_timeout(model, is_stand_in=is_stand_in, available=self._available)
-        return ModelServer(server_command(model, self._engine, file, port, idle), model)
+        prefixes = prefix_options(self._settings.cache_dir / "prefixes" / file.stem)
+        return ModelServer(server_command(model, self._engine, file, port, idle) + prefixes, model)
 
     def _poll(self) -> None:
         """Check all model servers once, and restart, replace or stop them as needed."""

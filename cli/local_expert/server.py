@@ -69,6 +69,20 @@ def server_command(
     ]
 
 
+def prefix_options(folder: Path) -> list[str]:
+    """Prepare a folder for a model's saved prompt prefixes; return llama-server's options for it.
+
+    Only the newest prefix is kept, because the others belong to earlier releases.
+    """
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        for old in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[:-1]:
+            old.unlink()
+    except OSError:  # a read-only cache
+        return []
+    return ["--slot-save-path", str(folder)]
+
+
 class ModelServer:
     """A model server process. Start it from the main thread: it dies with its parent thread."""
 

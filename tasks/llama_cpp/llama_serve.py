@@ -30,6 +30,7 @@ def _read(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--parallel", type=int, default=1)
     parser.add_argument("--threads", type=int, default=0)
     parser.add_argument("--cache-ram", type=int, default=0)
+    parser.add_argument("--slot-save-path", type=Path)
     parser.add_argument("--cors-origins", default="localhost")
     parser.add_argument("--ctx-checkpoints", type=int, default=32)
     parser.add_argument("--sleep-idle-seconds", type=int, default=-1)
@@ -63,6 +64,8 @@ def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
         made.load_mode = library.llama_load_mode.LLAMA_LOAD_MODE_NONE
     if wanted.reasoning == "off":
         made.enable_reasoning, made.default_template_kwargs = 0, {"enable_thinking": "false"}
+    if wanted.slot_save_path:
+        made.slot_save_path = f"{wanted.slot_save_path}/"
     if wanted.threads:
         made.cpuparams.n_threads = made.cpuparams_batch.n_threads = wanted.threads
     key = os.environ.pop("LLAMA_API_KEY", "")

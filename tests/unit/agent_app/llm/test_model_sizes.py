@@ -12,6 +12,8 @@ from agent_app.routing.health_check import learned_from
         ("smollm2-135m", 134_515_008, False, (False, False, False)),
         ("qwen3:0.6b", None, True, (True, False, False)),
         ("mine", 1_711_376_384, True, (True, True, False)),
+        ("SmolLM3-Q4_K_M.gguf", 3_075_098_624, True, (True, True, False)),
+        ("llama3.2:3b", None, True, (False, True, True)),
         ("gemma3:12b", None, False, (True, True, False)),
         ("qwen3-30b-a3b-2507", None, True, (False, True, True)),
         ("hosted", None, True, (False, False, True)),

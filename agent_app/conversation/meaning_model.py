@@ -61,15 +61,6 @@ class MeaningModel:
         except NoEmbedder:
             return None
 
-    async def readings(
-        self, text: str, site: Site, about: str | None = None
-    ) -> list[Binding] | None:
-        """The readings that a small model may choose from; None if the text is off topic."""
-        try:
-            return await self._interpreter.readings(text, site, self._scores, about)
-        except NoEmbedder:
-            return []
-
     async def acts(self, texts: Sequence[str]) -> list[dict[str, float]] | None:
         """Each masked text's scores by dialogue act; None while no embedding model is available."""
         try:

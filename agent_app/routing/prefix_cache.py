@@ -35,6 +35,7 @@ class PrefixCache:
         self._keys = keys
         self._tasks: dict[tuple[str, str], asyncio.Task[None]] = {}
         self._without_files: set[tuple[str, str]] = set()
+        self._suspect_files: set[str] = set()
 
     def read_ahead(self, expert: Expert, prefix: Messages) -> None:
         """Start to load the prefix, unless this server has been given it before."""
@@ -67,8 +68,14 @@ class PrefixCache:
             )
 
         try:
-            if (await post(f"slots/{_SLOT}?action=restore", filename=name)).is_success:
-                return
+            if name not in self._suspect_files:
+                try:
+                    if (await post(f"slots/{_SLOT}?action=restore", filename=name)).is_success:
+                        return
+                except (httpx.RemoteProtocolError, httpx.ReadError):
+                    # llama.cpp aborts at a truncated file, as a power cut leaves it.
+                    self._suspect_files.add(name)
+                    raise
             marked = [*prefix, {"role": "user", "content": _MARK}]
             whole = (await post("apply-template", messages=marked)).raise_for_status().json()
             # Recurrent models cannot take a token back, so read only what every prompt starts with.
@@ -76,6 +83,7 @@ class PrefixCache:
             (await post("completion", prompt=prompt, n_predict=1, id_slot=_SLOT)).raise_for_status()
             if not (await post(f"slots/{_SLOT}?action=save", filename=name)).is_success:
                 self._without_files.add(key)
+            self._suspect_files.discard(name)
         except (httpx.HTTPError, ValueError, LookupError, TypeError) as error:
             log.warning("%s did not read the prompt ahead (%s).", expert.name, type(error).__name__)
 

@@ -112,35 +112,10 @@ class Interpreter:
         related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
         return replace(found, related=tuple(related), ranking=every)
 
-    async def readings(
-        self, text: str, site: Site, score: Scorer, about: str | None = None
-    ) -> list[Binding] | None:
-        """The readings that a small model may choose from, likeliest first; None if off topic.
-
-        There are none if the likeliest is a change that the text does not request word for word.
-        """
+    def bind(self, intent: str, text: str, site: Site) -> Binding:
+        """Read the text as this intent, however unlikely that is."""
         tokens = self._binder.corrected(self._tokenize(text, site))
-        if not self._is_on_topic(tokens):
-            return None
-        ranking = await self._rank(tokens, text, about, score)
-        offers = [
-            each for value, each in ranking if value >= _ON_TOPIC[1] and self._may_offer(each)
-        ]
-        if not offers or (best := offers[0]) is not ranking[0][1]:
-            return []
-        if best.intent.is_change:
-            is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
-            is_doubtful = is_question or self._is_remark(tokens) or self._ignored(best)
-            return offers if self._is_explicit(best, 1.0) and not is_doubtful else []
-        opening = self._opening(tokens)
-        if opening.partition(" ")[0] in self._verbs and not self._patterns["questions"].match(
-            opening
-        ):
-            return []  # showing something is no answer to "delete the logs"
-        if any(each.intent.is_change for each in offers[:MOST_CHOICES]):
-            return []  # the owner's choices include the change, which a reading would hide
-        reads = [each for each in offers if not each.intent.is_change]
-        return [each for each in reads if each.intent.name in _FREE_TEXT or not each.unused]
+        return self._binder.bind(self.catalogue.intents[intent], tokens, text, None)
 
     def tokens(self, text: str, site: Site) -> Tokens:
         """The text's tokens, with machines, packages, jobs and times tagged."""

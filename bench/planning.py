@@ -1,157 +1,92 @@
-"""Measure a warm turn of SmolLM2 1.7B as a planner, beside a prompt with tools.
+"""Measure the whole agent's turns with SmolLM3 3B, beside llama.cpp alone with the same requests.
 
-"Tools by sentence" is the prompt of earlier releases, whose tools changed with each sentence.
-"Fixed tools" is what a model of 3B or more gets now. All prompts are counted with the model's
-tokenizer. Of the long ones only one is timed, because it takes minutes.
+The fleet is simulated. Tokens are counted in the server's log, so those read ahead count too.
 """
 
 import asyncio
-import operator
 import os
+import re
 import tempfile
 import time
-from collections.abc import Sequence
-from itertools import pairwise, takewhile
+from collections.abc import Awaitable
 from pathlib import Path
-from typing import Any, NamedTuple
-from unittest.mock import AsyncMock
+from typing import Any
+from unittest.mock import patch
 
 import httpx
 from loguru import logger
 
-from agent_app.conversation.briefing import Briefer
-from agent_app.conversation.history import with_note
-from agent_app.conversation.planner import answer_request, options_of, plan_request
-from agent_app.conversation.prompts import SYSTEM_PROMPT
-from agent_app.conversation.turns import Turn
-from agent_app.intents.meaning.sentence import Site
-from agent_app.llm.messages import USE_TOOL
-from agent_app.services import Services
-from agent_app.twin_service import USE_TOOL_SCHEMA
+from agent_app.routing.router import Router
+from bench.conversation.labels import Dialogue
+from bench.conversation.player import player
 from bench.figures import Figure, markdown
-from fleet.selection import group_names
+from cli.local_expert.server import prefix_options
 from tests.conftest import free_port
-from tests.support.agent import agent_settings, staged
-from tests.support.llama_server import llama_server
-from tests.support.meaning import FLEET, JOBS, embedding_cache
+from tests.support.llama_server import LlamaServer, llama_server, wait_until_serving
 
-MODEL = "smollm2-1.7b"
-# From tests/data/meaning/development.yaml.
+MODEL = "smollm3-3b"
+# The rules are unsure of these. Those without a machine also get the open conditions.
 SENTENCES = (
-    "wiki output please",
-    "change nas's name to storage",
-    "are we still quorate",
-    "turn everything off at 11 pm tonight except nas",
-    "heaviest processes on lab-2 pls",
-    "restore snapshot clean",
+    "ben says his computer is crawling",
+    "the nas has been grinding away all morning",
+    "refill the toner",
+    "people are complaining about node-4",
+    "bestell neue tastaturen",
 )
-_QUESTION = "what is the capital of Australia"
-_SITE = Site(tuple(machine.name for machine in FLEET), tuple(group_names(FLEET)), JOBS)
-_LONGEST_CALL = 60
-
-Request = dict[str, Any]
+_IDLE_SECONDS = 20
+_READ = re.compile(r"prompt eval time =.*?/ *(\d+) tokens")
 
 
-class Prompts(NamedTuple):
-    """One sentence's request in each of the three ways."""
-
-    planner: Request
-    fixed_tools: Request
-    tools_by_sentence: Request
-
-
-async def prompts_for(services: Services, text: str) -> Prompts:
-    model = services.pipelines.understanding.model
-    briefer = Briefer(services.gate, AsyncMock(return_value=FLEET))
-    briefing = await briefer.brief(Turn("bench", text, "bench"), await model.interpret(text, _SITE))
-    schemas = (USE_TOOL_SCHEMA, *services.pipelines.tools.schema().standard_tools)
-    tools = {
-        each.name: {"type": "function", "function": each.to_default_dict()} for each in schemas
-    }
-
-    def request(names: Sequence[str], notes: Sequence[str]) -> Request:
-        messages = with_note([{"role": "user", "content": text}], 0, "\n".join(notes))
-        return {
-            "messages": [{"role": "system", "content": SYSTEM_PROMPT}, *messages],
-            "tools": [tools[name] for name in names if name in tools],
-            "temperature": 0,
-            "max_tokens": _LONGEST_CALL,
-        }
-
-    fixed, (*notes, further) = briefing.tools or (), briefing.notes
-    offered = {*fixed, *(line.split()[0] for line in further.splitlines()[1:])} - {USE_TOOL}
-    return Prompts(
-        plan_request(text, list(options_of(text, await model.readings(text, _SITE) or ()))),
-        request(fixed, briefing.notes),
-        request([name for name in tools if name in offered], notes),
-    )
+async def _cost(server: LlamaServer, work: Awaitable[Any]) -> tuple[int, float]:
+    """The tokens that the server reads during the work, and its seconds."""
+    before, began = server.log.stat().st_size, time.perf_counter()
+    await work
+    seconds = time.perf_counter() - began
+    return sum(map(int, _READ.findall(server.log.read_bytes()[before:].decode()))), seconds
 
 
-async def all_prompts(sentences: Sequence[str] = SENTENCES) -> list[Prompts]:
-    with tempfile.TemporaryDirectory(prefix="muster-bench-") as home:
-        settings = agent_settings(Path(home), embedder="auto", cache_dir=embedding_cache())
-        async with staged(settings) as stage:
-            return [await prompts_for(stage.services, text) for text in sentences]
-
-
-def _post(http: httpx.Client, path: str, body: Request) -> Any:
-    return http.post(path, json=body).raise_for_status().json()
-
-
-def _tokens(http: httpx.Client, request: Request) -> list[int]:
-    prompt = _post(http, "/apply-template", request)["prompt"]
-    return _post(http, "/tokenize", {"content": prompt, "parse_special": True})["tokens"]
-
-
-def _shared(before: Sequence[int], after: Sequence[int]) -> int:
-    """The length of the common prefix."""
-    return sum(1 for _ in takewhile(bool, map(operator.eq, before, after)))
-
-
-def uncached(http: httpx.Client, requests: Sequence[Request]) -> tuple[int, ...]:
-    """For each request but the first, the tokens after what it shares with the one before."""
-    prompts = [_tokens(http, request) for request in requests]
-    return tuple(len(b) - _shared(a, b) for a, b in pairwise(prompts))
-
-
-def _timed(http: httpx.Client, request: Request) -> tuple[int, float]:
-    """The uncached tokens as the server reports them, and the seconds of the whole answer."""
-    began = time.perf_counter()
-    answer = _post(http, "/v1/chat/completions", request)
-    return answer["timings"]["prompt_n"], time.perf_counter() - began
-
-
-def _timed_after(http: httpx.Client, before: Request, request: Request) -> tuple[int, float]:
-    """Time a request whose server has cached all that it shares with `before`."""
-    tokens = _tokens(http, request)
-    prefix = tokens[: _shared(_tokens(http, before), tokens)]
-    _post(http, "/completion", {"prompt": prefix, "n_predict": 1})
-    return _timed(http, request)
+async def _measure(server: LlamaServer) -> list[Figure]:
+    dialogues = [Dialogue.model_validate({"turns": [text], "reply": "any"}) for text in SENTENCES]
+    with patch.object(Router, "complete", autospec=True, side_effect=Router.complete) as asked:
+        async with (
+            player(f"small={server.url}") as owner,
+            httpx.AsyncClient(base_url=server.url, timeout=900, trust_env=False) as http,
+        ):
+            first = await _cost(server, owner.play(dialogues[-1]))
+            asked.reset_mock()
+            warm = [await _cost(server, owner.play(each)) for each in dialogues]
+            if asked.call_count != len(dialogues):
+                raise SystemExit("Not every sentence reaches the model. Change SENTENCES.")
+            alone = [
+                (await _cost(server, http.post("/v1/chat/completions", json=call.args[1])))[1]
+                for call in asked.call_args_list
+            ]
+            async with asyncio.timeout(10 * _IDLE_SECONDS):
+                while not (await http.get("/props")).json()["is_sleeping"]:
+                    await asyncio.sleep(0.5)
+            woken = await _cost(server, owner.play(dialogues[0]))
+    tokens, seconds = zip(*warm, strict=True)
+    return [
+        Figure("first turn", (first[1],), "s", "", 1, f"{MODEL}; {first[0]} tokens"),
+        Figure("warm turn: uncached", tokens, "tokens", "≤ 100", 0, f"most {max(tokens)}"),
+        Figure("warm turn", seconds, "s", "", 2),
+        Figure("llama.cpp alone", tuple(alone), "s", "", 2),
+        Figure("warm turns ÷ llama.cpp alone", (sum(seconds) / sum(alone),), "×", "≤ 1.2", 2),
+        Figure("turn after an unload: uncached", (woken[0],), "tokens", "≤ 100", 0),
+        Figure("turn after an unload", (woken[1],), "s", "", 1, "with loading the model"),
+    ]
 
 
 def measure() -> list[Figure]:
     logger.disable("pipecat")
-    planner, fixed, old = zip(*asyncio.run(all_prompts()), strict=True)
-    options = ("--threads", str(len(os.sched_getaffinity(0))))
-    with (
-        llama_server(MODEL, free_port(), context=8192, options=options) as server,
-        httpx.Client(base_url=server.url, timeout=900, trust_env=False) as http,
-    ):
-        cold = _timed(http, planner[0])
-        question = _timed(http, answer_request(_QUESTION))
-        tokens, seconds = zip(*(_timed(http, each) for each in planner[1:]), strict=True)
-        counts = {"fixed tools": uncached(http, fixed), "tools by sentence": uncached(http, old)}
-        old_tokens, old_seconds = _timed_after(http, old[0], old[1])
-    share = 100 * max(seconds) / old_seconds
-    return [
-        Figure("planner, warm turn: uncached", tokens, "tokens", "≤ 100", 0, f"most {max(tokens)}"),
-        *(Figure(f"{way}, warm turn: uncached", n, "tokens", "", 0) for way, n in counts.items()),
-        Figure("planner, warm turn", seconds, "s", "", 1, MODEL),
-        Figure("planner, first turn", (cold[1],), "s", "", 1, f"{cold[0]} tokens"),
-        Figure("general question", (question[1],), "s", "", 1, f"{question[0]} uncached tokens"),
-        Figure("tools by sentence, warm turn", (old_seconds,), "s", "", 1, f"{old_tokens} tokens"),
-        Figure("planner's slowest warm turn ÷ tools by sentence", (share,), "%", "≤ 10 %", 1),
-    ]
+    with tempfile.TemporaryDirectory(prefix="muster-bench-") as folder:
+        options = (
+            *("--threads", str(len(os.sched_getaffinity(0))), "--fit", "off", "--load-mode", "none"),
+            *("--sleep-idle-seconds", str(_IDLE_SECONDS), *prefix_options(Path(folder))),
+        )
+        with llama_server(MODEL, free_port(), context=8192, options=options, wait=False) as server:
+            wait_until_serving(server, timeout=300)
+            return asyncio.run(_measure(server))
 
 
 if __name__ == "__main__":

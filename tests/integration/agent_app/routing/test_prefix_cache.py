@@ -16,37 +16,56 @@ QUESTION = {"messages": [*PREFIX, {"role": "user", "content": "Why?"}], "max_tok
 QUESTION_TOKENS = 10
 
 
-async def ask(url: str, *, after_unload: bool = False) -> tuple[bool, int]:
-    """Whether the prefix was read ahead, and the uncached tokens of a question after that."""
-    paths = []
+class Client:
+    def __init__(self) -> None:
+        self._paths: list[str] = []
+        hooks = {"request": [self._record]}
+        self.http = httpx.AsyncClient(trust_env=False, timeout=120, event_hooks=hooks)
+        self._cache = PrefixCache(lambda: self.http, {})
 
-    async def record(request: httpx.Request) -> None:
-        paths.append(request.url.path)
+    async def _record(self, request: httpx.Request) -> None:
+        self._paths.append(request.url.path)
 
-    async with (
-        asyncio.timeout(120),
-        httpx.AsyncClient(trust_env=False, timeout=120, event_hooks={"request": [record]}) as http,
-    ):
-        while after_unload and not (await http.get(f"{url}/props")).json()["is_sleeping"]:
-            await asyncio.sleep(0.1)
-        expert = Expert(name="a", base_url=f"{url}/v1", llama_cpp=True)
-        await PrefixCache(lambda: http, {}).restore(expert, PREFIX)
-        answer = await http.post(f"{url}/v1/chat/completions", json=QUESTION)
-        return "/completion" in paths, answer.json()["timings"]["prompt_n"]
+    async def restore(self, url: str) -> None:
+        self._paths.clear()
+        await self._cache.restore(Expert(name="a", base_url=f"{url}/v1", llama_cpp=True), PREFIX)
 
-
-def test_the_prefix_survives_an_unload_and_a_damaged_file_is_replaced(tmp_path: Path) -> None:
-    options = ["--threads", "1", "--sleep-idle-seconds", "3", *prefix_options(tmp_path)]
-    with llama_server(SMALL_MODEL, free_port(), options=options) as server:
-        was_read, uncached = asyncio.run(ask(server.url))
-        assert (True, True) == (was_read, uncached <= QUESTION_TOKENS)
-        assert (False, uncached) == asyncio.run(ask(server.url, after_unload=True))
-        [file] = tmp_path.iterdir()
-        file.write_bytes(file.read_bytes()[:100_000])
-        assert (True, uncached) == asyncio.run(ask(server.url))
-        assert (False, uncached) == asyncio.run(ask(server.url))
+    async def reads_prefix(self, url: str) -> bool:
+        """Whether the prefix is read ahead of a question. The question itself must not read it."""
+        await self.restore(url)
+        answer = await self.http.post(f"{url}/v1/chat/completions", json=QUESTION)
+        assert answer.json()["timings"]["prompt_n"] <= QUESTION_TOKENS
+        return "/completion" in self._paths
 
 
-def test_a_server_that_cannot_save_still_reads_ahead() -> None:
+def test_the_prefix_survives_an_unload_and_a_truncated_file_is_replaced(tmp_path: Path) -> None:
+    options = ["--threads", "1", *prefix_options(tmp_path)]
+
+    async def scene(client: Client) -> None:
+        async with asyncio.timeout(240), client.http:
+            sleepy = [*options, "--sleep-idle-seconds", "3"]
+            with llama_server(SMALL_MODEL, free_port(), options=sleepy) as server:
+                assert await client.reads_prefix(server.url)
+                while not (await client.http.get(f"{server.url}/props")).json()["is_sleeping"]:
+                    await asyncio.sleep(0.1)
+                assert not await client.reads_prefix(server.url)
+                _truncate(tmp_path)
+                await client.restore(server.url)  # llama.cpp aborts
+            with llama_server(SMALL_MODEL, free_port(), options=options) as server:
+                assert [True, False] == [await client.reads_prefix(server.url) for _ in range(2)]
+
+    asyncio.run(scene(Client()))
+
+
+def test_a_server_that_cannot_save_reads_ahead_once() -> None:
+    async def scene(client: Client, url: str) -> list[bool]:
+        async with client.http:
+            return [await client.reads_prefix(url) for _ in range(2)]
+
     with llama_server(SMALL_MODEL, free_port(), options=["--threads", "1"]) as server:
-        assert asyncio.run(ask(server.url))[1] <= QUESTION_TOKENS
+        assert [True, False] == asyncio.run(scene(Client(), server.url))
+
+
+def _truncate(folder: Path) -> None:
+    [file] = folder.iterdir()
+    file.write_bytes(file.read_bytes()[:100_000])

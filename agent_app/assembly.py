@@ -265,6 +265,8 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     stack.push_async_callback(services.conversations.close)
     await stack.enter_async_context(repeating(partial(report_approvals, services, set()), 3))
     await stack.enter_async_context(repeating(partial(cancel_denied_schedules, services), 30))
+    planner = services.pipelines.understanding.planner
+    await stack.enter_async_context(repeating(planner.read_ahead, 2))
     await services.conversations.warm_up()
 
 

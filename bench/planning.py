@@ -81,7 +81,14 @@ def measure() -> list[Figure]:
     logger.disable("pipecat")
     with tempfile.TemporaryDirectory(prefix="muster-bench-") as folder:
         options = (
-            *("--threads", str(len(os.sched_getaffinity(0))), "--fit", "off", "--load-mode", "none"),
+            *(
+                "--threads",
+                str(len(os.sched_getaffinity(0))),
+                "--fit",
+                "off",
+                "--load-mode",
+                "none",
+            ),
             *("--sleep-idle-seconds", str(_IDLE_SECONDS), *prefix_options(Path(folder))),
         )
         with llama_server(MODEL, free_port(), context=8192, options=options, wait=False) as server:

@@ -44,7 +44,10 @@ class Grammar:
         system = [file.instruction, *lines.values(), f"Attributes: {' '.join(file.attributes)}"]
         self.prefix = [{"role": "system", "content": "\n".join(system)}]
         for said, call in file.examples.items():
-            self.prefix += [{"role": "user", "content": said}, {"role": "assistant", "content": call}]
+            self.prefix += [
+                {"role": "user", "content": said},
+                {"role": "assistant", "content": call},
+            ]
 
     def gbnf(self, values: Values) -> str:
         """The grammar in llama.cpp's notation, without functions that lack a possible value."""

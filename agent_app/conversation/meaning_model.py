@@ -10,7 +10,6 @@ from typing import Literal
 from agent_app.conversation.dialogue.acts import act_examples
 from agent_app.errors import NoEmbedder
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter

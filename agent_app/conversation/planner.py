@@ -44,7 +44,9 @@ class Planner:
         return [] if any(e.calls_tools for e in usable) else [e for e in usable if e.plans]
 
     async def grammar(self) -> Grammar:
-        self._grammar = self._grammar or Grammar((await self._model.interpreter()).catalogue.intents)
+        self._grammar = self._grammar or Grammar(
+            (await self._model.interpreter()).catalogue.intents
+        )
         return self._grammar
 
     async def read_ahead(self) -> None:

@@ -72,7 +72,11 @@ class Situation:
             "machine": named or [*implied, _UNKNOWN],
             "job": jobs or site.jobs,
             "target": [*named, *self._said(Kind.JOB)] or suspects,
-            WORD: [*words, *(each for each in earlier if each in self.words.catalogue.software), "?"],
+            WORD: [
+                *words,
+                *(each for each in earlier if each in self.words.catalogue.software),
+                "?",
+            ],
         }
 
     def message(self, grammar: Grammar) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable
 
 from agent_app.approvals.gate import Gate
 from agent_app.conversation.briefing import Briefer, Briefing
-from agent_app.conversation.calls import Calls, command_of
+from agent_app.conversation.calls import Calls
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.doubt import Doubt
@@ -12,9 +12,10 @@ from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.rules import Rules
 from agent_app.conversation.small_model import SmallModels
+from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.interpreter import Interpretation, Verdict
+from agent_app.intents.meaning.interpreter import Interpretation
 from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.results import Match, Plan
 from agent_app.memory.facts import Memory
@@ -45,7 +46,7 @@ class Understanding:
         self._router = router
         self._site = site
         self._briefer = briefer
-        self._planner = Planner(router, memory)
+        self.planner = Planner(router, model, briefer.status)
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Briefing:
         """Return the reply, or a briefing for the language model. Raises a tool's MusterError."""
@@ -62,8 +63,13 @@ class Understanding:
             return meaning
         if self._has_strong_model():
             return await self._brief(turn, meaning)
-        reply = await self._by_small_model(turn, meaning)
-        if isinstance(reply, Match):
+        thread = self.commands.thread(turn.conversation)
+        reply = await self.planner.read(turn, meaning, thread, await self._site())
+        if isinstance(reply, Choice):
+            reply = self.calls.offer(turn, "meaning-choose", [reply])
+        elif isinstance(reply, Match) and reply.intent == "cannot":
+            turn.meta["intent"], reply = reply.intent, None
+        elif isinstance(reply, Match):
             reply = await self.calls.carry_out(
                 turn, understood, Plan(steps=(reply,), is_inferred=True)
             )
@@ -82,17 +88,3 @@ class Understanding:
         thread.asked = None
         thread.change_topic()
         return await self._briefer.brief(turn, meaning)
-
-    async def _by_small_model(
-        self, turn: Turn, meaning: Interpretation | None
-    ) -> Match | str | None:
-        """A small model's call, or its answer to a general question."""
-        is_open = meaning is not None and meaning.verdict in {Verdict.UNSURE, Verdict.UNKNOWN}
-        if meaning is None or not (self._planner.is_in_charge and is_open):
-            return None
-        site, about = await self._site(), self.commands.thread(turn.conversation).machine
-        readings = await self.model.readings(turn.text, site, about)
-        if readings is None:
-            return await self._planner.answer(turn) if meaning.verdict is Verdict.UNKNOWN else None
-        chosen = await self._planner.choose(turn, readings)
-        return chosen and command_of(turn, chosen, site)

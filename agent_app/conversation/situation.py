@@ -126,6 +126,5 @@ class Situation:
         if meaning is None or meaning.verdict is not Verdict.UNSURE:
             return True
         first = meaning.ranking[0]
-        return (first.intent, first.arguments) != (change.intent, change.arguments) or bool(
-            self.words.has_reservation(change.tokens) or self.words.dropped(change)
-        )
+        is_same = (first.intent, first.arguments) == (change.intent, change.arguments)
+        return not (is_same and self.words.is_order(first))

@@ -117,6 +117,12 @@ class Interpreter:
         tokens = self._binder.corrected(self._tokenize(text, site))
         return self._binder.bind(self.catalogue.intents[intent], tokens, text, None)
 
+    def is_order(self, change: Binding) -> bool:
+        """Whether the sentence requests this change word for word, whatever its score."""
+        is_question = change.slots["text"].endswith("?") and values(change.tokens[:1], *_ANCHORS)
+        is_doubtful = is_question or self.has_reservation(change.tokens) or self.dropped(change)
+        return self._is_explicit(change, 1.0) and not (is_doubtful or self._ignored(change))
+
     def tokens(self, text: str, site: Site) -> Tokens:
         """The text's tokens, with machines, packages, jobs and times tagged."""
         return self._tokenize(text, site)

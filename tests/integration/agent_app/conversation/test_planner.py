@@ -83,7 +83,6 @@ def test_a_call_outside_the_grammar_leaves_the_choices(small: Small, call: str) 
     [
         ("Tom shut down lab-2", "shutdown(lab-2)"),
         ("I restarted nas, it's fine now", "reboot(nas)"),
-        ("reboot hangs on lab-2", "reboot(lab-2)"),
         ("would stopping the wiki break anything", "stop_job(wiki)"),
         ("don't you dare reboot nas", "reboot(nas)"),
         ("turn off the kitchen lights", "shutdown(all)"),

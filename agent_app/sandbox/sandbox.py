@@ -210,7 +210,7 @@ def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
         "--tmpfs",
         WORK,
         "--perms",
-        "0444",
+        "0555",
         "--file",
         str(fds.program),
         PROGRAM,

@@ -2,11 +2,11 @@
 
 from typing import TYPE_CHECKING, Annotated, Any
 
-from catalogue.flow_entries import FromCommand, flow_entry
-from catalogue.operation import Change, Cluster, Disturbance, Values
+from catalogue.flow_entries import FromCommand, PinnedFlag, flow_entry
+from catalogue.operation import Change, Cluster, Disturbance, Risk, Values
 from catalogue.parameters import FILLED_IN, Arg, Pinned
 from fleet.errors import MusterError
-from fleet.messages import Text, paragraphs
+from fleet.messages import Text, Worded, paragraphs
 
 if TYPE_CHECKING:
     from fleet.settings import Settings
@@ -31,7 +31,14 @@ def _stage(settings: "Settings", values: Values) -> None:
         job_files.stage(settings.home, job_files.draft(settings.home, values["draft"]))
 
 
-@flow_entry("deploy", "name", "variables", "digest", "detach", "accept", asks=True, stage=_stage)
+@flow_entry(
+    "deploy",
+    *("name", "variables", "digest", "detach", "accept"),
+    asks=True,
+    stage=_stage,
+    risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("as_root") else Risk.WRITE,
+    challenge=lambda exact: exact.get("name"),
+)
 def deploy_expert(
     cluster: Cluster,
     name: Annotated[str, _NAME],
@@ -40,12 +47,14 @@ def deploy_expert(
     detach: Annotated[bool, Arg("Only register the job, also if it cannot be placed yet.")] = False,
     draft: Annotated[str, Arg(FILLED_IN, pattern="[0-9a-f]{32}")] = "",
     digest: Pinned = "",
+    as_root: PinnedFlag = False,
     planned: FromCommand = None,
 ) -> Change:
     """Run a job of the site folder on the cluster, or its new version."""
     from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
+    from fleet.compose.summary import summary_of  # noqa: PLC0415
 
-    del detach, digest  # a caller's digest could select a job that was approved earlier
+    del detach, as_root, digest  # a caller's digest could select a job that was approved earlier
     if not (planned or cluster.settings.nomad_url):
         cluster.require_members()
     pins: dict[str, Any] = {}
@@ -61,6 +70,10 @@ def deploy_expert(
     if planned or draft:  # the title and the policy go by the name
         pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
     heading = Text("job-will-deploy", job=plan.job, index=plan.index)
+    if application := file.application:
+        pins |= {"as_root": True} if application.is_root else {}
+        heading = Text("compose-will-deploy", job=plan.job, index=plan.index)
+        heading = paragraphs([heading, Worded(summary_of(application).text)])
     # A long diff is cut off, so the warnings come first.
     lines = [heading, *plan.sentences[len(plan.changes) :], *plan.diff]
     return Change(paragraphs(lines), Disturbance(interrupts=plan.ends), pins=pins)

@@ -1,6 +1,8 @@
-"""`./muster job deploy`: run a Nomad job file on the cluster."""
+"""`./muster job deploy` and `validate`, for Compose files and Nomad job files."""
 
 import os
+import re
+import shutil
 import sys
 from collections.abc import Mapping, Sequence
 from functools import cache
@@ -9,9 +11,9 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from cli.options import Force, Plan, Yes
+from cli.options import AsJson, Force, Plan, Yes
 from cli.output.render import print_json
-from cli.registry import known_machines, on_jobs, settings_for_machines
+from cli.registry import known_machines, on_jobs, settings, settings_for_machines
 from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
@@ -22,30 +24,75 @@ if TYPE_CHECKING:
 _STDIN = "-"
 
 
-def deploy(
-    name: Annotated[
-        str,
-        typer.Argument(
-            help="A job in the site's folder `nomad`, one of Muster's own, the path of a job file, "
-            "or - for standard input.",
-            show_default=False,
-        ),
-    ],
+File = Annotated[
+    str,
+    typer.Argument(
+        help="The path of a Compose file or a Nomad job file, a job in the site's folder `nomad`, "
+        "one of Muster's own, or - for standard input.",
+        show_default=False,
+    ),
+]
+Values = Annotated[
+    list[str] | None,
+    typer.Option("--set", "--var", metavar="KEY=VALUE", help="A variable of the file."),
+]
+Files = Annotated[
+    list[Path] | None, typer.Option("--var-file", metavar="FILE", help="HCL variables.")
+]
+Generate = Annotated[
+    list[str] | None,
+    typer.Option(metavar="KEY", help="Compose: a random secret, unless this variable has one."),
+]
+Name = Annotated[str, typer.Option("--name", help="Compose: the application's name.")]
+Ports = Annotated[
+    list[str] | None,
+    typer.Option("--port", metavar="OLD=NEW", help="Compose: publish a port under another number."),
+]
+Memory = Annotated[
+    int | None, typer.Option(min=1, metavar="MIB", help="Compose: memory to reserve.")
+]
+
+
+def validate(
+    name: File,
     *,
-    values: Annotated[
-        list[str] | None,
-        typer.Option(
-            "--set",
-            "--var",
-            metavar="KEY=VALUE",
-            help="An HCL variable, or a variable of a .j2 template.",
-            show_default=False,
-        ),
-    ] = None,
-    files: Annotated[
-        list[Path] | None,
-        typer.Option("--var-file", metavar="FILE", help="HCL variables.", show_default=False),
-    ] = None,
+    values: Values = None,
+    files: Files = None,
+    generate: Generate = None,
+    called: Name = "",
+    ports: Ports = None,
+    memory: Memory = None,
+    as_json: AsJson = False,
+) -> None:
+    """Check a Compose file or a Nomad job file, and summarise it. Needs no cluster."""
+    from fleet.compose.summary import summary_of
+
+    loaded, chosen = settings(), {"name": called, "memory": memory, "ports": _ports(ports)}
+    file = _read(loaded, name, values, files or (), generate or (), chosen)
+    if file.application:
+        summary = summary_of(file.application)
+    else:
+        from cli.laboratory.cluster_programs import ensure_nomad
+        from clients.cluster import local_nomad
+
+        summary = local_nomad.validate(Path(shutil.which("nomad") or ensure_nomad(loaded)), file)
+    if as_json:
+        print_json(summary.model_dump(mode="json") | {"warnings": file.warnings})
+    else:
+        warnings = (f"Warning: {each}" for each in file.warnings)
+        typer.echo("\n".join([f"{summary.job} is valid.", summary.text("en"), *warnings]))
+
+
+def deploy(
+    name: File,
+    *,
+    values: Values = None,
+    files: Files = None,
+    generate: Generate = None,
+    called: Name = "",
+    ports: Ports = None,
+    memory: Memory = None,
+    machine: Annotated[str, typer.Option("--on", "--machine", help="Compose: its machine.")] = "",
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -59,11 +106,13 @@ def deploy(
     """Deploy or update a job on the cluster.
 
     Shows first what would change, and follows the job until it is healthy. A new version of a
-    service that does not become healthy is rolled back. The exit code is 1 if the job cannot be
-    placed, also with --plan.
+    Nomad service that does not become healthy is rolled back. The exit code is 1 if the job cannot
+    be placed, also with --plan.
     """
+    from catalogue.deploying import review
     from catalogue.subjects.deploy import deploy_expert
     from cli.operation_run import follow_log, submit
+    from fleet.compose.summary import summary_of
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
@@ -73,8 +122,19 @@ def deploy(
 
     @cache
     def look() -> tuple[object, object]:
-        found = _read(loaded, name, dict(_pairs(values, "--set")), files or ())
-        file, planned = on_jobs(loaded, lambda jobs: (it := jobs.resolve(found), jobs.planned(it)))
+        chosen = {"name": called, "machine": machine, "memory": memory, "ports": _ports(ports)}
+        found = _read(loaded, name, values, files or (), generate or (), chosen)
+        if found.application:
+            summary = summary_of(found.application)
+            result["summary"] = summary.model_dump(mode="json")
+            typer.echo(summary.text("en"), err=as_json)
+            is_asked = not yes and sys.stdin.isatty() and sys.stderr.isatty()
+            if summary.root and not (only_plans or force or is_asked):
+                raise InvalidRequest(
+                    f"{summary.job} would be root on its machine, which needs a typed approval.",
+                    remedy="Run this in a terminal without --yes. In a script: --yes --force",
+                )
+        file, planned = review(loaded, known_machines(loaded), found)
         result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
         is_refused = planned.obstacles and not detach and not may_wake
@@ -84,7 +144,9 @@ def deploy(
         if is_refused:
             raise InvalidRequest(
                 "\n".join(planned.obstacles),
-                remedy="Or let the job wait for a suitable machine: --detach",
+                remedy=""
+                if file.application
+                else "Or let the job wait for a suitable machine: --detach",
             )
         return file, planned
 
@@ -117,17 +179,50 @@ def _warn(request: "Request") -> None:
 
 
 def _read(
-    loaded: "Settings", name: str, values: Mapping[str, str], files: Sequence[Path]
+    loaded: "Settings",
+    name: str,
+    pairs: Sequence[str] | None,
+    files: Sequence[Path],
+    generate: Sequence[str],
+    chosen: Mapping[str, object],
 ) -> "JobFile":
     from fleet.configuration import job_files
 
+    values, cwd = dict(_pairs(pairs, "--set")), Path.cwd()
+    chosen = {key: value for key, value in chosen.items() if value}
     if name == _STDIN:
-        job = job_files.from_stream(sys.stdin.buffer, (Path.cwd(), loaded.site / "nomad"))
-        return job_files.with_variables(job, values, files, os.environ)
-    machines, cwd = known_machines(loaded), Path.cwd()
-    return job_files.load(
-        machines, loaded.site, name, values, files=files, environment=os.environ, cwd=cwd
-    )
+        job = job_files.from_stream(sys.stdin.buffer, (cwd, loaded.site / "nomad"))
+    else:
+        # Only templates use the machines.
+        is_plain = os.path.isfile(name) and ".j2" not in name.lower()
+        machines = () if is_plain else known_machines(loaded)
+        job = job_files.load(
+            machines, loaded.site, name, values, files=files, environment=os.environ, cwd=cwd
+        )
+    if not job_files.is_compose(job.text, job.source):
+        if chosen or generate:
+            raise typer.BadParameter(
+                "--generate, --name, --port, --memory and --on are for Compose."
+            )
+        return job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
+    if files:
+        raise typer.BadParameter("--var-file is for HCL. Compose reads .env beside its file.")
+
+    from agent_app.sandbox.compose import read_compose
+    from fleet.compose.portable import ComposeChoices
+    from fleet.compose.source import Source, on_disk
+
+    folder, choices = job.folders[0].resolve(), ComposeChoices.model_validate(chosen)
+    source = Source(job.text, on_disk(folder), job.source)
+    # As in Compose, but a file of another name rarely has a folder of its own.
+    fallback = folder.name if source.has_usual_name else ""
+    return read_compose(loaded, source, values, choices, generate=generate, fallback_name=fallback)
+
+
+def _ports(texts: Sequence[str] | None) -> dict[int, int]:
+    if wrong := [each for each in texts or () if not re.fullmatch(r"\d{1,5}=\d{1,5}", each)]:
+        raise typer.BadParameter(f"{wrong[0]!r} is not like 80=8081.", param_hint="--port")
+    return {int(old): int(new) for old, new in _pairs(texts, "--port")}
 
 
 def _pairs(texts: Sequence[str] | None, option: str) -> list[tuple[str, str]]:

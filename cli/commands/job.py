@@ -1,4 +1,4 @@
-"""The hidden verbs of `muster job`, about provisioning jobs. See `cli/grammar.py`."""
+"""`muster job validate`, and the hidden verbs about provisioning jobs. See `cli/grammar.py`."""
 
 from datetime import UTC, datetime
 from functools import partial
@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from catalogue.subjects import own_host
+from cli.commands.deploy import validate
 from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table, since
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from fleet.states import JobState
 
 app = typer.Typer(cls=Group, no_args_is_help=True)
+app.command()(validate)
 
 JobId = Annotated[
     str,

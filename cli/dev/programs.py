@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from cli.laboratory.cluster_programs import from_conda_forge
+from clients.conda_forge import from_conda_forge
 from fleet.settings import Settings
 
 _RESTIC = ("0.18.1", "1e2d4fe6361205cc1e40282284fe616f504999368f5bed1a5791b670a63f451c")

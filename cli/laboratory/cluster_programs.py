@@ -3,15 +3,10 @@
 Both are verified by SHA-256 and unpacked into the cache folder. Nothing is installed on the host.
 """
 
-import asyncio
 import subprocess
-import tempfile
-from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
-from fleet.errors import SetupFailed
-from fleet.host import locks
+from clients.conda_forge import cached, from_conda_forge
 from fleet.host.apt_sources import find_mirrors
 from fleet.settings import Settings
 from tasks.assets.content_store import ContentStore
@@ -30,7 +25,6 @@ _CONSUL = ArchiveFile(
     size=14473816,
     sha256="e4e888bba104daba1d9161f49bfc52649a7e4efd45b1a7ead5bc54f2cb9c89d9",
 )
-_DOWNLOAD_SECONDS = 600
 
 
 def ensure_nomad(settings: Settings, version: str = VERSIONS["nomad"]) -> Path:
@@ -39,53 +33,11 @@ def ensure_nomad(settings: Settings, version: str = VERSIONS["nomad"]) -> Path:
     return from_conda_forge(settings, "nomad", version, _NOMAD_SHA256[version], other_way)
 
 
-def from_conda_forge(
-    settings: Settings, name: str, version: str, sha256: str, other_way: str = "."
-) -> Path:
-    """The path of a program that needs only the C library. Raises SetupFailed."""
-    remedy = f"Check the Internet connection{other_way}"
-    download = partial(_download_package, name, version, sha256, remedy)
-    return _cached(settings, name, version, lambda scratch: asyncio.run(download(scratch)))
-
-
 def ensure_consul(settings: Settings) -> Path:
     """The path of the `consul` binary. Raises SetupFailed if it cannot be downloaded."""
-    return _cached(
+    return cached(
         settings, "consul", VERSIONS["consul"], lambda scratch: _download_consul(settings, scratch)
     )
-
-
-def _cached(settings: Settings, name: str, version: str, download: Callable[[Path], Path]) -> Path:
-    folder = settings.cache_dir / name
-    binary = folder / f"{name}-{version}"
-    what = f"the download of {name.capitalize()}"
-    with locks.hold(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
-        if not binary.exists():
-            with tempfile.TemporaryDirectory(dir=folder) as scratch:
-                download(Path(scratch)).rename(binary)
-    return binary
-
-
-async def _download_package(
-    name: str, version: str, sha256: str, remedy: str, scratch: Path
-) -> Path:
-    import rattler
-
-    wanted = f"{name.capitalize()} {version}"
-    spec = f"{name}=={version}[sha256={sha256}]"
-    prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
-    try:
-        async with asyncio.timeout(_DOWNLOAD_SECONDS):
-            found = await gateway.query(["conda-forge"], ["linux-64"], [spec], recursive=False)
-            await rattler.install(found[0], prefix, scratch / "packages", show_progress=False)
-    except Exception as error:  # rattler's errors have no common base class
-        raise SetupFailed(
-            f"{wanted} cannot be downloaded from conda-forge: {str(error) or 'timeout'}.",
-            remedy=remedy,
-        ) from error
-    if not found[0]:
-        raise SetupFailed(f"conda-forge has no {wanted} with the expected SHA-256.", remedy=remedy)
-    return prefix / "bin" / name
 
 
 def _download_consul(settings: Settings, scratch: Path) -> Path:

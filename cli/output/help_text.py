@@ -20,8 +20,8 @@ Machines (M is all, or names and groups with commas; --except M leaves some out)
   group     add, remove GROUP --on M
   ssh-key   add, remove FILE --on all
 Cluster
-  job       status [JOB] | deploy FILE | logs JOB [-f] | scale JOB COUNT
-            start, stop, restart, rollback, open JOB
+  job       status [JOB] | deploy, validate FILE | logs JOB [-f]
+            start, stop, restart, rollback, open JOB | scale JOB COUNT
   model     list | add URL | use MODEL | start MODEL --on M | stop --on M
   volume    list | add NAME --on M | backup, restore NAME | move NAME --to M
   cluster   create | status | repair | upgrade | recover

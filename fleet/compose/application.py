@@ -5,6 +5,7 @@ from typing import Any
 
 from pydantic import ConfigDict
 
+from fleet.compose.privileges import privileges
 from fleet.models import Frozen
 
 # Reserved for a container whose file names no memory. An estimate.
@@ -26,7 +27,7 @@ class Application(Frozen):
 
     Its paths are absolute on the machine, or begin with `.` and lie in the application's folder.
     `files` were given with the Compose file, by their paths in that folder. `machine` and `memory`
-    (MiB) are the owner's choices, if any.
+    (MiB) are the owner's choices, if any. `config` already has the `moved_ports`.
     """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
@@ -36,6 +37,7 @@ class Application(Frozen):
     files: Mapping[str, bytes] = {}
     machine: str = ""
     memory: int = 0
+    moved_ports: Mapping[int, int] = {}
 
     @property
     def services(self) -> Mapping[str, Mapping[str, Any]]:
@@ -62,7 +64,7 @@ class Application(Frozen):
     @property
     def is_root(self) -> bool:
         """Whether a container could take over its machine."""
-        return any(service.get("privileged") for service in self.services.values())
+        return any(each.is_root for each in privileges(self.config))
 
 
 def _memory_mb(service: Mapping[str, Any]) -> int:

@@ -28,7 +28,9 @@ from fleet.names import near_names
 _PLAIN = re.compile(
     r"(?P<name>.+?)(?P<ending>\.nomad(\.hcl|\.json)?|\.hcl|\.json|\.job)(\.txt)?", re.IGNORECASE
 )
-_HAS_JOB = re.compile(r'^\s*job\s+"|"(job|taskgroups)"\s*:', re.IGNORECASE | re.MULTILINE)
+_HAS_JOB = re.compile(r'^[ \t]*job\s+"|"(job|taskgroups)"\s*:', re.IGNORECASE | re.MULTILINE)
+_HAS_SERVICES = re.compile(r"""^[ \t\xa0{]*["']?(services|include)["']?\s*:""", re.MULTILINE)
+_YAML = re.compile(r".*\.ya?ml(\.txt)?", re.IGNORECASE)
 _MAX_BYTES = 4 << 20
 _STAGED_DAYS = 30
 _DRAFT_DAYS = 1
@@ -119,6 +121,11 @@ def _secret(values: Mapping[str, str], marked: Collection[str]) -> dict[str, str
     }
 
 
+def is_compose(text: str, name: str = "") -> bool:
+    """Whether a file is for Compose rather than for Nomad. Pure."""
+    return bool(_YAML.fullmatch(name) or (_HAS_SERVICES.search(text) and not _HAS_JOB.search(text)))
+
+
 def names(site: Path) -> list[str]:
     """The names of the jobs in the site's folder `nomad`."""
     return sorted({*job_templates.names(site), *(name for name, _ in _plain_files(site))})
@@ -144,6 +151,7 @@ def load(
     """Read a job of the site, or one of Muster's own. Raises InvalidRequest.
 
     `cwd` is for the command line: with it, `name` may be a path, and the job may read any file.
+    It may then be a Compose file too, which is returned unparsed.
     """
     try:
         path, others = _find(site, name, cwd)
@@ -163,6 +171,8 @@ def load(
             root=None if cwd else site,
             warnings=tuple(f"Using {path.name}, not {other.name}." for other in others),
         )
+        if cwd and is_compose(text, path.name):
+            return job.model_copy(update={"folders": (path.parent,)})
         return with_variables(job, values, files, environment, strict=not is_template)
     except SetupFailed as error:
         raise InvalidRequest(error.detail, remedy=error.remedy) from error

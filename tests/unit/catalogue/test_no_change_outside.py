@@ -51,7 +51,7 @@ CHANGE_NOTHING = """
     muster assets check, muster cluster jobs, muster cluster open, muster cluster status,
     muster machine disks, muster machine preseed, muster plan experts, muster volume files,
     muster notify test, test_notifications, POST */notifications/test,
-    muster self status, POST /api/update/check,
+    muster job validate, muster self status, POST /api/update/check,
     GET *, HEAD *, POST /v1/{},
     POST */preview, POST */settings/proposals, POST /api/backups/refresh,
     POST /api/job-files/text, POST /api/job-files/variables, POST /api/job-files/plan,

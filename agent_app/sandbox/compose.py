@@ -1,0 +1,159 @@
+"""Let Compose parse a Compose file, in the sandbox and without this process's environment."""
+
+import asyncio
+import json
+import posixpath
+import re
+import secrets
+from collections.abc import Collection, Mapping
+from pathlib import Path
+
+from agent_app.plain_text import one_line, plain
+from agent_app.sandbox.sandbox import PROGRAM, WORK, Job, Limits, run_in_sandbox
+from agent_app.sandbox.service import run_in_service
+from clients.conda_forge import from_conda_forge
+from fleet.cluster import job_secrets
+from fleet.cluster.job_secrets import Secrets
+from fleet.compose import portable
+from fleet.compose.application import Application
+from fleet.compose.portable import PARENT, PROJECT, ComposeChoices, Config
+from fleet.compose.source import ENV, ENVIRONMENT, Source, is_inside, refusal
+from fleet.configuration import job_variables
+from fleet.configuration.job_files import JobFile
+from fleet.host.children import Ended
+from fleet.messages import Text, either
+from fleet.settings import Settings
+
+_DEBIANS = Path("/usr/libexec/docker/cli-plugins/docker-compose")
+# For other hosts. It has the parser of Debian 13's Compose (compose-go 2.4.8), which machines run.
+_PINNED = ("2.33.0", "b6f4de260dd818566c377c865812f5156b2f5f818483e707f35bcd19610bb9f4")
+# Go reserves far more address space than it uses.
+_LIMITS = Limits(memory=8 << 30, total_memory=512 << 20, output=2 << 20)
+# A last layer, in which Compose reports each variable's value.
+_VALUES = "x-muster-values"
+_UNSET = re.compile(r'The \\"(\w+)\\" variable is not set')
+_ABSENT = re.compile(r"(?:open|stat) (/[^:\n]+): no such file")
+# Compose quotes the rest of a line that it cannot read in an env file.
+_QUOTED = re.compile(r"(?s)(in variable name|unterminated quoted value|Invalid template).*")
+
+
+def read_compose(
+    settings: Settings,
+    source: Source,
+    values: Mapping[str, str],
+    choices: ComposeChoices,
+    *,
+    marked: Collection[str] = (),
+    generate: Collection[str] = (),
+    fallback_name: str = "",
+    language: str = "en",
+) -> JobFile:
+    """The job of a Compose file. Blocks. Raises InvalidRequest, or SetupFailed without a sandbox.
+
+    A secret without a value keeps its deployed one; else those in `generate` get a random one.
+    """
+    declared = {each.name: each for each in source.variables}
+    if unknown := sorted({*values, *generate} - declared.keys()):
+        raise refusal("compose-unknown-variable", name=unknown[0], known=", ".join(declared) or "-")
+    lacking = [name for name, each in declared.items() if each.is_required and name not in values]
+    if any(not (declared[name].is_secret or name in {*generate, *marked}) for name in lacking):
+        raise refusal("compose-unset", names=", ".join(n for n in lacking if n not in generate))
+    # The deployed secrets are found by the job's name, which only a first parse reveals.
+    given = {name: secrets.token_hex(24) for name in (*generate, *lacking)} | dict(values)
+    config, unset = _parse(settings, source, given, marked)
+    name = portable.name_of(config, choices.name, fallback_name)
+    deployed = job_secrets.read(settings.home, name).values
+    kept = {key: job_variables.plain(value) for key, value in deployed.items() if key in declared}
+    if lacking := [each for each in lacking if each not in {*generate, *kept}]:
+        raise refusal("compose-unset", names=", ".join(lacking))
+    marked = sorted({*marked, *generate, *kept})
+    if kept.keys() - values.keys():
+        given |= kept | dict(values)
+        config, unset = _parse(settings, source, given, marked)
+    found = {key: value.replace("$$", "$") for key, value in config.get(_VALUES, {}).items()}
+    choices = choices.model_copy(update={"name": name})
+    application, warnings = portable.application(config, source, found, choices)
+    warnings += [Text("compose-empty", names=unset)] if unset else []
+    return JobFile(
+        text=source.text,
+        source=source.file,
+        variables="".join(f"{key} = {_literal(given[key])}\n" for key in sorted(given)),
+        warnings=tuple(dict.fromkeys(one_line(each.to(language), 500) for each in warnings)),
+        marked=tuple(marked),
+        hidden=_secrets(application, found, marked),
+        application=application,
+    )
+
+
+def _literal(value: str) -> str:
+    """A string that means the same in HCL and in JSON."""
+    return json.dumps(value).replace("{", r"\u007b")
+
+
+def _secrets(
+    app: Application, values: Mapping[str, str], marked: Collection[str]
+) -> tuple[str, ...]:
+    """The texts to mask. A password like `postgres` would mask the names in every job's log."""
+    pairs = list(values.items())
+    for service in app.services.values():
+        pairs += [(key, text.replace("$$", "$")) for key, text in service["environment"].items()]
+    texts = {text for key, text in pairs if key in marked or job_variables.is_secret_name(key)}
+    paths = (each.get("file", "")[2:] for each in app.config.get("secrets", {}).values())
+    texts |= {app.files.get(path, b"").decode(errors="replace") for path in paths}
+    public = f"{app.name} {app.images} true false yes no 0 1"
+    return tuple(sorted(text for text in texts if text not in public))
+
+
+def _parse(
+    settings: Settings, source: Source, values: Mapping[str, str], marked: Collection[str]
+) -> tuple[Config, str]:
+    """Compose's output, and the names of the variables that it has left empty."""
+    ended = _run(settings, source, values)
+    said = plain(ended.stderr)
+    unset = ", ".join(sorted(set(_UNSET.findall(said))))
+    if ended.stopped or ended.cut:
+        raise refusal("compose-too-deep", file=source.file)
+    if ended.exit_code == 0:
+        portable.require_images(config := json.loads(ended.stdout))
+        return config, unset
+    if absent := _ABSENT.search(said):
+        path = posixpath.relpath(absent[1], PROJECT) if absent[1].startswith(PARENT) else absent[1]
+        if source.add(path):  # its name comes from a variable
+            return _parse(settings, source, values, marked)
+        key = "compose-missing" if is_inside(path, ".") else "compose-outside"
+        raise refusal(key, file=path, path=path)
+    cause = re.sub(r"(?m)^time=.*level=warning.*", "", said).replace(f"{PROJECT}/", "")
+    hidden = [
+        v for name, v in values.items() if name in marked or job_variables.is_secret_name(name)
+    ]
+    cause = one_line(Secrets(texts=tuple(hidden)).hider()(_QUOTED.sub(r"\1", cause)), 600)
+    hint = Text("compose-empty", names=unset) if unset else Text("compose-correct")
+    # Compose does not say which `env_file` has the mistake.
+    others = [each for each in source.texts if not each.endswith((".yaml", ".yml"))]
+    file = either(others) if cause.startswith("line ") and others else source.file
+    raise refusal("compose-rejected", file=file, cause=cause.rstrip("."), hint=hint)
+
+
+def _run(settings: Settings, source: Source, values: Mapping[str, str]) -> Ended:
+    asked = json.dumps({_VALUES: {each.name: f"${{{each.name}-}}" for each in source.variables}})
+    texts = source.texts | {source.file: source.text, ENV: source.env_with(values), _VALUES: asked}
+    folder, socket = posixpath.relpath(PROJECT, WORK), settings.sandbox_socket
+    is_installed = socket or Path("/usr/bin/docker-compose").resolve() == _DEBIANS
+    job = Job(
+        command=(
+            *("/usr/bin/env", "--ignore-environment", f"--chdir={PROJECT}", "GOMAXPROCS=2"),
+            *(f"{name}={value}" for name, value in ENVIRONMENT.items()),
+            str(_DEBIANS) if is_installed else PROGRAM,
+            *(f"--file=./{each}" for each in (*source.layers, _VALUES)),
+            *("config", "--format=json"),
+        ),
+        program=b"" if is_installed else _downloaded(settings).read_bytes(),
+        files={f"{folder}/{name}": text.encode(errors="replace") for name, text in texts.items()},
+    )
+    run = run_in_service(socket, job, _LIMITS) if socket else run_in_sandbox(job, _LIMITS)
+    return asyncio.run(run).ended
+
+
+def _downloaded(settings: Settings) -> Path:
+    other_way = ", or on Debian 13: apt-get install docker-compose"
+    return from_conda_forge(settings, "docker-compose", *_PINNED, other_way)

@@ -1,0 +1,55 @@
+"""Download a pinned program from conda-forge into the cache folder."""
+
+import asyncio
+import tempfile
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from fleet.errors import SetupFailed
+from fleet.host import locks
+from fleet.settings import Settings
+
+_DOWNLOAD_SECONDS = 600
+
+
+def from_conda_forge(
+    settings: Settings, name: str, version: str, sha256: str, other_way: str = "."
+) -> Path:
+    """The path of a program that needs only the C library. Raises SetupFailed."""
+    remedy = f"Check the Internet connection{other_way}"
+    download = partial(_download_package, name, version, sha256, remedy)
+    return cached(settings, name, version, lambda scratch: asyncio.run(download(scratch)))
+
+
+def cached(settings: Settings, name: str, version: str, download: Callable[[Path], Path]) -> Path:
+    folder = settings.cache_dir / name
+    binary = folder / f"{name}-{version}"
+    what = f"the download of {name.capitalize()}"
+    with locks.hold(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
+        if not binary.exists():
+            with tempfile.TemporaryDirectory(dir=folder) as scratch:
+                download(Path(scratch)).rename(binary)
+    return binary
+
+
+async def _download_package(
+    name: str, version: str, sha256: str, remedy: str, scratch: Path
+) -> Path:
+    import rattler  # noqa: PLC0415 - slow
+
+    wanted = f"{name.capitalize()} {version}"
+    spec = f"{name}=={version}[sha256={sha256}]"
+    prefix, gateway = scratch / "prefix", rattler.Gateway(cache_dir=scratch / "index")
+    try:
+        async with asyncio.timeout(_DOWNLOAD_SECONDS):
+            found = await gateway.query(["conda-forge"], ["linux-64"], [spec], recursive=False)
+            await rattler.install(found[0], prefix, scratch / "packages", show_progress=False)
+    except Exception as error:  # rattler's errors have no common base class
+        raise SetupFailed(
+            f"{wanted} cannot be downloaded from conda-forge: {str(error) or 'timeout'}.",
+            remedy=remedy,
+        ) from error
+    if not found[0]:
+        raise SetupFailed(f"conda-forge has no {wanted} with the expected SHA-256.", remedy=remedy)
+    return prefix / "bin" / name

@@ -1,0 +1,147 @@
+"""Turn Compose's output into an application that depends on nothing of the parsing host."""
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from pydantic import Field
+
+from fleet.cluster.deployments import is_musters
+from fleet.compose.application import Application
+from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
+from fleet.messages import Text, fold
+from fleet.models import Frozen
+
+# Where Compose parses. It is deep, so that a path with `..` still shows as one that has left it.
+UNNAMED = "unnamed"
+PARENT = "/work/.compose"
+PROJECT = f"{PARENT}/_/_/_/_/_/_/{UNNAMED}"
+
+Config = dict[str, Any]
+
+
+class ComposeChoices(Frozen):
+    """What the owner chooses besides variables. `ports` maps the file's ports to others."""
+
+    name: str = Field(default="", max_length=200)
+    machine: str = Field(default="", max_length=253)
+    memory: int = Field(default=0, ge=0)
+    ports: dict[int, int] = Field(default_factory=dict)
+
+
+def label_of(text: str) -> str:
+    """A text as a part of a host name."""
+    return re.sub("[^a-z0-9]+", "-", fold(text))[:40].strip("-")
+
+
+def name_of(config: Config, chosen: str, fallback: str) -> str:
+    """The job's name, which is also a host name. Raises InvalidRequest."""
+    services = config["services"].values()
+    main = max(services, key=lambda each: ("ports" in each, len(each.get("depends_on", ()))))
+    image = re.split("[:@]", posixpath.basename(main["image"]))[0]
+    found = fallback if config["name"] == UNNAMED else config["name"]
+    guesses = (found, main.get("container_name", ""), image)
+    name = chosen.strip().lower() or next(filter(None, map(label_of, guesses)), "")
+    if not name or name != label_of(name) or is_musters(name) or name.split("-")[0] == "muster":
+        raise refusal("compose-name", name=repr(name))
+    return name
+
+
+def require_images(config: Config) -> None:
+    """Raise InvalidRequest unless there are services, and each has an image."""
+    if not config.get("services"):
+        raise refusal("compose-no-services")
+    if built := [name for name, each in config["services"].items() if not each.get("image")]:
+        raise refusal("compose-build-only", services=", ".join(built))
+
+
+def application(
+    config: Config, source: Source, values: Mapping[str, str], choices: ComposeChoices
+) -> tuple[Application, list[Text]]:
+    """The application and its warnings. It uses up `config`. Raises InvalidRequest."""
+    files = {name: text.encode() for name, text in source.texts.items()}
+    kinds = ("volumes", "networks", "secrets", "configs")
+    for name, each in (pair for kind in kinds for pair in config.get(kind, {}).items()):
+        if each.get("name") == f"{config['name']}_{name}":
+            del each["name"]
+        if variable := each.pop("environment", None):
+            if not values.get(variable):
+                raise refusal("compose-unset", names=variable)
+            each["file"] = f"./.variables/{variable}"
+            files[f".variables/{variable}"] = values[variable].encode()
+    for service in config["services"].values():
+        for key in ("build", "develop", "profiles", "env_file", "label_file"):
+            service.pop(key, None)
+        # A name without a value would take the value that it has on the machine.
+        given = service.get("environment", {})
+        service["environment"] = {key: value for key, value in given.items() if value is not None}
+    warnings = []
+    for holder, key in _paths(config):
+        holder[key] = path = _relative(holder[key])
+        if path.startswith("."):
+            warnings += _take(source, path, files, holder)
+    _move_ports(config, choices.ports)
+    made = Application(
+        **choices.model_dump(exclude={"ports"}),
+        config={kind: config[kind] for kind in ("services", *kinds) if kind in config},
+        files=dict(sorted(files.items())),
+        moved_ports=choices.ports,
+    )
+    return made, warnings
+
+
+def _paths(config: Config) -> Iterator[tuple[Config, str]]:
+    """Each place that holds a path on the machine."""
+    for kind in ("secrets", "configs"):
+        yield from ((each, "file") for each in config.get(kind, {}).values() if "file" in each)
+    for service in config["services"].values():
+        yield from ((v, "source") for v in service.get("volumes", ()) if v["type"] == "bind")
+    for volume in config.get("volumes", {}).values():
+        options = volume.get("driver_opts", {})
+        if options.get("o") == "bind" and "device" in options:
+            volume.setdefault("driver", "local")  # or Compose leaves a relative device as it is
+            yield options, "device"
+
+
+def _relative(path: str) -> str:
+    if re.match(r"[A-Za-z]:[\\/]|\\\\", path):
+        raise refusal("compose-outside", path=path)
+    full = posixpath.normpath("/" + posixpath.join(PROJECT, path).lstrip("/"))
+    if not full.startswith(PARENT):
+        return full
+    if not is_inside(path := posixpath.relpath(full, PROJECT), "."):
+        raise refusal("compose-outside", path=path)
+    return path if path == "." else f"./{path}"
+
+
+def _take(source: Source, path: str, files: dict[str, bytes], holder: Config) -> list[Text]:
+    """Add what lies at a mounted path to `files`, unless it is too much."""
+    found, wanted = dict(files), posixpath.normpath(path).replace("$$", "$")
+    for name, data in source.folder(wanted):
+        found[name] = data
+        if len(found) > MAX_FILES or sum(map(len, found.values())) > MAX_BYTES:
+            if name == wanted:
+                raise refusal("compose-too-large", file=name, size=MAX_BYTES >> 10)
+            return [Text("compose-not-copied", path=path, count=MAX_FILES, size=MAX_BYTES >> 10)]
+    files |= found
+    if any(is_inside(name, wanted) for name in files):
+        return []
+    if "file" in holder:
+        raise refusal("compose-missing", file=wanted)
+    needs_content = holder.get("read_only") or posixpath.splitext(wanted)[1]
+    return [Text("compose-starts-empty", path=path)] if needs_content else []
+
+
+def _move_ports(config: Config, moved: Mapping[int, int]) -> None:
+    ports = [port for each in config["services"].values() for port in each.get("ports", ())]
+    before = [port.get("published", "") for port in ports]
+    if wrong := [each for each in before if not re.fullmatch(r"([0-9]{1,5}(-[0-9]+)?)?", each)]:
+        raise refusal("compose-no-port", port=wrong[0])
+    for old, new in moved.items():
+        if new not in range(1, 1 << 16):
+            raise refusal("compose-no-port", port=new)
+        if str(old) not in before:
+            raise refusal("compose-port-unknown", port=old)
+        for port in (port for port, was in zip(ports, before, strict=True) if was == str(old)):
+            port["published"] = str(new)

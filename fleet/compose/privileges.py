@@ -1,0 +1,107 @@
+"""What containers get of their machine, and which of it amounts to root there. Pure.
+
+A capability, a device or an option counts as root unless it is listed here as harmless.
+"""
+
+import posixpath
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+Config = Mapping[str, Any]
+
+_HARMLESS = {
+    # Docker's defaults, and those that stay inside the container's own namespaces.
+    "cap_add": r"(?i)(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD"
+    r"|NET_(ADMIN|BIND_SERVICE|BROADCAST|RAW)|SET(FCAP|GID|PCAP|UID)|SYS_(CHROOT|NICE))",
+    "devices": r"/dev/((dri|dvb|snd|serial)(/.*)?|(tty(USB|ACM)|video)\d+|net/tun)",
+}
+# These values give nothing of the machine.
+_PRIVATE = {
+    "network_mode": "bridge|default|none|service:.*",
+    "ipc": "private|shareable|none|service:.*",
+    "pid": "service:.*",
+    "cgroup": "private",
+    "runtime": "runc",
+    "security_opt": "no-new-privileges([:=]true)?",
+    "volumes_from": "(?!container:).*",
+}
+_ALWAYS = ("privileged", "userns_mode", "uts", "cgroup_parent", "device_cgroup_rules")
+# Even a read-only mount gives the keys and the sockets in these.
+_SYSTEM = re.compile(
+    r"/(srv)?|/(s?bin|boot|dev|etc|home|lib(x?32|64)?|opt|proc|root|run|sys|tmp|usr|var"
+    r"|srv/muster[^/]*)(/.*)?",
+    re.DOTALL,
+)
+_PUBLIC = re.compile(r"/(etc/(localtime|timezone|ssl/certs)|usr/share|(usr/)?lib/modules)(/.*)?")
+
+
+class Privilege(NamedTuple):
+    service: str
+    what: str
+    is_root: bool
+
+
+class Mount(NamedTuple):
+    """`source` is a path or a volume's name. Muster does not manage a volume that `is_foreign`."""
+
+    service: str
+    source: str
+    is_writable: bool
+    is_foreign: bool = False
+
+    @property
+    def is_backed_up(self) -> bool:
+        return not (self.is_foreign or self.source.startswith("/"))
+
+
+def mounts(config: Config) -> Iterator[Mount]:
+    for name, service in config["services"].items():
+        for each in service.get("volumes", ()):
+            source = each.get("source") or f"{name}:{each['target']}"
+            volume = config.get("volumes", {}).get(source, {}) if each["type"] == "volume" else {}
+            options = volume.get("driver_opts", {})
+            is_foreign = bool(volume.get("external")) or volume.get("driver", "local") != "local"
+            if options.get("o") == "bind" and "device" in options and not is_foreign:
+                yield Mount(name, options["device"], not each.get("read_only"))
+            elif each["type"] != "tmpfs":
+                yield Mount(name, source, not each.get("read_only"), is_foreign or bool(options))
+        for kind in ("secrets", "configs"):
+            used = (config[kind][each["source"]] for each in service.get(kind, ()))
+            yield from (Mount(name, each["file"], False) for each in used if "file" in each)
+
+
+def privileges(config: Config) -> Iterator[Privilege]:
+    for name, service in config["services"].items():
+        yield from (Privilege(name, *each) for each in _of_service(service, config))
+    found = list(mounts(config))
+    writable = tuple({f"{each.source}/" for each in found if each.is_writable})
+    for name, source, is_writable, is_foreign in found:
+        is_public = _PUBLIC.fullmatch(source) and not is_writable
+        if is_foreign or (_SYSTEM.fullmatch(source) and not is_public):
+            yield Privilege(name, f"volumes: {source}", True)
+        # A container could replace the inner folder by a link to any folder of the machine.
+        elif source.startswith(writable):
+            outer = min(each for each in writable if source.startswith(each))
+            yield Privilege(name, f"volumes: {source} in {outer}", True)
+
+
+def _of_service(service: Config, config: Config) -> Iterator[tuple[str, bool]]:
+    for key in (*_ALWAYS, *_PRIVATE, *_HARMLESS):
+        given = service.get(key) or []
+        for each in given if isinstance(given, list) else [given]:
+            value = posixpath.normpath(each["source"]) if isinstance(each, dict) else str(each)
+            if not re.fullmatch(_PRIVATE.get(key, ""), value):
+                is_root = not re.fullmatch(_HARMLESS.get(key, ""), value)
+                yield key if each is True else f"{key}: {value}", is_root
+    for key in ("post_start", "pre_stop"):
+        if any(hook.get("privileged") for hook in service.get(key, ())):
+            yield f"{key}: privileged", True
+    reserved = service.get("deploy", {}).get("resources", {}).get("reservations", {})
+    if service.get("gpus") or reserved.get("devices"):
+        yield "gpus", False
+    for name in service.get("networks", ()):
+        network = config["networks"][name]
+        is_shared = network.get("external") or network.get("name") == "host"
+        if is_shared or network.get("driver_opts") or network.get("driver", "bridge") != "bridge":
+            yield f"networks: {name}", True

@@ -1,0 +1,54 @@
+compose-form = Um { $name } zu betreiben, füge die Compose-Datei in das Formular ein. Du findest sie in der Installationsanleitung unter Docker. Muster zeigt, was sie braucht, bevor sich etwas ändert. Im Terminal: `muster job deploy compose.yaml`
+compose-an-application = eine Anwendung
+
+## The summary
+
+compose-root = Root auf der Maschine
+compose-privileges = Rechte am Host
+compose-images = Images
+compose-ports = Ports
+compose-memory = Reservierter Arbeitsspeicher
+compose-backed-up = Im Backup
+compose-outside-backup = Nicht im Backup
+compose-files = Mitgeschickte Dateien
+compose-image-volumes = alle Volumes, die die Images deklarieren
+compose-none = keine
+compose-will-deploy = { $index ->
+        [0] { $job } ist eine neue Anwendung.
+       *[other] Das ersetzt den Job { $job }.
+    }
+
+## Warnings
+
+compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }.
+compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
+compose-starts-empty = { $path } liegt der Compose-Datei nicht bei und beginnt daher als leerer Ordner.
+
+## Refusals
+
+compose-unreadable = { $file } ist nicht lesbar: { $cause }.
+compose-rejected = Compose lehnt { $file } ab: { $cause }.
+compose-rejected-remedy = { $hint }
+compose-correct = Korrigiere die Datei.
+compose-typeset = { $file } hat in Zeile { $line } typografische Anführungszeichen oder ein geschütztes Leerzeichen.
+compose-typeset-remedy = Ersetze sie durch gerade Anführungszeichen und normale Leerzeichen.
+compose-too-large = { $file } ist zu groß. Eine Compose-Datei darf { $size } KiB haben, die Dateien daneben zusammen ebenso viel.
+compose-too-many = Die Compose-Datei liest mehr als die erlaubten { $count } Dateien.
+compose-too-deep = { $file } ist zu tief verschachtelt oder wird beim Auflösen zu groß.
+compose-too-deep-remedy = Prüfe Klammern, YAML-Aliase und Portbereiche.
+compose-missing = Die Compose-Datei braucht die Datei { $file }.
+compose-missing-remedy = Lege sie neben die Compose-Datei. Auf der Seite geht das mit „Datei hinzufügen“.
+compose-outside = { $path } liegt außerhalb des Ordners der Compose-Datei.
+compose-outside-remedy = Nimm einen Pfad, der mit ./ beginnt. Ein Volume darf auch ein absoluter Pfad auf der Maschine sein.
+compose-no-services = Die Compose-Datei startet keinen Dienst.
+compose-no-services-remedy = Wenn ihre Dienste Profile haben, setze die Variable COMPOSE_PROFILES.
+compose-build-only = Diese Dienste haben `build`, aber kein `image`: { $services }. Muster baut keine Images, weil eine andere Maschine sie nach einer Wiederherstellung laden können muss.
+compose-build-only-remedy = Lade die Images in eine Registry und nenne jedes mit `image`.
+compose-name = Eine Anwendung kann nicht { $name } heißen.
+compose-name-remedy = Wähle einen Namen (--name) aus bis zu 40 Buchstaben, Ziffern und Bindestrichen, den Muster nicht selbst verwendet.
+compose-unset = Diese Variablen brauchen einen Wert: { $names }.
+compose-unset-remedy = Setze sie im Formular, in .env, mit --set NAME=WERT oder mit --generate NAME.
+compose-unknown-variable = Die Compose-Datei hat keine Variable { $name }.
+compose-unknown-variable-remedy = Sie hat: { $known }
+compose-no-port = { $port } ist keine Portnummer.
+compose-port-unknown = Die Compose-Datei veröffentlicht keinen Port { $port }.

@@ -1,0 +1,169 @@
+"""Reading job files with the real Compose, in the real sandbox, and with the real Nomad."""
+
+import json
+import random
+from pathlib import Path
+from typing import Any
+
+import pytest
+from typer.testing import CliRunner
+
+from agent_app.sandbox.compose import read_compose
+from cli.main import make_app
+from fleet.cluster import job_secrets
+from fleet.compose.portable import ComposeChoices
+from fleet.compose.source import Source, uploaded
+from fleet.errors import InvalidRequest
+from fleet.settings import load_settings
+
+FILES = {
+    "compose.yaml": """\
+include: [db/db.yaml]
+services:
+  web:
+    image: diary:${TAG}${LEAK}
+    build: .
+    env_file: ${STAGE:-live}.env
+    ports: ["80:8080"]
+    volumes: ["./conf:/conf:ro", "~/notes:/notes", "/mnt/films:/films", "./web.ini:/web.ini"]
+  tools: {build: ., profiles: [debug]}
+""",
+    "compose.override.yaml": "services: {web: {cap_add: [SYS_ADMIN]}}\n",
+    "db/db.yaml": "services: {db: {image: db, mem_limit: 1g, volumes: ['./rows:/rows', /tmp]}}\n",
+    ".env": 'TAG="2.0" # quoted\n',
+    "live.env": "GREETING='Grüß dich'\n",
+    "conf/site.ini": "",
+    "unrelated.txt": "",
+}
+HCL = """
+variable "tag" {}
+job "diary" {
+  group "diary" {
+    count = 2
+    network {
+      port "http" {
+        static = 80
+        to     = 8080
+      }
+    }
+    volume "rows" {
+      type   = "host"
+      source = "rows"
+    }
+    task "web" {
+      driver = "docker"
+      config {
+        image   = "diary:${var.tag}"
+        volumes = ["/run/docker.sock:/run/docker.sock"]
+      }
+    }
+  }
+}
+"""
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    (tmp_path / "My Diary").mkdir()
+    monkeypatch.chdir(tmp_path / "My Diary")
+    monkeypatch.setenv("MUSTER_HOME", str(tmp_path / "home"))
+    monkeypatch.setenv("LEAK", "-leaked")
+
+
+def job(*words: str, text: str | None = None) -> str:
+    app = make_app("job", words[0])
+    done = CliRunner().invoke(app, ["job", *words], input=text, catch_exceptions=False)
+    assert done.exit_code == 0, done.output
+    return done.stdout
+
+
+@pytest.mark.parametrize(("encoding", "newline"), [("utf-8-sig", "\r\n"), ("utf-16", "\n")])
+def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> None:
+    for name, text in FILES.items():
+        Path(name).parent.mkdir(exist_ok=True)
+        Path(name).write_text(text, encoding, newline=newline)
+    found = json.loads(job("validate", "compose.yaml", "--port", "80=81", "--json"))
+    assert [(81, 8080)] == [(each["published"], each["target"]) for each in found.pop("ports")]
+    assert {
+        "job": "my-diary",
+        "is_application": True,
+        "images": {"db": "db", "web": "diary:2.0"},
+        "memory_mb": 1280,
+        "root": ["cap_add: SYS_ADMIN (web)"],
+        "privileges": [],
+        "backed_up": ["./conf", "./db/rows", "./home/notes", "./web.ini", "db:/tmp"],
+        "outside_backup": ["/mnt/films"],
+        "files": [".env", "compose.override.yaml", "conf/site.ini", "db/db.yaml", "live.env"],
+        "warnings": [
+            "./web.ini was not given with the Compose file, so it starts as an empty folder.",
+            "These variables have no value, and stay empty: LEAK.",
+        ],
+    } == found
+
+
+@pytest.mark.parametrize(
+    ("service", "cause"),
+    [
+        ("build: .", "`build` but no `image`: web"),
+        ("image: a, env_file: web.env", "needs the file web.env"),
+        ("image: a, env_file: ../other.env", r"^\.\./other.env is outside"),
+        ("image: a, env_file: HERE/broken.env", "broken.env is outside"),
+        ("image: a, env_file: broken.env", "broken.env: line 1: unterminated quoted value. C"),
+        ("image: a, volumes: ['../../data:/data']", r"^\.\./\.\./data is outside"),
+        ("image: a, prots: []", "prots"),
+        ("image: 'a:${TAG:?}'", "need a value: TAG"),
+        ("image: ingress", "cannot be named 'ingress'"),
+    ],
+)
+def test_a_refusal_names_its_cause(service: str, cause: str) -> None:
+    Path("../other.env").write_text("A=1")
+    Path("broken.env").write_text('PASSWORD="hunter2')
+    text = f"services: {{web: {{{service}}}}}".replace("HERE", str(Path.cwd()))
+    with pytest.raises(InvalidRequest, match=cause):
+        job("validate", "-", text=text)
+
+
+def test_yes_alone_does_not_approve_root() -> None:
+    with pytest.raises(InvalidRequest, match="needs a typed approval"):
+        job("deploy", "-", "--yes", text="services: {web: {image: a, privileged: true}}")
+
+
+def environment(entries: list[str], values: dict[str, str], **more: Any) -> dict[str, str]:
+    """What a container gets. The secrets are kept, as by a deployment."""
+    settings, text = load_settings(), f"services: {{web: {{image: a, environment: {entries}}}}}"
+    source = Source(text, uploaded({".env": b"PIN=old\nURL=db://$PIN"}))
+    file = read_compose(settings, source, values, ComposeChoices(), **more)
+    job_secrets.keep(settings.home, "a", file.secrets())
+    assert file.application
+    found = file.application.services["web"]["environment"]
+    return {name: value.replace("$$", "$") for name, value in found.items()}
+
+
+def test_any_secret_arrives_unchanged_and_is_kept() -> None:
+    pieces, seeded = [*"$\\\"'#= \n\r\tnc0ü🙂{}%`", "${A}", "$$"], random.Random(57)
+    values = {f"V{n}_TOKEN": "".join(seeded.choices(pieces, k=6)) for n in range(300)}
+    assert values == environment(list(values), values)
+    assert values == environment(list(values), {})
+
+
+def test_a_secret_is_generated_once_and_masked() -> None:
+    first = environment(["URL", "UNSET"], {}, generate=["PIN"])
+    assert first == environment(["URL", "UNSET"], {}, generate=["PIN"])
+    assert {"URL": "db://old"} != first
+    shown = job_secrets.hide_in_output(load_settings().home, json.dumps(first))
+    assert '{"URL": "db://[redacted]"}' == shown
+
+
+def test_a_nomad_job_gets_the_same_summary() -> None:
+    Path("diary.nomad").write_text(HCL)
+    assert [
+        "diary is valid.",
+        "Root on the machine: volumes: /run/docker.sock (web)",
+        "Images: diary:2 (web)",
+        "Ports: 80 → web:8080",
+        "Reserved memory: 600 MiB",
+        "In the backup: rows",
+        "Outside the backup: /run/docker.sock",
+    ] == job("validate", "diary.nomad", "--set", "tag=2").splitlines()
+    with pytest.raises(InvalidRequest, match="count can't be negative"):
+        job("validate", "-", "--set", "tag=2", text=HCL.replace("= 2", "= -2"))

@@ -79,6 +79,12 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
+  - name: add-model
+    entrypoint: flows.add_model.add_model
+    description: Download a GGUF language model from the Hugging Face Hub, and list it.
+    tags: [agent:write]
+    work_pool: *provisioning
+
   - name: stop-model
     entrypoint: flows.stop_model.stop_model
     description: Stop the language model of one machine of the cluster.

@@ -143,6 +143,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "intents": intents.measure,
     "understanding": lambda: import_module("bench.understanding").measure(),
     "planning": lambda: import_module("bench.planning").measure(),
+    "old-cpu": lambda: import_module("bench.old_cpu").measure(),
     "routing": routing.measure,
     "failover": failover.measure,
     "gateway": gateway.measure,

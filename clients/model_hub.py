@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
-from urllib.parse import unquote, urlsplit
+from urllib.parse import quote, unquote, urlsplit
 
 import huggingface_hub as hub
 from pydantic import Field
@@ -31,6 +31,7 @@ _FILE_URL = re.compile(
 )
 _TRUE = {"1", "ON", "YES", "TRUE"}
 _MAX_COMMITS = 200
+_LIST_SECONDS = 20.0
 
 
 class Offline(SetupFailed):
@@ -54,6 +55,10 @@ class HubFile(Frozen):
         repo, revision, file = map(unquote, found.groups())
         return cls(repo=repo, file=file, revision=revision, sha256=sha256)
 
+    @property
+    def url(self) -> str:
+        return f"{_HUB}/{self.repo}/resolve/{self.revision}/{quote(self.file)}"
+
     def __str__(self) -> str:
         return f"{self.repo}/{self.file}"
 
@@ -63,6 +68,7 @@ class Location(Frozen):
 
     url: str
     size: int | None = None
+    sha256: str | None = None
     headers: dict[str, str] = Field(default_factory=dict[str, str], repr=False)
 
 
@@ -71,13 +77,13 @@ def is_offline(settings: Settings) -> bool:
     return bool(settings.offline) or os.environ.get("HF_HUB_OFFLINE", "").upper() in _TRUE
 
 
-def _require_online(settings: Settings, what: object) -> None:
+def _require_online(settings: Settings, what: object, hint: str = "") -> None:
     """Raise Offline, naming the missing file, if downloads are forbidden."""
     if is_offline(settings):
         cause = "the setting `offline`" if settings.offline else "HF_HUB_OFFLINE"
         raise Offline(
             f"{what} is not on this host, and {cause} forbids downloading it.",
-            remedy=f"Turn off {cause}, or {_folder_hint(settings, what)}.",
+            remedy=f"Turn off {cause}, or {hint or _folder_hint(settings, what)}.",
         )
 
 
@@ -146,12 +152,23 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
                 # The ETag of a large file is its SHA-256.
                 if wanted.sha256 in {None, found.etag}:
                     pinned = url(found.commit_hash or revision)
-                    return Location(url=pinned, size=found.size, headers=build_hf_headers())
+                    sha256 = found.etag if re.fullmatch("[0-9a-f]{64}", found.etag or "") else None
+                    headers = build_hf_headers()
+                    return Location(url=pinned, size=found.size, sha256=sha256, headers=headers)
     version = f" with the SHA-256 {wanted.sha256}" if wanted.sha256 else ""
     raise NotFound(
         f"{_host()} has no {wanted}{version}.",
         remedy=f"Choose another model, or {_folder_hint(settings, wanted)}.",
     )
+
+
+def list_files(settings: Settings, repo: str) -> list[str]:
+    """The paths of a repository's files. Raises like `download`."""
+    hint = "download its GGUF file yourself and add that by its path"
+    _require_online(settings, repo, hint)
+    with _translated_errors(settings, repo, hint):
+        found = hub.HfApi(_endpoint()).model_info(repo, timeout=_LIST_SECONDS)
+    return [each.rfilename for each in found.siblings or ()]
 
 
 def _revisions(wanted: HubFile) -> Iterator[str]:
@@ -187,16 +204,16 @@ def _progress_bar(what: str, progress: Progress) -> Any:
 
 
 @contextmanager
-def _translated_errors(settings: Settings, wanted: HubFile) -> Iterator[None]:
+def _translated_errors(settings: Settings, wanted: object, hint: str = "") -> Iterator[None]:
     import httpx2  # noqa: PLC0415
 
     try:
         yield
     except (httpx2.HTTPError, OSError, RuntimeError, ValueError) as error:
-        raise _explain(error, wanted, _folder_hint(settings, wanted)) from None
+        raise _explain(error, wanted, hint or _folder_hint(settings, wanted)) from None
 
 
-def _explain(error: Exception, wanted: HubFile, hint: str) -> MusterError:
+def _explain(error: Exception, wanted: object, hint: str) -> MusterError:
     """Translate a huggingface_hub error, whose message may contain signed URLs."""
     if isinstance(error, OSError) and error.errno:
         return SetupFailed(
@@ -209,7 +226,7 @@ def _explain(error: Exception, wanted: HubFile, hint: str) -> MusterError:
     detail = f"{wanted} could not be downloaded from {_host()}: {reason.rstrip('.') or 'timeout'}."
     match status:
         case HTTPStatus.UNAUTHORIZED | HTTPStatus.FORBIDDEN:
-            remedy = "If the model is gated or private, request access and set HF_TOKEN"
+            remedy = "Check its name. If it is gated or private, request access and set HF_TOKEN"
             return Refused(detail, remedy=f"{remedy}. If your network blocks it, {hint}.")
         case HTTPStatus.NOT_FOUND:
             return NotFound(detail, remedy=f"Check its name and HF_ENDPOINT, or {hint}.")

@@ -1,7 +1,7 @@
 """The status of the local model server: `llama-server`, run by `cli/local_expert/serve.py`.
 
 The server writes its status to `<home>/expert.json`, and holds a lock while it runs. If the lock is
-free, the status is stale, left by a crash.
+free, the status is stale, left by a crash. A second server for pictures has `vision.json`.
 """
 
 import json
@@ -10,6 +10,7 @@ from datetime import datetime
 from difflib import get_close_matches
 from enum import StrEnum
 from pathlib import Path
+from typing import Literal
 
 from pydantic import Field, ValidationError
 
@@ -17,6 +18,9 @@ from fleet.errors import InvalidRequest
 from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
+
+Role = Literal["expert", "vision"]
+"""This host's servers: one for the chat, and one for a model that only describes pictures."""
 
 
 class LocalExpertState(StrEnum):
@@ -30,7 +34,10 @@ class LocalExpertState(StrEnum):
 
 
 class ModelOffer(Frozen):
-    """A model that this host can serve. `bytes` is the size of its file."""
+    """A model that this host can serve. `bytes` is the size of its file.
+
+    `fits` refers to the free memory, and `seconds` is the estimated wait for a warm turn.
+    """
 
     name: str
     title: str
@@ -38,6 +45,12 @@ class ModelOffer(Frozen):
     bytes: int
     tools: bool
     fetched: bool
+    download_bytes: int = 0
+    fits: bool = True
+    seconds: int | None = None
+    vision: bool = False
+    role: Role = "expert"
+    is_advised: bool = False
 
 
 class LocalExpertStatus(Frozen):
@@ -76,6 +89,11 @@ class LocalExpertStatus(Frozen):
         """Whether the model answers on this host, from this server or from a Nomad job."""
         return self.state in {LocalExpertState.SERVING, LocalExpertState.STANDBY}
 
+    @property
+    def advised(self) -> ModelOffer | None:
+        """A model that would understand more than the chosen one, and that this host can run."""
+        return next((offer for offer in self.offers if offer.is_advised), None)
+
     def __str__(self) -> str:
         """A short text such as `building 42 %` or `unavailable: no C++ compiler …`."""
         if self.coming is not None:
@@ -90,8 +108,8 @@ class LocalExpertStatus(Frozen):
         return f"{self.state}: {self.reason}" if self.reason else str(self.state)
 
 
-def status_path(home: Path) -> Path:
-    return home / "expert.json"
+def status_path(home: Path, role: Role = "expert") -> Path:
+    return home / f"{role}.json"
 
 
 def lock_path(home: Path) -> Path:
@@ -99,27 +117,29 @@ def lock_path(home: Path) -> Path:
     return home / "locks" / "expert.lock"
 
 
-def choice_path(home: Path) -> Path:
+def choice_path(home: Path, role: Role = "expert") -> Path:
     """Return the path of the owner's model choice; the file is absent if Muster chooses."""
-    return home / "expert-model"
+    return home / f"{role}-model"
 
 
-def read_choice(home: Path) -> str | None:
+def read_choice(home: Path, role: Role = "expert") -> str | None:
     """The model that the user chose with `choose_model`, or None."""
     try:
-        return choice_path(home).read_text(encoding="utf-8").strip() or None
+        return choice_path(home, role).read_text(encoding="utf-8").strip() or None
     except FileNotFoundError:
         return None
 
 
 def choose_model(home: Path, name: str, offers: Sequence[ModelOffer]) -> ModelOffer | None:
-    """Select the local server's model; `auto` lets Muster choose.
+    """Select the model of the local server for its role; `auto` lets Muster choose.
 
     A running server notices within a second, and serves the old model until the new one is ready.
     Raises InvalidRequest for an unknown model name.
     """
     found = find_offer(name, offers)
-    path = choice_path(home)
+    if found is None:
+        choice_path(home, "vision").unlink(missing_ok=True)
+    path = choice_path(home, found.role if found else "expert")
     path.parent.mkdir(parents=True, exist_ok=True)
     atomic_write(path, f"{found.name if found else ''}\n")
     return found
@@ -144,19 +164,19 @@ def _plain(name: str) -> str:
     return "".join(filter(str.isalnum, name.lower()))
 
 
-def read_status(home: Path) -> LocalExpertStatus | None:
+def read_status(home: Path, role: Role = "expert") -> LocalExpertStatus | None:
     """Return the local model server's status, or None if it is not running for this home."""
     try:
         if not locks.is_held(lock_path(home)):
             return None
-        return LocalExpertStatus.model_validate_json(status_path(home).read_bytes())
+        return LocalExpertStatus.model_validate_json(status_path(home, role).read_bytes())
     except (OSError, ValidationError):
         return None
 
 
-def write_status(home: Path, status: LocalExpertStatus) -> None:
+def write_status(home: Path, status: LocalExpertStatus, role: Role = "expert") -> None:
     """Replace the status file atomically, with mode 0600."""
-    path = status_path(home)
+    path = status_path(home, role)
     path.parent.mkdir(parents=True, exist_ok=True)
     content = status.model_dump(mode="json") | {"key": status.key}
     atomic_write(path, json.dumps(content, indent=2) + "\n", 0o600)

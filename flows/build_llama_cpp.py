@@ -29,11 +29,12 @@ def build_llama_cpp() -> str:
 
 @step("build llama.cpp")
 def build_engine(run: Run, log: Log, target: Target = "every") -> Path:
-    """Build llama.cpp for all machines and return its folder. Records a new build's hash."""
+    """Build llama.cpp for `target` and return its folder. Records a new build's hash."""
     before = build_cache.find_build(run.settings, target)
     server = build_cache.build(run.settings, logged_progress(log), target=target)
     if server != before:
         made = build_cache.read_made(server)
-        said = f"{made.engine} was built for all machines (SHA-256 {made.sha256})."
+        cpus = "CPUs with SSSE3" if target == "ssse3" else "all machines"
+        said = f"{made.engine} was built for {cpus} (SHA-256 {made.sha256})."
         run.records.note_fleet(ENGINE_BUILT, said, made.model_dump())
     return server.parent

@@ -223,12 +223,13 @@ def available(
     unreachable: list[ServiceUnreachable] = []
 
     def locate(model: Model) -> None:
-        if not model.url or model_files.is_local(run.settings, model):
+        source = model.weights.sources[-1] if model.weights else model
+        if not source.url or model == stand_in() or model_files.is_local(run.settings, model):
             return
         if unreachable:
             raise unreachable[0]  # each further attempt would wait for its retries
         try:
-            model_files.locate(run.settings, model.url, model.sha256)
+            model_files.locate(run.settings, source.url, source.sha256)
         except ServiceUnreachable as error:
             unreachable.append(error)
             raise
@@ -299,7 +300,10 @@ def bring(
     order = kept | {
         # They go on until the new ones answer.
         "served": [
-            each.sha256 for each in own_models.known_models(run.settings) if is_served(each, served)
+            file.sha256
+            for each in own_models.known_models(run.settings)
+            if is_served(each, served)
+            for file in each.files
         ],
         "key": str(credentials.expert_key(run.settings)),
         "starter": str(llama_engine.STARTER),
@@ -340,8 +344,9 @@ def _files(run: Run, own: Place, engines: Engines, team: Team | None) -> dict[st
         "engines": sorted({str(folder) for folder in folders}),
         "command": _command(engine),
         "models": [
-            {"path": str(model_files.model_path(run.settings, model)), "sha256": model.sha256}
+            {"path": str(model_files.model_path(run.settings, file)), "sha256": file.sha256}
             for model in models
+            for file in model.files
         ],
         "shares": own.machine in parts,
         "graphics": own.machine in engines.cards,

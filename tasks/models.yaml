@@ -22,6 +22,9 @@
 # assist        the share of 460 requests to Home Assistant that the model got right with free tool calls, in
 #               the Home LLM Leaderboard (github.com/allenporter/home-assistant-datasets, reports/README.md)
 # recurrent     it has recurrent layers, so a server can reuse less of a cached prompt
+# tested        it has run with Muster's agent, so it needs no published result
+# projector     the image encoder of a vision model: its sha256 and size, and a url or a file unless the model has
+#               `weights`
 # tasks/models/model_choice.py chooses by these results.
 # `stand_in` names the small model that answers until the chosen one is fetched.
 
@@ -92,7 +95,8 @@ models:
     memory: 2000000000
     domains: [general]
     tools: true
-    note: Speaks English. Muster's planner is tested with this model.
+    tested: true
+    note: Speaks English. Its Q4_0 suits CPUs without AVX.
     weights:
       repo: HuggingFaceTB/SmolLM2-1.7B-Instruct
       revision: 31b70e2e869a7173562077fd711b654946d38674
@@ -413,6 +417,7 @@ models:
     domains: [general]
     tools: true
     score: 0.71
+    tested: true
     note: Speaks English and German. Muster's agent is tested with this model.
     weights:
       repo: HuggingFaceTB/SmolLM3-3B
@@ -424,3 +429,28 @@ models:
         tokenizer_config.json: 59a64b39f05ee0acf7479bbccf99a44d9e481c1a4a494eb03838ae3c35eb29be
         model-00001-of-00002.safetensors: e5eed4113a925264c33e3cdf76cd9f547c06a207ef2270914a7274a2bf685ffd
         model-00002-of-00002.safetensors: 6c3ad90646457295723e4da5ee8afac47006e20407b122df5174693dd8d68a43
+
+  - name: smolvlm-256m
+    title: SmolVLM 256M Instruct
+    licence: Apache-2.0
+    quant: Q8_0
+    sha256: cf64634200b1ca1d26819f39ef9ca7cca320fe665aada2c8552a85c39e7e4c58
+    size: 175053536
+    context: 4096
+    memory: 600000000
+    domains: [pictures]
+    tools: false
+    note: Describes pictures in English, beside the chat model.
+    projector:
+      sha256: da5d076591ee62e0dd73970768ceb9fedf72b676c224fb82291e891900f26113
+      size: 103768480
+    weights:
+      repo: HuggingFaceTB/SmolVLM-256M-Instruct
+      revision: d039ab0d4b9311b617e8ffec1d06c8464364aeb3
+      size: 516613239
+      files:
+        config.json: b70fb4bfde88df9eeebc9d8ff523733b8bf70d6c9b06c610325960e06ae9db52
+        tokenizer.json: 5ece781dc8d2b2f3e2f289ca0ae50b17cfc27dd27bfe7971bb8241e0b964331a
+        tokenizer_config.json: 8a68fb58021bc3df79d70f3d5fa79d2e709083872be1f6965cc9bcd12f3ba66a
+        preprocessor_config.json: 6cb6e36d6fcb88ca1502c4a26750715dc3e7dedddc9a8f17b27d8d167d1457e7
+        model.safetensors: 74dea5904032e5ae99a2e0eef5179e6ac0f1dedc3ab0c7c2a5d4d387c843203e

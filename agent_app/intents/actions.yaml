@@ -103,6 +103,8 @@ actions:
   waiting_pcs: {tool: waiting_pcs}
   inspection: {tool: inspection, arguments: {machine: "{machine}"}}
   doctor: {tool: doctor, arguments: {machine: "{machine}"}}
+  picture: {tool: vision, arguments: {picture: "{program}"}, optional: [program]}
+  picture_text: {tool: vision, arguments: {mode: text}}
   screen: {tool: vision, arguments: {machine: "{machine}"}}
   inspect: {tool: inspect_machine, arguments: {machine: "{machine}"}}
   inspect_new: {tool: inspect_machine, arguments: {machine: (new)}}

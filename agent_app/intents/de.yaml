@@ -561,6 +561,20 @@ intents:
       - "(diagnostiziere|diagnose <of>) <m>"
       - "was hindert <m> am (booten|starten|start|hochfahren)"
 
+  picture:
+    help: Das neueste Foto beschreiben
+    examples: [was siehst du, beschreibe das Bild]
+    sentences:
+      - "was siehst du [hier|da|{program}|auf [diesem] (bild|foto)]"
+      - "(beschreib|beschreibe|was zeigt) [dieses] (bild|foto) [{program}]"
+      - "was ist auf [diesem] (bild|foto) [zu sehen]"
+
+  picture_text:
+    help: Den Text im neuesten Foto lesen
+    examples: [lies den Text im Bild]
+    sentences:
+      - "lies text [(im|auf) (bild|foto)] [vor]"
+
   screen:
     help: Was auf dem Bildschirm einer Maschine steht
     examples: [was steht auf dem Bildschirm von lab-1]

@@ -559,6 +559,20 @@ intents:
       - "(diagnose|run doctor on|ask doctor about) <m>"
       - "what (keeps|kept|stops|stopped) <m> from (booting|starting up|coming up|installing|being installed)"
 
+  picture:
+    help: Describe the newest photo
+    examples: [what do you see, describe the picture]
+    sentences:
+      - "what (do|can) you see [here|there|{program}|(in|on) [this] (picture|photo|image)]"
+      - "(describe|look at|<what> (in|on)) [this] (picture|photo|image) [{program}]"
+      - "what does [this] (picture|photo|image) show"
+
+  picture_text:
+    help: Read the text in the newest photo
+    examples: [read the text in the picture]
+    sentences:
+      - "read text [(in|on) [this] (picture|photo|image)]"
+
   screen:
     help: What is on a machine's screen
     examples: [what is on the screen of lab-1]

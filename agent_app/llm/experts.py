@@ -32,7 +32,7 @@ from fleet.model_sizes import ANSWERS_FROM, CONFIGURED_CALLS_TOOLS_FROM, billion
 from fleet.models import Frozen
 from fleet.settings import Settings
 
-GENERAL = "general"
+GENERAL, PICTURES = "general", "pictures"
 _MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")
 AUTO = "auto"
 """A reserved name that lets the router choose the model server."""
@@ -132,6 +132,15 @@ def local_expert(settings: Settings, status: LocalExpertStatus | None = None) ->
         known |= {"domains": status.domains} if status.domains else {}
     url = f"{(status and status.url) or 'unserved://local'}/v1"
     return Expert(name="local", base_url=url, source="local", llama_cpp=True, **known)
+
+
+def local_vision(status: LocalExpertStatus | None) -> Expert | None:
+    """Return this host's second server, which only describes pictures, while it is serving."""
+    if status is None or status.url is None:
+        return None
+    known: dict[str, Any] = {"model": status.model, "context": status.context, "tools": False}
+    known |= {"domains": (PICTURES,), "vision": True, "llama_cpp": True}
+    return Expert(name="vision", base_url=f"{status.url}/v1", source="local", **known)
 
 
 def tidy_url(url: str) -> str:

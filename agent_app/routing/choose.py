@@ -8,7 +8,7 @@ mention names another.
 from collections.abc import Mapping, Sequence
 from typing import Literal
 
-from agent_app.llm.experts import GENERAL, Expert, answers_to, split_mark
+from agent_app.llm.experts import GENERAL, PICTURES, Expert, answers_to, split_mark
 from agent_app.routing.rules import Rule, by_rule, by_similarity
 from fleet.models import Frozen
 
@@ -70,6 +70,8 @@ def choose(
         order = sorted(candidates, key=lambda one: _order(one, mark, sticky, tools, forced=True))
         why = f"asked for as @{mark}"
         return Choice(experts=_names(order), why=why, text=rest, named=True)
+    if not (vision or shown):
+        candidates = [c for c in candidates if c.expert.tools or c.expert.domains != (PICTURES,)]
     domain, reason = _domain(text, candidates, rules, nearness)
     order = sorted(candidates, key=lambda one: _order(one, domain, sticky, tools))
     if shown and any(one.usable and one.expert.vision for one in order):

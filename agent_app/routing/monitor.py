@@ -8,7 +8,7 @@ from collections.abc import Callable, MutableMapping
 
 import httpx
 
-from agent_app.llm.experts import Expert, local_expert
+from agent_app.llm.experts import Expert, local_expert, local_vision
 from agent_app.routing import cluster_experts
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.cluster_experts import Machines
@@ -88,10 +88,13 @@ class ExpertMonitor:
 
     def _place_local(self) -> None:
         self.local = status = read_status(self._settings.home)
-        expert = local_expert(self._settings, status)
-        if expert is not None:
-            self._keys["local"] = (status and status.key) or ""
-        self._roster.replace("local", [expert] if expert else [])
+        vision = read_status(self._settings.home, "vision")
+        servers = ((local_expert(self._settings, status), status), (local_vision(vision), vision))
+        taken = {each.name for each in self._roster.experts() if each.source != "local"}
+        for expert, state in servers:
+            if expert is not None and expert.name not in taken:
+                self._keys[expert.name] = (state and state.key) or ""
+        self._roster.replace("local", [expert for expert, _ in servers if expert])
 
     async def _keep_looking(self) -> None:
         while True:

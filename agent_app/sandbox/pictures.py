@@ -11,6 +11,7 @@ SIZE_LIMIT = 20 * 1024 * 1024
 PIXEL_LIMIT = 40_000_000
 SIDE_LIMIT = 20_000
 _FORMATS = ("PNG", "JPEG", "WEBP", "GIF", "BMP")
+SUFFIXES = (".jpg", *(f".{name.lower()}" for name in _FORMATS))
 _SENT_SIDE = 1280
 _READ_SIDE = 4096
 _DARK = 110

@@ -57,6 +57,11 @@ class Workspace:
         except FileNotFoundError:
             return []
 
+    def newest(self, suffixes: tuple[str, ...]) -> str | None:
+        """The name of the newest file with one of these lower-case suffixes."""
+        found = (name for name in self.names() if name.lower().endswith(suffixes))
+        return max(found, key=lambda name: (self.folder / name).lstat().st_mtime_ns, default=None)
+
     def read(self, name: str) -> bytes:
         """Read a file. Raises ToolRefused for an invalid or unknown name."""
         path = self.folder / check_name(name)

@@ -9,6 +9,7 @@ from fleet.messages import Text
 
 _EXTRA = Arg("Serve this model too. If it fits on no machine, several serve it together.")
 _OVER = Arg("How many machines serve `model` together.", least=1, most=64)
+_SOURCE = Arg("Its name on the hub: OWNER/REPO[:QUANT].", pattern=r"\S{3,250}", clean=str.strip)
 _MODEL = Arg("The model's name; `auto` leaves the choice to Muster again.", pattern=r"\S{1,63}")
 
 
@@ -48,6 +49,18 @@ def stop_model(
     del check, digest
     cluster.require_members()
     return Change(Text("preview-by-check-run"), pins={"machine": cluster.named(machine).name})
+
+
+@flow_entry("expert download", "source", needs_fleet=False)
+def add_model(cluster: Cluster, source: Annotated[str, _SOURCE]) -> Change:
+    """Download a GGUF language model from the Hugging Face Hub, and list it."""
+    from clients import hub_gguf, model_hub  # noqa: PLC0415 - slow
+    from fleet.cluster.model_fit import gigabytes  # noqa: PLC0415
+
+    files = hub_gguf.resolve(cluster.settings, source)
+    size = sum(model_hub.locate(cluster.settings, each).size or 0 for each in files)
+    names = ", ".join(each.file for each in files)
+    return Change(Text("preview-add-model", files=names, size=gigabytes(size)))
 
 
 @flow_entry("expert build")

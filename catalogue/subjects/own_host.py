@@ -71,10 +71,10 @@ def use_language_model(host: Host, model: Name, offers: Found = None) -> HostSte
     """Choose the model that this host serves."""
     from fleet.local_expert import choose_model, find_offer
 
-    if host.settings.local_expert_model != "auto":
+    # The agent has no offers before the model server has started.
+    offer = None if offers is None else find_offer(model, offers)
+    if host.settings.local_expert_model != "auto" and not (offer and offer.role == "vision"):
         raise refusal("local-model-fixed")
-    if offers is not None:  # the agent has none before the model server has started
-        find_offer(model, offers)
     choose = partial(choose_model, host.settings.home, model, offers or ())
     return _steps(Text("state-plan-use-model"), choose)
 

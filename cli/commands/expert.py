@@ -28,22 +28,26 @@ OnlyPlan = Annotated[bool, typer.Option("--plan", help="Show what would happen."
 @app.command("list")
 def list_models(as_json: AsJson = False) -> None:
     """List the models that this host can serve, and the local model server's status."""
+    from cli.local_expert.news import why_and_advice
     from fleet.cluster.model_fit import gigabytes
     from fleet.local_expert import read_status
     from tasks.models.model_files import is_fetched
-    from tasks.models.own_models import known_models
+    from tasks.models.own_models import known_models, offers
 
     loaded = settings()
     models, status = known_models(loaded), read_status(loaded.home)
+    waits = {offer.name: offer.seconds for offer in offers(loaded)}
+    vision = read_status(loaded.home, "vision")
     if as_json:
         rows = [
             model.model_dump(mode="json", exclude={"parts", "weights"})
             | {"size": model.bytes, "fetched": is_fetched(loaded, model)}
+            | {"wait_seconds": waits[model.name]}
             for model in models
         ]
-        print_json({"models": rows, "local_expert": status})
+        print_json({"models": rows, "local_expert": status, "local_vision": vision})
         return
-    columns = ("name", "title", "size", "memory", "tools", "licence", "here")
+    columns = ("name", "title", "size", "memory", "wait", "tools", "licence", "here")
     print_table(
         columns,
         [
@@ -52,6 +56,7 @@ def list_models(as_json: AsJson = False) -> None:
                 model.title,
                 gigabytes(model.bytes),
                 gigabytes(model.memory),
+                f"~{waits[model.name]} s" if waits[model.name] else "",
                 _yes(model.tools),
                 model.licence,
                 _yes(is_fetched(loaded, model)),
@@ -61,7 +66,9 @@ def list_models(as_json: AsJson = False) -> None:
     )
     typer.echo(f"\nlocal expert: {_describe(status, started=loaded.local_expert)}")
     if status is not None and status.why:
-        typer.echo(status.why)
+        typer.echo(why_and_advice(status))
+    if vision is not None:
+        typer.echo(f"for pictures: {_describe(vision, started=True)}")
 
 
 @app.command("place")
@@ -157,35 +164,45 @@ def use(
 
     loaded = settings()
     given = {"model": name, "offers": offers(loaded)}
-    change(own_host.use_language_model, given, plan, yes, as_json)
-    choice = wanted(loaded)
-    offer = next(offer for offer in offers(loaded) if offer.name == choice.model.name)
+    offer = change(own_host.use_language_model, given, plan, yes, as_json)
+    if offer and offer.role == "vision":
+        why = f"{offer.title} describes pictures, beside the chat model."
+    else:
+        choice = wanted(loaded)
+        offer, why = next(o for o in offers(loaded) if o.name == choice.model.name), choice.why
     if as_json:
-        print_json({"model": offer.name, "fetched": offer.fetched, "why": choice.why})
+        print_json({"model": offer.name, "fetched": offer.fetched, "why": why})
         return
-    typer.echo(choice.why)
+    typer.echo(why)
     if not offer.fetched:
-        typer.echo(f"Its download is {gigabytes(choice.model.download_bytes)}.")
+        typer.echo(f"Its download is {gigabytes(offer.download_bytes)}.")
     if read_status(loaded.home) is None:
         typer.echo("The next `./muster up` fetches and serves it.")
 
 
 @app.command("add")
 def add(
-    source: Annotated[str, typer.Argument(help="The address or the path of a GGUF file.")],
+    source: Annotated[
+        str, typer.Argument(help="OWNER/REPO[:QUANT] on the hub, or a GGUF file's address or path.")
+    ],
     name: Annotated[str, typer.Option(help="Its name here; by default that of its file.")] = "",
     sha256: Annotated[str, typer.Option(help="The SHA-256 that it must have.")] = "",
     *,
+    projector: Annotated[
+        str, typer.Option(help="The address or the path of a vision model's mmproj file.")
+    ] = "",
     as_json: AsJson = False,
     plan: Plan = False,
     yes: Yes = False,
 ) -> None:
-    """Add your own model to the catalogue, from the Internet or from a file."""
-    from tasks.models import own_models
+    """Add your own model to the catalogue, from the Hugging Face Hub, an address or a file."""
+    from tasks.models import add_model
 
     def work() -> object:
         with _progress(_reporter(), name or "model") as progress:
-            return own_models.add(settings(), source, progress, name=name, digest=sha256.lower())
+            return add_model.add(
+                settings(), source, progress, name=name, digest=sha256.lower(), projector=projector
+            )
 
     # The rest of an address may hold a token.
     given = {"name": name or source.partition("?")[0].rpartition("/")[2], "work": work}

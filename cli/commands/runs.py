@@ -29,7 +29,7 @@ State = Literal["waiting", "running", "completed", "failed", "cancelled"]
 # These need no new look at what they would cost, so the same run continues.
 _RESUMED = frozenset(
     {"handle-call-home", "provision-machine", "run-playbook", "bootstrap-agent", "check-cluster"}
-    | {"backup-cluster", "backup-home", "backup-volume", "check-backup"}
+    | {"backup-cluster", "backup-home", "backup-volume", "check-backup", "add-model"}
     | {"build-cluster", "build-llama-cpp", "build-netboot-assets", "follow-addresses"}
 )
 

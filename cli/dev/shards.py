@@ -42,6 +42,7 @@ SHARDS = {
         "e2e/page/test_*.py",
         "e2e/test_mission_control_lab.py",
         "e2e/test_retry_in_browser.py",
+        "e2e/test_vision.py",
     ),
     "recovery": ("integration/flows/test_cluster_recovery.py",),
     "restore": ("integration/roles/test_control_node_restore.py",),

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
+from fleet.messages import translate
 
 
 class ModelNews:
@@ -26,7 +27,14 @@ def news_of(status: LocalExpertStatus | None) -> str | None:
     if status is None:
         return None
     if status.state is LocalExpertState.SERVING:
-        return f"Language model {status.model} answers. {status.why or ''}".rstrip()
+        return f"Language model {status.model} answers. {why_and_advice(status)}".rstrip()
     if status.state is LocalExpertState.UNAVAILABLE:
         return f"No language model: {status.reason} {status.remedy or ''}".rstrip()
     return None
+
+
+def why_and_advice(status: LocalExpertStatus) -> str:
+    """Why this model is served, and which one would be better. Pure."""
+    better = status.advised
+    advice = better and translate("local-model-advice", "en", **better.model_dump())
+    return " ".join(filter(None, (status.why, advice)))

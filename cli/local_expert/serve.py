@@ -17,11 +17,12 @@ import psutil
 from cli.local_expert.cluster_jobs import ModelJobs
 from cli.local_expert.server import ModelServer, idle_timeout, prefix_options, server_command
 from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
+from cli.local_expert.vision import VisionServer
 from cli.output.progress import Reporter
 from cli.packages import ensure_toolchain
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
 from fleet.host import locks, processes
-from fleet.local_expert import LocalExpertState, choice_path, lock_path, status_path
+from fleet.local_expert import LocalExpertState, choice_path, lock_path, read_choice, status_path
 from fleet.settings import Settings, load_settings
 from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
@@ -73,12 +74,15 @@ class LocalExpert:
         self._crashes = 0
         self._better = ModelDownload(settings)
         self._seen: object = None
-        self._available = 0
+        self._chosen_at = 0
+        self._host = read_host()
+        self._vision = VisionServer(settings, self._start)
         self._jobs = ModelJobs(settings)
 
     def run(self) -> None:
         """Set up and serve forever; after a failure, wait and start over."""
         failures = 0
+        self._vision.stop()
         self._jobs.start()
         try:
             while True:
@@ -102,26 +106,37 @@ class LocalExpert:
             processes.end(children, grace=_HANDOVER_SECONDS, at_once=True)
 
     def _reload_choice(self) -> None:
-        """Reload the user's model selection if its configuration files have changed."""
-        home = self._settings.home
-        seen = [_changed_at(path) for path in (choice_path(home), own_models.own_path(home))]
-        if self._seen == seen:
+        """Choose again if the user's files have changed, or a model was refused."""
+        home, refused = self._settings.home, self._better.refused
+        files = (choice_path(home), choice_path(home, "vision"), own_models.own_path(home))
+        changed = [_changed_at(path) for path in files]
+        if self._chosen_at != changed[0]:  # choosing again is how the user retries
+            self._chosen_at = changed[0]
+            refused.clear()
+        if self._seen == (seen := (changed, [*refused])):
             return
         self._seen = seen
-        host = read_host()
+        host, models = read_host(), own_models.known_models(self._settings)
         # A model's memory is free once another server replaces it; a job's model is loaded already.
-        loaded = [m for m in own_models.known_models(self._settings) if m.name in self._jobs.models]
+        loaded = [m for m in models if m.name in self._jobs.models]
         loaded += [self._server.model] if self._server and not self._server.is_sleeping() else []
-        host = host.model_copy(update={"memory": host.memory + sum(m.memory for m in loaded)})
-        self._available = host.memory
-        self._status.choice = own_models.wanted(self._settings, host)
-        self._status.offers = own_models.offers(self._settings)
+        free = host.memory + sum(model.memory for model in loaded)
+        self._host = host.model_copy(update={"memory": free})
+        self._status.choice = own_models.wanted(self._settings, self._host, refused)
+        self._vision.model = {m.name: m for m in models}.get(read_choice(home, "vision") or "")
+        self._update_offers()
+
+    def _update_offers(self) -> None:
+        status, refused = self._status, self._better.refused
+        status.offers = own_models.offers(self._settings, self._host, status.wanted, refused)
 
     def _set_up(self) -> None:
-        """Start serving the chosen model, or a small fallback if it is not downloaded yet."""
-        wanted = self._status.wanted
-        stand_in = model_files.find_model(model_files.read_catalogue().stand_in)
-        first = wanted if model_files.is_local(self._settings, wanted) else stand_in
+        """Start serving the chosen model or, until that is downloaded, the best that is here."""
+        first = wanted = self._status.wanted
+        is_stand_in = wanted.name == model_files.read_catalogue().stand_in
+        if not (is_stand_in or model_files.is_local(self._settings, wanted)):
+            models = own_models.known_models(self._settings)
+            first = own_models.best_local(self._settings, models, self._host).model
         try:
             self._prepare(first)
         except MusterError:
@@ -147,13 +162,13 @@ class LocalExpert:
         )
 
     def _start(self, model: Model) -> ModelServer:
-        port = self._settings.local_expert_port
+        port = 0 if model == self._vision.model else self._settings.local_expert_port
         _require_port(port)
         file = model_files.model_path(self._settings, model)
         idle = self._settings.local_expert_idle_timeout
         if idle is None:
             is_stand_in = model.name == model_files.read_catalogue().stand_in
-            idle = idle_timeout(model, is_stand_in=is_stand_in, available=self._available)
+            idle = idle_timeout(model, is_stand_in=is_stand_in, available=self._host.memory)
         prefixes = prefix_options(self._settings.cache_dir / "prefixes" / file.stem)
         return ModelServer(server_command(model, self._engine, file, port, idle) + prefixes, model)
 
@@ -183,6 +198,7 @@ class LocalExpert:
             self._reload_choice()
         except MusterError as error:  # keep the old choice
             _log(str(error))
+        self._vision.poll()
 
     def _is_left_to_job(self, model: Model) -> bool:
         """Whether a Nomad job serves this model here, and no better one is ready to replace it."""
@@ -233,7 +249,7 @@ class LocalExpert:
             elif self._next.is_ready():
                 self._old.append((time.monotonic(), server))
                 self._server, self._next, self._crashes = self._next, None, 0
-                self._status.offers = own_models.offers(self._settings)
+                self._update_offers()
         elif wanted != server.model and self._better.is_here(wanted):
             if self._settings.local_expert_port:  # a fixed port allows only one server
                 server.end()
@@ -242,6 +258,7 @@ class LocalExpert:
                 self._next = self._start(wanted)
 
     def _stop_servers(self) -> None:
+        self._vision.stop()
         for server in (self._server, self._next, *(old for _, old in self._old)):
             if server is not None:
                 server.end()

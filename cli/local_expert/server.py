@@ -44,7 +44,7 @@ def idle_timeout(model: Model, *, is_stand_in: bool, available: int) -> int:
     `available` is the host's memory without this model. Unloading also drops the prompt cache,
     which takes a larger model much longer to rebuild than its weights take to load.
     """
-    if is_stand_in:
+    if is_stand_in or model.only_sees:
         return _STAND_IN_IDLE_SECONDS
     return _IDLE_SECONDS if available - model.memory < _AMPLE_MEMORY else 0
 
@@ -57,6 +57,7 @@ def server_command(
         *engine,
         *("--host", "127.0.0.1", "--port", str(port)),
         *("--model", str(file), "--alias", model.name, "--ctx-size", str(model.context)),
+        *(("--mmproj", str(file.with_stem(model.projector.sha256))) if model.projector else ()),
         *("--parallel", str(SLOTS), "--kv-unified", "--cache-ram", str(_PROMPT_CACHE_MIB)),
         # The model is in memory only once, without a trial before, with few copies of its state.
         *("--load-mode", "none", "--fit", "off", "--ctx-checkpoints", str(CHECKPOINTS)),

@@ -6,13 +6,15 @@ from contextlib import suppress
 from datetime import UTC, datetime
 
 from cli.local_expert.server import ModelServer
+from clients.errors import ServiceUnreachable
 from fleet.cluster.model_fit import gigabytes
 from fleet.errors import MusterError, SetupFailed
-from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer, write_status
+from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer, Role, write_status
 from fleet.settings import Settings
 from tasks.models import model_files
 from tasks.models.model_choice import Choice
 from tasks.models.model_files import Model
+from tasks.pip_download import DownloadFailed
 
 _FIRST_RETRY, _LAST_RETRY = 60.0, 3600.0
 
@@ -56,6 +58,8 @@ class ModelDownload:
         self.percent: int | None = None
         self.problem = ""
         """What went wrong with the last download; empty if nothing did."""
+        self.refused: dict[str, str] = {}
+        """The models that failed for another reason than the network, with that reason."""
 
     def is_here(self, model: Model) -> bool:
         """Return whether the model is downloaded; start or retry the download as needed."""
@@ -68,6 +72,7 @@ class ModelDownload:
             if self._fetched == model:
                 if error is None:
                     self.problem, self._failures = "", 0
+                    self.refused.pop(model.name, None)
                     return True
                 self.failed(error)
         if time.monotonic() >= self._retry_at:
@@ -78,6 +83,9 @@ class ModelDownload:
 
     def failed(self, error: MusterError | OSError) -> None:
         """Record a failure and schedule the next try, with a growing delay."""
+        is_network = isinstance(error, ServiceUnreachable) or type(error) is DownloadFailed
+        if self._model and not is_network:
+            self.refused[self._model.name] = str(getattr(error, "detail", error))
         self._failures += 1
         delay = retry_delay(self._failures, first=_FIRST_RETRY, last=_LAST_RETRY)
         self._retry_at = time.monotonic() + delay
@@ -110,7 +118,8 @@ def explain(choice: Choice, serving: Model, problem: str) -> str:
 class StatusWriter:
     """Writes the status when it changes, and logs a line at every 10 % of progress."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, role: Role = "expert") -> None:
+        self._role: Role = role
         self._settings = settings
         self._last: LocalExpertStatus | None = None
         self._logged = ""
@@ -193,7 +202,7 @@ class StatusWriter:
         if status != last:
             # If the disk is full, the log still has it, and the next change tries again.
             with suppress(OSError):
-                write_status(self._settings.home, status)
+                write_status(self._settings.home, status, self._role)
                 self._last = status
         line = what if percent is None else f"{what} {percent // 10 * 10} %"
         if line != self._logged:

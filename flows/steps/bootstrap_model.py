@@ -91,8 +91,8 @@ def _serve(run: Run, here: Machine, log: Log) -> str:
 def _own_model(settings: Settings) -> str:
     """The model that this host serves or downloads. It respects `offline` and `model use`."""
     status = read_status(settings.home)
-    if status and status.state is LocalExpertState.SERVING and not status.coming:
-        return status.model
+    if status and status.state is LocalExpertState.SERVING:
+        return next((o.name for o in status.offers if o.title == status.coming), status.model)
     return own_models.wanted(settings).model.name
 
 

@@ -12,7 +12,7 @@ from flows.runtime.runs import Run
 from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
 from tasks.llama_cpp.toolchain import Level, can_build_for_cards
-from tasks.models.engines import Supply, level_of, wants_vulkan
+from tasks.models.engines import Supply, level_of, needs_ssse3_build, wants_vulkan
 from tasks.models.model_files import read_catalogue
 from tasks.models.placement import Place
 from tasks.retry import Log
@@ -42,6 +42,9 @@ def engines_for(
     graphics = _for_cards(run, with_cards, supply, log)
     cards = {each.name for each in with_cards if graphics and supply.builds_for(each)}
     serving = [named[each.machine] for each in places if each.model]
+    # A machine holds one build, and the parts of a split model need the same.
+    old = {m.name for m in serving if needs_ssse3_build(m) and not share} - cards
+    serving = [each for each in serving if each.name not in old]
     kinds: dict[str, tuple[str, Level]] = {
         each.name: (architecture_of(each) or "", level_of(each))
         for each in serving
@@ -60,6 +63,8 @@ def engines_for(
         or (built if supply.builds_for(each) else None)
         for each in serving
     }
+    if old:
+        own |= dict.fromkeys(old, build_engine(run, log, "ssse3"))
     return Engines(own=own, shared=built if share else None, cards=frozenset(cards))
 
 

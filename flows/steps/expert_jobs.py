@@ -151,6 +151,7 @@ def variables_for(model: Model, served: Iterable[Model]) -> dict[str, Any]:
         "domains": list(domains_of(model, served)),
         "model": model.name,
         "sha256": model.sha256,
+        "projector": model.projector.sha256 if model.projector else "",
         "context": model.context,
         "tools": model.tools,
         "memory": memory_limit(model.memory) >> 20,

@@ -41,7 +41,9 @@ def find_build(settings: Settings, target: Target | None = None) -> Path | None:
     """The `llama-server` in the cache; None if there is no build for `target` or this CPU."""
     root, sources = settings.cache_dir / "llama.cpp", read_catalogue().engine.sha256
     level = cpu_level(platform.machine(), read_cpu_flags())
-    for fitting in (target, "every") if target else (_own_target(), "every", "graphics", level):
+    targets = (target, "every") if target else (_own_target(), "every", "graphics", level)
+    # No other build uses SSSE3 on a Core 2.
+    for fitting in targets[:1] if targets[0] == "ssse3" and find_toolchain() else targets:
         if server := _find_finished(root, sources, options_for(fitting)):
             return server
     return None
@@ -49,7 +51,8 @@ def find_build(settings: Settings, target: Target | None = None) -> Path | None:
 
 def _own_target() -> Target:
     flags = read_cpu_flags()
-    return cpu_kind(cpu_level(platform.machine(), flags), avx="avx" in flags)
+    level = cpu_level(platform.machine(), flags)
+    return cpu_kind(level, avx="avx" in flags, ssse3="ssse3" in flags)
 
 
 def build(

@@ -24,12 +24,13 @@ _OPTIONS = (
     "-DLLAMA_USE_PREBUILT_UI=OFF",
 )
 Target = Kind | Literal["every", "graphics"]
-"""A build's target CPUs: one x86-64 level, x86-64-v2 with AVX, or all x86-64 CPUs. `graphics`
+"""A build's target CPUs: one `Kind`, or all x86-64 CPUs. `graphics`
 targets all CPUs and adds GPU support.
 """
 
 _NO_AVX2 = tuple(f"-DGGML_{name}=OFF" for name in ("AVX2", "FMA", "F16C", "BMI2"))
 _NO_AVX = ("-DGGML_AVX=OFF", *_NO_AVX2)
+_NO_SSE4 = (*_NO_AVX, "-DGGML_SSE42=OFF")
 # The programs load the library for their CPU when they start. All files stay in one folder, each
 # under one name, so that the folder can be copied anywhere.
 _EVERY = (
@@ -41,7 +42,9 @@ _EVERY = (
     "-DCMAKE_INSTALL_RPATH=$ORIGIN",
 )
 _BY_TARGET: dict[Target, tuple[str, ...]] = {
-    "x86-64": (*_NO_AVX, "-DGGML_SSE42=OFF"),
+    "x86-64": _NO_SSE4,
+    # llama.cpp has an SSSE3 kernel for Q4_0, but no option or CPU variant that selects it.
+    "ssse3": (*_NO_SSE4, "-DCMAKE_C_FLAGS=-mssse3", "-DCMAKE_CXX_FLAGS=-mssse3"),
     "x86-64-v2": _NO_AVX,
     "avx": _NO_AVX2,
     "x86-64-v3": (),

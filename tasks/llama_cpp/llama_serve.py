@@ -24,6 +24,7 @@ def _read(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--host", default="127.0.0.1")
     parser.add_argument("--port", type=int, default=8080)
     parser.add_argument("--model", default="")
+    parser.add_argument("--mmproj", default="")
     parser.add_argument("--alias", default="")
     parser.add_argument("--api-key-file", type=Path)
     parser.add_argument("--ctx-size", type=int, default=0)
@@ -49,6 +50,7 @@ def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
     made = library.CommonParams()
     made.hostnames, made.port = [wanted.host], wanted.port
     made.model.path, made.model_alias = wanted.model, {wanted.alias} if wanted.alias else set()
+    made.mmproj.path = wanted.mmproj
     made.n_ctx, made.n_parallel, made.kv_unified = (
         wanted.ctx_size,
         wanted.parallel,

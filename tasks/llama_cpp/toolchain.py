@@ -17,7 +17,7 @@ FOR_CARDS = (
 _VULKAN = Path("/usr/include/vulkan/vulkan_core.h")
 
 Level = Literal["x86-64", "x86-64-v2", "x86-64-v3", "other"]
-Kind = Level | Literal["avx"]
+Kind = Level | Literal["ssse3", "avx"]
 """The CPU's level in the x86-64 ABI; `other` is another architecture."""
 
 _V2 = frozenset({"sse4_1", "sse4_2", "ssse3", "popcnt", "cx16"})
@@ -74,8 +74,10 @@ def cpu_level(machine: str, flags: Iterable[str]) -> Level:
     return "x86-64-v2" if has >= _V2 else "x86-64"
 
 
-def cpu_kind(level: Level, *, avx: bool) -> Kind:
-    """The CPU's class for llama.cpp, which distinguishes x86-64-v2 with and without AVX. Pure."""
+def cpu_kind(level: Level, *, avx: bool, ssse3: bool = False) -> Kind:
+    """The CPU's class for llama.cpp: its level, or an extension that makes it faster. Pure."""
+    if ssse3 and level == "x86-64":
+        return "ssse3"
     return "avx" if avx and level == "x86-64-v2" else level
 
 

@@ -1,4 +1,4 @@
-"""Convert a SmolLM model from its publisher's safetensors to a GGUF file, without torch.
+"""Convert SmolLM or SmolVLM from its publisher's safetensors to a GGUF file, without torch.
 
 The output is reproducible and pinned by its SHA-256, so metadata and tensors must keep their order.
 """
@@ -31,6 +31,10 @@ def convert(model: Model, files: Mapping[str, Path], target: Path) -> None:
         json.loads(files[f"{name}.json"].read_bytes())
         for name in ("config", "tokenizer", "tokenizer_config")
     )
+    if model.projector and model.projector.sha256 == model.sha256:
+        _convert_projector(model, files, config, target)
+        return
+    config = config.get("text_config", config)
     writer = gguf.GGUFWriter(target, config["model_type"])
     _add_description(writer, model)
     _add_shape(writer, config, model.quant)
@@ -43,13 +47,42 @@ def convert(model: Model, files: Mapping[str, Path], target: Path) -> None:
     _write(writer, _tensors(files, names), Quant[model.quant], head)
 
 
+def _convert_projector(
+    model: Model, files: Mapping[str, Path], config: Mapping[str, Any], target: Path
+) -> None:
+    """Write the image encoder, which llama.cpp loads with `--mmproj`."""
+    vision = config["vision_config"]
+    pixels = json.loads(files["preprocessor_config.json"].read_bytes())
+    writer = gguf.GGUFWriter(target, "clip")
+    writer.add_type(gguf.GGUFType.MMPROJ)
+    writer.add_clip_has_vision_encoder(value=True)
+    writer.add_clip_projector_type(gguf.VisionProjectorType.IDEFICS3)
+    writer.add_vision_projection_dim(config["text_config"]["hidden_size"])
+    writer.add_vision_projector_scale_factor(config["scale_factor"])
+    writer.add_vision_block_count(vision["num_hidden_layers"])
+    writer.add_vision_embedding_length(vision["hidden_size"])
+    writer.add_vision_feed_forward_length(vision["intermediate_size"])
+    writer.add_vision_head_count(vision["num_attention_heads"])
+    writer.add_vision_attention_layernorm_eps(vision["layer_norm_eps"])
+    writer.add_vision_use_gelu(value=True)
+    writer.add_vision_patch_size(vision["patch_size"])
+    writer.add_vision_image_size(vision["image_size"])
+    # One tile instead of the publisher's 16, because each takes seconds on a CPU.
+    writer.add_vision_preproc_image_size(vision["image_size"])
+    writer.add_vision_image_mean(pixels["image_mean"])
+    writer.add_vision_image_std(pixels["image_std"])
+    names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.MMPROJ, vision["num_hidden_layers"])
+    head = vision["hidden_size"] // vision["num_attention_heads"]
+    _write(writer, _tensors(files, names), Quant[model.quant], head)
+
+
 def _tensors(files: Mapping[str, Path], names: gguf.TensorNameMap) -> dict[str, LocalTensor]:
     """The tensors of all shards that `names` knows, by their names in llama.cpp."""
     shards = [SafetensorsLocal(path) for file, path in files.items() if ".safetensors" in file]
     return {
         name: tensor
         for source, tensor in sorted(each for shard in shards for each in shard.tensors.items())
-        if (name := names.get_name(source, (".weight", ".bias")))
+        if (name := names.get_name(source.replace("text_model.", ""), (".weight", ".bias")))
     }
 
 
@@ -70,7 +103,7 @@ def _write(
 
 
 def _type_of(name: str, tensor: LocalTensor, quant: Quant) -> Quant:
-    if len(tensor.shape) == 1:
+    if len(tensor.shape) == 1 or name in {"v.patch_embd.weight", "v.position_embd.weight"}:
         return Quant.F32
     return Quant.Q8_0 if name == "token_embd.weight" else quant
 

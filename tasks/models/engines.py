@@ -15,6 +15,12 @@ def level_of(machine: Machine) -> Level:
     return _LEVELS[((machine.hardware.x86_64_level if machine.hardware else None) or 1) - 1]
 
 
+def needs_ssse3_build(machine: Machine) -> bool:
+    """Whether the CPU has SSSE3 but no SSE4.2, like a Core 2. Other builds use no SIMD there."""
+    flags = (machine.hardware and machine.hardware.cpu_flags) or ""
+    return level_of(machine) == "x86-64" and "ssse3" in flags.split()
+
+
 class Supply(Frozen):
     """What the computer that runs Muster can give: builds for its own `architecture`, with
     `vulkan` also for graphics cards, and `prebuilt` ones by architecture and level.

@@ -32,6 +32,10 @@ _REMEDIES = {
 _RANGE = re.compile(r"bytes (?P<start>\d+)-\d+/(?P<total>\d+)")
 
 
+class DownloadRefused(DownloadFailed):
+    """The server does not have the file or denies access, so retrying soon is useless."""
+
+
 def download_file(
     source: Location,
     target: Path,
@@ -197,7 +201,7 @@ def _failed(
     what: str, host: str, reason: str, part: Path | None = None, status: int = 0
 ) -> DownloadFailed:
     kept = _length(part) if part else 0
-    return DownloadFailed(
+    return (DownloadRefused if status in {401, 403, 404} else DownloadFailed)(
         f"{what} could not be downloaded from {host}: {reason}.",
         remedy=_REMEDIES.get(status, "Check this host's Internet connection.")
         + (f" The next attempt continues after {kept >> 20} MiB." if kept >> 20 else ""),

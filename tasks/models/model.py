@@ -8,12 +8,13 @@ from pydantic import Field, StringConstraints, field_validator, model_validator
 
 from clients.model_hub import HubFile
 from fleet.host.checksums import Sha256
-from fleet.model_sizes import billions_in, is_planner
+from fleet.model_sizes import ANSWERS_FROM, billions_in, is_planner
 from fleet.models import Frozen
 from tasks.pip_download import Distribution
 
-_NAME = r"^[a-z0-9][a-z0-9.-]{0,62}$"
+NAME = r"^[a-z0-9][a-z0-9.-]{0,62}$"
 _DOMAIN = r"^[a-z][a-z0-9-]{0,30}$"
+_URL = r"^https?://[^\s/]+/\S+$"
 
 
 class Part(Distribution):
@@ -41,10 +42,19 @@ class Weights(Frozen):
         ]
 
 
+class PinnedFile(Frozen):
+    """A GGUF file at a `url` or a path. With neither, it is converted from its model's weights."""
+
+    sha256: Sha256
+    size: int = Field(gt=0)
+    url: str | None = Field(default=None, pattern=_URL)
+    file: Path | None = None
+
+
 class Model(Frozen):
     """One model with exactly one source; tasks/models.yaml describes the fields."""
 
-    name: str = Field(pattern=_NAME)
+    name: str = Field(pattern=NAME)
     title: str
     licence: str
     quant: str
@@ -61,13 +71,15 @@ class Model(Frozen):
     published: str = ""
     assist: float | None = Field(default=None, ge=0, le=1)
     recurrent: bool = False
+    tested: bool = False
     score: float | None = Field(default=None, ge=0, le=1)
     seconds: float | None = Field(default=None, gt=0)
     note: str = ""
     lacks: str = ""
+    projector: PinnedFile | None = None
     weights: Weights | None = None
     parts: tuple[Part, ...] = ()
-    url: str | None = Field(default=None, pattern=r"^https?://[^\s/]+/\S+$")
+    url: str | None = Field(default=None, pattern=_URL)
     file: Path | None = None
 
     @field_validator("sha256", mode="before")
@@ -93,7 +105,29 @@ class Model(Frozen):
             raise ValueError(f"{self.name} needs one source: parts, url or file")
         if not self.url and self.size is None:
             raise ValueError(f"{self.name} needs its size")
+        if self.projector and not (self.projector.url or self.projector.file or self.weights):
+            raise ValueError(f"the projector of {self.name} needs a url or a file")
         return self
+
+    @property
+    def files(self) -> "tuple[Model, ...]":
+        """The model, then a copy that describes its projector's file, if it has one."""
+        return (self, self.model_copy(update=dict(self.projector))) if self.projector else (self,)
+
+    @property
+    def only_sees(self) -> bool:
+        """Whether it describes pictures, but is of no other use to the agent."""
+        return bool(self.projector) and not (self.tools or self.converses)
+
+    @property
+    def converses(self) -> bool:
+        """Whether it is large enough to answer general questions."""
+        return (billions_in(self.name) or 0) >= ANSWERS_FROM
+
+    @property
+    def quality(self) -> tuple[float, float]:
+        """A sort key, best last. Size comes first, because no benchmark covers all models."""
+        return billions_in(self.name) or 0, self.answers or 0
 
     @property
     def plans(self) -> bool:
@@ -105,7 +139,7 @@ class Model(Frozen):
         """The size of the download, as far as it is known."""
         if self.weights:
             return self.weights.size
-        return sum(part.size for part in self.parts) or (self.url and self.bytes) or 0
+        return sum(part.size for part in self.parts) or sum(f.bytes for f in self.files if f.url)
 
     @property
     def bytes(self) -> int:

@@ -14,8 +14,9 @@ from tasks.models.speed import Host, call_seconds, fits_card
 
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})
-# The seconds for a warm turn: with free tool calls, for a better planner, for any planner.
-_LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 25.0, 5.0, 10.0
+# The seconds for a warm turn: with free tool calls, for a better planner, and for any model that
+# converses. The agent offers its choices at once while a planner thinks.
+_LONGEST_CALL, _PREFERRED_PLAN, _LONGEST_PLAN = 25.0, 10.0, 50.0
 # Thresholds for the published results; tasks/models.yaml has the sources. A planner needs a good
 # Agent Score or BFCL result, and a model that calls tools freely a good result with Home Assistant.
 _MIN_SCORE, _MIN_CALLS, _MIN_ASSIST = 0.8, 0.44, 0.65
@@ -36,30 +37,33 @@ def read_host() -> Host:
         cores=len(os.sched_getaffinity(0)),
         level=cpu_level(platform.machine(), flags),
         avx="avx" in flags,
+        ssse3="ssse3" in flags,
     )
 
 
 def choose(
     models: Iterable[Model], stand_in: Model, host: Host, *, patient: bool = False
 ) -> Choice:
-    """Choose the best small model that plans within seconds, or else `stand_in`.
+    """Choose the best small model that plans within seconds, else the quickest, else `stand_in`.
 
     With `patient`, for a machine of the cluster, prefer the best one that calls tools freely.
     """
     rated = [model for model in models if _is_rated(model)]
-    fitting = [model for model in rated if model.memory + SPARE_MEMORY <= host.memory]
+    fitting = [model for model in rated if fits(model, host)]
     seconds = {model.name: call_seconds(model, host) for model in fitting}
     callers = [m for m in fitting if not m.plans and seconds[m.name] <= _LONGEST_CALL]
     callers = [m for m in callers if fits_card(m, host)] or callers
     planners = [m for m in fitting if m.plans and seconds[m.name] <= _LONGEST_PLAN]
     # On the owner's own computer, a better planner may take at most half of the free memory.
     room = host.memory if patient else host.memory // 2
-    good = [m for m in planners if seconds[m.name] <= _PREFERRED_PLAN and m.memory <= room]
+    conversing = [m for m in planners if m.converses and m.memory <= room]
+    good = [m for m in conversing if seconds[m.name] <= _PREFERRED_PLAN]
+    planners = conversing or [m for m in planners if seconds[m.name] <= _PREFERRED_PLAN]
     best = None
     if patient and callers:
         best = max(callers, key=lambda model: model.assist or 0)
     elif good:
-        best = max(good, key=lambda model: model.answers or 0)
+        best = max(good, key=lambda model: model.quality)
     elif planners or callers:
         best = min(planners or callers, key=lambda model: seconds[model.name])
     if best is not None:
@@ -82,9 +86,25 @@ def choose(
     return Choice(model=stand_in, why=f"{stand_in.title} is used because {reason}.")
 
 
+def fits(model: Model, host: Host) -> bool:
+    return model.memory + SPARE_MEMORY <= host.memory
+
+
+def advise(models: Iterable[Model], present: Model, host: Host) -> Model | None:
+    """The best small model that converses, fits, is quick enough and beats `present`, if any."""
+    if present.tools and not present.plans:
+        return None
+    able = [m for m in models if _is_rated(m) and m.plans and m.converses and fits(m, host)]
+    quick = [m for m in able if call_seconds(m, host) <= _LONGEST_PLAN]
+    best = max([present, *quick], key=lambda model: model.quality)
+    return None if best == present else best
+
+
 def _is_rated(model: Model) -> bool:
-    """Whether the model has good enough published results and a permissive licence."""
-    if not model.plans:
+    """Whether the model has a permissive licence, and was tested or has good published results."""
+    if model.tested:
+        well = True
+    elif not model.plans:
         well = (model.assist or 0) >= _MIN_ASSIST and not model.recurrent
     elif model.score is None:
         well = (model.calls or 0) >= _MIN_CALLS

@@ -100,12 +100,11 @@ def model_path(settings: Settings, model: Model) -> Path:
 
 
 def is_fetched(settings: Settings, model: Model) -> bool:
-    """Whether a file of the right size is in the cache; `fetch` also verifies its hash."""
+    """Whether files of the right size are in the cache; `fetch` also verifies their hashes."""
     try:
-        found = model_path(settings, model).stat().st_size
+        return all(f.size in {None, model_path(settings, f).stat().st_size} for f in model.files)
     except OSError:
         return False
-    return model.size is None or found == model.size
 
 
 def in_models_folder(settings: Settings, model: Model) -> Path | None:
@@ -122,8 +121,11 @@ def in_models_folder(settings: Settings, model: Model) -> Path | None:
 
 
 def is_local(settings: Settings, model: Model) -> bool:
-    """Whether the model's file is in the cache or in `models_folder`."""
-    return is_fetched(settings, model) or in_models_folder(settings, model) is not None
+    """Whether the model's files or its weights are in the cache or in `models_folder`."""
+    folder, sources = settings.models_folder, model.weights.sources if model.weights else ()
+    if folder and sources and all((folder / str(each)).is_file() for each in sources):
+        return True
+    return is_fetched(settings, model) or all(in_models_folder(settings, f) for f in model.files)
 
 
 def locate(settings: Settings, url: str, sha256: str | None) -> Location:
@@ -133,41 +135,60 @@ def locate(settings: Settings, url: str, sha256: str | None) -> Location:
 
 
 def fetch(settings: Settings, model: Model, progress: Progress) -> Path:
-    """Return the model's verified file; fetch it if it is not in the cache.
+    """Return the model's verified file; fetch it and its projector if they are not cached.
 
     Of several callers at the same time, one fetches and the others wait. The file is renamed into
     place only when it is complete. Raises HashMismatch, DownloadFailed, SetupFailed (full disk,
     cache not writable), DeadlineExceeded, and the errors of `model_hub.download`.
     """
-    with writing(settings.cache_dir):
-        return _fetch(settings, model, progress)
-
-
-def _fetch(settings: Settings, model: Model, progress: Progress) -> Path:
     path = model_path(settings, model)
-    with exclusively(
+    lock = exclusively(
         path.with_suffix(".lock"),
         what=f"The file of {model.name}",
         timeout=_LOCK_SECONDS,
         waiting=lambda: progress(f"waiting for another process that fetches {model.name}", None),
-    ):
-        if path.exists() and model.size in {None, path.stat().st_size}:
-            progress(f"verifying {model.name}", None)
-            if sha256_of(path) == model.sha256:
-                return path
-        if file := model.file or in_models_folder(settings, model):
-            _copy(file, path, model)
-        elif model.url:
-            at = locate(settings, model.url, model.sha256)
-            download_file(at, path, progress, what=model.name, sha256=model.sha256, size=model.size)
-        else:
-            _build(settings, model, path, progress)
+    )
+    with writing(settings.cache_dir), lock:
+        for each in model.files:
+            _fetch(settings, each, progress)
+        for source in model.weights.sources if model.weights else ():
+            _shard_path(settings, source).unlink(missing_ok=True)
+    return path
+
+
+def _fetch(settings: Settings, model: Model, progress: Progress) -> None:
+    path = model_path(settings, model)
+    if path.exists() and model.size in {None, path.stat().st_size}:
+        progress(f"verifying {model.name}", None)
+        if sha256_of(path) == model.sha256:
+            return
+    if file := model.file or in_models_folder(settings, model):
+        _copy(file, path, model)
+    elif model.url:
+        at = locate(settings, model.url, model.sha256)
+        download_file(at, path, progress, what=model.name, sha256=model.sha256, size=model.size)
+    else:
+        _build(settings, model, path, progress)
+
+
+def _shard_path(settings: Settings, source: HubFile) -> Path:
+    return settings.cache_dir / "models" / f"{source.sha256}.safetensors"
+
+
+def _download_source(settings: Settings, source: HubFile, progress: Progress) -> Path:
+    """Return a publisher's file. Weights bypass huggingface_hub, which cannot resume a download."""
+    if not source.file.endswith(".safetensors") or model_hub.find(settings, source):
+        return model_hub.download(settings, source, progress)
+    path = _shard_path(settings, source)
+    if not path.exists() or sha256_of(path) != source.sha256:
+        at = model_hub.locate(settings, source)
+        download_file(at, path, progress, what=str(source), sha256=source.sha256)
     return path
 
 
 def _build(settings: Settings, model: Model, path: Path, progress: Progress) -> None:
     """Convert the model's weights or join its parts, verify the result, and move it to `path`."""
-    if model.weights and is_index_only(settings):
+    if model.weights and model.weights.legacy_parts and is_index_only(settings):
         model = model.model_copy(update={"weights": None, "parts": model.weights.legacy_parts})
     with staging(path.parent / "incoming" / model.sha256) as incoming:
         _require_room(path.parent, model)
@@ -176,7 +197,7 @@ def _build(settings: Settings, model: Model, path: Path, progress: Progress) -> 
             from tasks.models.convert import convert  # noqa: PLC0415 - imports NumPy
 
             sources = model.weights.sources
-            files = {each.file: model_hub.download(settings, each, progress) for each in sources}
+            files = {each.file: _download_source(settings, each, progress) for each in sources}
             progress(f"converting {model.name}", None)
             convert(model, files, built)
         else:
@@ -225,7 +246,10 @@ def _overall(model: Model, part: Part, progress: Progress) -> Progress:
 def _require_room(folder: Path, model: Model) -> None:
     """Raise SetupFailed unless there is disk space for the model file and its source files."""
     parts = max((part.size for part in model.parts), default=0)
-    sources = 2 * parts + (model.weights.size if model.weights else 0)
+    sources = 2 * parts
+    if weights := model.weights:
+        begun = (file for each in weights.files.values() for file in folder.glob(f"{each}.*"))
+        sources = weights.size - sum(file.stat().st_size for file in begun)
     require_room(folder, model.name, model.bytes + sources + SPARE_ROOM)
 
 

@@ -1,10 +1,9 @@
 """The models that the user added, and the choice of the model that this host serves."""
 
-import re
+import math
 from collections.abc import Mapping, Sequence
-from hashlib import sha256
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
+from types import MappingProxyType
 
 import yaml
 from pydantic import ValidationError, field_validator
@@ -13,18 +12,17 @@ from clients.model_hub import Location, is_offline
 from fleet.cluster.model_fit import gigabytes
 from fleet.cluster.model_list import own_path
 from fleet.configuration.written import read_written, read_yaml, yaml_line
-from fleet.errors import InvalidRequest, SetupFailed
+from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
-from fleet.host.checksums import sha256_of
 from fleet.host.locks import exclusively
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
-from tasks.cache import Progress, writing
+from tasks.cache import Progress
 from tasks.models.download_policy import why_not_automatic
-from tasks.models.file_download import beginning, download_file
+from tasks.models.file_download import beginning
 from tasks.models.gguf_header import Header, read_header
-from tasks.models.model_choice import Choice, Host, choose, read_host
+from tasks.models.model_choice import Choice, Host, advise, choose, fits, read_host
 from tasks.models.model_files import (
     Model,
     fetch,
@@ -32,13 +30,11 @@ from tasks.models.model_files import (
     is_fetched,
     is_local,
     locate,
-    model_path,
     read_catalogue,
 )
+from tasks.models.speed import call_seconds
 
-_QUANT = re.compile(r"(?:^|[-_.])((?:I?Q\d\w*|BF16|F16|F32))(?=[-_.]|$)", re.IGNORECASE)
-# At a model's maximum context, the KV cache could be larger than its weights.
-_CONTEXT = 8192
+_NONE: Mapping[str, str] = MappingProxyType({})
 _LOCK_SECONDS = 6 * 3600.0
 
 
@@ -62,22 +58,46 @@ def known_models(settings: Settings) -> tuple[Model, ...]:
     return (*(m for m in read_catalogue().models if m.name not in names), *own)
 
 
-def wanted(settings: Settings, host: Host | None = None) -> Choice:
-    """The model that this host should serve, and why. Raises InvalidRequest for an unknown name."""
-    models = known_models(settings)
+def wanted(
+    settings: Settings, host: Host | None = None, refused: Mapping[str, str] = _NONE
+) -> Choice:
+    """The model that this host should serve, and why. Raises InvalidRequest for an unknown name.
+
+    `refused` has the reason for each model that could not be had. The next best replaces it; if
+    only the stand-in is left, the first choice remains, so that it is retried.
+    """
+    models, host = known_models(settings), host or read_host()
+    stand_in = find_model(read_catalogue().stand_in, models)
+    first = _named(settings, models) or _automatic(settings, models, stand_in, host)
+    if first.model.name not in refused:
+        return first
+    other = _automatic(settings, [m for m in models if m.name not in refused], stand_in, host)
+    why = f"{first.model.title} is unavailable: {refused[first.model.name]} {other.why}"
+    return first if other.model == stand_in else Choice(model=other.model, why=why)
+
+
+def best_local(settings: Settings, models: Sequence[Model], host: Host) -> Choice:
+    """The best of the models that need no download, or else the stand-in."""
+    stand_in = find_model(read_catalogue().stand_in, known_models(settings))
+    return choose([each for each in models if is_local(settings, each)], stand_in, host)
+
+
+def _named(settings: Settings, models: Sequence[Model]) -> Choice | None:
     if settings.local_expert_model != "auto":
         model = find_model(settings.local_expert_model, models)
         return Choice(model=model, why=f"MUSTER_LOCAL_EXPERT_MODEL names {model.title}.")
     if name := read_choice(settings.home):
         model = find_model(name, models)
         return Choice(model=model, why=f"You chose {model.title}.")
-    stand_in = find_model(read_catalogue().stand_in, models)
-    host = host or read_host()
+    return None
+
+
+def _automatic(settings: Settings, models: Sequence[Model], stand_in: Model, host: Host) -> Choice:
     choice = choose(models, stand_in, host)
     best = choice.model
-    if not best.url or is_local(settings, best):
+    if best == stand_in or not (best.url or best.weights) or is_local(settings, best):
         return choice
-    local = choose([each for each in models if is_local(settings, each)], stand_in, host)
+    local = best_local(settings, models, host)
     # A newer default is no reason for another download.
     if local.model.plans or (is_offline(settings) and local.model != stand_in):
         return local
@@ -86,7 +106,8 @@ def wanted(settings: Settings, host: Host | None = None) -> Choice:
     size = gigabytes(best.download_bytes)
     remedy = f"`./muster model use {best.name}` downloads it ({size})."
     if is_offline(settings):
-        remedy = f"Copy {best.url} ({size}) into the folder that `models_folder` names."
+        source = best.weights.repo if best.weights else best.url
+        remedy = f"Copy {source} ({size}) into the folder that `models_folder` names."
     return Choice(
         model=stand_in,
         why=f"{best.title} can use tools, but is missing. {reason} {remedy} "
@@ -94,59 +115,33 @@ def wanted(settings: Settings, host: Host | None = None) -> Choice:
     )
 
 
-def offers(settings: Settings) -> tuple[ModelOffer, ...]:
-    """All models to choose from."""
+def offers(
+    settings: Settings,
+    host: Host | None = None,
+    present: Model | None = None,
+    refused: Mapping[str, str] = _NONE,
+) -> tuple[ModelOffer, ...]:
+    """All models to choose from. One is advised if it can be had and is better than `present`."""
+    models, host = known_models(settings), host or read_host()
+    reachable = [m for m in models if not is_offline(settings) or is_local(settings, m)]
+    advised = present and advise([m for m in reachable if m.name not in refused], present, host)
     return tuple(
         ModelOffer(
             name=model.name,
             title=model.title,
             licence=model.licence,
             bytes=model.bytes,
+            download_bytes=model.download_bytes,
             tools=model.tools,
             fetched=is_fetched(settings, model),
+            fits=fits(model, host),
+            seconds=math.ceil(call_seconds(model, host)) if model.tools and model.bytes else None,
+            vision=bool(model.projector),
+            role="vision" if model.only_sees else "expert",
+            is_advised=model == advised,
         )
-        for model in known_models(settings)
+        for model in models
     )
-
-
-def add(
-    settings: Settings, source: str, progress: Progress, *, name: str = "", digest: str = ""
-) -> Model:
-    """Fetch a GGUF file from a URL or path, add it to the user's models, and return the model.
-
-    Model requirements are read from the header before the download. `digest` is the expected
-    SHA-256; by default the file's hash is recorded. Raises InvalidRequest for a non-GGUF file,
-    DownloadFailed, HashMismatch, SetupFailed.
-    """
-    url = source if source.startswith(("http://", "https://")) else ""
-    path = Path(source).expanduser().absolute()
-    if not url and not path.is_file():
-        raise InvalidRequest(
-            f"{source} is neither a file nor an address that begins with https://.",
-            remedy="Give the path or the address of a GGUF file.",
-        )
-    file_name = unquote(urlsplit(url).path.rpartition("/")[2]) if url else path.name
-    name = name or _name_from(file_name)
-    folder = settings.cache_dir / "models"
-    incoming = folder / f"added-{sha256(source.encode()).hexdigest()[:16]}.gguf"
-    lock = exclusively(incoming.with_suffix(".lock"), what=f"The file of {name}", timeout=60)
-    remote = locate(settings, url, digest or None) if url else None
-    header, size = _inspect(remote or path, name)
-    memory = header.memory(size, _context(header))
-    progress(f"{gigabytes(size)} to fetch; needs {gigabytes(memory)} of memory", None)
-    with writing(settings.cache_dir), lock:
-        if remote:
-            digest = download_file(remote, incoming, progress, what=name, sha256=digest or None)
-        file = incoming if url else path
-        length = file.stat().st_size
-        origin = {"url": url} if url else {"file": path}
-        found = {"sha256": digest or sha256_of(file), "size": length, "memory": memory}
-        found |= {"reads": length - header.idle} if header.idle else {}
-        model = _describe(name, file_name, header, origin | found)
-        if url:
-            incoming.replace(model_path(settings, model))
-    _remember(settings, model)
-    return model
 
 
 def header_of(settings: Settings, model: Model, progress: Progress) -> Header:
@@ -155,11 +150,11 @@ def header_of(settings: Settings, model: Model, progress: Progress) -> Header:
     Raises like `model_files.fetch`, and InvalidRequest if it is no GGUF file.
     """
     if model.url and not is_local(settings, model):
-        return _inspect(locate(settings, model.url, model.sha256), model.title)[0]
-    return _inspect(fetch(settings, model, progress), model.title)[0]
+        return inspect(locate(settings, model.url, model.sha256), model.title)[0]
+    return inspect(fetch(settings, model, progress), model.title)[0]
 
 
-def _inspect(source: Location | Path, name: str) -> tuple[Header, int]:
+def inspect(source: Location | Path, name: str) -> tuple[Header, int]:
     """Return the file's GGUF header and its size."""
     if isinstance(source, Path):
         with source.open("rb") as file:
@@ -168,34 +163,8 @@ def _inspect(source: Location | Path, name: str) -> tuple[Header, int]:
         return read_header(read, source.url), length or 0
 
 
-def _context(header: Header) -> int:
-    return min(header.context, _CONTEXT)
-
-
-def _describe(name: str, file_name: str, header: Header, known: Mapping[str, object]) -> Model:
-    quant = _QUANT.search(file_name)
-    guessed = quant[1].upper() if quant else "unknown"
-    try:
-        return Model.model_validate(
-            {
-                "name": name,
-                "title": header.name or name,
-                "licence": header.licence,
-                "quant": guessed if header.quant == "unknown" else header.quant,
-                "context": _context(header),
-                "domains": ("general",),
-                "tools": header.tools,
-                **known,
-            }
-        )
-    except ValidationError as error:
-        raise InvalidRequest(
-            f"{name!r} is not a valid name for a model.",
-            remedy="Choose a name with --name, using lower-case letters, digits, `.` and `-`.",
-        ) from error
-
-
-def _remember(settings: Settings, model: Model) -> None:
+def remember(settings: Settings, model: Model) -> None:
+    """Add a model to the owner's file, in place of one with the same name."""
     path = own_path(settings.home)
     with exclusively(path.with_suffix(".lock"), what=str(path), timeout=_LOCK_SECONDS):
         models = [*(m for m in _read(path) if m.name != model.name), model]
@@ -217,9 +186,3 @@ def _read(path: Path) -> Sequence[Model]:
             f"{path} is invalid: line {line}: {field}: {first['msg']}.",
             remedy="Correct it (docs/experts.md), or delete it and add your models again.",
         ) from error
-
-
-def _name_from(file_name: str) -> str:
-    """A model's name, derived from its file's: `Qwen3-0.6B.Q4_K_M.gguf` becomes `qwen3-0.6b`."""
-    stem = _QUANT.sub("", file_name.removesuffix(".gguf"))
-    return re.sub(r"[^a-z0-9.-]+", "-", stem.lower()).strip("-.")

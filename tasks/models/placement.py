@@ -7,7 +7,7 @@ from fleet.cluster.model_fit import free_memory, gigabytes, largest_file, misfit
 from fleet.hardware import Hardware
 from fleet.models import Frozen, Machine
 from tasks.llama_cpp.toolchain import Level
-from tasks.models.engines import Supply, level_of
+from tasks.models.engines import Supply, level_of, needs_ssse3_build
 from tasks.models.model_choice import choose
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds
@@ -119,6 +119,7 @@ def _host(machine: Machine, taken: int, supply: Supply) -> Host:
         cores=hardware.cores or 1,
         level=level_of(machine),
         avx=bool(hardware.avx),
+        ssse3=needs_ssse3_build(machine),
         bandwidth=hardware.memory_bandwidth,
         card=supply.card_memory(machine),
     )
@@ -166,10 +167,9 @@ def _sooner(place: Place) -> Place:
     return quick.model_copy(update={"why": why})
 
 
-def _rank(place: Place) -> tuple[float, float, str]:
+def _rank(place: Place) -> tuple[tuple[float, ...], float, str]:
     """A sort key: by the quality of the machine's model, then its speed, best last."""
-    answers = place.model.answers if place.model else None
-    return answers or 0, -place.seconds, place.machine
+    return place.model.quality if place.model else (), -place.seconds, place.machine
 
 
 def _size(hardware: Hardware) -> str:

@@ -18,10 +18,11 @@ _BANDWIDTH: Mapping[Level, float] = {
     "other": 10e9,
 }
 # Bytes of weights that a core processes per second: for prompt tokens, and for generated tokens,
-# which are slower because they are sequential. Without SSE4.2, llama.cpp has no SIMD instructions
-# for quantised weights. Some x86-64-v2 CPUs have AVX.
+# which are slower because they are sequential. Without SSSE3, llama.cpp has no SIMD instructions
+# for quantised weights, and with it only for Q4_0. Some x86-64-v2 CPUs have AVX.
 _FOR_READING: Mapping[Kind, float] = {
     "x86-64": 8e8,
+    "ssse3": 1.6e9,
     "x86-64-v2": 4e9,
     "avx": 14e9,
     "x86-64-v3": 24e9,
@@ -29,6 +30,7 @@ _FOR_READING: Mapping[Kind, float] = {
 }
 _FOR_WRITING: Mapping[Kind, float] = {
     "x86-64": 6e8,
+    "ssse3": 1.2e9,
     "x86-64-v2": 3e9,
     "avx": 5.8e9,
     "x86-64-v3": 9e9,
@@ -42,7 +44,7 @@ _CARD_READING, _CARD_WRITING = 350e9, 40e9
 # What llama.cpp's `--fit` leaves free on a card.
 _CARD_MARGIN = 1 << 30
 # The uncached and the generated tokens of a warm turn, rounded up from `./muster bench planning`.
-_PLANNER_TURN, _TOOL_TURN = (50, 15), (500, 40)
+PLANNER_TURN, _TOOL_TURN = (50, 15), (500, 40)
 
 
 class Host(Frozen):
@@ -54,12 +56,12 @@ class Host(Frozen):
     cores: int
     level: Level
     avx: bool = False
+    ssse3: bool = False
     bandwidth: int | None = None
     card: int = 0
 
-    @property
-    def kind(self) -> Kind:
-        return cpu_kind(self.level, avx=self.avx)
+    def kind_for(self, model: Model) -> Kind:
+        return cpu_kind(self.level, avx=self.avx, ssse3=self.ssse3 and model.quant == "Q4_0")
 
 
 def fits_card(model: Model, host: Host) -> bool:
@@ -72,12 +74,12 @@ def written(model: Model, host: Host) -> float:
     if fits_card(model, host):
         return _CARD_WRITING / model.bytes_a_word
     arriving = _REACHED * (host.bandwidth or _BANDWIDTH[host.level])
-    return min(arriving, host.cores * _FOR_WRITING[host.kind]) / model.bytes_a_word
+    return min(arriving, host.cores * _FOR_WRITING[host.kind_for(model)]) / model.bytes_a_word
 
 
 def call_seconds(model: Model, host: Host) -> float:
     """The estimated seconds until the model has chosen a plan or called a tool, in a warm turn."""
-    prompt, output = _PLANNER_TURN if model.plans else _TOOL_TURN
-    reading = _CARD_READING if fits_card(model, host) else host.cores * _FOR_READING[host.kind]
-    read = reading / model.bytes_a_word
+    prompt, output = PLANNER_TURN if model.plans else _TOOL_TURN
+    on_cpu = host.cores * _FOR_READING[host.kind_for(model)]
+    read = (_CARD_READING if fits_card(model, host) else on_cpu) / model.bytes_a_word
     return prompt / read + output / written(model, host)

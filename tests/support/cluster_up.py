@@ -9,14 +9,17 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
+import yaml
 
 from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
 from cli.laboratory.fallback_repository import Binary, write_repository
 from fleet.cluster import credentials
+from fleet.cluster.model_list import own_path
 from fleet.settings import Settings
 from lab.store import fallback_folder
 from lab.teardown import cleanup_leftovers
 from tasks.assets.archive_key import ArchiveKey
+from tasks.models.model_files import read_catalogue
 from tests.conftest import forget_settings, free_port
 from tests.support.cluster import make_site
 from tests.support.waiting import wait_for
@@ -48,6 +51,10 @@ def muster_up(settings: Settings, machines: int, *, nomad: str = "") -> Iterator
     settings.home.mkdir(parents=True)
     site, said = settings.home / "site", settings.home / "up.out"
     make_site(site, {})
+    # Without their licence, `model place` does not download these and copy them to every machine.
+    rated = [each for each in read_catalogue().models if each.tools]
+    rows = [m.model_dump(mode="json", exclude_defaults=True) | {"licence": "-"} for m in rated]
+    own_path(settings.home).write_text(yaml.safe_dump(rows))
     if nomad:
         offer_nomad(settings, nomad)
     command = [sys.executable, "-P", "-m", "cli", "--site", str(site)]

@@ -33,6 +33,8 @@ def make_tools(settings: Settings) -> list[Tool]:
         text = translate(
             "local-model-serving", caller.language, model=status.model, why=status.why
         ).strip()
+        if better := status.advised:
+            text += f" {translate('local-model-advice', caller.language, **better.model_dump())}"
         return ToolResult(ok=True, text=text, details="\n".join(map(_line, status.offers)))
 
     async def settle(given: Arguments) -> Arguments:
@@ -56,8 +58,11 @@ def chosen_text(chosen: ModelOffer | None, language: str) -> str:
     """Describe the effect of selecting a model; None means `auto`. Pure."""
     if chosen is None:
         return translate("local-model-auto", language)
+    if chosen.role == "vision":
+        return translate("local-model-vision", language, model=chosen.title)
+    size = round((chosen.download_bytes or chosen.bytes) / _MEGABYTE)
     key = "local-model-cached" if chosen.fetched else "local-model-fetching"
-    return translate(key, language, model=chosen.title, size=round(chosen.bytes / _MEGABYTE))
+    return translate(key, language, model=chosen.title, size=size)
 
 
 def _status(settings: Settings) -> LocalExpertStatus:
@@ -73,6 +78,9 @@ def _line(offer: ModelOffer) -> str:
     marks: Sequence[str] = (
         f"{offer.bytes / _MEGABYTE:.0f} MB",
         "calls tools" if offer.tools else "cannot call tools",
+        *(["describes pictures"] if offer.vision else []),
+        *([f"about {offer.seconds} s an answer"] if offer.seconds else []),
+        *([] if offer.fits else ["too large for this computer"]),
         offer.licence,
         *(["here"] if offer.fetched else []),
     )

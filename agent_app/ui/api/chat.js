@@ -64,13 +64,14 @@ export function interrupt() {
   api("POST", `api/conversations/${conversation.value}/interrupt`).catch(showError);
 }
 
-/** Upload a file and add `mention`, by default its name, to the draft. @param {File} file */
-export async function attach(file, mention = file.name) {
+/** Upload a file and add its name to the draft; a picture alone gets a question. @param {File} file */
+export async function attach(file) {
   const form = new FormData();
   form.append("conversation", conversation.value);
   form.append("file", file);
   await api("POST", "api/upload", form);
-  addToDraft(mention, " ");
+  const isAlone = /^image\/(jpeg|png|webp|gif|bmp)$/.test(file.type) && !draft.value.trim();
+  addToDraft(isAlone ? t("photo-question") : file.name, " ");
 }
 
 /** @param {string} turn @param {string} text */

@@ -1,9 +1,9 @@
 import { useModels, usePlan, useRuns } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { action } from "../components/actions.js";
+import { action, formAction } from "../components/actions.js";
 import { runProgress } from "../components/chat/messages.js";
 import { preparing } from "../components/chat/panel.js";
-import { link } from "../components/controls.js";
+import { field, link } from "../components/controls.js";
 import { Age, badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { MachineModels, ModelChoice } from "../components/machine_models.js";
 import { table } from "../components/table.js";
@@ -43,16 +43,31 @@ const experts = rows =>
     ],
   });
 
-/** @param {NonNullable<Report["local"]>} local */
-function localModel(local) {
-  const isBusy = local.coming || !["serving", "standby", "unavailable"].includes(local.state);
-  const state = local.sleeping ? "unloaded" : local.state;
+/** @param {NonNullable<Report["local"]>} server */
+function progress(server) {
+  const isBusy = server.coming || !["serving", "standby", "unavailable"].includes(server.state);
+  const kind = server.coming ? "model-better" : `model-${server.state}`;
+  return [
+    isBusy && preparing({ ...server, kind, what: server.model }),
+    errorNote(dotted(server.reason, server.remedy)),
+  ];
+}
+
+/** @param {NonNullable<Report["local"]>} local @param {Report["vision"]} vision */
+function localModel(local, vision) {
+  const servers = vision ? [local, vision] : [local];
+  /** @param {Api["ModelOffer"]} offer */
+  function state({ name, title }) {
+    const server = servers.find(each => each.model === name);
+    return server ? (server.sleeping ? "unloaded" : server.state) : title === local.coming && "fetching";
+  }
+  /** @param {Api["ModelOffer"]} offer */
+  const rank = offer => [!!state(offer), offer.is_advised, offer.fetched, offer.fits, true].indexOf(true);
   return card(t("this-computer"), [
-    isBusy && preparing({ ...local, kind: local.coming ? "model-better" : `model-${local.state}`, what: local.model }),
-    errorNote(dotted(local.reason, local.remedy)),
+    servers.map(progress),
     local.why && h("p", { class: "padded dim" }, local.why),
     table({
-      rows: local.offers,
+      rows: [...local.offers].sort((a, b) => rank(a) - rank(b)),
       rowKey: offer => offer.name,
       empty: local.model,
       columns: [
@@ -61,27 +76,47 @@ function localModel(local) {
           cell: offer =>
             twoLines(
               offer.title,
-              dotted(offer.licence, offer.tools && t("uses-tools"), offer.fetched && t("downloaded")),
+              dotted(
+                offer.is_advised && t("models.advised"),
+                offer.licence,
+                offer.tools && t("uses-tools"),
+                offer.vision && t("models.sees"),
+              ),
             ),
         },
-        { title: t("size"), cell: offer => bytes(offer.bytes) },
+        {
+          title: t("models.download"),
+          class: "optional",
+          cell: offer => (offer.fetched ? t("downloaded") : bytes(offer.download_bytes || offer.bytes)),
+        },
+        { title: t("models.wait"), cell: offer => (offer.fits ? number(offer.seconds, "s") : t("models.too-large")) },
         {
           title: "",
           class: "fit",
-          cell: ({ name }) =>
-            div(
+          cell: offer => {
+            const now = state(offer);
+            return div(
               "row",
-              [local.model, local.coming].includes(name)
-                ? badge(name === local.model ? state : "fetching")
-                : action("use_language_model", { model: name }),
-            ),
+              now ? badge(now) : action("use_language_model", { model: offer.name }, offer.is_advised ? "primary" : ""),
+            );
+          },
         },
       ],
     }),
   ]);
 }
 
-const FLOWS = ["place-experts", "serve-model", "stop-model"];
+const addModel = () =>
+  formAction(
+    "flow_add_model",
+    () => [
+      field(t("models.hub-name"), "source", { placeholder: "OWNER/REPO:Q4_K_M" }),
+      h("p", { class: "dim" }, t("models.hub-help")),
+    ],
+    ({ source }) => ({ source: source?.trim() }),
+  );
+
+const FLOWS = ["add-model", "place-experts", "serve-model", "stop-model"];
 
 const Running = () =>
   useRuns()
@@ -119,11 +154,11 @@ function AllModels() {
   const models = useModels();
   const connect = isOperator() && link(["connect-app"], t("app.title"), "button");
   return [
-    heading(t("nav.models"), null, updated(models), connect),
+    heading(t("nav.models"), null, updated(models), addModel(), connect),
     h(Running, null),
     loaded(models, data => card(t("status.serving"), experts(data.experts))),
     h(MachineModels, null),
-    models.data?.local && localModel(models.data.local),
+    models.data?.local && localModel(models.data.local, models.data.vision),
     h(Plan, null),
   ];
 }

@@ -25,10 +25,11 @@ router = APIRouter(tags=["models"])
 
 
 class Models(Frozen):
-    """All model servers, and the state and download progress of this host's own model."""
+    """All model servers, and the state and download progress of this host's own models."""
 
     experts: list[ExpertStatus]
     local: LocalExpertStatus | None
+    vision: LocalExpertStatus | None = None
 
 
 class PlacementPlan(Frozen):
@@ -133,7 +134,8 @@ async def _machine_models(
 async def served_models(services: Use) -> Models:
     """The models that the agent can use."""
     local = await asyncio.to_thread(read_status, services.settings.home)
-    return Models(experts=list(services.router.experts()), local=local)
+    vision = await asyncio.to_thread(read_status, services.settings.home, "vision")
+    return Models(experts=list(services.router.experts()), local=local, vision=vision)
 
 
 @router.get("/api/models/plan")

@@ -14,6 +14,14 @@ page-first_backup-detail = Bewahre eine Kopie von Musters Daten und Schlüsseln 
 
 page-action_serve-model = Modell starten
 page-action_stop-model = Modell stoppen
+page-action_add-model = Modell hinzufügen
+page-models_hub-name = Name auf dem Hugging Face Hub
+page-models_hub-help = Ein Repository mit GGUF-Dateien. Ohne Quantisierung bevorzugt Muster Q4_K_M. Die Größe siehst du vor dem Download.
+page-models_download = Download
+page-models_wait = Erwartete Wartezeit
+page-models_too-large = Zu wenig freier Speicher
+page-models_advised = Empfohlen
+page-models_sees = beschreibt Bilder
 page-models_machines = Auf den Rechnern des Clusters
 page-models_no-cluster = Rechner führen Modelle aus, sobald sie einen Cluster bilden.
 page-models_down = Läuft nicht

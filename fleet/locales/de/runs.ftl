@@ -71,6 +71,7 @@ run-subject =
         [move-control-node] Die Vorbereitung von Musters Umzug
         [move-volume] Der Umzug eines Volumes
         [build-netboot-assets] Das Laden der Startdateien
+        [add-model] Das Hinzufügen eines Sprachmodells
         [build-llama-cpp] Das Bauen des Programms für Sprachmodelle
        *[other] Die Aufgabe „{ $task }“{ $scope ->
             [machines] {" "}für { $machine }

@@ -14,6 +14,14 @@ page-first_backup-detail = Keep a copy of Muster's data and keys elsewhere, and 
 
 page-action_serve-model = Start model
 page-action_stop-model = Stop model
+page-action_add-model = Add a model
+page-models_hub-name = Name on the Hugging Face Hub
+page-models_hub-help = A repository with GGUF files. Without a quantisation, Muster prefers Q4_K_M. You see the size before the download.
+page-models_download = Download
+page-models_wait = Expected wait
+page-models_too-large = Too little free memory
+page-models_advised = Recommended
+page-models_sees = describes pictures
 page-models_machines = On the cluster's machines
 page-models_no-cluster = Machines serve models once they are a cluster.
 page-models_down = Not running

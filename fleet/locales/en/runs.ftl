@@ -71,6 +71,7 @@ run-subject =
         [move-control-node] Preparing Muster's move
         [move-volume] Moving a volume
         [build-netboot-assets] Fetching the network boot files
+        [add-model] Adding a language model
         [build-llama-cpp] Building the program that serves language models
        *[other] The task “{ $task }”{ $scope ->
             [machines] {" "}for { $machine }

@@ -298,7 +298,7 @@ def hardware() -> dict:
 
 
 def cpu_facts(cpuinfo: str) -> dict:
-    """Model, x86-64 level and AVX from /proc/cpuinfo."""
+    """Model, x86-64 level, AVX and flags from /proc/cpuinfo."""
     fields = {}
     for line in cpuinfo.splitlines():
         name, colon, value = line.partition(":")
@@ -309,6 +309,7 @@ def cpu_facts(cpuinfo: str) -> dict:
         "cpu_model": fields.get("model name"),
         "x86_64_level": x86_64_level(flags),
         "avx": "avx" in flags,
+        "cpu_flags": " ".join(sorted(flags)) or None,
     }
 
 

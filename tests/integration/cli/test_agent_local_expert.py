@@ -312,11 +312,29 @@ def test_without_internet_the_small_model_stays(
 ):
     """It answers, and its status says what is missing, why, and what it is not good for."""
     better.refusals = [404] * 9
-    program = start({"NO_PROXY": "127.0.0.1"}, local_expert_model="auto", cache_dir=empty_cache)
+    program = start(
+        {"NO_PROXY": "127.0.0.1"}, offline=True, local_expert_model="auto", cache_dir=empty_cache
+    )
     status = program.wait_until(lambda now: "is not here" in (now.why or ""), 240)
     assert 200 == program.ask().status_code
     for words in ("404", "Next try", "cannot use tools"):
         assert words in (status.why or "")
+
+
+def test_a_refused_model_is_replaced_by_the_next_best(
+    start: Callable[..., Program], better: FileServer, empty_cache: Path, tmp_path: Path
+):
+    """The next best is the same file under another name, for which the server has no refusal."""
+    own = own_path(tmp_path / "home")
+    (first,) = yaml.safe_load(own.read_text())["models"]
+    second = first | {"name": "next-3.2b", "tested": True}
+    own.write_text(yaml.safe_dump([first | {"sha256": "a" * 64}, second]))
+    better.refusals = [403]
+    (empty_cache / "llama.cpp").symlink_to(Settings().cache_dir / "llama.cpp")
+    program = start({"NO_PROXY": "127.0.0.1"}, local_expert_model="auto", cache_dir=empty_cache)
+    status = program.wait_until(lambda now: now.model == "next-3.2b", 240)
+    assert "Better is unavailable" in (status.why or "")
+    assert "403" in (status.why or "")
 
 
 def test_when_it_is_killed_its_server_goes_too(start: Callable[..., Program]):

@@ -16,12 +16,13 @@ from clients.model_hub import HubFile, Offline
 from fleet.errors import SetupFailed
 from fleet.host.checksums import sha256_of
 from fleet.settings import Settings
-from tasks.models import own_models
+from tasks.models import add_model, own_models
 from tasks.models.convert import convert
 from tasks.models.download_policy import mark_home
-from tasks.models.model_files import fetch, find_model
+from tasks.models.model_files import fetch, find_model, is_fetched, model_path
 from tasks.models.speed import Host
 from tasks.pip_download import DownloadFailed
+from tests.support.llama_server import model_file
 
 NEW, OLD = "b" * 40, "a" * 40
 PINNED = b"the pinned weights"
@@ -41,6 +42,7 @@ class FakeHub(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.commits = {NEW: b"newer weights", OLD: PINNED}
+        self.files: dict[str, bytes] = {}
         self.faults: dict[str, list[int]] = {}
         self.requests: list[tuple[str, str, str | None]] = []
 
@@ -54,7 +56,10 @@ class _Handler(BaseHTTPRequestHandler):
             return
         hub.requests.append((self.command, self.path, self.headers["Authorization"]))
         commit = OLD if OLD in self.path else NEW
-        body = hub.commits[commit]
+        body = hub.files.get(self.path.rpartition("/")[2], hub.commits[commit])
+        if self.path == f"/api/models/{FILE.repo}":
+            files = [{"rfilename": name} for name in hub.files]
+            body = json.dumps({"id": FILE.repo, "siblings": files}).encode()
         if "/commits/" in self.path:
             rest = {"authors": [], "date": "2026-01-01T00:00:00.000Z", "title": "", "message": ""}
             body = json.dumps([{"id": each, **rest} for each in hub.commits]).encode()
@@ -97,6 +102,30 @@ def test_converted_weights_are_the_pinned_file(tmp_path: Path):
     convert(model, files, tmp_path / "m.gguf")
     assert model.sha256 == sha256_of(tmp_path / "m.gguf")
     assert model.download_bytes == sum(path.stat().st_size for path in files.values())
+
+
+def test_a_model_is_added_by_its_name_with_its_projector(hub: FakeHub, settings: Settings):
+    """Both files are pinned, and a lost one is downloaded again."""
+    with model_file().open("rb") as file:
+        header = file.read(4 << 20)
+    hub.files = {"Eye-Q4_K_M.gguf": b"", "Eye-Q4_1.gguf": header, "mmproj-F16.gguf": PINNED}
+    model = add_model.add(settings, "maker/model:q4_1", quiet)
+    assert model == find_model("eye", own_models.known_models(settings))
+    assert (DIGEST, ("pictures",)) == (model.files[1].sha256, model.domains)
+    model_path(settings, model.files[1]).unlink()
+    assert not is_fetched(settings, model)
+    fetch(settings, model, quiet)
+    assert is_fetched(settings, model)
+
+
+def test_each_refusal_leads_to_the_next_best_model(settings: Settings):
+    """When none is left, the first is retried. A refused model is never advised."""
+    refused, smallest = dict[str, str](), find_model("smollm2-135m")
+    while (name := own_models.wanted(settings, HOST, refused).model.name) not in refused:
+        refused[name] = "HTTP 403."
+    assert ["smollm3-3b", "qwen3-1.7b", "smollm2-1.7b", "qwen3-0.6b"] == [*refused][:4]
+    assert "smollm3-3b" == name
+    assert not any(o.is_advised for o in own_models.offers(settings, HOST, smallest, refused))
 
 
 def test_download_is_cached_and_repaired(hub: FakeHub, settings: Settings):
@@ -174,7 +203,7 @@ def test_new_home_ignores_pip_configuration(settings: Settings, monkeypatch: pyt
     for _ in range(2):
         mark_home(settings)
         (settings.home / "expert.json").touch()
-        assert "qwen3-1.7b" == own_models.wanted(settings, HOST).model.name
+        assert "smollm3-3b" == own_models.wanted(settings, HOST).model.name
 
 
 def test_old_home_keeps_to_the_package_index(
@@ -189,4 +218,4 @@ def test_old_home_keeps_to_the_package_index(
         fetch(settings, own_models.wanted(settings, HOST).model, quiet)
     assert (None, []) == (fetch_in_background(settings), hub.requests)
     online = settings.model_copy(update={"offline": False})
-    assert "qwen3-1.7b" == own_models.wanted(online, HOST).model.name
+    assert "smollm3-3b" == own_models.wanted(online, HOST).model.name

@@ -11,7 +11,7 @@ import pytest
 from clients.model_hub import Location
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.settings import Settings
-from tasks.models import own_models
+from tasks.models import add_model, own_models
 from tasks.models.file_download import download_file
 from tasks.models.model_files import Model, fetch, is_fetched, model_path
 from tasks.pip_download import DownloadFailed, HashMismatch
@@ -182,9 +182,9 @@ def test_a_page_instead_of_a_model_is_refused_before_the_download(
     settings.home.mkdir()
     server.content, told = b"<!DOCTYPE html>" * 1000, list[str]()
     with pytest.raises(InvalidRequest, match="GGUF signature"):
-        own_models.add(settings, server.url, lambda *_: None, name="mine")
+        add_model.add(settings, server.url, lambda *_: None, name="mine")
     assert [None] == server.asked
     server.content = gguf(USUAL) + bytes(10**6)
-    made = own_models.add(settings, server.url, lambda what, _: told.append(what), name="mine")
+    made = add_model.add(settings, server.url, lambda what, _: told.append(what), name="mine")
     assert "1 MB to fetch; needs 23 MB of memory" == told[0]
     assert server.content == model_path(settings, made).read_bytes()

@@ -33,7 +33,7 @@ from tasks.llama_cpp.llama_build import parse_percent
 from tasks.llama_cpp.llama_engine import choose_wheel
 from tasks.llama_cpp.llama_recipe import Recipe
 from tasks.llama_cpp.toolchain import cpu_level, jobs, read_cpu_flags
-from tasks.models import model_files, own_models
+from tasks.models import add_model, model_files, own_models
 from tasks.models.model_choice import Choice
 from tasks.models.model_files import DATA_FILE, find_model, read_catalogue
 from tasks.pip_download import is_managed
@@ -327,7 +327,7 @@ def test_a_model_of_ones_own_is_added_and_chosen(tmp_path: Path):
     settings.home.mkdir()
     file = tmp_path / "My_Model-1B.Q4_K_M.gguf"
     file.write_bytes(gguf(USUAL))
-    made = own_models.add(settings, str(file), lambda *_: None)
+    made = add_model.add(settings, str(file), lambda *_: None)
     assert ("my-model-1b", "Q4_K_M", "mit") == (made.name, made.quant, made.licence)
     assert (4096, True, len(gguf(USUAL))) == (made.context, made.tools, made.size)
     offers = own_models.offers(settings)
@@ -338,7 +338,7 @@ def test_a_model_of_ones_own_is_added_and_chosen(tmp_path: Path):
     assert "Did you mean my-model-1b?" == caught.value.remedy
     file.write_text("<html>")
     with pytest.raises(InvalidRequest, match="not a GGUF file"):
-        own_models.add(settings, str(file), lambda *_: None)
+        add_model.add(settings, str(file), lambda *_: None)
 
 
 def test_up_says_once_which_model_answers_and_why(tmp_path: Path):

@@ -275,6 +275,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "upgrade-cluster": ["agent:write"],
         "place-experts": ["agent:write"],
         "serve-model": ["agent:write"],
+        "add-model": ["agent:write"],
         "stop-model": ["agent:write"],
         "check-cluster": ["agent:write"],
         "backup-cluster": ["agent:write"],

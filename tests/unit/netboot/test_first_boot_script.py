@@ -251,10 +251,10 @@ def test_a_name_that_is_reserved_keeps_no_machine_from_calling_home(name: str) -
 def test_cpu_and_memory_are_read_from_proc() -> None:
     """Model, level and memory come from the kernel's own words."""
     cpuinfo = "processor\t: 0\nmodel name\t: Old CPU\nflags\t\t: fpu lm\n\nmodel name\t: Other\n"
-    known = {"cpu_model": "Old CPU", "x86_64_level": 1, "avx": False}
+    known = {"cpu_model": "Old CPU", "x86_64_level": 1, "avx": False, "cpu_flags": "fpu lm"}
     assert known == script.cpu_facts(cpuinfo)
     assert script.cpu_facts(cpuinfo.replace("lm", "lm avx"))["avx"]
-    assert {"cpu_model": None, "x86_64_level": None, "avx": False} == script.cpu_facts("")
+    assert not any(script.cpu_facts("").values())
     assert 2048 == script.memory_bytes("MemTotal:              2 kB\nMemFree: 1 kB\n")
     assert script.memory_bytes("") is None
 

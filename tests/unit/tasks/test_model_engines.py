@@ -75,6 +75,21 @@ def test_no_machine_gets_llama_cpp_for_another_architecture(
     assert "its architecture is not known" in why["unknown"]
 
 
+@pytest.mark.parametrize(("share", "build"), [(False, "ssse3"), (True, "every")])
+def test_only_a_cpu_with_ssse3_gets_that_build(
+    monkeypatch: pytest.MonkeyPatch, share: bool, build: str
+) -> None:
+    """It would crash on a Phenom, which has the same level as a Core 2."""
+    fleet = [
+        machine(name, memory_bytes=8 << 30, cores=4, x86_64_level=1, cpu_flags=flags)
+        for name, flags in (("core2", "lm ssse3"), ("phenom", "lm sse4a"))
+    ]
+    monkeypatch.setattr(expert_engines, "build_engine", lambda _, __, to="every": Path(to))
+    run, places = cast("Run", SimpleNamespace(settings=Settings())), place(fleet, MODELS, SMALL)
+    found = expert_engines.engines_for(run, fleet, places, logging.getLogger(), print, share=share)
+    assert {"core2": Path(build), "phenom": Path("every")} == found.own
+
+
 def test_only_machines_of_this_architecture_share_a_model() -> None:
     """Another one may serve it alone."""
 
@@ -115,5 +130,5 @@ def test_a_card_that_is_not_used_does_not_count_and_the_plan_says_why() -> None:
         (placed(driver=None), "its firmware is missing"),
         (placed(memory_bytes=1 << 30), "it has less than 2 GiB"),
     ):
-        assert SMALL == found.model
+        assert "on 2 cores" in found.why
         assert f"is not used: {why}" in found.sentence

@@ -114,7 +114,7 @@ def test_a_strong_machine_answers_better_than_an_old_one() -> None:
         SMALL,
     )
     assert "qwen3-30b-a3b-2507" == name_of(new)
-    assert ["qwen3-0.6b", "qwen3-0.6b"] == [name_of(each) for each in (old, slow)]
+    assert ["smollm3-3b", "smollm2-1.7b"] == [name_of(each) for each in (old, slow)]
     assert ["qwen3-4b-2507", "qwen3-4b-2507"] == [name_of(each) for each in (full, far)]
 
 
@@ -122,7 +122,7 @@ def test_one_of_several_slow_machines_answers_easy_questions() -> None:
     """The best model keeps its place and gets the hard questions."""
     fleet = [machine(n, memory_bytes=8 << 30, cores=4, x86_64_level=3) for n in ("a", "b")]
     places = place(fleet, MODELS, SMALL)
-    assert ["qwen3-1.7b", "qwen3-4b-2507"] == sorted(name_of(each) for each in places)
+    assert ["qwen3-4b-2507", "smollm3-3b"] == sorted(name_of(each) for each in places)
     served = [each.model for each in places if each.model]
     quick, good = sorted(served, key=lambda model: model.answers or 0)
     assert ("general",) == domains_of(quick, served)
@@ -176,7 +176,7 @@ def test_another_machine_makes_no_plan_worse(
     def worth(some: Sequence[Mapping[str, int]]) -> tuple[float, bool]:
         fleet = [machine(f"m{number}", **each) for number, each in enumerate(some)]
         places = [each for each in place(fleet, MODELS, SMALL) if each.model and each.model.tools]
-        best = max((each.model.answers or 0 for each in places if each.model), default=0)
+        best = max((each.model.quality[0] for each in places if each.model), default=0)
         return best, any(each.seconds <= 10 for each in places)
 
     before, after = worth(pcs), worth([*pcs, more])
@@ -223,8 +223,8 @@ def test_models_are_fetched_until_all_are_there(
     run = cast("Run", SimpleNamespace(settings=Settings(home=tmp_path)))
     plan = Plan(places=tuple(place(fleet, MODELS, SMALL)))
     (found,) = fetched(run, fleet, Counter(), plan, logging.getLogger("test")).places
-    assert ["qwen3-30b-a3b-2507", "qwen3-4b-2507", "qwen3-1.7b"] == asked
-    assert "qwen3-1.7b" == name_of(found)
+    assert ["qwen3-30b-a3b-2507", "qwen3-4b-2507", "smollm3-3b"] == asked
+    assert "smollm3-3b" == name_of(found)
     with pytest.raises(SetupFailed, match="403"):
         fetched(run, fleet, Counter(), plan, logging.getLogger("test"), approved=True)
 

@@ -32,13 +32,14 @@ def test_trust_page_names_every_source() -> None:
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
     rows = list(_ROW.finditer((CHECKOUT / "docs" / "experts.md").read_text()))
-    assert 5 == len(rows)
+    assert 6 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)
         pc = machine(
             "pc",
             cores=int(row["cores"]),
             x86_64_level=int(row["level"]),
+            cpu_flags="ssse3",
             avx=bool(row["avx"]),
             memory_bytes=size,
         )

@@ -15,8 +15,8 @@ async function upload(source) {
   const scale = Math.min(1, MAX_PIXELS / Math.max(image.width, image.height));
   const canvas = new OffscreenCanvas(image.width * scale, image.height * scale);
   canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
-  const name = `photo-${Date.now()}.jpg`;
-  await attach(new File([await canvas.convertToBlob({ type: "image/jpeg" })], name), t("photo-question", { name }));
+  const type = "image/jpeg";
+  await attach(new File([await canvas.convertToBlob({ type })], `photo-${Date.now()}.jpg`, { type }));
 }
 
 function Viewfinder() {

@@ -75,7 +75,7 @@ BUTTONS = {
 }
 # Each needs a form: a disk for each PC, a backup from a list, or an exact address.
 ONLY_ON_THE_PAGE = {"approve_installs", "restore_volume", "restore_cluster", "backup_volume_as_is"}
-ONLY_ON_THE_PAGE |= {"move_control_node", "set_address"}
+ONLY_ON_THE_PAGE |= {"move_control_node", "set_address", "flow_add_model"}
 ONLY_ON_THE_PAGE |= {"update_muster"}  # it follows a check on the page
 # The page's other requests, with their intent. None: a part of chatting or signing in.
 REQUESTS = {

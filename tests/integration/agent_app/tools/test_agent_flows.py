@@ -107,6 +107,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
         tools = made.room.gate.tools
         offered = {name for name in tools if name.startswith("flow_")}
         assert {
+            "flow_add_model",
             "flow_backup_cluster",
             "flow_backup_home",
             "flow_check_backup",

@@ -3,6 +3,7 @@
 import asyncio
 import base64
 import io
+import os
 import shutil
 import struct
 import zlib
@@ -90,7 +91,7 @@ def test_an_expert_gets_picture_and_question(tmp_path: Path) -> None:
         result.data[key] for key in ("answer", "by", "width", "height")
     )
     assert result.untrusted
-    text, image = seen[1]["content"]
+    image, text = seen[1]["content"]
     assert {"type": "text", "text": "Which colour?"} == text
     head, _, body = image["image_url"]["url"].partition(",")
     assert "data:image/png;base64" == head
@@ -111,8 +112,17 @@ def test_without_an_expert_it_says_so_and_offers_to_read(tmp_path: Path, ask: As
     """An upload may be a photo, so its letters are only offered."""
     result = look(tmp_path, "a.png", data=draw("x"), ask=ask)
     assert not result.ok
-    assert "No vision expert is alive" in result.text
+    assert "No model here can describe" in result.text
     assert "text" == result.data["offer"]
+
+
+def test_the_newest_picture_is_the_default(tmp_path: Path) -> None:
+    """Neither the order of names nor a newer file of another kind counts."""
+    files = Workspace(Settings(home=tmp_path), CALLER.conversation)
+    for time, name in enumerate(("z.png", "A.JPG", "notes.txt"), 1):
+        files.write(name, encode(Image.new("RGB", (time, 1))))
+        os.utime(files.folder / name, (time, time))
+    assert 2 == look(tmp_path, None).data["width"]
 
 
 @needs_tesseract
@@ -146,9 +156,9 @@ def test_a_screen_is_read_at_once(tmp_path: Path) -> None:
     result = look(tmp_path, "console:lab-1", screen=screen)
     assert result.ok
     assert "lab-1 login:" in result.data["answer"]
-    assert "No vision expert is alive" in result.text
+    assert "as tesseract reads it" in result.text
     assert result.data == look(tmp_path, None, screen=screen, machine="lab-1").data
-    with pytest.raises(ToolRefused, match="Name one picture"):
+    with pytest.raises(ToolRefused, match="no picture in this conversation"):
         look(tmp_path, None, screen=screen)
     with pytest.raises(ToolRefused, match="Name one picture"):
         look(tmp_path, "console:lab-1", screen=screen, machine="lab-1")

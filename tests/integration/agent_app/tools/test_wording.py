@@ -63,6 +63,7 @@ NOT_CALLED = {
     "code_runner",
     "vision",
     "search_manual",
+    "flow_add_model",
     "flow_place_experts",
     "flow_serve_model",
     "flow_stop_model",

@@ -656,6 +656,7 @@ def test_an_earlier_conversation_opens_from_the_menu(page: Page, stage: WebStage
 
 def test_a_photo_from_a_fake_camera_is_attached(page: Page, stage: WebStage) -> None:
     sign_in(page, stage, "photo")
+    page.fill("#text", "Which cable is this?")
     press(page, "Take a photo")
     expect(page.locator("video")).to_have_js_property("readyState", 4)
     track = page.locator("video").evaluate_handle("video => video.srcObject.getTracks()[0]")

@@ -107,6 +107,15 @@ def test_a_model_is_chosen_started_and_stopped(page: Page, site: Site, member: s
     assert ([], None) == (serious_violations(page), page.evaluate("window.pwned"))
 
 
+def test_a_model_is_added_by_its_hub_name(page: Page) -> None:
+    visit(page, "models")
+    press(page, "Add a model")
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Name on the Hugging Face Hub").fill(" qwen ")
+    assert ("flow_add_model", {"source": "qwen"}) == call(page, dialog, "Continue")
+    expect(dialog.get_by_role("alert")).to_contain_text("OWNER/REPO")
+
+
 def snippet_with_new_key(page: Page, name: str) -> str:
     page.get_by_label("Name of the key").fill(name)
     press(page, "Create key")

@@ -43,6 +43,8 @@ READING = {
     "inspection",
     "doctor",
     "screen",
+    "picture",
+    "picture_text",
     "awake",
     "named",
     "where",

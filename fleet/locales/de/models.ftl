@@ -1,0 +1,11 @@
+operation-add-model = Das Modell { $source } vom Hugging Face Hub hinzufügen
+preview-add-model = Muster lädt { $files } ({ $size }). Das Modell wird dann aufgelistet, aber noch nicht betrieben.
+local-model-advice = { $title } würde mehr verstehen, bei etwa { $seconds } s Wartezeit: `muster model use { $name }`.
+local-model-vision = { $model } wird Bilder beschreiben, neben dem Chat-Modell.
+vision-no-picture = In diesem Gespräch gibt es noch kein Bild. Nimm eines mit dem Kamera-Knopf der Seite auf, oder hänge eines an.
+vision-nobody = Kein Modell hier kann Bilder beschreiben. So startest du eines: `muster model use smolvlm-256m`, oder im Cluster `muster model start MASCHINE smolvlm-256m`.
+vision-coming = Das Modell für Bilder wird noch vorbereitet ({ $percent } %). Frag in einer Minute noch einmal.
+vision-unavailable = Das Modell für Bilder ist nicht verfügbar: { $reason }
+vision-offer-text = Den Text im Bild kann ich trotzdem lesen.
+vision-text = Der Text darin, wie tesseract ihn liest:
+vision-no-text = (kein Text gefunden)

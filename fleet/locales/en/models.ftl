@@ -1,0 +1,11 @@
+operation-add-model = Add the model { $source } from the Hugging Face Hub
+preview-add-model = Muster downloads { $files } ({ $size }). The model is then listed, but not served yet.
+local-model-advice = { $title } would understand more, with a wait of about { $seconds } s: `muster model use { $name }`.
+local-model-vision = { $model } will describe pictures, beside the chat model.
+vision-no-picture = There is no picture in this conversation yet. Take one with the page's camera button, or attach one.
+vision-nobody = No model here can describe pictures. To start one: `muster model use smolvlm-256m`, or on the cluster `muster model start MACHINE smolvlm-256m`.
+vision-coming = The model for pictures is still being prepared ({ $percent } %). Ask again in a minute.
+vision-unavailable = The model for pictures is unavailable: { $reason }
+vision-offer-text = I can still read the text in the picture.
+vision-text = The text in it, as tesseract reads it:
+vision-no-text = (no text was found)

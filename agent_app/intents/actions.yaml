@@ -53,6 +53,7 @@ actions:
   cluster_jobs_on: {tool: cluster_jobs, arguments: {machine: "{machine}"}}
   cluster_logs: {tool: cluster_logs, arguments: {job: "{program}"}}
   cluster_capacity: {tool: cluster_capacity}
+  run_application: {tool: application_form, arguments: {name: "{product}"}, optional: [product]}
   deploy_job: {tool: flow_deploy_expert, arguments: {name: "{program}"}}
 
   provision: {tool: provision, arguments: {machine: "{machine}"}}

@@ -228,6 +228,14 @@ intents:
     sentences:
       - "(wie viel|wieviel) (<ram>|platz) ist [noch] (im|auf) cluster [noch] <free>"
 
+  run_application:
+    help: Eine neue Anwendung aus ihrer Compose-Datei betreiben
+    examples: [ich möchte Jellyfin betreiben]
+    sentences:
+      - "[ich will] {product} [(auf|im) [meinem|unserem] cluster] [selbst] (betreiben|hosten|laufen lassen)"
+      - "(starte|installiere|deploye) {product} (mit|in|per) (docker|[docker] compose)"
+      - "(starte|deploye) [meine|diese] [docker] compose datei"
+
   deploy_job:
     help: Einen Job aus deinem Site-Ordner auf dem Cluster ausführen (fragt vorher)
     examples: [starte web auf dem Cluster]

@@ -236,6 +236,15 @@ intents:
     sentences:
       - "how much (memory|ram|cpu|room|capacity) is [still] <free> (in|on) [my|our] cluster"
 
+  run_application:
+    help: Run a new application from its Compose file
+    examples: [I want to run Jellyfin]
+    sentences:
+      - "(run|self host|host) [my own] {product}"
+      - "(install|self host|host) {product} (on|in) [my|our] cluster"
+      - "(run|install|deploy|set up) {product} (with|in|from|using) (docker|[docker] compose [file])"
+      - "(run|deploy|paste|upload) [my|this] [docker] compose file"
+
   deploy_job:
     help: Run a job of your site folder on the cluster (asks first)
     examples: [deploy web on the cluster]

@@ -44,6 +44,7 @@ SLOTS = frozenset(
         "playbook",
         "tags",
         "program",
+        "product",
         "name",
         "schedule",
         "until",

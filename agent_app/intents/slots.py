@@ -35,6 +35,10 @@ _PROGRAM = re.compile(
 _NAME = re.compile(
     r"(?<![^\s\"'“„])[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?(?=[\s\"'”“.,!?]|$)", re.IGNORECASE
 )
+# An application, unlike the command in "run df", has capitals or is a wish: "I want to run immich".
+_PRODUCT = re.compile(
+    r"(?<= )[A-Z][a-z][\w-]{1,30}( [A-Z][\w-]{1,30})?|^[A-Z][\w-]+|(?<=to run )[\w-]{5,31}"
+)
 _AROUND_TEXT = " \t\n,;:-–—\"“”„'"
 # Words: tags of several parts ("base-system"), and the words between them.
 _LONGEST_LIST = 24
@@ -53,6 +57,7 @@ def found(spoken: Utterance, language: Language) -> Values:
         "playbook": dict(_written(spoken, _PLAYBOOK)),
         "tags": dict(_tags(spoken, language)),
         "program": dict(_own_words(spoken, _PROGRAM, language)),
+        "product": {t: raw for t, raw in _written(spoken, _PRODUCT) if t not in language.speller},
         "until": dict(_ends(spoken, language)),
         "name": dict(_own_words(spoken, _NAME, language)),
     }

@@ -315,6 +315,9 @@ def _not_found(site: Path, name: str) -> InvalidRequest:
     else:
         remedy = f"Give the path of a job file, or put it into {site / 'nomad'}."
         remedy += f" That folder has: {', '.join(known)}" if known else ""
+        remedy += (
+            "\nFor a new application, paste its Compose file on the page: Cluster, Deploy job."
+        )
     return InvalidRequest(f"There is no job {name[:200]!r}.", remedy=remedy)
 
 

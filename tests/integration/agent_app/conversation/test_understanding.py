@@ -102,6 +102,8 @@ REQUESTS = {
 }
 PARTLY_KNOWN = "patch lab-1 and shut down nas and water the plants"
 VALUES = {
+    "I want to run Home Assistant": ("application_form", {"name": "Home Assistant"}),
+    "i want to run immich": ("application_form", {"name": "immich"}),
     "change the timezone on nas to New York": ("set_timezone", {"zone": "America/New_York"}),
     "nas soll auf Wiener Zeit laufen": ("set_timezone", {"zone": "Europe/Vienna"}),
     "get Jonas a login on nas with admin rights": ("add_user", {"user": "jonas", "sudo": True}),

@@ -25,6 +25,7 @@ from tests.support.agent_matcher import ACTION_TABLE, LANGUAGES, MATCHER
 
 MACHINES = ("lab-1", "node-3")
 SLOT_WORDS = {
+    "product": "Jellyfin",
     "until": "2 days",
     "machine": "lab 1",
     "number": "2",

@@ -20,6 +20,7 @@ READING = {
     "cluster_jobs_on",
     "cluster_logs",
     "cluster_capacity",
+    "run_application",
     "machines",
     "machine",
     "timeline",

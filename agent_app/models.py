@@ -1,7 +1,7 @@
 """The immutable data models that the agent's packages share."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
 from enum import StrEnum
 from typing import Any, Literal
@@ -68,6 +68,17 @@ class ToolResult(Frozen):
     data: dict[str, Any] = Field(default_factory=dict)
     link: str | None = None
     untrusted: bool = False
+
+    def suggesting(self, calls: Iterable[tuple[str, Mapping[str, Any]]]) -> "ToolResult":
+        """The result with next steps, as `data["next"]`: the changes that "do that" proposes."""
+        steps = [{"tool": tool, "arguments": dict(arguments)} for tool, arguments in calls]
+        return self.model_copy(update={"data": self.data | {"next": steps}}) if steps else self
+
+    def about(self, subjects: Iterable[tuple[str, str]]) -> "ToolResult":
+        """The result with the (kind, name) that "it" means, as `data["subject"]`, if only one."""
+        found = [[*each] for each in set(subjects)]
+        data = {"subject": found[0]} if len(found) == 1 else {}
+        return self.model_copy(update={"data": self.data | data})
 
     @property
     def whole(self) -> str:

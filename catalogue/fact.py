@@ -20,6 +20,8 @@ State = Annotated[str, "state"]
 """A row's field that the page shows as a badge, in the colour of `Panel.tone`."""
 Code = Annotated[str, "code"]
 """A row's field that the page shows in a fixed-width font, such as a fingerprint."""
+Call = tuple[str, dict[str, str]]
+"""An operation's tool, and its arguments."""
 _NAMED = 6
 
 
@@ -57,6 +59,10 @@ class Fact:
     is_single: bool = False
     """It has exactly one row, which is a tool's data."""
     panel: Panel = field(default_factory=Panel)
+    subject: Callable[[Sequence[Any]], Sequence[tuple[str, str]]] = lambda _: ()
+    """The services or users that the rows single out, as (kind, name). A single one is "it"."""
+    next_steps: Callable[[Sequence[Any], Values], Sequence[Call]] = lambda _rows, _values: ()
+    """What "do that" proposes in the chat after these rows, on their machine."""
 
     @property
     def command(self) -> str:
@@ -89,10 +95,10 @@ def output(shell: Shell, *argv: str, good: Sequence[int] = (0,), as_root: bool =
     return done.stdout
 
 
-def some(names: Sequence[str]) -> str:
+def some(names: Sequence[str], most: int = _NAMED) -> str:
     """The first few different names, for a summary."""
     different = [*dict.fromkeys(name[:60] for name in names)]
-    return ", ".join(different[:_NAMED]) + (", …" if different[_NAMED:] else "")
+    return ", ".join(different[:most]) + (", …" if different[most:] else "")
 
 
 def size_text(size: float) -> str:

@@ -18,13 +18,15 @@ from agent_app.conversation.approval_answers import (
     asked_in,
     known_to,
 )
+from agent_app.conversation.dialogue.planner import is_change
+from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.thread import INSTEAD, SAME, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
-from agent_app.intents.matcher import Matcher
+from agent_app.intents.matcher import Matcher, bind_arguments
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.memory.corrections import contradiction
-from agent_app.models import Approval, Message, Risk
+from agent_app.models import Approval, Message
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
 from fleet.messages import localized, translate, word_pattern
@@ -178,8 +180,7 @@ class Commands:
         found = self._matcher.put_off(
             turn.text, machines=names, first=turn.language, about=about, groups=self._groups()
         )
-        tool = self._gate.tools.get(found.tool or "") if found is not None else None
-        if found is None or tool is None or tool.risk(found.arguments) is Risk.READ:
+        if found is None or not is_change(self._gate, found):
             return None
         if "when" in found.arguments:
             return found
@@ -193,7 +194,7 @@ class Commands:
         understood = understood or await self.understand(turn)
         waiting, typed, found = understood.waiting, understood.typed, understood.found
         thread = self._threads[turn.conversation]
-        asked, thread.asked = thread.asked, None
+        asked, thread.asked = thread.asked if thread.asked and thread.asked.choices else None, None
         if typed is not None and (answer := await self._approvals.by_name(turn, typed)):
             return answer
         found, about = await self._asked_again(turn, found, waiting)
@@ -201,7 +202,6 @@ class Commands:
             return None
         turn.meta["intent"] = found.intent
         if asked is not None and found.intent == "no":
-            thread.command = None
             return translate("command-dropped", turn.language)
         found = await self._settled(thread, found if asked is None else _answering(asked, found))
         if found is None:
@@ -219,16 +219,17 @@ class Commands:
         return await self._approvals.deny(turn, approval)
 
     async def _settled(self, thread: Thread, found: Match | Ambiguity) -> Match | Ambiguity | None:
-        """Resolve the machine of a follow-up such as "no, lab-2" or "the other one"."""
+        """Supply an implied machine. A follow-up with nothing to repeat asks for the status."""
         if isinstance(found, Match):
             if found.intent not in SAME:
                 return found
-            return thread.again(found, await self._names(), self._matcher.which)
+            return found.model_copy(update={"tool": "machine"}) if found.arguments else None
+        if found.tool and not found.said and not is_change(self._gate, found.step):
+            return thread.completed(found.step, is_change=False) or found
         if not found.tool or not found.said or await self._names():
             return found
         # No machine is known, perhaps because the API is unreachable. The tool's error says which.
-        said = {**found.arguments, found.slot: found.said}
-        return Match(intent=found.intent, tool=found.tool, arguments=said, language=found.language)
+        return edited(found.step, **{found.slot: found.said})
 
     async def _asked_again(
         self, turn: Turn, found: Match | Ambiguity | None, waiting: Sequence[Approval]
@@ -276,12 +277,18 @@ class Commands:
             return await self._small_talk(turn, match) or await self._approvals.answer(
                 turn, match, waiting
             )
-        if "machine" in match.arguments:
-            thread.command = match
-        tool = self._gate.tools.get(match.tool)
-        is_change = tool is not None and tool.risk(match.arguments) is not Risk.READ
-        thread.begin(turn, match, is_change=is_change)
-        return await self._call(turn, match.tool, match.arguments)
+        thread.begin(turn, match, is_change=is_change(self._gate, match))
+        texts, actions = (
+            [await self._call(turn, match.tool, match.arguments)],
+            self._matcher.actions,
+        )
+        for name in actions[match.intent].also if match.intent in actions else ():
+            with suppress(MusterError):  # such as a fleet without a cluster
+                given = bind_arguments(actions[name], match.arguments)
+                result = await self._gate.call(actions[name].tool or "", given, turn.caller)
+                texts += [result.text] * any(result.data.values())
+                turn.tainted |= result.untrusted
+        return "\n".join(filter(None, texts)) or None
 
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
         if tool == "recall" and not turn.by_operator and self._model_answers():

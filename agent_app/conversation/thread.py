@@ -1,10 +1,11 @@
 """A conversation's topic: its last requests, their results, and the question that is open."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
+from agent_app.conversation.dialogue.steps import edited, job_of, joined
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Ambiguity, Match, Plan
@@ -14,14 +15,17 @@ from fleet.selection import ALL
 _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
 _LONGEST_RESULT = 2_000
+# The look at a job, and its argument, for each look at a machine.
+_OF_A_JOB = {
+    "read_journal": ("cluster_logs", "job"),
+    **dict.fromkeys(("machine", "awake", "where"), ("cluster_jobs", "job")),
+    **dict.fromkeys(("troubleshoot", "list_processes", "doctor"), ("troubleshoot", "target")),
+}
 
 INSTEAD = frozenset({"instead", "other"})
 """Intents that redirect the last command to a different machine, replacing its target."""
 SAME = INSTEAD | {"meant"}
 """Intents that apply the last command to another machine."""
-
-Which = Callable[[Match, Sequence[str]], Ambiguity]
-"""Builds the clarifying question that asks which machine a command is for."""
 
 
 @dataclass
@@ -30,6 +34,7 @@ class Exchange:
 
     `found` are the machines that an answer singled out, such as those with updates.
     `next_steps` are the changes that it suggests, such as updating them.
+    `subject` is the kind and name of its job, service or user.
     """
 
     turn: str
@@ -39,6 +44,7 @@ class Exchange:
     at: datetime = field(default_factory=lambda: datetime.now(UTC))
     data: Mapping[str, Any] = field(default_factory=dict)
     found: tuple[str, ...] | None = None
+    subject: tuple[str, str] | None = None
     next_steps: tuple[Match, ...] = ()
     result: str = ""
     has_result: bool = False
@@ -71,13 +77,11 @@ class Offer:
 
 @dataclass
 class Thread:
-    """A conversation's language, last machine and command, and open question with its choices."""
+    """A conversation's language, last machine and exchanges, and open question with its choices."""
 
     language: str | None = None
     machine: str | None = None
-    command: Match | None = None
     asked: Ambiguity | None = None
-    choices: tuple[str, ...] = ()
     exchanges: list[Exchange] = field(default_factory=list)
     pending: Pending | None = None
     offer: Offer | None = None
@@ -101,13 +105,39 @@ class Thread:
         last.data = {key: data[key] for key in ("run", "approval", "change") if key in data}
         last.result, last.has_result = text[:_LONGEST_RESULT], True
         last.found = found_in(step, data, last.text)
-        last.next_steps = tuple(Match(intent="fix", language=step.language, **c) for c in calls)
-        if last.found is not None:
+        last.subject = ("job", job) if (job := job_of(step)) else None
+        if subject := data.get("subject"):
+            last.subject = kind, name = subject[0], subject[1]
+            if kind in step.arguments:  # the result knows the real name: "samba" is smbd
+                last.steps[-1] = edited(step, **{kind: name})
+        last.next_steps = () if "ignored" in step.arguments else _grouped(calls, step.language)
+        needing = tuple(each.arguments.get("machine", "") for each in last.next_steps)
+        if last.subject and last.subject[0] == "job":
+            self.machine = None
+        elif last.found is not None:
             self.machine = last.found[0] if len(last.found) == 1 else None
+        elif (subject or data.get("fix")) and len(needing) == 1 and needing[0]:
+            last.found = tuple(needing[0].split(","))
+            self.machine = None if last.found[1:] else last.found[0]
+
+    def of_the_job(self, step: Match) -> Match | None:
+        """The same look at the job, for one at a machine, while a job is the subject."""
+        kind, job = (self.exchanges[-1].subject if self.exchanges else None) or ("", "")
+        tool, key = _OF_A_JOB.get(step.tool or "", ("", ""))
+        look = Match(intent=tool, tool=tool, arguments={key: job}, language=step.language)
+        is_meant = kind == "job" and step.arguments.get("unit", job) == job and not self.machine
+        return look if tool and is_meant else None
+
+    def completed(self, step: Match, *, is_change: bool) -> Match | None:
+        """A step that names no machine, with the one that it implies; None if that is unclear."""
+        has_value = bool(step.arguments.keys() & {"service", "package", "user"})
+        if self.machine and (has_value or not is_change):
+            return edited(step, machine=self.machine)
+        return edited(step, machine=ALL) if has_value and not is_change else self.of_the_job(step)
 
     def change_topic(self) -> None:
         """Forget the requests that a follow-up could repeat; keep the changes, to undo them."""
-        self.command = self.pending = None
+        self.pending = None
         if self.exchanges and self.exchanges[-1].steps:
             self.exchanges.append(Exchange("", []))
 
@@ -119,30 +149,19 @@ class Thread:
 
     def ask(self, question: Ambiguity) -> str:
         """Record a question about a machine, so that the next turn can answer it."""
-        self.asked = question if question.choices else None
-        self.choices = question.choices
-        if question.tool and question.slot == "machine":
-            self.command = Match.model_validate(question.model_dump(include={*Match.model_fields}))
+        self.asked = question
         return question.question
 
-    def again(self, said: Match, names: Sequence[str], which: Which) -> Match | Ambiguity | None:
-        """Repeat the last command (by default a status query) for another machine. Returns None if
-        "the other one" cannot be resolved.
-        """
-        command = self.command or Match(
-            intent="machine", tool="machine", arguments={}, language=said.language
-        )
-        command = command.model_copy(update={"language": said.language})
-        meant = said.arguments.get("machine")
-        if meant is None:
-            pool = self.choices if self.machine in self.choices else names
-            others = [name for name in pool if name != self.machine]
-            if self.command is None or self.machine is None or not others:
-                return None
-            if len(others) > 1:
-                return which(command, others)
-            [meant] = others
-        return command.model_copy(update={"arguments": {**command.arguments, "machine": meant}})
+
+def _grouped(calls: Sequence[Mapping[str, Any]], language: str) -> tuple[Match, ...]:
+    """One step for all calls that differ only in their machine."""
+    steps: dict[str, Match] = {}
+    for call in calls:
+        step = Match(intent="fix", language=language, **call)
+        key = repr(edited(step, machine=None))
+        names = [each.arguments.get("machine", "") for each in (steps.get(key, step), step)]
+        steps[key] = edited(step, machine=joined(names))
+    return tuple(steps.values())
 
 
 def found_in(step: Match, data: Mapping[str, Any], question: str = "") -> tuple[str, ...] | None:

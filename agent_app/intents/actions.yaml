@@ -76,6 +76,7 @@ actions:
 
   list_runs: {tool: list_runs, arguments: {machine: "{machine}"}, optional: [machine]}
   live_runs: {tool: list_runs, arguments: {state: live, machine: "{machine}"}, optional: [machine]}
+  running_on: {tool: list_services, arguments: {machine: "{machine}"}, also: [cluster_jobs_on, live_runs]}
   failed_runs: {tool: list_runs, arguments: {state: failed, machine: "{machine}"}, optional: [machine]}
   explain_run:
     tool: explain_run

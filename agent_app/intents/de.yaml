@@ -470,10 +470,17 @@ intents:
     help: Was gerade läuft
     examples: [was läuft gerade]
     sentences:
-      - "was läuft [<of> <m>] [im moment|zur zeit|momentan|alles]"
-      - "läuft [<of> <m>] [im moment|zur zeit|momentan] (etwas|was|irgendetwas|irgendwas)"
+      - "was läuft [im moment|zur zeit|momentan|alles]"
+      - "läuft [im moment|zur zeit|momentan] (etwas|was|irgendetwas|irgendwas)"
       - "welche (läufe|flow läufe|runs) (laufen|sind aktiv)"
       - "[<show>] (laufende|laufenden|aktive|aktiven) (läufe|flow läufe|runs) [<of> <m>] [an]"
+
+  running_on:
+    help: Die Dienste, Jobs und Läufe auf einer Maschine
+    examples: [was läuft auf lab-1]
+    sentences:
+      - "was läuft [alles] <of> <m> [im moment|zur zeit|momentan|alles]"
+      - "läuft <of> <m> [im moment|zur zeit|momentan] (etwas|was|irgendetwas|irgendwas)"
 
   failed_runs:
     help: Was gescheitert ist

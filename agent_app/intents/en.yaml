@@ -471,11 +471,17 @@ intents:
     help: What is running
     examples: [what is running]
     sentences:
-      - "<what> running [<of> <m>] [at moment|currently]"
+      - "<what> running [at moment|currently]"
       - "<what> going on (<of> <m> [at moment|currently]|at moment|currently)"
-      - "is (anything|something) running [<of> <m>] [at moment|currently]"
+      - "is (anything|something) running [at moment|currently]"
       - "(which|what) [flow] runs are (running|active|going on)"
       - "[<show>] (running|active|live|current) [flow] runs [<of> <m>]"
+
+  running_on:
+    help: The services, jobs and runs on a machine
+    examples: [what is running on lab-1]
+    sentences:
+      - "(<what> running|what runs|is (anything|something) running) <of> <m> [at moment|currently]"
 
   failed_runs:
     help: What failed

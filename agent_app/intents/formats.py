@@ -48,7 +48,7 @@ class Action(Strict):
     """An intent's tool call. An argument written as "{slot}" takes that slot's value. If an
     `optional` slot is missing, its argument comes from `defaults` or is omitted. A missing
     `implied` slot means the last mentioned machine. The agent answers intents without a tool
-    itself.
+    itself. The intents in `also` look too, and add to the answer if they find something.
 
     The other fields are for the catalogue's entries. With `selects`, `machine` may be several
     machines or groups, with exceptions. With `schedules`, a time becomes `when`. The intents that
@@ -56,6 +56,7 @@ class Action(Strict):
     """
 
     tool: str | None
+    also: tuple[str, ...] = ()
     arguments: dict[str, Any] = Field(default_factory=dict)
     optional: frozenset[str] = frozenset()
     implied: frozenset[str] = frozenset()

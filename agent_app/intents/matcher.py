@@ -64,7 +64,6 @@ class Matcher:
         self._built_in = built_in()
         self._compile(self._built_in)
         self._own: Sequence[Entry] = ()
-        self._common_words = {one.code: one.common_words for one in languages}
         negations = frozenset(word_list("words-negations"))
         self._foreign_negations = {
             code: negations - {*word_list("words-negations", code)} for code in self._languages
@@ -108,7 +107,7 @@ class Matcher:
 
     def language_of(self, text: str, before: str | None = None) -> str:
         """Detect the language of `text`; if unclear, return `before`, or else English."""
-        return language_of(text, self._common_words, before)
+        return language_of(text, self._languages.values(), before)
 
     def match(
         self,

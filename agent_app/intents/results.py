@@ -73,3 +73,7 @@ class Ambiguity(Frozen):
     choices: tuple[str, ...]
     unknown: bool
     question: str
+
+    @property
+    def step(self) -> Match:
+        return Match.model_validate(self.model_dump(include={*Match.model_fields}))

@@ -30,9 +30,9 @@ class Speller:
     """
 
     def __init__(self, words: Iterable[str]) -> None:
-        self._words = frozenset(words)
+        self.words = frozenset(words)
         self._near: defaultdict[str, set[str]] = defaultdict(set)
-        for word in self._words:
+        for word in self.words:
             if len(word) >= _SHORTEST_SWAPPED:
                 for form in _shortened(word):
                     self._near[form].add(word)
@@ -43,10 +43,10 @@ class Speller:
     def corrected(self, word: str) -> str:
         """Return the nearest known word, or the word itself if there is no unique one."""
         if (
-            word in self._words
+            word in self.words
             or len(word) < _SHORTEST_SWAPPED
             or not (word.isascii() and word.isalpha())
-            or any(word.endswith(end) and word[: -len(end)] in self._words for end in _PAST)
+            or any(word.endswith(end) and word[: -len(end)] in self.words for end in _PAST)
         ):
             return word
         near = {known for form in _shortened(word) for known in self._near.get(form, ())}

@@ -54,6 +54,8 @@ def output(pc: SimulatedPc, argv: list[str]) -> str:
             lines = _script(pc, script, rest[1:])
         case ["systemctl", "show", *_, name]:
             lines = [_unit(pc, each) for each in (pc.units if "*" in name else [name])]
+        case ["dpkg-query", "--listfiles", "--", "samba"] if "samba" in pc.packages:
+            lines = ["/usr/lib/systemd/system/smbd.service"]
         case ["ss", *_]:
             lines = [
                 f'tcp LISTEN 0 128 0.0.0.0:{port} 0.0.0.0:* users:(("{name}",pid=1,fd=3))'
@@ -100,7 +102,7 @@ def _unit(pc: SimulatedPc, name: str) -> str:
     )
 
 
-def _probe(pc: SimulatedPc, arguments: list[str]) -> object:
+def _probe(pc: SimulatedPc, arguments: list[str]) -> object:  # noqa: PLR0911
     """The result of a script in catalogue/probes/."""
     used = pc.disk * GB - pc.free_bytes
     process = {"pid": 900, "name": pc.busiest, "user": "root", "unit": None}
@@ -109,6 +111,11 @@ def _probe(pc: SimulatedPc, arguments: list[str]) -> object:
     match arguments:
         case ["processes"]:
             return [process]
+        case []:  # accounts
+            plain = {"uid": 1000, "sudo": False, "is_admin": False, "lines": []}
+            return [
+                {"name": name, "home": f"/home/{name}", **plain} for name in ("root", *pc.users)
+            ]
         case ["logins"]:
             since = datetime.now(UTC).isoformat()
             return [{"user": user, "terminal": "tty1", "since": since} for user in pc.logins]

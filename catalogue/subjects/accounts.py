@@ -3,10 +3,11 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from typing import Literal
+from typing import Annotated, Literal
 
 from catalogue.fact import Code, Rows, fact, some
 from catalogue.panel import Button, Panel
+from catalogue.parameters import Arg
 from catalogue.probes import probe
 from catalogue.subjects.ssh_keys import MARK
 from catalogue.subjects.users import BEGIN_KEYS, END_KEYS, NAME
@@ -30,6 +31,7 @@ class User:
 @fact(
     User,
     tool="list_accounts",
+    next_steps=lambda rows, values: [] if rows else [("add_user", {"user": values["user"]})],
     panel=Panel(
         "users",
         every=30,
@@ -41,7 +43,9 @@ class User:
         main=["user", "sudo", "keys"],
     ),
 )
-def accounts(shell: Shell) -> Rows:
+def accounts(
+    shell: Shell, user: Annotated[str, Arg("Only this account.", "anna", NAME)] = ""
+) -> Rows:
     """Root and the local accounts of people."""
     rows = [
         User(
@@ -54,6 +58,11 @@ def accounts(shell: Shell) -> Rows:
         )
         for each in probe(shell, "accounts")
     ]
+    if user:
+        own = [row for row in rows if row.user.lower() == user.lower()]
+        return Rows(
+            own, lambda name, _: Text("accounts-one", machine=name, user=user, count=len(own))
+        )
     return Rows(rows, _accounts_summary)
 
 

@@ -37,7 +37,15 @@ class Package:
     held: bool
 
 
-@fact(Package, tool="package_installed", is_like_ssh=False, is_single=True)
+@fact(
+    Package,
+    tool="package_installed",
+    is_like_ssh=False,
+    is_single=True,
+    next_steps=lambda rows, _: [
+        ("install_package", {"package": r.package}) for r in rows if not r.version
+    ],
+)
 def package(
     shell: Shell,
     package: Annotated[str, Arg("A Debian package.", "htop", PACKAGE, clean=package_named)],
@@ -69,6 +77,7 @@ class Update:
 @fact(
     Update,
     tool="list_updates",
+    next_steps=lambda rows, _: [("update_machine", {})] * any(not row.held for row in rows),
     panel=Panel(
         "updates", every=60, tools=["update_machine"], main=["package", "available", "security"]
     ),

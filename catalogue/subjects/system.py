@@ -7,7 +7,8 @@ from datetime import datetime
 from functools import partial
 from typing import Annotated, Literal
 
-from catalogue.fact import Bytes, Rows, State, fact, output, size_text, some
+from catalogue.fact import Bytes, Call, Rows, State, fact, output, size_text, some
+from catalogue.operation import Values
 from catalogue.panel import Button, Panel, Tone
 from catalogue.parameters import Arg
 from catalogue.probes import probe
@@ -46,9 +47,22 @@ class Service:
 _SERVICE = {"service": "name"}
 
 
+def _repairs(rows: Sequence[Service], values: Values) -> list[Call]:
+    if values.get("service") and rows[0].state == "stopped":
+        return [("start_service", {"service": rows[0].name})]
+    return [("restart_service", {"service": row.name}) for row in rows if row.is_failing]
+
+
+def _singled_out(rows: Sequence[Service]) -> list[tuple[str, str]]:
+    found = [row for row in rows if row.is_failing] if rows[1:] else rows
+    return [("service", row.name) for row in found if row.state != "missing"]
+
+
 @fact(
     Service,
     tool="list_services",
+    subject=_singled_out,
+    next_steps=_repairs,
     panel=Panel(
         "services",
         presets={"stopped": True},
@@ -75,10 +89,19 @@ def services(
     if stopped and not service:
         listing = output(shell, *_DISABLED, good=(0, 1))
         names = [*names, *re.findall(r"(?m)^(\S*[^@\s]\.service)\s", listing)]
-    units = parse_units(output(shell, "systemctl", "show", "--all", _PROPERTIES, "--", *names))
-    if service:
-        return Rows(units, _service_summary)
-    return Rows(notable(units, stopped=stopped), _services_summary)
+    units = _units(shell, names)
+    if not service:
+        return Rows(notable(units, stopped=stopped), _services_summary)
+    if units[0].state == "missing":  # people name the package: samba's service is smbd
+        files = output(shell, "dpkg-query", "--listfiles", "--", service, good=(0, 1, 2))
+        if shipped := re.findall(r"(?m)/systemd/system/([\w.-]+\.service)$", files):
+            units = _units(shell, shipped)
+            units = [each for each in units if each.state != "stopped"] or units
+    return Rows(units, _service_summary)
+
+
+def _units(shell: Shell, names: Sequence[str]) -> list[Service]:
+    return parse_units(output(shell, "systemctl", "show", "--all", _PROPERTIES, "--", *names))
 
 
 def parse_units(text: str) -> list[Service]:
@@ -121,14 +144,21 @@ def notable(units: Sequence[Service], *, stopped: bool = False) -> list[Service]
 
 def _services_summary(machine: str, rows: Sequence[Service]) -> Text:
     failed = [each.name for each in rows if each.is_failing]
-    running = sum(each.state == "running" for each in rows)
+    running = [each.name for each in rows if each.state == "running"]
+    running.sort(key=lambda name: "@" in name or name.startswith("systemd-"))
     return Text(
-        "services-summary", machine=machine, count=len(failed), names=some(failed), running=running
+        "services-summary",
+        machine=machine,
+        count=len(failed),
+        names=some(failed),
+        running=some(running, _TOP) or "–",
     )
 
 
 def _service_summary(machine: str, rows: Sequence[Service]) -> Text:
-    return Text("services-one", machine=machine, name=rows[0].name, state=rows[0].state)
+    state = min(rows, key=lambda each: (not each.is_failing, each.state != "running")).state
+    names = "/".join(each.name for each in rows if each.state == state)
+    return Text("services-one", machine=machine, name=names, state=state)
 
 
 @dataclass(frozen=True)
@@ -174,7 +204,12 @@ class Login:
     since: datetime
 
 
-@fact(Login, tool="list_logins", panel=Panel("users", every=15))
+@fact(
+    Login,
+    tool="list_logins",
+    subject=lambda rows: [("user", row.user) for row in rows],
+    panel=Panel("users", every=15),
+)
 def logins(shell: Shell) -> Rows:
     """Who is logged in, at a terminal or a desktop."""
     return Rows(probe(shell, "system", "logins"), _logins_summary)

@@ -14,11 +14,10 @@ from agent_app.conversation.dialogue.references import (
     HERE,
     REFERRING,
     THOSE,
-    Reference,
     has_reference,
     unclear_condition,
 )
-from agent_app.conversation.dialogue.resolver import Resolver, Unresolved, remedy
+from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import (
     QUERY,
@@ -31,6 +30,7 @@ from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_onl
 from agent_app.conversation.thread import Exchange, Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match, Plan
+from agent_app.intents.tokens import Kind
 from agent_app.models import Approval, ApprovalState
 from agent_app.tools.query.question import parse_question
 from fleet.messages import join_and, translate
@@ -43,6 +43,7 @@ _REJECTED_VERBS = (
     r"<negators> (?P<old>[^,]+?)(?=[.!]?$)",
 )
 _CORRECTING = "<corrections>|<narrowing>|<rejections>"
+_AROUND_AN_ORDER = "<then>|<interjections>|<padding>|<agreeing>|<narrowing>"
 _NOT_DONE = frozenset(
     {
         ApprovalState.OPEN,
@@ -101,21 +102,31 @@ class Mover:
             return await self._undo()
         if self.approval and is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>"):
             return Move(withdraws=self.approval)
-        if is_go_ahead(text):
-            return None if self.waiting else await self._needed()
+        if (move := await self.next_step(text)) or is_go_ahead(text):
+            return move
         return self._inquiry(text) or await self._follow_up(text) or await self._request(text)
 
-    async def _needed(self) -> Move | None:
-        """Read "then do it" after "which machines need a reboot?"."""
-        step = self.last.steps[-1] if self.last else None
-        if step is None or (tool := remedy(step)) is None:
+    async def next_step(self, text: str) -> Move | None:
+        """Read "do that", also "tomorrow" or "on lab-2", as the change that a result suggested."""
+        if self.last is None or not self.last.next_steps:
             return None
-        scope = {
-            key: step.arguments[key] for key in ("machine", "exclude") if key in step.arguments
-        }
-        change = Match(intent=tool, tool=tool, arguments={"machine": THOSE}, language=step.language)
-        needing = Reference("needing", self.turn.text, arguments=scope)
-        return await self._planned([Draft((change,), "", needing)])
+        reader, draft = self.reader, Draft(self.last.next_steps, text)
+        tokens = reader.words.tokens(without(_AROUND_AN_ORDER, text), reader.site)
+        words = [t for t in tokens if t.kind in {Kind.WORD, Kind.COMMA} or has("<every>", t.raw)]
+        said = " ".join(token.raw for token in words)
+        verb = without(f"<prepositions>|<every>|{REFERRING}", said)
+        found = reader.matcher.match(verb, machines=()) if has("^<light_verbs>", verb) else None
+        if not (
+            is_only("<doing>", said, beside="<prepositions>") or (found and found.intent == "yes")
+        ):
+            return None
+        if rest := [token.raw for token in tokens if token not in words]:
+            draft = reader.amendment(" ".join(rest), draft.steps)
+        needing = {name for step in self.last.next_steps for name in self.context.names(step)}
+        # For another machine, "do that" repeats the question.
+        if not (draft and draft.steps and {*self.context.names(draft.steps[0])} <= needing):
+            return None
+        return await self._planned([replace(draft, is_guess=bool(draft.steps[1:]))])
 
     def _inquiry(self, text: str) -> Move | None:
         """Answer "why?" and "which ones?"."""
@@ -309,7 +320,11 @@ class Mover:
         self, drafts: Sequence[Draft], *, replaces: bool = False, is_same: bool = False
     ) -> Move:
         """Resolve the drafts' machines, and ask for what is missing."""
-        turn = self.turn
+        turn, first = self.turn, drafts[0]
+        is_it = not drafts[1:] and (first.reference is None or first.reference.kind == "one")
+        look = self.thread.of_the_job(first.steps[0]) if is_it else None
+        if look and {*selection_of(first.steps[0])} <= {HERE, THOSE, *look.arguments.values()}:
+            return Move(Plan(steps=(look,)))
         withdraws = self.approval if replaces else None
         resolver = Resolver(
             self.context,

@@ -10,7 +10,7 @@ from agent_app.conversation.dialogue import nicknames
 from agent_app.conversation.dialogue.amendments import MARKERS
 from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
 from agent_app.conversation.dialogue.context import Context
-from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
+from agent_app.conversation.dialogue.moves import Move, Mover
 from agent_app.conversation.dialogue.reader import FREE_TEXT
 from agent_app.conversation.dialogue.references import (
     HERE,
@@ -25,9 +25,9 @@ from agent_app.conversation.dialogue.steps import (
     on,
 )
 from agent_app.conversation.dialogue.undo import Undoer
-from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import SAME, Pending, Thread
+from agent_app.conversation.thread import INSTEAD, SAME, Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Site
@@ -78,7 +78,9 @@ class Dialogue:
         relates to the last request. Raises the MusterError of a tool that checks a condition.
         """
         pending, thread.pending = thread.pending or _asked(thread.asked), None
-        if _is_settled(turn.text, found, thread, pending):
+        has_next = not waiting and any(each.next_steps for each in thread.exchanges[-1:])
+        is_order = has_next and found is not None and found.intent == "yes"
+        if not is_order and _is_settled(turn.text, found, thread, pending):
             return None
         site, abilities = await get_site(), Abilities(self.matcher.actions)
         said = clean(turn.text)
@@ -89,14 +91,28 @@ class Dialogue:
         if not (has_context or is_special):
             return None
         words = await self.model.interpreter()
+        subject = exchanges[0].subject if exchanges else None
         reader = SentenceReader(
-            self.matcher, self.model, words, abilities, self.is_change, site, turn.language, named
+            self.matcher,
+            self.model,
+            words,
+            abilities,
+            self.is_change,
+            site,
+            turn.language,
+            named,
+            subject,
         )
         context = Context(self.machines(), exchanges, thread.machine)
         mover = Mover(
             self.gate, self.approval_queue, self.undoer, turn, thread, reader, context, waiting
         )
+        if is_order:
+            return await mover.next_step(text)
         move = await mover.move(text, pending)
+        if move is None and isinstance(found, Match) and found.intent in SAME and found.arguments:
+            wording = form("instead" if found.intent in INSTEAD else "and", turn.language)
+            move = await mover.move(f"{wording} {found.arguments['machine']}", pending)
         if move is None and by_meaning and named is None:
             return await Reviser(mover, text, pending).move()
         return move
@@ -124,8 +140,7 @@ def _asked(question: Ambiguity | None) -> Pending | None:
     """The templates' question for a machine, which a list, a group or a nickname answers too."""
     if question is None or question.tool is None or question.slot != "machine":
         return None
-    step = Match.model_validate(question.model_dump(include={*Match.model_fields}))
-    return Pending((on(step, [HERE]),), "machine", question.choices)
+    return Pending((on(question.step, [HERE]),), "machine", question.choices)
 
 
 def _is_settled(
@@ -137,9 +152,7 @@ def _is_settled(
     if found.tool is None:
         is_answer = pending is not None and found.intent == "no"
         is_about_subject = found.intent == "no" and has("<stops>", text)
-        is_order = found.intent == "yes" and is_go_ahead(text)
-        is_open = is_answer or is_about_subject or is_order
-        return found.intent not in {*SAME, "later"} and not is_open
+        return found.intent not in {*SAME, "later"} and not (is_answer or is_about_subject)
     if found.tool in FREE_TEXT or (
         pending and thread.asked and found.intent == thread.asked.intent
     ):

@@ -79,6 +79,7 @@ class Reader:
     site: Site
     language: str
     named: Reference | None = None
+    last_subject: tuple[str, str] | None = None
 
     @property
     def with_placeholders(self) -> Site:
@@ -169,7 +170,8 @@ class Reader:
             return None
         if query := asked_about(last, phrase):
             return query
-        selection, topic = phrase.selection or selection_of(last), without("<glue>", phrase.text)
+        selection = phrase.selection or selection_of(last)
+        topic = without("<imperatives>|<asking>|<glue>", phrase.text)
         for code in languages(self.language) if selection and topic and not phrase.when else ():
             step = self.exactly(form("show", code, topic, HERE))
             if step and step.tool != QUERY and HERE in selection_of(step):
@@ -277,6 +279,7 @@ class Reader:
         return not unknown or (is_stated and not any(map(self.words.knows, unknown)))
 
     def _subject(self, before: Sequence[Match]) -> Subject | None:
+        kind, name = self.last_subject or ("", "")
         for step in reversed(before):
             conditions = [each["attribute"] for each in step.arguments.get("where", ())]
             if step.tool == "list_updates" or "updates" in (
@@ -287,17 +290,21 @@ class Reader:
             subjects = self.abilities.subjects(step)
             if found := next((each for each in subjects if each.kind in _PRONOUN_KINDS), None):
                 return found
-        return None
+        return (
+            Subject(kind, "", name) if name and before and not self.is_change(before[-1]) else None
+        )
 
     def _with_subject(
         self, text: str, subject: Subject | None, reference: Reference | None
     ) -> Iterator[tuple[str, Subject | None]]:
         """The clause with its pronoun replaced by the subject, then as it is."""
-        is_other = has("<machine_verbs>", text) or (reference and reference.kind == "one")
+        is_other = has("<machine_verbs>", text) and not (subject and subject.kind == "job")
+        is_other = is_other or (reference and reference.kind == "one")
         for code in languages(self.language) if subject and not is_other else ():
             assert subject is not None  # noqa: S101 - the loop is empty otherwise
             pronouns = "<plural_things>" if "," in subject.value else "<things>"
-            pronouns += "|<personal>" if subject.kind in {"service", "job"} else ""
+            pronouns += "|<personal>" if subject.kind in {"service", "job", "user"} else ""
+            pronouns += "|<plural_things>" if subject.kind == "user" else ""
             if hit := pattern(pronouns, code).search(unquoted(text)):
                 names = f" {form('and', code)} ".join(filter(None, subject.value.split(",")))
                 name, here = form(subject.kind, code, names), form("on", code, HERE)
@@ -340,5 +347,7 @@ def _has_used(step: Match, said: str, subject: Subject | None) -> bool:
         return True
     if subject.kind == "updates":
         return step.tool == "update_machine"
+    if subject.kind == "service" and not subject.key and step.tool == "stop_service":
+        return False  # "lab-2 is broken, turn it off"
     is_daemon = subject.kind != "package" or has("<daemons>", subject.value)
     return subject.value in others and (is_daemon or step.tool != "restart_service")

@@ -32,6 +32,7 @@ HERE = "zqb-9902"
 _ANAPHORS = ("others", "other", "every", "both", "first", "second", "third", "last", "several")
 REFERRING = (
     "<one>|<there>|<several>|<things>|<plural_things>|<both>|<other>|<others>|<first>|<last>"
+    "|<personal>"
 )
 _NOUN_PHRASE = (
     r"(?P<opening><quantifiers>|<articles>) (?P<adjectives>(?:[\w-]+ ){0,3}?)"

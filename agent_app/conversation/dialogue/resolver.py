@@ -20,16 +20,11 @@ from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.thread import Exchange, found_in, holds
 from agent_app.intents.results import Match
 from agent_app.models import ToolResult
-from agent_app.tools.query.model import FULL
+from agent_app.tools.query.model import NEEDS
 from agent_app.tools.query.question import parse_question
 from fleet.messages import join_and, translate
 
 _ROLL_CALLS = (["awake"], ["machines"])
-_NEEDS = {
-    "restart_machine": {"attribute": "reboot_required"},
-    "update_machine": {"attribute": "updates"},
-    "free_disk_space": {"attribute": "disk_used", "operator": ">=", "value": FULL},
-}
 Look = Callable[[str, Mapping[str, Any]], Awaitable[ToolResult]]
 """Calls a read-only tool."""
 
@@ -172,13 +167,20 @@ class Resolver:
 def remedy(step: Match) -> str | None:
     """The change that a query asked about the need for: a reboot after "does it need one?"."""
     asked = [each["attribute"] for each in step.arguments.get("where", ()) if "negate" not in each]
-    return next((tool for tool, need in _NEEDS.items() if [need["attribute"]] == asked), None)
+    return next(
+        (
+            tool
+            for tool, need in NEEDS.items()
+            if [need["attribute"]] == asked and "negate" not in need
+        ),
+        None,
+    )
 
 
 def _need(reference: Reference, step: Match) -> Reference:
     """The condition under which a machine needs a step."""
     scope = reference.arguments
-    if where := _NEEDS.get(step.tool or ""):
+    if where := NEEDS.get(step.tool or ""):
         arguments = {**scope, "where": [where]}
         return replace(reference, kind="condition", tool=QUERY, arguments=arguments)
     if step.tool == "install_package":

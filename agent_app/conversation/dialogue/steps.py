@@ -36,6 +36,11 @@ def selection_of(step: Match) -> list[str]:
     return [ALL] if _EVERY.intersection(found) else found
 
 
+def job_of(step: Match) -> str | None:
+    is_job = (step.tool or "").endswith(_JOB_TOOLS)
+    return step.arguments.get("job") or step.arguments.get("name") if is_job else None
+
+
 def edited(step: Match, **arguments: Any) -> Match:
     """The step with other arguments; None or "" removes one."""
     merged = {k: v for k, v in (step.arguments | arguments).items() if v not in (None, "")}
@@ -48,7 +53,10 @@ def on(step: Match, selection: Sequence[str], exclude: Sequence[str] = ()) -> Ma
 
 @dataclass(frozen=True)
 class Subject:
-    """What a step is about besides machines. `kind` is package, service, job, user, …"""
+    """What a step is about besides machines. `kind` is package, service, job, user, …
+
+    It has no `key` if a result brought it up, and not the owner.
+    """
 
     kind: str
     key: str
@@ -73,10 +81,9 @@ class Abilities:
 
     def subjects(self, step: Match) -> list[Subject]:
         """The step's own text and number arguments, the main one first."""
-        is_job = (step.tool or "").endswith(_JOB_TOOLS)
         own = [*self._parameters(step)] or ["job", "name", "model", "value"]
         return [
-            Subject("job" if is_job and key in {"name", "job"} else key, key, str(value))
+            Subject("job" if job_of(step) and key in {"name", "job"} else key, key, str(value))
             for key in own
             if type(value := step.arguments.get(key)) in {str, int}
         ]

@@ -90,7 +90,9 @@ class Conditions:
         return "\n".join(blocks)
 
     def data(self) -> dict[str, Any]:
-        return {"conditions": [each.model_dump(mode="json") for each in self.everything]}
+        fixes = [each.fix.model_dump() for each in self.attention[:_SHOWN] if each.fix]
+        listed = [each.model_dump(mode="json") for each in self.everything]
+        return {"conditions": listed} | ({"next": fixes} if fixes else {})
 
     def added_to(self, result: ToolResult, *, first: bool = False) -> ToolResult:
         """A result with the conditions. Only as the `first` part do they say that there is none."""

@@ -70,7 +70,13 @@ class FactTools:
         answers = sorted([*answers, *refused.values()], key=lambda each: each.machine)
         if len(answers) == 1 and answers[0].error:
             raise answers[0].error
-        return self._result(fact, answers, caller.language)
+        read = [each for each in answers if not each.error]
+        result = self._result(fact, answers, caller.language).suggesting(
+            (tool, {"machine": each.machine, **arguments})
+            for each in read
+            for tool, arguments in fact.next_steps(each.rows, _values(fact, given))
+        )
+        return result.about(subject for each in read for subject in fact.subject(each.rows))
 
     def _unpinned(self, machines: Sequence[Machine]) -> dict[str, Answer]:
         refused = {}

@@ -55,7 +55,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
             ok=True,
             text=awake_text(on, off, new, caller.language),
             data={"on": on, "off": off, "new": new},
-        )
+        ).suggesting(("wake_machine", {"machine": name}) for name in off)
 
     @tool(takes({"machine": MACHINE}, "machine"))
     async def shell(given: Arguments, caller: Caller) -> ToolResult:

@@ -3,7 +3,7 @@
 import operator
 import re
 from collections.abc import Sequence
-from typing import Literal
+from typing import Any, Literal
 
 from pydantic import Field
 
@@ -19,6 +19,13 @@ Operator = Literal[">", ">=", "<", "<=", "=", "has"]
 FULL = "full"
 """As the value of a condition on disk, memory or temperature: each machine's limit."""
 _WITH_LIMIT = ("disk_used", "memory_used", "temperature")
+NEEDS: dict[str, dict[str, Any]] = {
+    "update_machine": {"attribute": "updates"},
+    "restart_machine": {"attribute": "reboot_required"},
+    "free_disk_space": {"attribute": "disk_used", "operator": ">=", "value": FULL},
+    "wake_machine": {"attribute": "status", "value": "online", "negate": True},
+}
+"""The condition under which a machine needs an operation."""
 ARITHMETIC = ("most", "least", "total", "average")
 _COMPARE = {">": operator.gt, ">=": operator.ge, "<": operator.lt, "<=": operator.le}
 # Firmware and the kernel reserve memory: a PC with 8 GB reports about 7.6.

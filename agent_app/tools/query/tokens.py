@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, lru_cache
 from itertools import product
+from string import ascii_lowercase
 
 import yaml
 
@@ -62,6 +63,7 @@ def tokenize(
     """Tokenise by longest match. On ties, machine names rank first and group names last."""
     words = _tagged(text, selections.Site(tuple(names), tuple(groups)))
     said = tuple(re.sub("['’]", "", fold(word.raw)) for word in words)
+    said = tuple(_unslurred(word, lexicon) for word in said)
     tokens, at = list[Token](), 0
     while at < len(words):
         word, lengths = words[at], range(min(_LONGEST_PHRASE, len(words) - at), 0, -1)
@@ -75,6 +77,14 @@ def tokenize(
             tokens.append(Token(tag, value, phrase, at))
         at += length
     return tokens
+
+
+def _unslurred(word: str, lexicon: Lexicon) -> str:
+    """Speech clips a verb's last letter, and joins an article's to a preposition."""
+    if (word,) in lexicon or not word[1:] or not word.isalpha():
+        return word
+    forms = [(word[:-1], "on"), *((word + letter, "is") for letter in ascii_lowercase)]
+    return next((form for form, tag in forms if form[2:] and lexicon.get((form,)) == tag), word)
 
 
 def _shared(language: str) -> Iterator[tuple[str, str]]:

@@ -3,7 +3,7 @@
 import asyncio
 import math
 from collections import Counter
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import TypeVar, get_args
 
@@ -14,10 +14,11 @@ from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import Said, state_words
 from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.query import history
-from agent_app.tools.query.answer import TableAnswer
+from agent_app.tools.query.answer import Table, TableAnswer
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
-from agent_app.tools.query.model import FULL, Aggregate, Operator, Query
+from agent_app.tools.query.model import FULL, NEEDS, Aggregate, Condition, Operator, Query
 from agent_app.tools.query.wording import FRESH, SHOWN, duration, listed, moment
+from catalogue.fact import Call
 from clients.muster_api import MusterApi
 from fleet.graphics import cards_of
 from fleet.health.readings import Value
@@ -78,6 +79,7 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
             result = await _events(api, query, machines, period, caller)
         elif query.needed or query.aggregate != "list":
             result = await _present(api, query, machines, period.now, language)
+            result = result.suggesting(_needed(result.data["machines"], settings, machines))
         else:
             is_all = query.machine == ALL and not query.exclude
             names = () if is_all else [each.name for each in machines]
@@ -99,6 +101,15 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
         parameters=PARAMETERS,
         run=run,
     )
+
+
+def _needed(table: Table, settings: Settings, machines: Sequence[Machine]) -> Iterator[Call]:
+    """The operations that the values in an answer call for."""
+    for tool, need in NEEDS.items():
+        condition = Condition.model_validate(need).with_limits(settings, machines)
+        names = [m for m, row in table.items() if condition.holds(row.get(condition.attribute), m)]
+        if names:
+            yield tool, {"machine": ",".join(names)}
 
 
 def _selected(query: Query, known: Sequence[Machine]) -> Sequence[Machine]:

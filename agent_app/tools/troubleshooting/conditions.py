@@ -39,7 +39,8 @@ def _finding(condition: Condition) -> Finding:
         fix = call("retry_run", run=condition.run)
     cause, remedy = (Text("why-quote", text=each) for each in (condition.line, condition.remedy))
     evidence = [condition.evidence] if condition.evidence else []
-    return Finding(condition.severity, cause, evidence, remedy, fix, condition.subject)
+    kind = "heat" if condition.kind == "overheating" else condition.severity
+    return Finding(kind, cause, evidence, remedy, fix, condition.subject)
 
 
 def _is_same(one: Finding, other: Finding) -> bool:

@@ -9,16 +9,27 @@ from agent_app.plain_text import one_line
 from fleet.messages import Text, translate
 
 # The kinds of finding that can explain a symptom, the likeliest first. A condition's kind is its
-# severity, unless a measurement confirms it.
+# severity, unless it is heat or a measurement confirms it.
 _ALWAYS = ("asked", "unreachable", "job-memory", "job")
 _LOAD = ("oom", "memory", "cpu", "io")
 _EXPLAINS = {
-    "slow": (*_ALWAYS, "memory", "cpu", "critical", "io", "disk", "oom"),
+    "slow": (*_ALWAYS, "memory", "cpu", "heat", "critical", "io", "disk", "oom"),
     "down": (*_ALWAYS, "critical"),
     "service": (*_ALWAYS, "disk", "memory", "critical"),
     "disk": (*_ALWAYS, "disk", "critical"),
     "updates": (*_ALWAYS, "apt", "disk", "run", "critical"),
-    "failing": (*_ALWAYS, "critical", "disk", "apt", "unit", "warning", "run", "request", *_LOAD),
+    "failing": (
+        *_ALWAYS,
+        "critical",
+        "disk",
+        "apt",
+        "unit",
+        "heat",
+        "warning",
+        "run",
+        "request",
+        *_LOAD,
+    ),
 }
 _OTHERS_SHOWN = 4
 

@@ -59,12 +59,18 @@ def troubleshooting_tool(api: MusterApi, settings: Settings, redact: Callable[[s
         reports = await (case.of_target(target) if target else case.of_everything())
         status = await api.status(caller.language)
         conditions = (*status.attention, *status.muted)
-        return explain(
+        result = explain(
             with_conditions(reports, conditions, caller.language, everything=not target),
             "service" if service and symptom != "slow" else symptom,
             caller.language,
             redact,
         )
+        jobs = {each.about for each in reports} - {"", *(machine.name for machine in known)}
+        if target and jobs:
+            return result.about(("job", name) for name in jobs)
+        fixed = result.data["fix"]["arguments"] if result.data["fix"] else {}
+        unit = service or fixed.get("service")
+        return result.about([("service", unit)] if unit else [])
 
     return Tool(
         name="troubleshoot",

@@ -1,10 +1,10 @@
 fact-services = Die Dienste von { $machines } zeigen
 services-summary =
     { $count ->
-        [0] Kein Dienst von { $machine } ist gescheitert; { $running } laufen.
+        [0] Kein Dienst von { $machine } ist gescheitert.
         [one] { $count } Dienst von { $machine } ist gescheitert: { $names }.
        *[other] { $count } Dienste von { $machine } sind gescheitert: { $names }.
-    }
+    } Es laufen: { $running }.
 services-one =
     { $state ->
         [running] { $name } läuft auf { $machine }.

@@ -49,6 +49,11 @@ result-user-key-absent = Nichts geändert: { $detail } hat diesen Schlüssel auf
 
 fact-accounts = Die Konten auf { $machines } zeigen
 accounts-summary = Konten auf { $machine }: { $names }.
+accounts-one =
+    { $count ->
+        [0] { $user } hat kein persönliches Konto auf { $machine }.
+       *[other] { $user } hat ein Konto auf { $machine }.
+    }
 fact-keys = Die SSH-Schlüssel auf { $machines } zeigen
 keys-summary =
     { $count ->

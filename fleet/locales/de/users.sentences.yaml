@@ -54,6 +54,10 @@ intents:
     sentences:
       - "welche (konten|benutzerkonten) hat <m>"
       - "<show> (konten|benutzerkonten) <of> <m> [an]"
+      - "hat {user} [ein] (konto|benutzerkonto) [<of> <m>]"
+      - "hat {user} <of> <m> [ein] (konto|benutzerkonto)"
+    label: Die Konten auf {machine} zeigen
+    paraphrases: [wer hat ein Konto auf lab-1, gibt es den Benutzer xyz auf lab-1, welche Benutzerkonten gibt es auf lab-1]
   authorized_keys:
     help: Welche SSH-Schlüssel sich auf einer Maschine anmelden dürfen
     examples: [welche SSH-Schlüssel hat lab-1]

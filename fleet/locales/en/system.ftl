@@ -1,10 +1,10 @@
 fact-services = Show the services of { $machines }
 services-summary =
     { $count ->
-        [0] No service of { $machine } has failed; { $running } are running.
+        [0] No service of { $machine } has failed.
         [one] { $count } service of { $machine } failed: { $names }.
        *[other] { $count } services of { $machine } failed: { $names }.
-    }
+    } Running: { $running }.
 services-one =
     { $state ->
         [running] { $name } runs on { $machine }.

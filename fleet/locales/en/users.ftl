@@ -49,6 +49,11 @@ result-user-key-absent = Nothing changed: { $detail } does not have this key on 
 
 fact-accounts = Show the accounts on { $machines }
 accounts-summary = Accounts on { $machine }: { $names }.
+accounts-one =
+    { $count ->
+        [0] { $user } has no personal account on { $machine }.
+       *[other] { $user } has an account on { $machine }.
+    }
 fact-keys = Show the SSH keys on { $machines }
 keys-summary =
     { $count ->

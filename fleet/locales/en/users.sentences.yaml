@@ -63,6 +63,12 @@ intents:
     sentences:
       - "(which|what) [user] accounts (exist|are) <of> <m>"
       - "<show> [user] accounts <of> <m>"
+      - "(does {user} have|has {user} [got]) [user] (account|login) [<of> <m>]"
+      - "is there <user> [<of> <m>]"
+    label: Show the accounts on {machine}
+    paraphrases:
+      [who has an account on lab-1, list the user accounts of lab-1, which logins exist on lab-1,
+       does the user xyz exist on lab-1, who can log in to lab-1, is xyz a user on lab-1, accounts on all machines]
   authorized_keys:
     tool: list_ssh_keys
     help: Which SSH keys may log in to a machine

@@ -136,6 +136,8 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
     assert {("shop", "failed"), ("ssh", "running")} <= set(rows("services", "name", "state"))
     assert [("",)] == rows("services --service desk", "description")
     assert [("missing",)] == rows("services --service nginx", "state")
+    assert ("ssh", "running") in rows("services --service openssh-server", "name", "state")
+    assert [("anna",)] == rows("accounts --user anna", "user")
     assert ("sleep", "anna", "desk.service") in rows(
         "processes --by memory", "name", "user", "unit"
     )

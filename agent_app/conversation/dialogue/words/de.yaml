@@ -162,7 +162,7 @@ classes:
     d(e[nmr]|ie) letzten? <nouns>
   things: es, das(?= (auf|von|auch|bitte|mal|dort|da|überall|wieder|neu)\b|\W*$)
   plural_things: sie, die(?= (auf|von|auch|bitte|mal|dort|überall|wieder|ein)\b|\W*$)
-  personal: ihn, er
+  personal: ihn, ihm, er, (sein|ihr)(e[nmr]?)?
   machine_verbs: reboot\w*, wecke?, fahre?, aktualisier\w*, benenne
   daemons: ""
   identities: >-

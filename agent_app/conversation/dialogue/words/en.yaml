@@ -119,7 +119,7 @@ classes:
     i (didn't|did not) (mean|want) (that|it|to), i (don't|do not) (want|need) (that|it)( any ?more| after all)?,
     after all, for now, (that|this) was the wrong \w+, wrong \w+, never ?mind, (i )?changed my mind,
     i made a mistake
-  doing: (go ahead and )?(do|take care of|handle|sort out) (it|that|this|so)( now)?
+  doing: (go ahead and )?(do|fix|take care of|handle|sort out) (<things>|<plural_things>|so)( now)?
   then: then
   after_all: after all
   wanting: (i|we) (need|want) a(?= re), (it's )?time for (a|some)
@@ -201,8 +201,8 @@ classes:
     the (last <nouns>|latter)
   things: it, that, this
   plural_things: them, those, these
-  # A pronoun that means a service or a job, but never a package.
-  personal: ""
+  # A pronoun that means a service, a job or a user, but never a package.
+  personal: he, him, his, she, her, its
   machine_verbs: reboot\w*, wake, power, shut, update, upgrade, patch, drain, provision, rename, retire, clean
   daemons: >-
     nginx, apache2?, caddy, haproxy, docker(\.io)?, cron, ssh, postgresql, mariadb, redis, samba, cups, fail2ban,

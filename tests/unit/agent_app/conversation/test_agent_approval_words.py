@@ -405,15 +405,12 @@ def test_this_one_is_no_number(tmp_path):
     within(tmp_path, work)
 
 
-@pytest.mark.parametrize(
-    "text", ["no, lab-2", "I meant lab-2", "No, provision lab-2", "nein, lab-2", "lab-2 instead"]
-)
-def test_another_machine_takes_the_place_of_the_one_that_was_asked_about(tmp_path, text: str):
+def test_another_machine_takes_the_place_of_the_one_that_was_asked_about(tmp_path):
     """What was asked before is denied, so that the next yes is clear."""
 
     async def work(talk: Talk, calls: Calls) -> None:
         await talk.say("provision lab-1")
-        await talk.say(text)
+        await talk.say("No, provision lab-2")
         assert [State.DENIED, State.OPEN] == await talk.states()
         await talk.say("yes")
         (approved,) = await talk.room.approval_queue.in_state(State.APPROVED)

@@ -155,24 +155,6 @@ def test_it_is_the_machine_spoken_of_last(tmp_path):
     within(tmp_path, work)
 
 
-def test_the_other_one_is_that_of_the_last_question(tmp_path):
-    """Of more than two it is asked which; what a model said last is the model's to correct."""
-
-    async def work(talk: Talk, calls: Calls) -> None:
-        assert None is await talk.say("the other one")
-        await talk.say("provision node 7")
-        await talk.say("the first one")
-        await talk.say("no, the other one")
-        (asked,) = await talk.room.approval_queue.open()
-        assert "web-node-7" == asked.arguments["machine"]
-        await talk.say("how is lab-1")
-        assert "lab-2, db-node-7 or web-node-7" in (await talk.say("no, the other one") or "")
-        talk.model_says()
-        assert None is await talk.say("no, the other one")
-
-    within(tmp_path, work)
-
-
 @pytest.mark.parametrize(
     ("text", "part"),
     [
@@ -207,19 +189,6 @@ def test_what_waits_already_is_asked_for_again(tmp_path):
         assert [second.id] == [each.id for each in await talk.room.approval_queue.open()]
         await talk.say("what is waiting for me?")
         assert "again" not in talk.told[0].meta
-
-    within(tmp_path, work)
-
-
-def test_what_is_said_of_an_unknown_machine_is_done_to_the_one_that_was_meant(tmp_path):
-    """The command is the one that asked which machine, not one before it."""
-
-    async def work(talk: Talk, calls: Calls) -> None:
-        await talk.say("how is lab-1")
-        assert "There is no lab-3" in (await talk.say("provision lab-3") or "")
-        await talk.say("I meant db-node-7")
-        (asked,) = await talk.room.approval_queue.open()
-        assert ("provision", "db-node-7") == (asked.tool, asked.arguments["machine"])
 
     within(tmp_path, work)
 

@@ -31,6 +31,7 @@ READING = {
     "check_playbook_everywhere",
     "list_runs",
     "live_runs",
+    "running_on",
     "failed_runs",
     "explain_run",
     "explain_failure",

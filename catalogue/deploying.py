@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from catalogue import application_placing as placing
 from catalogue.operation import Cluster
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import on_jobs
@@ -20,11 +21,22 @@ def job_file(cluster: Cluster, name: str, variables: Mapping[str, object], draft
     return cluster.jobs(lambda jobs: jobs.resolve(file)) if file.includes() else file
 
 
-def review(settings: Settings, known: Sequence[Machine], file: JobFile) -> tuple[JobFile, Plan]:
+def review(
+    settings: Settings, known: Sequence[Machine], file: JobFile, language: str = "en"
+) -> tuple[JobFile, Plan]:
     """Resolve a job, and plan it with a diff that shows no secret. Raises InvalidRequest."""
+    cluster = Cluster(settings, list(known))
+    if application := file.application:
+        place = placing.choose(cluster, application)
+        if not place.obstacles:
+            application = application.model_copy(update={"machine": place.machine.name})
+        plan = placing.plan(cluster, application, place, language)
+        plan = plan.model_copy(update={"warnings": (*file.warnings, *plan.warnings)})
+        return file.model_copy(update={"application": application}), plan
 
     def work(jobs: Jobs) -> tuple[JobFile, Plan]:
         resolved = jobs.resolve(file)
-        return resolved, jobs.planned(resolved)
+        placing.require_apart(cluster, plan := jobs.planned(resolved))
+        return resolved, plan
 
     return on_jobs(settings, known, work)

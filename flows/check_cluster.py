@@ -26,6 +26,7 @@ from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_repair import repair_models
 from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
 from tasks.retry import Log
+from tasks.volumes.applications import certify
 
 _FLOW = "check-cluster"
 _CLOCKS = "clocks.yaml"
@@ -59,6 +60,7 @@ def check_cluster() -> str:
         able = [machine for machine in cluster.candidates(members) if machine.name in working]
         problems += repair_models(run, able, log)
         findings += _versions(run, able)
+        findings += _certify_applications(run, able)
     # The health checks report wrong clocks, unless they are switched off.
     (problems if run.settings.health_every else findings).extend(_clocks(run, members, log))
     # The cluster's watch reports what is still broken, with these attempts as its evidence.
@@ -183,6 +185,17 @@ def _outdated(run: Run, members: Sequence[Machine]) -> list[str]:
         for each in members
         if not (credentials.is_up_to_date(run.settings, each) and placement.is_applied(each.name))
     ]
+
+
+def _certify_applications(run: Run, members: Sequence[Machine]) -> Iterator[Finding]:
+    placement = volumes.read(run.settings)
+    for machine in members:
+        for volume in (x for x in placement.on(machine.name) if x.name in placement.applications):
+            try:
+                certify(run.settings, machine, volume)
+            except MusterError as error:
+                text = f"The certificate of {volume.name}.local cannot be renewed. {error}"
+                yield Finding(topic=f"certificate:{volume.name}", where=machine.name, text=text)
 
 
 @step("check versions")

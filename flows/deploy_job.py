@@ -4,6 +4,7 @@ from collections.abc import Mapping
 
 from prefect.logging import get_run_logger
 
+from catalogue.deploying import review
 from catalogue.operation import Disturbance
 from fleet.cluster import job_names, job_secrets
 from fleet.cluster.deployments import Deployment, Plan
@@ -14,6 +15,7 @@ from fleet.errors import InvalidRequest
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
 from flows.runtime.step import run_step, step
+from flows.steps.cluster_actor import ClusterActor
 from flows.steps.cluster_jobs import JobName, on_jobs, redactor, report_job
 from flows.steps.perform import check
 from flows.steps.wake import wake_until
@@ -41,6 +43,9 @@ def deploy_job(
     """
     run, log = current_run(), get_run_logger()
     file = _read(run, name, variables, digest)
+    if file.application:
+        ClusterActor(run, log).application(file.application.name).deploy(file, detach=detach)
+        return report_job(run, log, file.application.name).state.sentence
     plan = _plan(run, file)
     job = plan.job  # need not be its file's name
     run_step("guard", lambda: check(run, {"": Disturbance(interrupts=plan.ends)}, accept or ()))
@@ -75,7 +80,7 @@ def _read(run: Run, name: str, variables: Mapping[str, object], digest: str | No
 
 @step("validate job", retry=True)
 def _plan(run: Run, file: JobFile) -> Plan:
-    return on_jobs(run, lambda jobs: jobs.planned(file))
+    return review(run.settings, run.records.fleet(), file)[1]
 
 
 def _secrets(run: Run, file: JobFile) -> job_secrets.Secrets:

@@ -15,12 +15,13 @@ from fleet.models import Machine
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
-from flows.runtime.step import run_step, step
+from flows.runtime.step import logged_as_step, run_step, step
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.perform import check
 from tasks.backup import work
 from tasks.backup.save import save
 from tasks.retry import Log
+from tasks.volumes import applications
 from tasks.volumes.backup import holder_of, store
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
@@ -97,6 +98,8 @@ def _place(request: Request, accept: Sequence[str]) -> str:
                 paused.enter_context(jobs.stopped())
                 damage = _copy(run, planned, fleet, log)
             _offer(run, jobs, target, former, log)
+            with logged_as_step("pull images"):
+                applications.complete(run.settings, target, volume, log.info)
         jobs.release(involved.values())
         if volume.former:
             _save_home(run, log)

@@ -12,6 +12,9 @@
     - role: docker
       tags: [nomad]
       when: cluster_docker | default(false) | bool
+    - role: compose
+      tags: [nomad]
+      when: muster_volumes.has_applications | default(false)
     - role: nomad
       tags: [nomad]
       when: cluster_nomad | default(true) | bool
@@ -25,6 +28,9 @@
     - role: docker
       tags: [nomad]
       when: cluster_docker | default(false) | bool
+    - role: compose
+      tags: [nomad]
+      when: muster_volumes.has_applications | default(false)
     - role: nomad
       tags: [nomad]
       when: cluster_nomad | default(true) | bool

@@ -3,8 +3,9 @@
 from pathlib import Path
 from typing import Annotated
 
-from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, operation, refusal
-from catalogue.parameters import Arg
+from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
+from catalogue.parameters import Arg, Pinned
+from catalogue.subjects.applications import going_back
 from fleet.errors import InvalidRequest
 from fleet.messages import Text
 
@@ -99,10 +100,23 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     return actor.result(job.name, "job-scaled", detail=group, count=job.instances(group), undo=undo)
 
 
-@operation("cluster roll-back", name="roll-back-expert", tool="flow_roll_back_expert", button="on")
-def roll_back_job(cluster: Cluster, name: JobName) -> ClusterSteps:
-    """Roll a job back to its previous stable version."""
-    name = cluster.job(name).name
+@operation(
+    "cluster roll-back",
+    name="roll-back-expert",
+    tool="flow_roll_back_expert",
+    button="on",
+    risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("backup") else Risk.WRITE,
+    asks=lambda exact: bool(exact.get("backup")),
+    challenge=lambda exact: exact.get("name"),
+)
+def roll_back_job(cluster: Cluster, name: JobName, backup: Pinned = "") -> ClusterSteps:
+    """Roll a job back to its previous stable version.
+
+    A Compose application also gets back the data that it had then.
+    """
+    name = (job := cluster.job(name)).name
+    if job.is_application:
+        return (yield from going_back(cluster, name, backup))
     present, earlier = cluster.jobs(lambda jobs: jobs.rollback_versions(name))
     actor = yield Change(Text("job-will-roll-back", job=name, present=present, earlier=earlier))
     deployment = actor.change_job(name, "roll back job", lambda jobs: jobs.roll_back(name))

@@ -104,6 +104,8 @@ def remove_volume(cluster: Cluster, volume: VolumeName, machine: MachineName) ->
 
     member = cluster.machine(machine, member=True)
     name, placement = member.name, volumes.read(cluster.settings)
+    if volume in placement.applications:
+        raise refusal("application-owns-name", job=volume)
     has_moved = any(each.name == volume for each in placement.moves)
     if has_moved or volume not in placement.added.get(name, {}):
         raise refusal("volume-not-added", volume=volume, machine=name)

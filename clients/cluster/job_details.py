@@ -94,7 +94,9 @@ class JobDetails(JobQueries):
 
     def usage(self, name: str) -> list[Usage]:
         """The CPU and memory of each task of the job's running instances."""
-        running = [a for a in self.find(name).allocations if a["ClientStatus"] == "running"]
+        if (job := self.find(name)).state().is_application:
+            return list(self.containers(job))
+        running = [a for a in job.allocations if a["ClientStatus"] == "running"]
         with ThreadPoolExecutor(_AT_ONCE) as pool:
             found = pool.map(self._usage, running[:_MEASURED_ALLOCATIONS])
         return [task for tasks in found for task in tasks]

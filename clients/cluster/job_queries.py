@@ -32,10 +32,12 @@ from fleet.cluster.deployments import (
     JobState,
     LastRun,
 )
+from fleet.cluster.job_details import Usage
 from fleet.cluster.job_history import History, Record
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
 from fleet.names import near_names
+from fleet.remote_text import sanitize
 
 OUTPUT = " Output: "
 _EVERYWHERE = {"namespace": "*"}
@@ -153,7 +155,28 @@ class JobQueries:
             causes=tuple(causes),
             failed=failed,
             troubles=tuple(troubles),
+            containers=tuple(self.containers(job)) if state.is_application else (),
         )
+
+    def containers(self, job: Observed) -> Iterator[Usage]:
+        """An application's containers, as its task last reported them."""
+        query = {"path": "alloc/containers.json"}
+        for each in (each for each in job.allocations if each["ClientStatus"] == "running"):
+            tasks = each["AllocatedResources"]["Tasks"].values()
+            unreadable = suppress(ServiceUnreachable, Refused, ValueError, LookupError, TypeError)
+            with unreadable, self._nomad.errors():
+                rows = self._api.client.cat.request(each["ID"], method="get", params=query).json()
+                for row in rows:
+                    yield Usage(
+                        machine=sanitize(each["NodeName"]),
+                        allocation=each["ID"],
+                        task=sanitize(row["task"]),
+                        health=row["health"],
+                        cpu_mhz=None,
+                        cpu_reserved_mhz=0,
+                        memory_bytes=row.get("memory_bytes"),
+                        memory_reserved_bytes=max(x["Memory"]["MemoryMB"] for x in tasks) << 20,
+                    )
 
     def _causes(self, job: Observed, state: JobState) -> list[placement_failures.Cause]:
         is_nowhere = (

@@ -12,7 +12,7 @@ from typing import Any
 
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
 from clients.cluster.task_failures import failures_of, time_of
-from fleet.cluster.deployments import Health, JobState, LastRun
+from fleet.cluster.deployments import APPLICATION_META, Health, JobState, LastRun
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
 from fleet.remote_text import sanitize
@@ -65,6 +65,7 @@ class Observed:
             health = self._health(running, wanted, waiting, has_failed=bool(failing))
         is_scheduled = self.has_runs and self.spec.get("Periodic") and not self.spec["Stop"]
         failed_on = failing if health in {"failed", "degraded"} else ()
+        url: Any = (self.spec.get("Meta") or {}).get(APPLICATION_META)
         return JobState(
             name=name_of(self.listed),
             status="scheduled" if is_scheduled else self.listed["Status"],
@@ -79,6 +80,8 @@ class Observed:
             is_parameterized=self.has_runs and bool(self.spec.get("ParameterizedJob")),
             is_stopped=self.spec["Stop"],
             groups={group["Name"]: group["Count"] for group in self.spec["TaskGroups"]},
+            is_application=url is not None,
+            url=url if url == f"https://{self.listed['ID']}.local" else "",
         )
 
     def check_dispatch(self, meta: Collection[str], payload: str) -> None:

@@ -48,6 +48,7 @@ _KEYS = {
     for key in (
         *("ID", "Name", "Namespace", "Type", "Datacenters", "NodePool", "Meta", "Update"),
         *("AutoRevert", "TaskGroups", "Count", "Tasks", "Driver", "Volumes", "Source"),
+        "Constraints",
     )
 }
 
@@ -99,6 +100,8 @@ class Jobs(JobQueries):
             result = api.request("job", method="post", params=query, json={"Job": body}).json()
         if errors := result.get("ValidationErrors") or warnings_of(result.get("Error")):
             raise self._nomad.rejection(file.secrets().hider()("; ".join(errors)))
+        if not file.application:
+            _restrict_raw_exec(body)
         if body["Type"] == "service" and (body.get("Update") or {}).get("AutoRevert") is None:
             body["Update"] = {**(body.get("Update") or {}), "AutoRevert": True}
         with suppress(NotFound):
@@ -213,6 +216,15 @@ class Jobs(JobQueries):
         if keep and self._history:
             self._history.keep_stopped(name_of(job.listed), job.spec)
 
+    def purge(self, name: str) -> None:
+        """Forget a stopped job, if it still exists."""
+        with suppress(NotFound):
+            self._ask(
+                {"ID": name, "Namespace": "default"}, method="delete", query={"purge": "true"}
+            )
+        if self._history:
+            self._history.forget_stopped(name)
+
     def unstopped(self, name: str) -> Job:
         """A stopped job as it was, to be planned and registered again. Raises NotFound."""
         spec = self.find(name).spec
@@ -312,6 +324,14 @@ class Jobs(JobQueries):
             time.sleep(0.2)
 
 
+def _restrict_raw_exec(body: Raw) -> None:
+    """Keep a job off the machines that have this root driver only for their applications."""
+    rule = {"LTarget": "${meta.raw_exec}", "Operand": "!=", "RTarget": "applications"}
+    for task in (task for group in body["TaskGroups"] for task in group["Tasks"]):
+        if task["Driver"] == "raw_exec" and rule not in (own := task.get("Constraints") or []):
+            task["Constraints"] = [*own, rule]
+
+
 def _placed(update: Raw) -> bool:
     return any(update[key] for key in ("Place", "Ignore", "InPlaceUpdate", "DestructiveUpdate"))
 
@@ -321,7 +341,7 @@ def _marked(body: Raw, index: int) -> Raw:
 
 
 def _with_usual_keys(part: Mapping[str, Any]) -> dict[str, Any]:
-    found = {_KEYS.get(key.lower(), key): value for key, value in part.items()}
+    found = {_KEYS.get(key.casefold(), key): value for key, value in part.items()}
     if isinstance(found.get("Update"), dict):
         found["Update"] = _with_usual_keys(found["Update"])
     for key in ("TaskGroups", "Tasks"):

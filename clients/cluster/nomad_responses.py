@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from fleet.cluster import placement_failures
-from fleet.cluster.deployments import Allocation, Capacity, Deployment
+from fleet.cluster.deployments import HEALTH_PORT, Allocation, Capacity, Deployment
 from fleet.cluster.placement_failures import Cause, Holder, Host, Needs
 from fleet.configuration.job_variables import is_secret_name
 from fleet.redaction import MASK
@@ -62,6 +62,7 @@ def allocation_of(found: Mapping[str, Any]) -> Allocation:
     """Parse an entry of Nomad's allocation list, requested with resources included."""
     resources = found.get("AllocatedResources") or {}
     ports = (resources.get("Shared") or {}).get("Ports") or ()
+    ports = [each for each in ports if each["Label"] != HEALTH_PORT]
     return Allocation(
         id=found["ID"],
         machine=sanitize(found["NodeName"]),

@@ -53,19 +53,20 @@ def mount_of(allocation: Raw, volume: str) -> Mount | None:
     if not (labels := _labels(group, volume)):
         return None
     shared = (job.get("Meta") or {}) | (group.get("Meta") or {})
-    meta = {
-        task["Name"]: shared | (task.get("Meta") or {})
+    mounting = [
+        task
         for task in group["Tasks"]
         if labels & {each["Volume"] for each in task.get("VolumeMounts") or ()}
-    }
+    ]
     # A raw_exec task cannot mount a volume, and uses its folder.
-    users = [*meta.values()] or [shared | (task.get("Meta") or {}) for task in group["Tasks"]]
+    meta = {task["Name"]: shared | (task.get("Meta") or {}) for task in mounting or group["Tasks"]}
+    users = meta.values()
     states = allocation.get("TaskStates") or {}
     return Mount(
         allocation=allocation["ID"],
         job=name_of(job),
         status=allocation["ClientStatus"],
-        wants_stop=any(each.get(_MODE) == "stop" for each in meta.values()),
+        wants_stop=any(each.get(_MODE) == "stop" for each in users),
         wants_no_pause=any(each.get(_MODE, "").strip().lower() == "live" for each in users),
         is_read_only=all(group["Volumes"][label].get("ReadOnly") for label in labels),
         max_pause=next((each[_MAX_PAUSE] for each in users if _MAX_PAUSE in each), None),

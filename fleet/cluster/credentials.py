@@ -8,7 +8,7 @@
 - `consul.version`, `nomad.version`: the versions that new members install
 - `consul.upgrade`, `nomad.upgrade`: the version that an upgrade's current step installs
 - `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned`,
-  `etc-copied`, `volumes-recorded`, `dns-in-place` and `given-up`;
+  `etc-copied`, `volumes-recorded`, `dns-in-place`, `dns-for-compose` and `given-up`;
   and `consul.offer` and `nomad.offer`, the
   versions that it can be upgraded to
 - `formed`: there is a cluster
@@ -41,7 +41,7 @@ PROGRAMS = ("consul", "nomad")
 _SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
 _GOSSIP_BYTES = 32
 # One marker for each change of the roles that the hourly check must bring to existing members.
-_ROLE_CHANGES = ("pinned", "etc-copied", "volumes-recorded", "dns-in-place")
+_ROLE_CHANGES = ("pinned", "etc-copied", "volumes-recorded", "dns-in-place", "dns-for-compose")
 _SHARED = (
     "ca.crt",
     "ca.key",

@@ -3,10 +3,12 @@
 import re
 from collections.abc import Mapping
 from datetime import datetime
+from functools import partial
 from typing import Literal
 
 from pydantic import Field
 
+from fleet.cluster.job_details import Usage
 from fleet.cluster.placement_failures import Cause
 from fleet.errors import InvalidRequest
 from fleet.messages import localized, translate
@@ -15,6 +17,9 @@ from fleet.models import Frozen
 Health = Literal[
     "running", "degraded", "failed", "pending", "complete", "scheduled", "parameterized", "dead"
 ]
+APPLICATION_META = "muster_application"
+"""The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
+HEALTH_PORT = "muster_health"
 _SHOWN_PORTS = 4
 # The names of the jobs that the templates in `nomad/` make.
 _MUSTERS_JOBS = re.compile(
@@ -155,6 +160,8 @@ class JobState(Frozen):
     is_stopped: bool = False
     groups: Mapping[str, int] = {}
     """The count of each task group."""
+    is_application: bool = False
+    url: str = ""
 
     @property
     def sentence(self) -> str:
@@ -183,6 +190,7 @@ class JobState(Frozen):
         names = list(self.groups)
         problems = {
             "job-is-stopped": self.is_stopped,
+            "application-runs-once": self.is_application and count > 1,
             "job-not-scalable": self.has_runs or self.type == "sysbatch",
             "job-runs-everywhere": self.type == "system" and count > 1,
             "job-which-group": group not in names and (group or len(names) > 1),
@@ -197,6 +205,8 @@ class JobState(Frozen):
         texts = [translate(f"nomad-job-{self._wording()}", language, job=self.name, **counts)]
         if self.places:
             texts.append(translate("nomad-job-on", language, places=", ".join(self.places)))
+        if self.places and self.url:
+            texts.append(translate("application-will-answer", language, url=self.url))
         if self.last_run:
             result = "failed" if self.last_run.has_failed else "succeeded"
             at = f"{self.last_run.at.astimezone():%F %H:%M}"
@@ -226,6 +236,7 @@ class JobReport(Frozen):
     causes: tuple[Cause, ...] = ()
     failed: Deployment | None = None
     troubles: tuple[str, ...] = ()
+    containers: tuple[Usage, ...] = ()
 
     @property
     def sentences(self) -> list[str]:
@@ -234,4 +245,15 @@ class JobReport(Frozen):
     def describe(self, language: str) -> list[str]:
         """Describe the job's state in `language`, followed by Nomad's reasons in English."""
         newest = [self.failed.sentence] if self.failed else []
-        return [self.state.describe(language), *self.obstacles, *newest, *self.troubles]
+        say = partial(translate, "application-container", language)
+        containers = [
+            say(name=each.task, health=each.health, memory=-(-(each.memory_bytes or 0) >> 20))
+            for each in self.containers
+        ]
+        return [
+            self.state.describe(language),
+            *containers,
+            *self.obstacles,
+            *newest,
+            *self.troubles,
+        ]

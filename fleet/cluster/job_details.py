@@ -1,6 +1,7 @@
 """Models for what a job's page shows beyond its state."""
 
 from datetime import datetime
+from typing import Literal
 
 from fleet.models import Frozen
 
@@ -36,7 +37,10 @@ class TaskEvent(Frozen):
 
 
 class Usage(Frozen):
-    """What a running task uses and has reserved. The use is None if its machine does not say."""
+    """What a running task uses and has reserved. The use is None if its machine does not say.
+
+    An application has a row for each container, with `health`. They share one reservation.
+    """
 
     machine: str
     allocation: str
@@ -45,3 +49,4 @@ class Usage(Frozen):
     cpu_reserved_mhz: int
     memory_bytes: int | None
     memory_reserved_bytes: int
+    health: Literal["", "starting", "healthy", "unhealthy", "dead", "done"] = ""

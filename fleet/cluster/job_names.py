@@ -17,5 +17,10 @@ def deployed(home: Path) -> list[str]:
     return [each.name for each in _folder(home).glob("*")]
 
 
+def applications(home: Path) -> list[str]:
+    """The jobs that fleet/compose/records.py has a record of."""
+    return sorted(each.stem for each in (home / "jobs" / "applications").glob("*.json"))
+
+
 def _folder(home: Path) -> Path:
     return home / "jobs" / "names"

@@ -37,6 +37,7 @@ _REASONS = (
         'See `muster cluster status`, or give the service `provider = "nomad"`.',
     ),
     (r"meta\.ingress", "no proxy for the ingress", f"Set `nomad_ingress: true` {_APPLY}"),
+    (r"meta\.raw_exec", 'no driver "raw_exec"', _DRIVERS["raw_exec"]),
     (r"CSI", "a CSI volume or plugin is unavailable", "Provide it, or use a host volume."),
     (r"devices", "a requested device is missing or in use", "Remove the `device` block."),
     (r"^distinct_", "it already runs there", "Lower the group's `count`, or add machines."),

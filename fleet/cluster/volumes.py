@@ -15,6 +15,7 @@ from typing import Any
 
 from pydantic import TypeAdapter, ValidationError
 
+from fleet.cluster import job_names
 from fleet.cluster.credentials import folder_of
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -70,6 +71,8 @@ class Placement(Frozen):
     moves: tuple[Volume, ...] = ()
     added: Mapping[str, Mapping[str, Mapping[str, str]]] = {}
     """By machine, in the form of the role's `nomad_host_volumes`."""
+    applications: Sequence[str] = ()
+    """The names of the volumes that hold a Compose application."""
 
     @property
     def volumes(self) -> list[Volume]:
@@ -168,6 +171,10 @@ class Placement(Frozen):
         }
         for name in found.keys() & self.added.keys():
             found[name]["added"] = {volume: dict(each) for volume, each in self.added[name].items()}
+        for own in found.values():
+            # Also after a move: the machine may still have to remove the containers.
+            if {*own["held"], *own["left"], *own.get("added", ())} & set(self.applications):
+                own["has_applications"] = True
         return {name: variables for name, variables in found.items() if any(variables.values())}
 
 
@@ -177,7 +184,8 @@ def read(settings: Settings) -> Placement:
     given = {file.stem: _read(file, dict[str, Folder]) for file in folder.glob("*.volumes")}
     moves = _read(folder / _MOVES, tuple[Volume, ...]) if (folder / _MOVES).exists() else ()
     added = {file.stem: _read(file, dict[str, dict[str, str]]) for file in folder.glob("*.added")}
-    return Placement(given=given, moves=moves, added=added)
+    applications = job_names.applications(settings.home)
+    return Placement(given=given, moves=moves, added=added, applications=applications)
 
 
 def set_added(
@@ -191,7 +199,21 @@ def set_added(
 
 def record_move(settings: Settings, volume: Volume) -> None:
     """Record a volume's new machine. The caller holds the backup lock."""
-    moves = [*(each for each in read(settings).moves if each.id != volume.id), volume]
+    _write_moves(settings, [*(x for x in read(settings).moves if x.id != volume.id), volume])
+
+
+def forget(settings: Settings, volume: Volume) -> None:
+    """Delete every record of an added volume. The caller holds the backup lock."""
+    placement = read(settings)
+    for machine in {volume.machine, *volume.former}:
+        set_added(settings, machine, volume.name, None)
+        rest = {n: x for n, x in placement.given.get(machine, {}).items() if n != volume.name}
+        text = TypeAdapter(dict[str, Folder]).dump_json(rest, indent=2)
+        atomic_write(folder_of(settings) / f"{machine}.volumes", text + b"\n", 0o600)
+    _write_moves(settings, [each for each in placement.moves if each.id != volume.id])
+
+
+def _write_moves(settings: Settings, moves: Sequence[Volume]) -> None:
     text = TypeAdapter(Sequence[Volume]).dump_json(moves, indent=2)
     atomic_write(folder_of(settings) / _MOVES, text + b"\n", 0o600)
 

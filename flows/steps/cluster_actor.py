@@ -7,7 +7,7 @@ from typing import Any
 
 from clients.cluster import workload
 from clients.cluster.nomad_jobs import Jobs
-from fleet.cluster import servers, volumes
+from fleet.cluster import credentials, servers, volumes
 from fleet.cluster.deployments import Deployment, JobState
 from fleet.errors import MusterError
 from fleet.models import Machine
@@ -17,6 +17,7 @@ from fleet.operations.models import MachineResult
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps import expert_moves
+from flows.steps.applications import Lifecycle
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.leave_cluster import leave_cluster
@@ -104,8 +105,9 @@ class ClusterActor:
         with machines_held(self.run, [machine], self.log):
             before = volumes.read(settings).added.get(machine.name, {}).get(name)
             volumes.set_added(settings, machine.name, name, volume)
+            is_current = credentials.is_up_to_date(settings, machine)
             try:
-                play_again(PLAYBOOK, [machine], "nomad")
+                play_again(PLAYBOOK, [machine], "nomad_volumes" if is_current else "nomad")
             except MusterError:
                 # A volume that cannot be made, such as for an unknown owner, would fail every run.
                 volumes.set_added(settings, machine.name, name, before)
@@ -113,6 +115,9 @@ class ClusterActor:
             problem = f"Nomad on {machine.name} has not taken up the change of the volume {name}"
             remedy = "The run's log says why. See also: muster volume list"
             run_step("verify", lambda: wait_until(has_arrived, _VOLUME_SECONDS, problem, remedy))
+
+    def application(self, name: str) -> Lifecycle:
+        return Lifecycle(self.run, self.log, self, name)
 
     def _members(self) -> list[Machine]:
         return servers.members(self.run.records.fleet())

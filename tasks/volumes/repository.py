@@ -19,6 +19,7 @@ from fleet.backup.volume_backups import (
 from fleet.backup.volume_repositories import name_of, volume_ids
 from fleet.backup.volume_status import Latest
 from fleet.cluster.volumes import Volume
+from fleet.compose.records import kept_backups
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.remote_text import sanitize
@@ -154,12 +155,14 @@ class VolumeRepository(VolumeBackups):
         With `keep_unfinished`, an interrupted backup keeps its data, for the next to continue.
         """
         latest, errors = volume_status.read(self._settings), list[BackupFailed]()
+        needed = kept_backups(self._settings.home)
         # Earlier releases left these behind.
         archives = [e["id"] for e in self.listed(f"muster-volume-unfinished,home:{self.home_id}")]
         for volume_id in {*volume_ids(self._settings), *(each.volume for each in self.archives)}:
             is_kept = keep_unfinished and latest.get(volume_id, Latest()).is_interrupted
             try:
                 old = expired(self._settings, self.backups(volume_id))
+                old = [each for each in old if each.id not in needed]
                 archives += [each.id for each in old if not each.root]
                 with suppress(NoRepository):
                     self.own(volume_id).delete(

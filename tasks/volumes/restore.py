@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 
+from catalogue.application_placing import require_fit
+from catalogue.operation import Cluster
 from clients.restic import answering
 from fleet.backup import volume_status
 from fleet.backup.repository import repository_of
@@ -66,6 +68,7 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
         return Plan(before=before, after=after, is_there=True)
     if after != before:
         _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
+        require_fit(Cluster(settings, list(fleet)), before.name, target)
     repository = source_of(settings, before, request.backup)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
     is_beside = is_only_on(repository_of(settings), last.copied_to, target)

@@ -1,4 +1,5 @@
-"""Announce NAME.local for the services behind the ingress, while this machine's proxy is healthy.
+"""Announce NAME.local for the services behind the ingress, while this machine's proxy is healthy,
+and for the applications that run here.
 
 It needs only this machine's Consul, so the names resolve while Muster is off. Of several ingress
 machines, one holds a name; the others find it taken, and wait.
@@ -13,6 +14,7 @@ import sys
 import time
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import closing, suppress
+from pathlib import Path
 from typing import Any
 
 from mdns_names import Announcer  # pyright: ignore[reportMissingImports] - the role copies it here
@@ -59,15 +61,20 @@ def _proxy_address(last: str | None) -> str | None:
     return next((each["Service"]["Address"] for each in healthy), None)
 
 
-def _announce(address: str) -> None:
-    """Hold the names until the proxy stops or moves."""
+def _applications() -> dict[str, str]:
+    """The address for each application's name, as its task has written it."""
+    return {f"{x.stem}.local": x.read_text() for x in Path("/run/muster-compose").glob("*.address")}
+
+
+def _announce(address: str, proxy: str | None) -> None:
+    """Hold the names until nothing is served at this address any more."""
     names: list[str] = []
     with closing(Announcer(address)) as announcer:
-        while _proxy_address(address) == address:
+        while address in {proxy := _proxy_address(proxy), *(own := _applications()).values()}:
             with suppress(*_NO_ANSWER):
                 machines = [node["Node"] for node in _consul("catalog/nodes?stale")]
                 names = names_of(_consul("catalog/services?stale"), machines)
-            announcer.hold([[name] for name in names])
+            announcer.hold([[name] for name in (*own, *(names if proxy == address else ()))])
             time.sleep(_EVERY_SECONDS)
 
 
@@ -75,11 +82,12 @@ def main() -> None:
     logging.basicConfig(level=logging.INFO, format="%(message)s")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     while True:
-        if address := _proxy_address(None):
-            try:
-                _announce(address)
-            except OSError as error:
-                logger.warning("cannot announce names at %s: %s", address, error)
+        try:
+            proxy = _proxy_address(None)
+            if address := proxy or next(iter(_applications().values()), None):
+                _announce(address, proxy)
+        except OSError as error:
+            logger.warning("cannot announce names: %s", error)
         time.sleep(_EVERY_SECONDS)
 
 

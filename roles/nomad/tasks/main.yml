@@ -1,6 +1,8 @@
 ---
+# The tag nomad_volumes is enough to change the volumes of a member that this role has configured.
 - name: Check the variables
   ansible.builtin.import_tasks: validate.yml
+  tags: [nomad_volumes]
 
 - name: Install the program
   ansible.builtin.import_role:
@@ -19,7 +21,10 @@
   when: nomad_bridge | bool
 
 - name: Make the host volumes
-  ansible.builtin.include_tasks: volumes.yml
+  ansible.builtin.include_tasks:
+    file: volumes.yml
+    apply: {tags: [nomad_volumes]}
+  tags: [nomad_volumes]
   when: __nomad_placed_volumes | length > 0
 
 - name: Install the proxy of the ingress
@@ -42,11 +47,13 @@
 
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers
+  tags: [nomad_volumes]
 
 - name: Start it
   ansible.builtin.import_role:
     name: hashicorp
     tasks_from: start.yml
+  tags: [nomad_volumes]
   vars:
     hashicorp_program: nomad
     hashicorp_port: 4646
@@ -61,6 +68,7 @@
     mode: "0600"
   delegate_to: localhost
   become: false
+  tags: [nomad_volumes]
   changed_when: false
   when: __nomad_volume_record | length > 0 or __nomad_record_file is file
   vars:

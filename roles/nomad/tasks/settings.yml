@@ -35,6 +35,7 @@
   when: not ansible_check_mode
 
 - name: Write the settings
+  tags: [nomad_volumes]
   ansible.builtin.copy:
     content: "{{ __nomad_settings | to_nice_json }}\n"
     dest: /etc/nomad.d/muster/settings.json
@@ -73,6 +74,7 @@
     mode: "0755"
 
 - name: Write the unit
+  tags: [nomad_volumes]
   ansible.builtin.template:
     src: nomad.service.j2
     dest: /etc/systemd/system/nomad.service

@@ -36,7 +36,7 @@ __nomad_settings:
   client:
     enabled: true
     network_interface: "{{ __nomad_interface }}"
-    meta: "{{ nomad_meta | combine({'ingress': 'yes' if nomad_ingress | bool else 'no'}) }}"
+    meta: "{{ nomad_meta | combine({'ingress': 'yes' if nomad_ingress | bool else 'no'}, __nomad_raw_exec_meta) }}"
     reserved: {disk: "{{ nomad_reserved_disk_mb | int }}"}
     # On a fuller disk Nomad deletes ended allocations with their logs at once. Its default is 80%.
     gc_disk_usage_threshold: 98
@@ -53,7 +53,7 @@ __nomad_settings:
     options: {fingerprint.denylist: "env_aws,env_gce,env_azure,env_digitalocean"}
   plugin:
     raw_exec:
-      config: {enabled: "{{ nomad_raw_exec | bool }}"}
+      config: {enabled: "{{ nomad_raw_exec | bool or __nomad_has_applications }}"}
     docker:
       config: "{{ __nomad_docker | combine(__nomad_docker_logs if cluster_docker | default(false) | bool else {}) }}"
   # A reboot or an update is no farewell; SIGINT is, when a server becomes a client.
@@ -70,6 +70,11 @@ __nomad_default_chroot: [/bin, /lib, /lib32, /lib64, /run/resolvconf, /run/syste
 # Running tasks must see it when these are rewritten in place. Nomad links them first, because it embeds one level of
 # folders after the other, and the copied /etc is on the second.
 __nomad_linked: [/etc/hosts, /etc/resolv.conf]
+
+# Applications need raw_exec. By this key, Muster keeps other jobs from using it.
+__nomad_has_applications: "{{ __nomad_known.has_applications | default(false) }}"
+__nomad_raw_exec_meta: >-
+  {{ {'raw_exec': 'applications'} if __nomad_has_applications and not nomad_raw_exec | bool else {} }}
 
 __nomad_docker:
   allow_privileged: "{{ nomad_docker_privileged | bool }}"

@@ -3,6 +3,7 @@
 import os
 import re
 import stat
+import subprocess
 from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -25,6 +26,7 @@ def cgroups_to_pause(
 ) -> set[Path]:
     """The cgroups of these allocations, and of other tasks and containers that use the entries."""
     found, own = set[Path](), _cgroup(Path("/proc/self"))
+    allocations, spared = _with_containers(allocations), _with_containers(spared)
     for process in _processes():
         if (cgroup := _cgroup(process)) is None or cgroup == own or cgroup in found:
             continue
@@ -42,6 +44,17 @@ def cgroups_to_pause(
             ):
                 found.add(cgroup)
     return found
+
+
+def _with_containers(allocations: Collection[str]) -> list[str]:
+    """Add the ids of these allocations' Compose containers, of which some use no volume."""
+    command = ["docker", "ps", "--no-trunc", '--format={{.Label "muster.allocation"}} {{.ID}}']
+    listed = ""
+    if allocations and Path("/run/muster-compose").exists():
+        with suppress(OSError, subprocess.SubprocessError):  # the writers are found without it
+            listed = subprocess.check_output(command, text=True, timeout=60)
+    rows = (line.partition(" ") for line in listed.splitlines())
+    return [*allocations, *(container for label, _, container in rows if label in allocations)]
 
 
 def mount_points() -> set[str]:

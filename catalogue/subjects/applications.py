@@ -1,0 +1,93 @@
+"""Update, roll back and remove the jobs that run a Compose file."""
+
+from typing import TYPE_CHECKING, Annotated
+
+from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
+from catalogue.parameters import Arg
+from clients.ssh.shell import Shell
+from fleet.messages import Text, paragraphs
+
+if TYPE_CHECKING:
+    from fleet.compose.records import Record
+
+Name = Annotated[
+    str, Arg("The application.", example="web", pattern=r"[\w.@-]{1,200}", clean=str.lower)
+]
+DeleteData = Annotated[bool, Arg("Also delete its volume with all its files. Backups stay.")]
+
+
+@operation("job update", asks=True)
+def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
+    """Update a Compose application to the newest images of its tags, after a backup."""
+    from clients.ssh.compose import Runner  # noqa: PLC0415 - slow
+    from fleet.cluster import volumes  # noqa: PLC0415
+
+    present = _record(cluster, name).present
+    if cluster.job(name).is_stopped:
+        raise refusal("job-is-stopped", job=name)
+    volume = volumes.read(cluster.settings).choose(name)
+    runner = Runner(Shell(cluster.settings, cluster.machine(volume.machine)))
+    old, new = runner.pins(volume.path), runner.resolve(present.application, {})
+    # Without a revision, an interrupted run has not started these images yet.
+    if not (newer := [x for x in new if new[x] != old.get(x) or not present.revision]):
+        actor = yield Change(Text("result-application-is-current", machine=name))
+        actor.follow_job(name)
+        return actor.result(name, "application-is-current")
+    cluster.repository()
+    lines = [f"{image}: {_short(old.get(image, '-'))} → {_short(new[image])}" for image in newer]
+    actor = yield Change(paragraphs([Text("application-will-update", job=name), *lines]))
+    actor.application(name).update(new)
+    return actor.result(name, "application-updated", detail=", ".join(newer))
+
+
+@operation(
+    "job remove",
+    asks=True,
+    risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("delete_data") else Risk.WRITE,
+    challenge=lambda exact: exact.get("name"),
+)
+def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) -> ClusterSteps:
+    """Remove a Compose application. Its data stays, unless you ask to delete it."""
+    from fleet.cluster import volumes  # noqa: PLC0415 - slow
+
+    _record(cluster, name)
+    placement = volumes.read(cluster.settings)
+    volume = next((each for each in placement.volumes if each.name == name), None)
+    lines, machine = [Text("application-will-remove", job=name)], ""
+    if volume:
+        key = "application-will-delete-data" if delete_data else "application-will-keep-data"
+        lines.append(Text(key, job=name, machine=volume.machine, path=volume.path))
+        machine = volume.machine * delete_data
+    for former in (m.name for m in cluster.fleet if volume and m.name in volume.former):
+        # Without the record of the move, nothing would keep it from offering its old copy.
+        if delete_data and not placement.is_applied(former):
+            raise refusal("application-has-old-copy", job=name, machine=former)
+    disturbs = Disturbance(jobs=(name,), restarts=("nomad",) * bool(machine), machine=machine)
+    actor = yield Change(paragraphs(lines), disturbs)
+    deletes = delete_data or not volume
+    actor.application(name).remove(delete_data=deletes)
+    return actor.result(name, "application-deleted" if deletes else "application-removed")
+
+
+def going_back(cluster: Cluster, name: str, approved: str) -> ClusterSteps:
+    """The steps of `job rollback` for an application. `approved` is the backup that was shown."""
+    if not (way := _record(cluster, name).way_back):
+        raise refusal("job-no-earlier-version", job=name)
+    preview = Text("application-will-go-back", job=name, time=way.time)
+    actor = yield Change(preview, pins={"backup": way.backup})
+    if approved != way.backup:
+        raise refusal("application-other-backup", job=name)
+    actor.application(name).go_back()
+    return actor.result(name, "application-went-back", detail=way.time)
+
+
+def _record(cluster: Cluster, name: str) -> "Record":
+    from fleet.compose import records  # noqa: PLC0415 - slow
+
+    if record := records.read(cluster.settings.home, name):
+        return record
+    raise refusal("application-unknown", job=cluster.job(name).name)
+
+
+def _short(pin: str) -> str:
+    return pin.rpartition(":")[2][:12]

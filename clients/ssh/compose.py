@@ -1,0 +1,126 @@
+"""Talk to `muster-compose`, the program that the role `compose` installs on a member."""
+
+import hashlib
+import json
+import re
+import shlex
+import tempfile
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from pydantic import Field, TypeAdapter
+
+from clients.ssh.client import error_output
+from clients.ssh.shell import Shell
+from fleet.compose.application import Application
+from fleet.compose.fit import Host, Listener
+from fleet.compose.job import RUNNER
+from fleet.compose.release import pinned
+from fleet.configuration.product import PRODUCT
+from fleet.errors import ConfigurationFailed, InvalidRequest
+from fleet.failure_output import cause_in
+from fleet.host import progress
+from fleet.host.dialogue import dialogue
+from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, write_known_hosts
+from fleet.messages import localized
+from fleet.models import Frozen
+from fleet.remote_text import sanitize
+
+# Debian 12 and older have only Compose 1.
+_SURVEY = f"""export LC_ALL=C; . /etc/os-release
+command -v dockerd >/dev/null && cat {RUNNER[-1]}/*.py | sha256sum
+case $ID$VERSION_ID in *bian1[012]) docker compose version >/dev/null || echo no-compose;; esac
+[ -z "$(ls -A -- "$1")" ] || echo folder-used
+ss --no-header --listening --numeric --tcp --udp --processes"""
+_SOCKET = re.compile(
+    r'^(tcp|udp)(?: +\S+){3} +\[?([^\s%\]]+)\S*:(\d{1,5}) (?:.*?"(.*?)")?', re.MULTILINE
+)
+_ALSO_RUNS = {"amd64": "386", "arm64": "arm"}
+_LONGEST_LINE = 1 << 20
+
+
+class _Published(Frozen):
+    digest: str = Field(pattern=r"^sha\d+:[0-9a-f]{64,128}$")
+    cpus: tuple[str, ...]
+    own_cpu: str
+
+
+@dataclass(frozen=True)
+class Runner:
+    """Every method raises ConfigurationFailed, or an SSH error such as Unreachable."""
+
+    shell: Shell
+    log: Callable[[str], None] = lambda _: None
+
+    def survey(self, new_folder: str = "") -> Host:
+        """What the machine itself can report. This works before the role has run."""
+        text = self.shell.output(["sh", "-c", _SURVEY, "sh", new_folder])
+        files = sorted((PRODUCT / "roles/compose/files/muster-compose").glob("*.py"))
+        sockets = _SOCKET.findall(text)
+        return Host(
+            self.shell.machine.name,
+            listeners=tuple(Listener(p, a, int(n), sanitize(o) or "?") for p, a, n, o in sockets),
+            is_prepared=hashlib.sha256(b"".join(f.read_bytes() for f in files)).hexdigest() in text,
+            can_compose="no-compose" not in text.split(),
+            used_folder=new_folder * ("folder-used" in text.split()),
+        )
+
+    def resolve(self, application: Application, kept: Mapping[str, str]) -> dict[str, str]:
+        """Pin each image that `kept` lacks. Raises InvalidRequest for an image for another CPU."""
+        platforms = _platforms(application)
+        pins = {image: kept[image] for image in platforms if image in kept}
+        wanted = sorted(platforms.keys() - pins.keys())
+        for image, found in self._ask("resolve", dict[str, _Published], images=wanted).items():
+            fits = {found.own_cpu, _ALSO_RUNS.get(found.own_cpu)} & set(found.cpus)
+            if found.cpus and not fits and not platforms[image]:
+                words = {"cpus": sanitize(", ".join(found.cpus)), "own": sanitize(found.own_cpu)}
+                words |= {"image": image, "machine": self.shell.machine.name}
+                raise localized(InvalidRequest, "application-other-cpu", **words)
+            pins[image] = pinned(image, found.digest)
+        return pins
+
+    def pull(self, application: Application, pins: Mapping[str, str]) -> dict[str, list[str]]:
+        """Download the pinned images, and return the VOLUME paths of each."""
+        platforms = {pin: _platforms(application).get(image, "") for image, pin in pins.items()}
+        return self._ask("pull", dict[str, list[str]], platforms=platforms)
+
+    def discard(self, images: Collection[str]) -> None:
+        """Delete these images, unless a container uses them."""
+        if images:
+            self._ask("discard", None, images=list(images))
+
+    def pins(self, folder: str) -> dict[str, str]:
+        """The pinned name of each image in a volume's release."""
+        return self._ask("pins", dict[str, str], folder=folder)
+
+    def write(self, folder: str, name: str, text: str) -> int:
+        """Store a file for root alone. The result changes whenever the content does."""
+        return self._ask("write", int, folder=folder, name=name, text=text)
+
+    def _ask(self, request: str, kind: Any, **arguments: object) -> Any:
+        settings, machine, message = self.shell.settings, self.shell.machine, dict[str, Any]()
+        write_known_hosts(settings, machine)
+        sudo = ["sudo", "--non-interactive"] * (self.shell.user != "root")
+        command = [*ssh_command(settings, machine), shlex.join([*sudo, *RUNNER, request])]
+        with tempfile.TemporaryFile() as errors:
+            talk = dialogue(command, settings.run_timeout, errors)
+            with talk as (ssh, stream), suppress(OSError, ValueError, KeyError, TypeError):
+                stream.write(f"{json.dumps(arguments)}\n".encode())
+                stream.flush()
+                while "progress" in (message := dict(json.loads(stream.readline(_LONGEST_LINE)))):
+                    self.log(line := sanitize(message["progress"]))
+                    progress.report(line, is_logged=True)
+                return TypeAdapter(kind).validate_python(message["result"])
+            errors.seek(0)
+            stderr = error_output(errors.read(_LONGEST_LINE))
+        if ssh.returncode == SSH_FAILED and "error" not in message:
+            raise connection_error(machine, stderr or "the connection was lost")
+        reason = sanitize(str(message.get("error") or cause_in(stderr) or "no answer"), 600)
+        key = "application-no-image" if request in {"resolve", "pull"} else "application-failed"
+        raise localized(ConfigurationFailed, key, machine=machine.name, reason=reason.rstrip("."))
+
+
+def _platforms(application: Application) -> dict[str, str]:
+    return {each["image"]: each.get("platform", "") for each in application.services.values()}

@@ -1,0 +1,65 @@
+"""Whether a machine can run an application. Pure."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from fleet.compose.application import Application, Port
+from fleet.compose.job import RUNNER_MB
+from fleet.compose.release import web_port
+from fleet.messages import Text
+
+_HTTPS = 443
+_EVERY_ADDRESS = {"", "*", "0.0.0.0", "::"}  # noqa: S104 - only compared
+
+
+class Listener(NamedTuple):
+    protocol: str
+    address: str
+    port: int
+    owner: str
+
+
+class Host(NamedTuple):
+    """A member, apart from what the application itself uses there.
+
+    `is_prepared` means that the present role `compose` has run. `used_folder` is the folder for a
+    new volume, if it has files already.
+    """
+
+    name: str
+    free_mb: int = 0
+    listeners: tuple[Listener, ...] = ()
+    is_control_node: bool = False
+    is_prepared: bool = False
+    can_compose: bool = True
+    used_folder: str = ""
+
+
+def obstacles(application: Application, host: Host) -> Iterator[Text]:
+    """Why the application cannot run on this machine, each with a way on."""
+    machine, needed = host.name, application.memory_mb + RUNNER_MB
+    if application.is_root and host.is_control_node:
+        yield Text("application-root-on-control-node", machine=machine)
+    if not host.can_compose:
+        yield Text("application-no-compose", machine=machine)
+    if host.used_folder:
+        yield Text("application-folder-used", machine=machine, path=host.used_folder)
+    if host.free_mb < needed:
+        yield Text("application-no-memory", machine=machine, free=host.free_mb, needed=needed)
+    listeners = list(host.listeners)
+    if web_port(application):
+        owners = {each.owner for each in listeners if (each.protocol, each.port) == ("tcp", _HTTPS)}
+        if others := owners - {"nginx"}:
+            yield Text("application-https-taken", machine=machine, owner=min(others))
+        listeners.append(Listener("tcp", "", _HTTPS, f"https://{application.name}.local"))
+    used = {each.port for each in listeners} | {each.published for each in application.ports}
+    taken = {p.published: x.owner for p in application.ports for x in listeners if _collide(p, x)}
+    for port, owner in taken.items():
+        used.add(free := next(n for n in range(8000 + port % 1000, 1 << 17) if n not in used))
+        words = {"port": str(port), "free": str(free), "owner": owner}
+        yield Text("application-port-taken", machine=machine, **words)
+
+
+def _collide(port: Port, other: Listener) -> bool:
+    overlap = port.host_ip == other.address or bool({port.host_ip, other.address} & _EVERY_ADDRESS)
+    return overlap and (port.protocol, port.published) == (other.protocol, other.port)

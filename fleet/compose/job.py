@@ -1,0 +1,77 @@
+"""The Nomad job of an application. It holds neither the Compose file nor its variables. Pure."""
+
+import json
+import shlex
+from typing import Any
+
+from fleet.cluster.deployments import APPLICATION_META, HEALTH_PORT
+from fleet.compose.application import Application
+from fleet.compose.release import labelled, url_of
+from fleet.configuration.job_files import JobFile
+
+RUNNER = ("/usr/bin/python3", "-IBu", "-Xutf8", "/usr/local/lib/muster-compose")
+RUNNER_MB = 64
+_SECOND = 10**9
+_RESERVED_PORTS = 100
+
+
+def job_of(application: Application, revision: int) -> JobFile:
+    """A new `revision` restarts the containers."""
+    name = application.name
+    ports = sorted({each.published for each in application.ports} - {0})[:_RESERVED_PORTS]
+    check = {"Name": "containers", "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
+    run = _task("muster", "run", name, application.memory_mb + RUNNER_MB)
+    clean = _task("muster-cleanup", "clean", name, RUNNER_MB)
+    group = {
+        "Name": name,
+        "Meta": _backup_meta(application),
+        "Constraints": [{"Operand": "distinct_hosts"}],
+        # raw_exec cannot mount it, but this binds the job to the volume's machine.
+        "Volumes": {name: {"Name": name, "Type": "host", "Source": name}},
+        "Networks": [
+            {
+                "ReservedPorts": [{"Label": f"port_{each}", "Value": each} for each in ports],
+                "DynamicPorts": [{"Label": HEALTH_PORT, "HostNetwork": "loopback"}],
+            }
+        ],
+        "Services": [
+            {"Name": name, "Checks": [check | {"Interval": 2 * _SECOND, "Timeout": 10 * _SECOND}]}
+        ],
+        "RestartPolicy": {"Attempts": 0, "Mode": "fail"},
+        "ReschedulePolicy": {"Delay": 5 * _SECOND, "MaxDelay": 300 * _SECOND},
+        "Tasks": [
+            run | {"Env": {"MUSTER_REVISION": str(revision)}, "KillTimeout": 30 * _SECOND},
+            # It keeps trying while Docker is down, because containers outlive their engine.
+            clean | {"Lifecycle": {"Hook": "poststop"}, "RestartPolicy": {"Attempts": 100}},
+        ],
+    }
+    # A revert could start an old image on a database that the new one has migrated.
+    update = {"AutoRevert": False, "ProgressDeadline": 0, "MinHealthyTime": 0}
+    job = {
+        "ID": name,
+        "Meta": {APPLICATION_META: url_of(application)},
+        "Update": update | {"HealthyDeadline": 1200 * _SECOND},
+        "TaskGroups": [group],
+    }
+    return JobFile(text=json.dumps({"Job": job}, indent=2), application=application)
+
+
+def _task(task: str, action: str, name: str, memory_mb: int) -> dict[str, Any]:
+    return {
+        "Name": task,
+        "Driver": "raw_exec",
+        "Config": {"command": RUNNER[0], "args": [*RUNNER[1:], action, name]},
+        "Resources": {"CPU": 100, "MemoryMB": memory_mb},
+        "LogConfig": {"MaxFiles": 2, "MaxFileSizeMB": 5},
+    }
+
+
+def _backup_meta(application: Application) -> dict[str, str]:
+    keys = ("backup", "backup_max_pause")
+    meta = {f"muster_{key}": value for key in keys for _, value in labelled(application, key)}
+    enter = ["docker", "compose", f"--project-name=muster-{application.name}", "exec", "-T", "--"]
+    commands = " && ".join(
+        shlex.join([*enter, service, "sh", "-c", command])
+        for service, command in labelled(application, "backup_command")
+    )
+    return meta | ({"muster_backup_command": commands} if commands else {})

@@ -1,0 +1,79 @@
+"""The deployed applications: `jobs/applications/NAME.json` in the home.
+
+An application's job and volume have its name. The record lasts as long as the volume.
+"""
+
+from pathlib import Path
+
+from fleet.cluster import job_names
+from fleet.compose.application import Application
+from fleet.configuration.job_files import JobFile
+from fleet.errors import SetupFailed
+from fleet.host.atomic_files import atomic_write
+from fleet.messages import localized
+from fleet.models import Frozen
+
+
+class Version(Frozen):
+    """An approved file, with the pinned images that it was deployed with."""
+
+    file: JobFile
+    images: tuple[str, ...] = ()
+    revision: int = 0
+    was_healthy: bool = False
+
+    @property
+    def application(self) -> Application:
+        assert self.file.application  # noqa: S101 - for the type checker
+        return self.file.application
+
+
+class WayBack(Frozen):
+    """The last healthy version before the present one, and the backup of its data."""
+
+    version: Version
+    backup: str
+    time: str
+
+
+class Record(Frozen):
+    present: Version
+    way_back: WayBack | None = None
+
+    @property
+    def images(self) -> set[str]:
+        return {*self.present.images, *(self.way_back.version.images if self.way_back else ())}
+
+
+def read(home: Path, name: str) -> Record | None:
+    """None if no application has this name. Raises SetupFailed."""
+    if name not in job_names.applications(home):
+        return None
+    if record := Record.from_file(path := _folder(home) / f"{name}.json"):
+        return record
+    raise localized(SetupFailed, "application-record-damaged", path=str(path))
+
+
+def deployed(home: Path, name: str) -> JobFile | None:
+    """The file that an application was last deployed from."""
+    return record.present.file if (record := read(home, name)) else None
+
+
+def kept_backups(home: Path) -> set[str]:
+    """The backups that must outlast their retention, because going back needs them."""
+    found = map(Record.from_file, _folder(home).glob("*.json"))
+    return {each.way_back.backup for each in found if each and each.way_back}
+
+
+def write(home: Path, record: Record) -> None:
+    _folder(home).mkdir(mode=0o700, parents=True, exist_ok=True)
+    path = _folder(home) / f"{record.present.application.name}.json"
+    atomic_write(path, record.model_dump_json(), 0o600)
+
+
+def forget(home: Path, name: str) -> None:
+    (_folder(home) / f"{name}.json").unlink(missing_ok=True)
+
+
+def _folder(home: Path) -> Path:
+    return home / "jobs" / "applications"

@@ -1,0 +1,138 @@
+"""What an application's machine runs: `release.json` in its volume. Pure.
+
+It lies beside the data, so each backup holds the digests of the images that wrote this data.
+"""
+
+import hashlib
+import json
+from base64 import b64encode
+from collections.abc import Iterator, Mapping, Sequence
+from copy import deepcopy
+from posixpath import normpath
+from typing import Any
+
+from fleet.compose.application import Application
+
+_USUAL_WEB_PORTS = (80, 8080, 8000, 3000, 443)
+# Databases, brokers and file transfer. Ports below 1024 are left out too.
+_OTHER_PORTS = {1883, 2222, 3306, 5432, 5672, 6379, 6881, 8883, 11211, 22000, 25565, 27017, 51413}
+_FIRST_USER_PORT = 1024
+
+
+def web_port(application: Application) -> tuple[str, int] | None:
+    """The service and the container's port behind https://NAME.local."""
+    for service, port in labelled(application, "web_port"):
+        return (service, int(port)) if port.isdecimal() and int(port) else None
+    found = [(each.service, each.target) for each in application.ports if each.protocol == "tcp"]
+    usual = [each for port in _USUAL_WEB_PORTS for each in found if each[1] == port]
+    others = [x for x in found if x[1] >= _FIRST_USER_PORT and x[1] not in _OTHER_PORTS]
+    return next(iter(usual + others), None)
+
+
+def url_of(application: Application) -> str:
+    return f"https://{application.name}.local" if web_port(application) else ""
+
+
+def labelled(application: Application, key: str) -> Iterator[tuple[str, str]]:
+    """The services that have the label `muster.KEY`, each with its value."""
+    for name, service in application.services.items():
+        if value := service.get("labels", {}).get(f"muster.{key}"):
+            yield name, value.replace("$$", "$")
+
+
+def pinned(image: str, digest: str) -> str:
+    return f"{image.partition('@')[0]}@{digest}"
+
+
+def release_of(
+    application: Application, pins: Mapping[str, str], declared: Mapping[str, Sequence[str]]
+) -> str:
+    """`pins` maps images to their pinned names, and `declared` those to their VOLUME paths."""
+    compose: Any = deepcopy(dict(application.config))
+    services, volumes = compose["services"], compose.setdefault("volumes", {})
+    servers = [name for name, service in services.items() if _is_server(service)]
+    for service in services.values():
+        _supervise(service, pins[service["image"]], keeps_name=application.is_root)
+    for name in sorted(services, key=lambda name: "volumes_from" in services[name]):
+        volumes |= dict.fromkeys(_name_volumes(name, services, declared[services[name]["image"]]))
+    own = {name: path for name, each in volumes.items() if (path := _folder(name, each or {}))}
+    for name, path in own.items():
+        # Unlike a bind mount, this gets the image's files and their owner.
+        device = f"${{MUSTER_FOLDER}}/{path}"
+        volumes[name] = {"driver_opts": {"type": "none", "o": "bind", "device": device}}
+    for name, network in compose.get("networks", {}).items():
+        compose["networks"][name] = _own_network(f"{application.name}/{name}", network or {})
+    release = {
+        "compose": compose,
+        "pins": dict(pins),
+        "files": {f"files/{p}": b64encode(data).decode() for p, data in application.files.items()},
+        "paths": [
+            x.replace("$$", "$") for x in ("files", *_relative_paths(compose), *own.values())
+        ],
+        "servers": servers,
+        "web": web_port(application),
+        "is_root": application.is_root,
+    }
+    return json.dumps(release, indent=1, sort_keys=True)
+
+
+def _is_server(service: Mapping[str, Any]) -> bool:
+    return service.get("restart") in {"always", "unless-stopped"} or bool(service.get("ports"))
+
+
+def _supervise(service: dict[str, Any], image: str, *, keeps_name: bool) -> None:
+    # With any other policy, Docker would start it on a machine that the job has left.
+    service |= {"image": image, "restart": "no", "pull_policy": "never"}
+    service.get("deploy", {}).pop("restart_policy", None)
+    service.setdefault("labels", {})["muster.allocation"] = "${NOMAD_ALLOC_ID}"
+    # Two applications may both call a container `postgres`.
+    if not keeps_name and (alias := service.pop("container_name", None)):
+        for name, given in service.get("networks", {}).items():
+            service["networks"][name] = network = given or {}
+            network.setdefault("aliases", []).append(alias)
+
+
+def _name_volumes(name: str, services: Any, declared: Sequence[str]) -> Iterator[str]:
+    """Give names to a service's anonymous volumes, also to those of its image; yield them."""
+    service = services[name]
+    mounts = service.setdefault("volumes", [])
+    lenders = (services.get(x.partition(":")[0], {}) for x in service.get("volumes_from", ()))
+    used = [mount["target"] for each in (service, *lenders) for mount in each.get("volumes", ())]
+    used += [each.partition(":")[0] for each in service.get("tmpfs", ())]
+    unmapped = {normpath(each.replace("$", "$$")) for each in declared} - set(map(normpath, used))
+    mounts += [{"type": "volume", "target": path} for path in sorted(unmapped)]
+    for mount in mounts:
+        if mount["type"] == "volume" and not mount.get("source"):
+            mount["source"] = f"{name}-{_short(normpath(mount['target']))}"
+            yield mount["source"]
+
+
+def _folder(name: str, volume: Mapping[str, Any]) -> str | None:
+    """Where a volume lies in the application's folder, unless the file puts it elsewhere."""
+    options = volume.get("driver_opts") or {}
+    if options.get("device", "").startswith("."):
+        return normpath(f"files/{options['device']}")
+    is_elsewhere = options or volume.get("external") or volume.get("driver", "local") != "local"
+    return None if is_elsewhere else f"volumes/{name}"
+
+
+def _own_network(identity: str, network: dict[str, Any]) -> dict[str, Any]:
+    """The resolver's and the gateway's firewall rules match bridges that are called `docker*`."""
+    if not network.get("external") and network.get("driver", "bridge") == "bridge":
+        network.pop("name", None)
+        options = network.setdefault("driver_opts", {})
+        options["com.docker.network.bridge.name"] = f"docker-{_short(identity)}"
+    return network
+
+
+def _relative_paths(compose: Any) -> list[str]:
+    mounts = (x for service in compose["services"].values() for x in service["volumes"])
+    paths = [each["source"] for each in mounts if each["type"] == "bind"]
+    paths += [
+        x.get("file", "") for k in ("configs", "secrets") for x in compose.get(k, {}).values()
+    ]
+    return [normpath(f"files/{x}") for x in paths if x.startswith(".")]
+
+
+def _short(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()[:8]

@@ -1,0 +1,81 @@
+## Titles
+
+operation-update-job = Die Anwendung „{ $name }“ aktualisieren
+operation-remove-job = Die Anwendung „{ $name }“ entfernen{ $delete_data ->
+        [1] {" "}und ihre Daten löschen
+       *[0] {""}
+    }
+
+## Previews
+
+application-will-run = { $job } läuft auf { $machine }.
+application-will-prepare = { $machine } erhält Docker, Compose und nginx.
+application-will-make-volume = Die Daten kommen in das neue Volume { $job } in { $path }. Nomad startet dort neu; seine Jobs laufen weiter.
+application-will-keep-volume = Die Daten in { $path } bleiben, und unveränderte Images behalten ihren Digest. Eine Änderung startet alle Container neu.
+application-will-back-up = Vor einer Änderung sichert Muster das Volume, damit du zurückkehren kannst.
+application-will-answer = Die Adresse ist { $url }
+application-will-have-name = Der Name ist { $job }.local. Es gibt keinen Web-Port; für HTTPS gib einem Dienst das Label muster.web_port.
+application-no-backups = Es sind keine Backups eingerichtet, daher lässt sich { $job } weder wiederherstellen noch aktualisieren. Führe aus: muster backup setup
+application-will-update = Muster sichert { $job } und startet die Anwendung mit diesen neueren Images:
+application-will-go-back = { $job } kehrt zu den Images und Daten vom { $time } zurück. Was seitdem gespeichert wurde, wird auf dem Rechner beiseitegelegt.
+application-will-remove = { $job } wird gestoppt; der Job und die Container werden entfernt.
+application-will-keep-data = Die Daten bleiben in { $path } auf { $machine } und werden weiter gesichert. Stelle { $job } erneut bereit, um sie zu nutzen.
+application-will-delete-data = Die Daten in { $path } auf { $machine } werden gelöscht. Vorhandene Backups bleiben.
+
+## Results
+
+result-application-is-current = { $machine } hat die neuesten Images seiner Tags.
+result-application-updated = { $machine } läuft mit dem neuesten Stand von { $detail }.
+result-application-went-back = { $machine } läuft mit den Images und Daten vom { $detail }.
+result-application-removed = { $machine } ist entfernt. Die Daten bleiben erhalten.
+result-application-deleted = { $machine } ist entfernt, und die Daten sind gelöscht.
+
+## Why a machine does not fit
+
+application-root-on-control-node = { $machine } ist der Steuerrechner; dort darf keine Anwendung Root-Rechte haben. Wähle einen anderen Rechner, oder entferne die Rechte aus der Datei.
+application-no-compose = Für { $machine } gibt es kein Paket mit Compose 2. Aktualisiere auf Debian 13, installiere dort Dockers eigene Pakete, oder wähle einen anderen Rechner.
+application-folder-used = { $path } auf { $machine } enthält schon Dateien. Verschiebe sie, oder wähle einen anderen Namen (--name).
+application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
+application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
+application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.
+application-port-taken = Port { $port } auf { $machine } ist von { $owner } belegt. { $port ->
+        [53] Falls das Musters Resolver ist, setze consul_dns: false für diesen Rechner und führe aus: muster cluster create
+       *[other] Veröffentliche ihn stattdessen als { $free } (--port { $port }={ $free }).
+    }
+
+## Errors
+
+application-name-taken = Eine Anwendung kann nicht { $job } heißen: So heißt schon ein Job, ein Volume, ein Rechner oder Muster, oder der Name hat über 40 Zeichen.
+application-name-taken-remedy = Wähle einen anderen Namen (--name).
+application-owns-name = Der Job und das Volume { $job } gehören zu einer Compose-Anwendung.
+application-owns-name-remedy = Nimm einen anderen Namen, oder lösche beide: muster job remove { $job } --delete-data
+application-is-elsewhere = Die Daten von { $job } liegen auf { $machine }.
+application-is-elsewhere-remedy = Verschiebe sie zuerst: muster volume move { $job } --to { $wanted }
+application-other-cpu = Das Image { $image } ist für { $cpus } gebaut, aber die CPU von { $machine } ist { $own }.
+application-other-cpu-remedy = Nimm ein Tag für { $own }, oder wähle einen Rechner mit passender CPU (--on).
+application-no-image = { $machine } kann ein Image nicht laden: { $reason }.
+application-no-image-remedy = Prüfe den Namen des Images sowie Verbindung und freien Platz des Rechners. Für ein privates Image führe dort docker login als root aus.
+application-failed = Auf { $machine }: { $reason }
+application-unhealthy = Die Ausgabe jedes Containers zeigt `muster job logs { $job }`. { $way ->
+        [1] Zurück zu den früheren Images und Daten: muster job rollback { $job }
+       *[0] Korrigiere dann die Datei und stelle sie erneut bereit.
+    }
+application-runs-once = { $job } läuft nur einmal, auf dem Rechner mit seinen Daten.
+application-unknown = { $job } stammt nicht aus einer Compose-Datei.
+application-unknown-remedy = Ändere den Job mit muster job deploy, oder beende ihn mit muster job stop.
+application-has-old-copy = { $machine } bietet noch eine alte Kopie der Daten von { $job } an.
+application-has-old-copy-remedy = Schalte den Rechner ein und führe muster cluster repair aus, oder mustere ihn aus.
+application-other-backup = Die Rückkehr würde ein Backup von { $job } einspielen, das nicht freigegeben wurde.
+application-other-backup-remedy = Frage erneut: muster job rollback { $job }
+application-record-damaged = Der Eintrag der Anwendung { $path } ist beschädigt.
+application-record-damaged-remedy = Hole ihn aus einem Backup: muster backup restore --to FOLDER
+application-container = { $name }: { $health ->
+        [healthy] gesund
+        [unhealthy] gestört
+        [dead] ausgefallen
+        [done] fertig
+       *[starting] startet
+    }{ $memory ->
+        [0] {""}
+       *[other] , { $memory } MiB
+    }.

@@ -1,0 +1,81 @@
+## Titles
+
+operation-update-job = Update the application “{ $name }”
+operation-remove-job = Remove the application “{ $name }”{ $delete_data ->
+        [1] {" "}and delete its data
+       *[0] {""}
+    }
+
+## Previews
+
+application-will-run = { $job } runs on { $machine }.
+application-will-prepare = { $machine } gets Docker, Compose and nginx.
+application-will-make-volume = Its data goes into the new volume { $job }, in { $path }. Nomad restarts there; its jobs keep running.
+application-will-keep-volume = It keeps its data in { $path }, and unchanged images keep their digests. A change restarts all its containers.
+application-will-back-up = Before a change, Muster backs up the volume, so that you can go back.
+application-will-answer = Its address is { $url }
+application-will-have-name = Its name is { $job }.local. It publishes no web port; for HTTPS, give a service the label muster.web_port.
+application-no-backups = Backups are not set up, so { $job } can be neither restored nor updated. Run: muster backup setup
+application-will-update = Muster backs up { $job }, and restarts it with these newer images:
+application-will-go-back = { $job } returns to its images and its data of { $time }. What it has stored since is set aside on its machine.
+application-will-remove = { $job } stops, and its job and containers are removed.
+application-will-keep-data = Its data stays in { $path } on { $machine }, and is still backed up. Deploy { $job } again to use it.
+application-will-delete-data = Its data in { $path } on { $machine } is deleted. Existing backups stay.
+
+## Results
+
+result-application-is-current = { $machine } has the newest images of its tags.
+result-application-updated = { $machine } is healthy with the newest { $detail }.
+result-application-went-back = { $machine } is healthy with its images and its data of { $detail }.
+result-application-removed = { $machine } is removed. Its data is kept.
+result-application-deleted = { $machine } is removed, and its data is deleted.
+
+## Why a machine does not fit
+
+application-root-on-control-node = { $machine } is the control node, where no application may have root's privileges. Choose another machine, or remove them from the file.
+application-no-compose = { $machine } has no package for Compose 2. Upgrade it to Debian 13, install Docker's own packages there, or choose another machine.
+application-folder-used = { $path } on { $machine } has files already. Move them away, or choose another name (--name).
+application-no-memory = { $machine } has { $free } MiB of memory free for jobs, and this needs { $needed } MiB. Stop a job or a model there, or reserve less (--memory).
+application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain.
+application-https-taken = On { $machine }, { $owner } has port 443, which HTTPS needs. Choose another machine, or do without HTTPS: give a service the label muster.web_port=0.
+application-port-taken = Port { $port } on { $machine } is taken by { $owner }. { $port ->
+        [53] If that is Muster's resolver, set consul_dns: false for this machine, and run: muster cluster create
+       *[other] Publish it as { $free } instead (--port { $port }={ $free }).
+    }
+
+## Errors
+
+application-name-taken = An application cannot be called { $job }: a job, a volume, a machine or Muster has this name, or it has over 40 characters.
+application-name-taken-remedy = Choose another name (--name).
+application-owns-name = The job and the volume { $job } belong to a Compose application.
+application-owns-name-remedy = Use another name, or delete both: muster job remove { $job } --delete-data
+application-is-elsewhere = The data of { $job } is on { $machine }.
+application-is-elsewhere-remedy = Move it first: muster volume move { $job } --to { $wanted }
+application-other-cpu = The image { $image } is built for { $cpus }, but the CPU of { $machine } is { $own }.
+application-other-cpu-remedy = Use a tag that is built for { $own }, or choose a machine with such a CPU (--on).
+application-no-image = { $machine } cannot get an image: { $reason }.
+application-no-image-remedy = Check the image's name, and the machine's connection and free space. For a private image, run docker login there as root.
+application-failed = On { $machine }: { $reason }
+application-unhealthy = See each container's output with `muster job logs { $job }`. { $way ->
+        [1] To return to the earlier images and data: muster job rollback { $job }
+       *[0] Then correct the file, and deploy it again.
+    }
+application-runs-once = { $job } runs once, on the machine with its data.
+application-unknown = { $job } was not deployed from a Compose file.
+application-unknown-remedy = Change it with muster job deploy, or end it with muster job stop.
+application-has-old-copy = { $machine } still offers an old copy of the data of { $job }.
+application-has-old-copy-remedy = Switch it on and run muster cluster repair, or retire it.
+application-other-backup = Going back would restore a backup of { $job } that was not approved.
+application-other-backup-remedy = Ask again: muster job rollback { $job }
+application-record-damaged = The application's record { $path } is damaged.
+application-record-damaged-remedy = Take it from a backup: muster backup restore --to FOLDER
+application-container = { $name }: { $health ->
+        [healthy] healthy
+        [unhealthy] unhealthy
+        [dead] dead
+        [done] finished
+       *[starting] starting
+    }{ $memory ->
+        [0] {""}
+       *[other] , { $memory } MiB
+    }.

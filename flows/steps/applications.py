@@ -1,0 +1,198 @@
+"""Deploy an application, update it, go back, and remove it."""
+
+import asyncio
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AbstractContextManager, suppress
+from contextvars import copy_context
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from functools import partial
+
+from catalogue import application_placing as placing
+from catalogue.actors import ClusterActor
+from catalogue.operation import Cluster, refusal
+from catalogue.restores import shown_time
+from clients.cluster import connection
+from clients.errors import NotFound
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
+from fleet.backup import volume_status
+from fleet.backup.repository import is_configured
+from fleet.cluster import job_names, job_secrets, volumes
+from fleet.compose import records
+from fleet.compose.job import job_of
+from fleet.compose.records import Record, Version, WayBack
+from fleet.compose.release import release_of
+from fleet.configuration.job_files import JobFile
+from fleet.data_disk import volume_folder
+from fleet.errors import BackupFailed, DeploymentFailed
+from fleet.host import locks
+from fleet.messages import translate
+from fleet.models import Machine
+from flows.runtime.runs import Run, label_run, machines_held
+from flows.runtime.step import run_step
+from flows.steps.cluster_jobs import on_jobs, redactor
+from flows.steps.join_cluster import play_again
+from tasks.backup import work
+from tasks.nomad.deployment import deploy
+from tasks.retry import Log
+from tasks.volumes.applications import certify, complete
+from tasks.volumes.backup import holder_of, save_volume
+from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.restore import source_of
+
+
+@dataclass(frozen=True)
+class Lifecycle:
+    """The changes to the application `name`. Each can be repeated after a failure."""
+
+    run: Run
+    log: Log
+    actor: ClusterActor
+    name: str
+
+    def deploy(self, file: JobFile, newer: Mapping[str, str] = {}, *, detach: bool = False) -> None:
+        """An image keeps its digest, unless `newer` has another."""
+        settings, version = self.run.settings, Version(file=file)
+        application = version.application
+        with self._locked():
+            machine = self._prepare(version)
+            runner = Runner(Shell(settings, machine), self.log.info)
+            volume = placing.volume_of(self._cluster(), self.name)
+            old = runner.pins(volume.path) if volume else {}
+            pins = run_step("look up images", lambda: runner.resolve(application, {**old, **newer}))
+            before = records.read(settings.home, self.name) or Record(present=version)
+            with ThreadPoolExecutor(1) as pool:
+                pull = partial(run_step, "pull images", lambda: runner.pull(application, pins))
+                pulled = pool.submit(copy_context().run, pull)
+                volume = volume or self._make_volume(machine, before)
+                certify(settings, machine, volume)
+                release = release_of(application, pins, pulled.result())
+            version = version.model_copy(update={"images": tuple(pins.values())})
+            if (old, before.present.application) != (pins, application):
+                # Before the release: a retry must not take the new data for the way back.
+                self._keep(Record(present=version, way_back=self._way_back(before)))
+            revision = runner.write(volume.path, "release.json", release)
+            self._start(version.model_copy(update={"revision": revision}), detach=detach)
+            runner.discard(before.images - self._record().images)
+
+    def update(self, newer: Mapping[str, str]) -> None:
+        with self._locked():
+            present, volume = self._record().present, self._volume()
+            moved = present.application.model_copy(update={"machine": volume.machine})
+            self.deploy(present.file.model_copy(update={"application": moved}), newer)
+
+    def go_back(self) -> None:
+        """Restore the backup from before the last change, which pins the images of that time."""
+        settings = self.run.settings
+        with self._locked(), work.locked(settings):
+            record, volume = self._record(), self._volume()
+            if not (way := record.way_back):
+                raise refusal("job-no-earlier-version", job=self.name)
+            machine = holder_of(volume, self.run.records.fleet())
+            repository = source_of(settings, volume, way.backup)
+            backup = run_step("find the backup", lambda: repository.choose(volume, way.backup))
+            folder = RemoteFolder(settings, machine, volume.path)
+            folder.state()  # stop no job for a machine that does not answer
+            self._stop()
+            with machines_held(self.run, [machine], self.log):
+                kept = run_step("restore the volume", lambda: repository.restore(backup, folder))
+            self.log.info("The replaced files are in %s, until you delete them.", kept)
+            run_step("pull images", lambda: complete(settings, machine, volume, self.log.info))
+            self._start(way.version)
+            self._keep(Record(present=way.version))
+            Runner(Shell(settings, machine)).discard(record.images - set(way.version.images))
+
+    def remove(self, *, delete_data: bool) -> None:
+        with self._locked():
+            self._stop()
+            run_step("remove the job", lambda: on_jobs(self.run, lambda j: j.purge(self.name)))
+            if delete_data:
+                if placing.volume_of(self._cluster(), self.name):
+                    self._delete_volume()
+                records.forget(self.run.settings.home, self.name)
+
+    def _prepare(self, version: Version) -> Machine:
+        choose = partial(placing.choose, self._cluster(), version.application)
+        placing.require_no_obstacles(place := run_step("check the machine", choose, retry=True))
+        label_run([place.machine.name])
+        if not place.is_prepared:
+            play_again("compose.yaml", [place.machine])
+        return place.machine
+
+    def _make_volume(self, machine: Machine, record: Record) -> volumes.Volume:
+        self._keep(record)  # marks the volume as an application's
+        job_names.remember(self.run.settings.home, self.name)
+        private = {"owner": "root", "group": "root", "mode": "0700"}
+        path = volume_folder(machine, self.name)
+        self.actor.set_volume(machine, self.name, {"path": path} | private)
+        return self._volume()
+
+    def _way_back(self, record: Record) -> WayBack | None:
+        """Back up the present data. A version that has never worked is none to go back to."""
+        settings = self.run.settings
+        if not (record.present.revision and is_configured(settings)):
+            return record.way_back
+        outcome = run_step("back up the volume", lambda: save_volume(settings, self.name))
+        if not outcome.backup:
+            raise BackupFailed(outcome.sentence())
+        self.log.info("%s", outcome.sentence())
+        if record.way_back and not record.present.was_healthy:
+            return record.way_back
+        time = shown_time(settings, datetime.now(UTC))
+        return WayBack(version=record.present, backup=outcome.backup, time=time)
+
+    def _start(self, version: Version, *, detach: bool = False) -> None:
+        way, job = self._record().way_back, job_of(version.application, version.revision)
+        self._keep(Record(present=version, way_back=way))
+        start = partial(deploy, file=job, redact=redactor(self.run), log=self.log, detach=detach)
+        try:
+            run_step("deploy and wait until healthy", lambda: on_jobs(self.run, start), retry=True)
+        except DeploymentFailed as error:
+            error.remedy = translate("application-unhealthy", "en", job=self.name, way=bool(way))
+            raise
+        self._keep(Record(present=version.model_copy(update={"was_healthy": True}), way_back=way))
+
+    def _stop(self) -> None:
+        with suppress(NotFound):
+            on_jobs(self.run, lambda jobs: jobs.stop(self.name, keep=True))
+            self.actor.wait_for_stop(self.name, lambda now: not now.allocations)
+
+    def _delete_volume(self) -> None:
+        settings, volume, fleet = self.run.settings, self._volume(), self.run.records.fleet()
+        holders = [each for each in fleet if each.name == volume.machine]  # none if it is retired
+        with work.locked(settings), machines_held(self.run, holders, self.log):
+            for shell in (Shell(settings, each) for each in holders):
+                folders = [volume.path, f"{volume.path}.muster-restore"]
+                command = ["rm", "-rf", "--one-file-system", "--", *folders]
+                run_step("delete the data", partial(shell.output, command, seconds=3600))
+                Runner(shell).discard(self._record().images)
+            volumes.forget(settings, volume)
+            volume_status.record(settings, volume, volume_status.Latest(size=0, files=0))
+            for machine in holders:
+                self.actor.set_volume(machine, self.name, None)
+            asyncio.run(connection.ensure_agent_tokens(settings, fleet))  # publishes the moves
+
+    def _keep(self, record: Record) -> None:
+        """Also keep the secrets: a database takes its password even if the deployment fails."""
+        records.write(self.run.settings.home, record)
+        job_secrets.keep(self.run.settings.home, self.name, record.present.file.secrets())
+
+    def _record(self) -> Record:
+        if record := records.read(self.run.settings.home, self.name):
+            return record
+        raise refusal("application-unknown", job=self.name)
+
+    def _volume(self) -> volumes.Volume:
+        return volumes.read(self.run.settings).choose(self.name)
+
+    def _cluster(self) -> Cluster:
+        return Cluster(self.run.settings, self.run.records.fleet())
+
+    def _locked(self) -> AbstractContextManager[None]:
+        settings = self.run.settings
+        path = settings.locks_dir / f"application-{self.name}.lock"
+        return locks.hold(
+            path, what=self.name, timeout=settings.lock_timeout, waiting=self.log.info
+        )

@@ -1,0 +1,52 @@
+---
+- name: Install Docker
+  ansible.builtin.import_role:
+    name: docker
+
+- name: See what the machine lacks
+  ansible.builtin.shell:
+    cmd: |
+      docker compose version >/dev/null 2>&1 || echo docker-compose{{ '-v2' * (ansible_facts.distribution == 'Ubuntu') }}
+      [ -e /usr/sbin/nginx ] || echo nginx
+  register: compose_lacking
+  changed_when: false
+  check_mode: false
+
+- name: Install Compose, nginx and the mDNS library
+  ansible.builtin.import_role:
+    name: common
+    tasks_from: install.yml
+  vars:
+    common_install: "{{ compose_lacking.stdout_lines + ['python3-zeroconf'] }}"
+
+- name: Leave port 80 to applications
+  ansible.builtin.shell:
+    cmd: rm /etc/nginx/sites-enabled/default && systemctl restart nginx.service
+    removes: /etc/nginx/sites-enabled/default
+  when: "'nginx' in compose_lacking.stdout_lines"
+
+- name: Let nginx serve the applications that run
+  ansible.builtin.copy:
+    content: "include /run/muster-compose/*.conf;\n"
+    dest: /etc/nginx/conf.d/muster-compose.conf
+    owner: root
+    group: root
+    mode: "0644"
+
+- name: Announce their names
+  ansible.builtin.import_role:
+    name: nomad
+    tasks_from: names.yml
+
+# Last: Muster takes these files as proof that the role has run.
+- name: Install the program that runs an application
+  ansible.builtin.copy:
+    src: "{{ item }}"
+    dest: /usr/local/lib/muster-compose/
+    owner: root
+    group: root
+    mode: "0644"
+    directory_mode: "0755"
+  loop: "{{ query('ansible.builtin.fileglob', 'muster-compose/*.py') }}"
+  loop_control:
+    label: "{{ item | basename }}"

@@ -1,0 +1,98 @@
+"""A laboratory cluster whose server has a registry, with images made from Debian's packages."""
+
+import json
+import shlex
+from dataclasses import dataclass
+from pathlib import Path
+
+from fleet.cluster.servers import is_server
+from tests.support.kernel_machine import INSTALL, in_container
+from tests.support.muster_up import Stand
+
+SERVE_IMAGES = f"""
+{INSTALL} --no-install-recommends docker-registry busybox-static
+echo '{{version: 0.1, http: {{addr: ":5000"}},
+    storage: {{filesystem: {{rootdirectory: /var/lib/docker-registry}}}}}}' \\
+    >/etc/docker/registry/config.yml
+systemctl restart docker-registry
+"""
+# Unpacked without the compiler that PostgreSQL's package depends on.
+_UNPACK = """cd /tmp
+apt-get -qqy --no-install-recommends install libpq5 libxml2 libicu76 tzdata
+apt-get -qq download postgresql-17 postgresql-client-17 miniflux
+for package in *.deb; do dpkg --extract $package /; done"""
+READER = """\
+services:
+  reader:
+    image: miniflux/miniflux
+    ports: ["8085:8080"]
+    environment:
+      DATABASE_URL: host=store user=miniflux password=swordfish sslmode=disable
+      ADMIN_USERNAME: admin
+      ADMIN_PASSWORD: test123
+      CREATE_ADMIN: "1"
+      RUN_MIGRATIONS: "1"
+    depends_on:
+      db: {condition: service_healthy}
+  db:
+    image: postgres
+    container_name: store
+    environment: {POSTGRES_USER: miniflux, POSTGRES_PASSWORD: swordfish}
+    healthcheck: {test: pg_isready --username miniflux, interval: 10s, start_period: 2m}
+"""
+
+
+def push(stand: Stand, machine: str, *arguments: str) -> None:
+    """Run compose_images.py on the registry's machine."""
+    program = Path(__file__).with_name("compose_images.py").read_text()
+    in_container(stand.settings, machine, shlex.join(["python3", "-c", program, *arguments]))
+
+
+@dataclass(frozen=True)
+class ComposeLab:
+    stand: Stand
+    server: str
+    client: str
+
+    def shell(self, script: str, machine: str = "") -> str:
+        """Run a script, by default on the client. It must succeed."""
+        return in_container(self.stand.settings, machine or self.client, script).strip()
+
+    def muster(self, *arguments: str) -> str:
+        return " ".join(self.stand.muster(*arguments, seconds=1800).split())
+
+    def deploy(
+        self, name: str, text: str, *options: str, files: dict[str, str] | None = None
+    ) -> str:
+        folder = self.stand.settings.home.parent / name
+        folder.mkdir(exist_ok=True)
+        for path, content in {"compose.yaml": text, **(files or {})}.items():
+            (folder / path).write_text(content)
+        options = ("--yes", f"--name={name}", f"--on={self.client}", *options)
+        return self.muster("job", "deploy", str(folder / "compose.yaml"), *options)
+
+    def containers(self, name: str, machine: str = "") -> list[str]:
+        """The services of an application whose containers run."""
+        service = '{{.Label "com.docker.compose.service"}}'
+        script = f"docker ps --filter name=muster-{name}- --format '{service}'"
+        return sorted(self.shell(script, machine).split())
+
+
+def compose_lab(stand: Stand) -> ComposeLab:
+    """Docker Hub's names lead to the registry, and never beyond it. No machine has Docker yet."""
+    client, server = sorted(stand.machines(), key=is_server)
+    lab, registry = ComposeLab(stand, server.name, client.name), f"{server.address}:5000"
+    lab.shell(f"[ -e /usr/bin/miniflux ] && exit{SERVE_IMAGES}{_UNPACK}", lab.server)
+    for recipe, owner in {
+        "busybox": "library",
+        "postgres": "library",
+        "miniflux": "miniflux",
+    }.items():
+        push(stand, lab.server, recipe, f"{owner}/{recipe}:latest")
+    closed = "http://127.0.0.1:9"
+    daemon = {"registry-mirrors": [f"http://{registry}"], "insecure-registries": [registry]}
+    text = json.dumps(daemon | {"proxies": {"https-proxy": closed}})
+    for name in stand.names:
+        script = f"mkdir -p /etc/docker; cd /etc/docker; [ -e daemon.json ] || echo '{text}'"
+        lab.shell(f"{script} >daemon.json", name)
+    return lab

@@ -201,6 +201,8 @@ TABLE = [
     row("scale-expert", "", "", name="pipecatapp", count=2),
     row("scale-expert", "muster", "", name="pipecatapp", count=0),
     row("roll-back-expert", name="web"),
+    row("update-job", name="web"),
+    row("remove-job", name="web"),
     row("start-job", name="web"),
     row("restart-job", name="web"),
     row("dispatch-job", name="web"),

@@ -183,6 +183,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                     lambda: known,
                     partial(undo_steps, prefect, api=api),
                 ),
+                hub,
             ),
             router=router,
             tools=ModelTools(gate, conversation_log),
@@ -319,7 +320,7 @@ def own_tools(services: Services) -> list[Tool]:
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub
         ).tools(),
-        *LimitTools(api).tools(),
+        *LimitTools(api, settings).tools(),
         *setting_tools.SettingTools(api).tools(),
         *SilencingTools(api, settings).tools(),
         *BackupTools(api, services.kit_grants).tools(),

@@ -225,6 +225,7 @@ class Signal(Frozen):
     Kinds and their data:
     - `turn-start` {turn, text} and `turn-end` {turn, ok, error?}
     - `delta` {turn, text}: a piece of the answer as it comes
+    - `choices` {turn, text, choices}: what the user can pick while a slow model thinks
     - `message`: a Message that is now part of the conversation
     - `tool` {turn, tool, arguments, state: started|finished|asks|refused, ok?, seconds?}
     - `approval`: an Approval, each time its state changes
@@ -234,6 +235,8 @@ class Signal(Frozen):
 
     seq: int
     at: datetime
-    kind: Literal["turn-start", "turn-end", "delta", "message", "tool", "approval", "run", "log"]
+    kind: Literal[
+        "turn-start", "turn-end", "delta", "choices", "message", "tool", "approval", "run", "log"
+    ]
     conversation: str
     data: dict[str, Any]

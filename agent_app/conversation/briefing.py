@@ -86,7 +86,10 @@ class Briefer:
             if not tool.by_hand
         ]
         by_words = [t["function"]["name"] for t in fitting_tools(described, text, _TOOLS_BY_WORDS)]
-        return (*meaning.related[:_TOOLS_BY_MEANING], *by_words)
+        return (
+            *(each.intent.action.tool or "" for each in meaning.ranking[:_TOOLS_BY_MEANING]),
+            *by_words,
+        )
 
 
 def _described(tool: Tool) -> str:

@@ -1,35 +1,37 @@
 """Runs what a turn was understood to ask for, or offers it as a choice."""
 
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from itertools import takewhile
-from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
 from agent_app.conversation.choices import (
+    CANNOT,
+    WITHDRAW,
+    buttons,
+    call_of,
+    menu,
     picked,
+    quoted,
 )
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
+from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.thread import Choice, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.sentence import Kind, Site, values
+from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.results import Ambiguity, Match, Plan
 from agent_app.models import Approval, Risk
-from agent_app.tools.query.question import read_question
-from agent_app.tools.troubleshooting.question import parse_complaint
 from fleet.errors import MusterError
 from fleet.messages import has_message, translate
-from fleet.selection import ALL
 
 _OFFER_LIFETIME = timedelta(minutes=10)
 
@@ -42,24 +44,31 @@ class Calls:
     matcher: Matcher
     model: MeaningModel
     gate: Gate
+    site: Callable[[], Awaitable[Site]]
 
     async def run(
         self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
     ) -> str | None:
+        """Make a call, or ask for what it lacks."""
         if found is not None and has_message(key := f"meaning-reply-{found.intent}"):
-            return translate(key, turn.language)
-        if isinstance(found, Match) and (key := _vague(found, turn.text)):
             turn.meta["intent"] = found.intent
-            thread = self.commands.thread(turn.conversation)
-            return thread.ask_for([edited(found, **{key: BLANK})], key, turn.language)
-        if turn.restriction and isinstance(found, Match) and is_change(self.gate, found):
-            words = quoted(turn, [turn.restriction])
-            return translate("meaning-partial", turn.language, words=words)
+            return translate(key, turn.language)
+        if isinstance(found, Match):
+            if key := _lacking(found, turn.text):
+                turn.meta["intent"] = found.intent
+                thread = self.commands.thread(turn.conversation)
+                return thread.ask_for([edited(found, **{key: BLANK})], key, turn.language)
+            if found.arguments.get("machine") == HERE:
+                machines = (await self.site()).machines
+                found = self.matcher.which(edited(found, machine=None), machines)
+            elif turn.restriction and is_change(self.gate, found):
+                words = quoted(turn, [turn.restriction])
+                return translate("meaning-partial", turn.language, words=words)
         reply = await self.commands.answer(turn, replace(understood, found=found))
         fix = turn.meta.pop("fix", None)
         if fix and (tool := self.gate.tools.get(fix["tool"])):
             match = call_of(turn, "fix", tool.name, fix["arguments"])
-            self._keep_offer(turn, [Choice(tool.title(match.arguments, turn.language), match)])
+            self.offer(turn, [Choice(tool.title(match.arguments, turn.language), match)])
         return reply
 
     async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
@@ -80,17 +89,13 @@ class Calls:
 
     def offer_call(self, turn: Turn, call: Match) -> str:
         title = self.gate.tool(call.tool or "").title(call.arguments, turn.language)
-        return self.offer(turn, "meaning-choose", [Choice(title, call)])
+        return self.offer(turn, [Choice(title, call)])
 
-    def offer(self, turn: Turn, heading: str, choices: Sequence[Choice]) -> str:
-        self._keep_offer(turn, choices)
-        lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
-        return "\n".join([translate(heading, turn.language, count=len(choices)), *lines])
-
-    def _keep_offer(self, turn: Turn, choices: Sequence[Choice]) -> None:
-        if choices:
-            self.commands.thread(turn.conversation).offer = Offer(tuple(choices))
-            turn.meta["choices"] = [{"label": each.label, "say": each.label} for each in choices]
+    def offer(self, turn: Turn, choices: Sequence[Choice]) -> str:
+        """Keep choices for the next turn to pick from, and return their menu."""
+        self.commands.thread(turn.conversation).offer = Offer(tuple(choices))
+        turn.meta["choices"] = buttons(choices)
+        return menu(choices, turn.language)
 
     async def answer_to_offer(self, turn: Turn, understood: Understood) -> str | None:
         """Run the offered command that the user picks. Offers expire after one turn."""
@@ -108,10 +113,13 @@ class Calls:
                 return translate("command-dropped", language)
             if intent != "yes":
                 return None
-            if len(choices) > 1:
-                return self.offer(turn, "meaning-choose", choices)
-            [choice] = choices
-        turn.language = language
+            choice, *others = (each for each in choices if each.match.intent != CANNOT)
+            if others or choice.match.intent == WITHDRAW:
+                return self.offer(turn, choices)
+        turn.language = thread.language = language
+        if choice.match.intent == WITHDRAW:
+            approval = self.last_approval(turn, understood)
+            return approval and await self.commands.withdraw(turn, approval)
         if choice.example and turn.by_operator:
             await self.model.learn(*choice.example)
         return await self.run(turn, Understood(understood.waiting), choice.match)
@@ -137,40 +145,8 @@ class Calls:
         return risk is not Risk.READ and verdict is PolicyVerdict.ALLOW
 
 
-def command_of(turn: Turn, binding: Binding, site: Site) -> Match | None:
-    """Build the tool call for a parsed intent; None if the tool cannot answer the sentence."""
-    intent, arguments, text = binding.intent, binding.arguments, binding.slots["text"]
-    if intent.name == "query":
-        return query_of(turn, text, site, ",".join(values(binding.tokens, Kind.SELECTION)))
-    if intent.name == "troubleshoot":
-        arguments = parse_complaint(text, site.machines)
-        named = values(binding.tokens, Kind.JOB, Kind.SELECTION)
-        if targets := [name for name in named if name in site.jobs or name in site.machines]:
-            arguments |= {"target": targets[0]}
-    return call_of(turn, intent.name, intent.action.tool, arguments)
-
-
-def query_of(turn: Turn, text: str, site: Site, selected: str = "") -> Match | None:
-    """The query for a question, with the words that it leaves out. None if they state a wish."""
-    reading = read_question(text, site.machines, site.groups)
-    is_wish = has("<obligations>", " ".join(reading.unknown)) and "?" not in text
-    if reading.arguments is None or (is_wish and not has("<question_words>", text)):
-        return None
-    ignored = {"ignored": list(reading.unknown)} if reading.unknown else {}
-    overview = {"machine": selected} if selected not in {"", ALL} else {}
-    return call_of(turn, "query", "query_fleet", (reading.arguments or overview) | ignored)
-
-
-def _vague(step: Match, text: str) -> str | None:
-    """The argument that is no name, unless quoted: "put lab-3 in a different group"."""
-    names = {key: str(step.arguments.get(key)) for key in ("name", "group", "user", "package")}
-    vague = (key for key, name in names.items() if pattern("<vague>").fullmatch(name))
-    return next(vague, None) if has("<vague>", text) else None
-
-
-def call_of(turn: Turn, intent: str, tool: str | None, arguments: dict[str, Any]) -> Match:
-    return Match(intent=intent, tool=tool, arguments=arguments, language=turn.language)
-
-
-def quoted(turn: Turn, words: Sequence[str]) -> str:
-    return ", ".join(translate("quoted", turn.language, text=word) for word in words)
+def _lacking(step: Match, text: str) -> str | None:
+    """The argument that is blank, or no name unless quoted: "put lab-3 in a different group"."""
+    names = ("name", "group", "user", "package") if has("<vague>", text) else ()
+    vague = [key for key in names if pattern("<vague>").fullmatch(str(step.arguments.get(key)))]
+    return next((k for k, value in step.arguments.items() if value == BLANK or k in vague), None)

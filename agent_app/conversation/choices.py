@@ -1,38 +1,74 @@
-"""Numbered choices that the agent offers, and the answer that picks one."""
+"""Turns the classifier's readings into calls and numbered choices, and finds the one picked."""
 
-import asyncio
 import shlex
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
-from agent_app.approvals.titles import machines_in
+from agent_app.conversation.dialogue.reader import BLANK
+from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
+from agent_app.intents.formats import slot_of
 from agent_app.intents.language import Language
-from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.interpreter import Interpretation, Interpreter
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase, tokenize, with_digits
 from agent_app.intents.results import Match
-from agent_app.tools.manual.search import manual
-from catalogue.operation import Risk
+from agent_app.tools.query.question import read_question
+from agent_app.tools.troubleshooting.question import SYMPTOMS, parse_complaint
 from fleet.messages import fold, join_and, translate, word_list
 from fleet.selection import ALL
 
-_EXAMPLE_MACHINE = "lab-1"
-_NEAREST = 2
+CANNOT, WITHDRAW = "cannot", "withdraw"
+"""The intents of "None of these", and of taking back the request that waits."""
 
 
-def label_of(binding: Binding, language: str) -> str:
-    """Describe a parsed command with all slots: "Restart all machines except lab-2 tonight"."""
-    slots = defaultdict(str, binding.slots)
-    if slots["machine"] == ALL:
-        slots["machine"] = translate("meaning-all-machines", language)
-    if slots["exclude"]:
-        slots["machine"] = translate(
-            "meaning-except", language, machines=slots["machine"], excluded=slots["exclude"]
+def call_of(turn: Turn, intent: str, tool: str | None, arguments: dict[str, Any]) -> Match:
+    return Match(intent=intent, tool=tool, arguments=arguments, language=turn.language)
+
+
+def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
+    """The call for a reading, with a placeholder for each missing argument."""
+    intent, arguments, text = binding.intent, binding.arguments, binding.slots["text"]
+    named = [name for name in values(binding.tokens, Kind.SELECTION) if name != ALL]
+    if intent.name == "query":
+        parsed = read_question(text, site.machines, site.groups).arguments or {}
+        arguments = ({"machine": ",".join(named)} if named else {}) | parsed
+        if binding.topic and not subjects_of(parsed):
+            is_history = binding.topic == "events"
+            arguments |= (
+                {"events": "all"} if is_history else {"attributes": binding.topic.split("+")}
+            )
+    elif intent.name == "troubleshoot":
+        arguments = {"symptom": binding.topic} if binding.topic in SYMPTOMS else {}
+        arguments |= parse_complaint(text, site.machines)
+        targets = [*values(binding.tokens, Kind.JOB), *named]
+        if targets or "job" not in values(binding.tokens, Kind.WORD):
+            arguments.pop("target", None)
+        arguments |= {"target": targets[0]} if targets else {}
+    elif intent.name == "manual":
+        arguments["question"] = binding.topic or text
+    for key, value in intent.action.arguments.items():
+        if slot_of(value) in binding.missing:
+            arguments[key] = HERE if key == "machine" else BLANK
+    return call_of(turn, intent.name, intent.action.tool, arguments)
+
+
+def label_of(binding: Binding, call: Match) -> str:
+    """Describe a reading with all slots: "Restart all machines except lab-2 tonight"."""
+    given, language = call.arguments, call.language
+    if call.intent in {"query", "troubleshoot"}:
+        names = subjects_of(given)
+        labels = [translate("query-label", language, attribute=name) for name in names]
+        about = "events" if "events" in given else "attributes" if names else call.intent
+        machines = _machines(
+            given.get("target") or given.get("machine", ALL), given.get("exclude"), language
         )
+        listed = join_and(labels, language)
+        return translate("doubt-look", language, about=about, attributes=listed, machines=machines)
+    slots = defaultdict(str, binding.slots)
+    slots["machine"] = _machines(slots["machine"], slots["exclude"], language)
     slots["command"] = f"`{shlex.join(slots['command'])}`"
     slots |= dict.fromkeys(binding.missing, "…")
     labels = binding.intent.labels
@@ -40,45 +76,32 @@ def label_of(binding: Binding, language: str) -> str:
     return " ".join(f"{label} {slots['when']}".split())
 
 
-async def specific_label(binding: Binding, match: Match, site: Site) -> str | None:
-    """Describe a choice as a complete request; None if it would only name a place to look."""
-    given, language = match.arguments, match.language
-    if match.tool == "query_fleet":
-        names = [*given.get("attributes", ()), *(c["attribute"] for c in given.get("where", ()))]
-        labels = [translate("query-label", language, attribute=name) for name in names]
-        machines = machines_in({"machine": given.get("machine", ALL)}, language)
-        values = {"attributes": join_and(labels, language), "machines": machines}
-        return translate("dialogue-choice-query", language, **values) if labels else None
-    if match.tool == "troubleshoot":
-        is_known = given.get("target") in (*site.machines, *site.jobs)
-        return translate("dialogue-choice-troubleshoot", language, **given) if is_known else None
-    if match.tool == "search_manual":
-        found = await asyncio.to_thread(lambda: manual().search(given["question"], limit=1))
-        return (
-            translate("dialogue-choice-manual", language, title=found[0].title) if found else None
-        )
-    return label_of(binding, language)
+def subjects_of(query: Mapping[str, Any]) -> list[str]:
+    """The attributes that a query shows or filters by, or "events"."""
+    filters = [each["attribute"] for each in query.get("where", ())]
+    return [*dict.fromkeys([*query.get("attributes", ()), *filters, *query.keys() & {"events"}])]
 
 
-def nearest_requests(
-    turn: Turn,
-    meaning: Interpretation,
-    matcher: Matcher,
-    words: Interpreter,
-    machines: Sequence[str],
-) -> list[str]:
-    """Example sentences of the intents nearest to a turn; none if it is not about the fleet."""
-    named = matcher.machine_in(turn.text, machines)
-    if not (named or words.catalogue.patterns["topics"].search(fold(turn.text))):
-        return []
-    examples = {
-        action.tool: wording.examples[0]
-        for name, wording in reversed([*matcher.wordings(turn.language).items()])
-        if (action := matcher.actions[name]).risk in {Risk.READ, Risk.WRITE}
-    }
-    machine = named or next(iter(machines), _EXAMPLE_MACHINE)
-    found = [examples[tool] for tool in meaning.related if tool in examples]
-    return [text.replace(_EXAMPLE_MACHINE, machine) for text in found[:_NEAREST]]
+def _machines(selection: str, excluded: str | None, language: str) -> str:
+    names = translate("meaning-all-machines", language) if selection == ALL else selection
+    if excluded:
+        names = translate("meaning-except", language, machines=names, excluded=excluded)
+    return names.replace(",", ", ")
+
+
+def menu(choices: Sequence[Choice], language: str) -> str:
+    """The question with its numbered choices."""
+    count = sum(each.match.intent != CANNOT for each in choices)
+    lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
+    return "\n".join([translate("meaning-choose", language, count=count), *lines])
+
+
+def buttons(choices: Sequence[Choice]) -> list[dict[str, str]]:
+    return [{"label": each.label, "say": each.label} for each in choices]
+
+
+def quoted(turn: Turn, words: Sequence[str]) -> str:
+    return ", ".join(translate("quoted", turn.language, text=word) for word in words)
 
 
 def picked(text: str, choices: Sequence[Choice], language: Language) -> Choice | None:

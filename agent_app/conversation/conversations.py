@@ -136,6 +136,9 @@ class Conversations:
                 f"{_WAITING_TURNS} messages are already queued in this conversation.",
                 remedy="Wait for their answers.",
             )
+        active = self._active.get(conversation)
+        if active and active.is_answered_by and active.is_answered_by(text):
+            await self.interrupt(conversation)
         turn = Turn(
             conversation=conversation,
             text=text,

@@ -10,6 +10,7 @@ from typing import Literal
 from agent_app.conversation.dialogue.acts import act_examples
 from agent_app.errors import NoEmbedder
 from agent_app.intents.matcher import Matcher
+from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter
@@ -17,6 +18,7 @@ from agent_app.intents.meaning.sentence import Site
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.vector_cache import cached_vectors
 from fleet.host.atomic_files import atomic_write
+from fleet.messages import fold
 from fleet.models import Frozen
 
 log = logging.getLogger(__name__)
@@ -26,6 +28,7 @@ MOST_LEARNED = 500
 _BATCH = 64
 # A sentence this similar to one of the owner's examples leans towards its intent.
 _SAME_MEANING, _LEARNED_BONUS = 0.85, 0.4
+_SUPPORT = 0.1
 
 
 class _LearnedFile(Frozen):
@@ -73,6 +76,13 @@ class MeaningModel:
             return None
         return [*map(self._acts.scores, texts, vectors)]
 
+    async def supporting(self, reading: Binding, words: Sequence[str]) -> set[str]:
+        """The words that the classifier used: with nonsense in their place, the score drops."""
+        text, name = self._interpreter.masked(reading.tokens), reading.intent.name
+        blanked = [f" {text} ".replace(f" {fold(word)} ", " qzx ").strip() for word in words]
+        scores = [each[name] for each in await self._scores(blanked and [text, *blanked])]
+        return {word for at, word in enumerate(words, 1) if scores[0] - scores[at] >= _SUPPORT}
+
     async def interpreter(self) -> Interpreter:
         """The interpreter, whose tagger and word lists need no embedding model."""
         if "_interpreter" not in vars(self):
@@ -105,7 +115,9 @@ class MeaningModel:
         await self._embedder.embed([])  # fails early without a model
         examples = await asyncio.to_thread(lambda: self._interpreter.examples)
         texts, labels = zip(*sorted(examples, key=lambda each: len(each[0])), strict=True)
-        learned = {text: name for text, name in self._read_learned().items() if name in labels}
+        learned = {
+            text: name for text, name in self._read_learned().items() if f"{name}:" in labels
+        }
         for text, vector in zip(learned, await self._embedder.embed([*learned]), strict=True):
             self._learned[text] = (learned[text], vector)
         vectors = await cached_vectors(self._embedder, self._cache, texts, batch=_BATCH)

@@ -1,39 +1,48 @@
 """Answers what templates, dialogue rules and the classifier are sure of."""
 
+import asyncio
 import re
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from agent_app.conversation.calls import Calls, call_of, command_of, quoted
+from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import (
+    call_of,
+    command_of,
     label_of,
+    subjects_of,
 )
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.clauses import other_requests, unexplained
-from agent_app.conversation.dialogue.gist import Gist
+from agent_app.conversation.dialogue.gist import Gist, is_statement
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue
-from agent_app.conversation.dialogue.reader import BLANK
-from agent_app.conversation.dialogue.references import AFTERTHOUGHT, HERE, restriction
-from agent_app.conversation.dialogue.steps import edited, terms
+from agent_app.conversation.dialogue.references import AFTERTHOUGHT, restriction
+from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
-from agent_app.intents.formats import slot_of
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Verdict
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.meaning.interpreter import (
+    SMALL_TALK,
+    Interpretation,
+    Verdict,
+)
+from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match, Plan
 from agent_app.memory.facts import Memory
-from agent_app.tools.query.question import parse_question
+from agent_app.tools.manual.search import manual
+from agent_app.tools.query.question import parse_question, read_question
 from catalogue.entries import is_like_ssh
 from fleet.errors import MusterError
-from fleet.messages import has_message, translate, word_pattern
+from fleet.messages import fold, translate, word_pattern
 from fleet.selection import ALL
 
+_ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
 
 
@@ -43,7 +52,6 @@ class Rules:
 
     calls: Calls
     memory: Memory
-    site: Callable[[], Awaitable[Site]]
     dialogue: Dialogue | None = None
 
     async def is_exact(self, turn: Turn, understood: Understood) -> bool:
@@ -52,14 +60,15 @@ class Rules:
             return True
         if understood.found and not await self.is_loose(turn, understood.found):
             return True
-        return _parsed(turn, await self.site()) is not None
+        return _parsed(turn, await self.calls.site()) is not None
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Interpretation | None:
         """Return the reply, or else the classifier's doubtful readings, if it has any."""
         if understood.typed or len(turn.text) > LONGEST_TEXT:
-            return await self.calls.run(turn, understood, understood.found)
+            reply = await self.calls.run(turn, understood, understood.found)
+            return reply or await self._explain_error(turn, understood)
         if AFTERTHOUGHT.search(turn.text):
-            turn.restriction = restriction(turn.text, await self.site())
+            turn.restriction = restriction(turn.text, await self.calls.site())
         found = None if await self.is_loose(turn, understood.found) else understood.found
         # The templates take "when you can" for a time.
         is_chatty = found is None or has("<when_free>", turn.text)
@@ -68,18 +77,15 @@ class Rules:
         reply = reply or await self.calls.run(turn, understood, found)
         if reply or found:
             return reply
-        site = await self.site()
+        site = await self.calls.site()
         if query := _parsed(turn, site):
             return await self.calls.run(turn, understood, query)
-        about = self.calls.commands.thread(turn.conversation).machine
-        meaning = await self.calls.model.interpret(turn.text, site, about)
-        if meaning is not None and self._is_no_small_talk(turn, understood, meaning):
-            meaning = Interpretation(Verdict.UNKNOWN)
+        meaning = await self._interpret(turn, understood, site)
         if meaning is not None and meaning.verdict is Verdict.SURE:
-            reply = await self._act(turn, understood, meaning, site)
+            reply = await self._act(turn, understood, meaning.options[0], site)
         if not reply and understood.found:
             reply = await self.calls.run(turn, understood, understood.found)
-        return reply or meaning
+        return reply or await self._explain_error(turn, understood) or meaning
 
     async def _in_dialogue(
         self,
@@ -94,7 +100,7 @@ class Rules:
             return None
         thread = self.calls.commands.thread(turn.conversation)
         move = await self.dialogue.move(
-            turn, thread, found, self.site, understood.waiting, by_meaning=by_meaning
+            turn, thread, found, self.calls.site, understood.waiting, by_meaning=by_meaning
         )
         if move is None:
             return None
@@ -113,7 +119,7 @@ class Rules:
         # "Yes, restart it" answers an approval.
         if self.dialogue is None or (understood.waiting and has("^<agreeing>", turn.text)):
             return None
-        site, thread = await self.site(), self.calls.commands.thread(turn.conversation)
+        site, thread = await self.calls.site(), self.calls.commands.thread(turn.conversation)
         if turn.by_operator and is_note(turn.text, site.machines):
             note = call_of(turn, "remember", "remember", {"text": turn.text})
             return await self.calls.run(turn, understood, note)
@@ -147,16 +153,17 @@ class Rules:
             )
         if understood.found is not None:
             return None
-        if query := parse_question(turn.text, site.machines, site.groups):
-            return await self.calls.run(
-                turn, understood, call_of(turn, "query", "query_fleet", query)
-            )
-        about = self.calls.commands.thread(turn.conversation).machine
-        meaning = await self.calls.model.interpret(turn.text, site, about)
+        if query := _parsed(turn, site):
+            return await self.calls.run(turn, understood, query)
+        meaning = await self._interpret(turn, understood, site)
         if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
             return None
         needs_every_word = meaning.options[0].intent.name in {*SMALL_TALK, "troubleshoot", "manual"}
-        return None if needs_every_word else await self._act(turn, understood, meaning, site)
+        return (
+            None
+            if needs_every_word
+            else await self._act(turn, understood, meaning.options[0], site)
+        )
 
     async def _make(self, turn: Turn, understood: Understood, move: Move) -> str | None:
         if move.plan is None:
@@ -172,11 +179,10 @@ class Rules:
         if isinstance(found, Ambiguity):
             return found.unknown and not re.fullmatch(r"\w+-\d+", found.said)
         if found.intent == "recall":
-            topic = found.arguments["text"]
-            return not (turn.by_operator and await self.memory.recall(topic, limit=1))
+            return not await self._is_remembered(replace(turn, text=found.arguments["text"]))
         if found.intent.endswith(("_job", "_logs")):
             job = found.arguments.get("job") or found.arguments.get("name")
-            if job not in (await self.site()).jobs:
+            if job not in (await self.calls.site()).jobs:
                 return True
         if found.intent in {"restart", "update"} and turn.text.rstrip().endswith("?"):
             # "lab-1 needs a reboot?" asks for a fact.
@@ -185,86 +191,100 @@ class Rules:
         is_forbidden = is_like_ssh(found.tool or "") and not turn.by_operator
         return is_forbidden or (is_status and bool(_COMPLAINT.search(turn.text)))
 
-    def _is_no_small_talk(
-        self, turn: Turn, understood: Understood, meaning: Interpretation
+    async def _is_remembered(self, turn: Turn) -> bool:
+        return turn.by_operator and bool(await self.memory.recall(turn.text, limit=1))
+
+    async def _interpret(
+        self, turn: Turn, understood: Understood, site: Site
+    ) -> Interpretation | None:
+        """The classifier's reading, which is not sure if it leaves out a word of the request."""
+        about = self.calls.commands.thread(turn.conversation).machine
+        meaning = await self.calls.model.interpret(turn.text, site, about)
+        if meaning is None or meaning.verdict is not Verdict.SURE:
+            return meaning
+        [best] = meaning.options
+        ignored = await _left_out(best, meaning.ignored, self.calls.model, site)
+        if ignored or await self._is_vague(turn, understood, best, site):
+            return replace(meaning, verdict=Verdict.UNSURE, options=(), ignored=tuple(ignored))
+        return meaning
+
+    async def _is_vague(
+        self, turn: Turn, understood: Understood, best: Binding, site: Site
     ) -> bool:
-        """Whether apparent small talk objects to a request: "sorry, not so"."""
-        names = {each.intent.name for each in meaning.options} & SMALL_TALK
-        may_object = names - {"thanks"} and self.calls.last_approval(turn, understood)
-        return bool(names and may_object)
+        name, is_named = best.intent.name, bool(values(best.tokens, Kind.SELECTION, Kind.JOB))
+        if name in SMALL_TALK:  # "Sorry, not so" objects to the request that waits.
+            return name != "thanks" and bool(self.calls.last_approval(turn, understood))
+        if name == "troubleshoot":
+            return not (is_named or "target" in command_of(turn, best, site).arguments)
+        if name == "query":
+            # A topic's attributes answer "how is …", but not "which …".
+            parsed = read_question(turn.text, site.machines, site.groups).arguments
+            is_one = {*values(best.tokens, Kind.SELECTION)} & {*site.machines}
+            return parsed is None and (
+                not is_one or best.topic in {"", "events"} or is_statement(turn.text)
+            )
+        # "Where do we get toner" may ask for a note, and not for a package.
+        return best.is_guess and not is_named and await self._is_remembered(turn)
 
     async def _act(
-        self, turn: Turn, understood: Understood, meaning: Interpretation, site: Site
+        self, turn: Turn, understood: Understood, best: Binding, site: Site
     ) -> str | None:
-        [best], language = meaning.options, turn.language
-        if has_message(key := f"meaning-reply-{best.intent.name}"):
-            turn.meta["intent"] = best.intent.name
-            return translate(key, language)
-        match = command_of(turn, best, site)
-        if match is None:
-            return None
         if best.missing and understood.is_command:
             return None
-        if missing := sorted(best.missing - {"machine"}):
-            turn.meta["intent"] = match.intent
-            return self._ask_for(turn, match, best, missing[0])
-        if best.intent.is_change:
-            selection = best.slots.get("machine")
-            is_for_all = selection == ALL or (
-                selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", turn.text)
-            )
-            ignored = other_requests(turn.text, best, await self.calls.model.interpreter())
-            ignored = ignored or unexplained(turn.text, meaning.ignored, is_for_all=is_for_all)
-            if best.intent.action.includes:  # its second verb may come from the remark
-                ignored = meaning.ignored
-            if ignored:
-                return self._hold_back(turn, match, best, ignored)
-            meaning = replace(meaning, ignored=())
-        return await self._call(turn, understood, match, meaning, site)
-
-    def _hold_back(self, turn: Turn, match: Match, binding: Binding, ignored: Sequence[str]) -> str:
-        """Name the words that may restrict a change, and offer the change without them."""
-        words, language = quoted(turn, ignored), turn.language
-        if binding.missing:
-            return translate("meaning-partial", language, words=words)
-        offer = self.calls.offer(
-            turn, "meaning-choose", [Choice(label_of(binding, language), match)]
-        )
-        return f"{translate('dialogue-unknown-words', language, words=words)} {offer}"
-
-    async def _call(
-        self, turn: Turn, understood: Understood, match: Match, meaning: Interpretation, site: Site
-    ) -> str | None:
-        [best], language = meaning.options, turn.language
-        about = self.calls.commands.thread(turn.conversation).machine
-        if best.missing and about in site.machines and not best.intent.is_change:
-            reply = await self.calls.run(turn, understood, edited(match, machine=about))
-        elif best.missing:
-            reply = await self.calls.run(
-                turn, understood, self.calls.matcher.which(match, site.machines)
-            )
-            if reply and best.intent.is_change:
-                reply = f"{label_of(best, language)}\n{reply}"
-        elif best.intent.is_change and await self.calls.needs_no_approval(turn, match):
-            # A policy allows changes that were asked for. This one is inferred.
-            reply = self.calls.offer(
-                turn, "meaning-choose", [Choice(label_of(best, language), match)]
-            )
-        else:
-            reply = await self.calls.run(turn, understood, match)
-        if reply and meaning.ignored:
-            reply += "\n" + translate(
-                "meaning-ignored", language, words=quoted(turn, meaning.ignored)
-            )
-        return reply
-
-    def _ask_for(self, turn: Turn, match: Match, binding: Binding, slot: str) -> str:
-        """Ask for the value of a slot; the next turn completes the command."""
-        arguments = binding.intent.action.arguments
-        key = next(name for name, value in arguments.items() if slot_of(value) == slot)
-        blanks = {key: BLANK} | ({"machine": HERE} if "machine" in binding.missing else {})
+        call, is_change = command_of(turn, best, site), best.intent.is_change
         thread = self.calls.commands.thread(turn.conversation)
-        return thread.ask_for([edited(match, **blanks)], key, turn.language)
+        if "machine" in best.missing and (whole := thread.completed(call, is_change=is_change)):
+            call, best = (
+                whole,
+                replace(best, slots={**best.slots, "machine": thread.machine or ALL}),
+            )
+        # A policy allows changes that were asked for. This one is inferred.
+        if is_change and not best.missing and await self.calls.needs_no_approval(turn, call):
+            return self.calls.offer(turn, [Choice(label_of(best, call), call)])
+        reply = await self.calls.run(turn, understood, call)
+        is_asking = is_change and best.missing == {"machine"}
+        return f"{label_of(best, call)}\n{reply}" if reply and is_asking else reply
+
+    async def _explain_error(self, turn: Turn, understood: Understood) -> str | None:
+        """The passage of the manual that quotes a pasted error message, if any."""
+        text = turn.text
+        if _ERROR.search(text) and await asyncio.to_thread(lambda: manual().is_quoted(text)):
+            call = call_of(turn, "manual", "search_manual", {"question": text})
+            return await self.calls.run(turn, understood, call)
+        return None
+
+    async def take_back(self, turn: Turn, understood: Understood) -> str | None:
+        """Withdraw the last request after a correction that is not understood, and ask."""
+        approval = self.calls.last_approval(turn, understood)
+        objects = has("^(?:<interjections>\\W+)*<objections>|<replacing>", turn.text)
+        if approval is None or not objects or has("^<question_words>", turn.text):
+            return None
+        withdrawn = await self.calls.commands.withdraw(turn, approval)
+        return f"{withdrawn}\n{translate('dialogue-instead', turn.language)}"
+
+
+async def _left_out(
+    best: Binding, ignored: Sequence[str], model: MeaningModel, site: Site
+) -> Sequence[str]:
+    """The words of the request that a reading does not account for."""
+    intent, text, selection = best.intent, best.slots["text"], best.slots.get("machine")
+    words = await model.interpreter()
+    # A change may rest only on words that some example has.
+    readable = [each for each in best.unknown if not intent.is_change or words.knows(fold(each))]
+    if intent.name == "query":
+        arguments, ignored = read_question(text, site.machines, site.groups)
+        parsed, readable = {*subjects_of(arguments or {})}, []
+        # The classifier accounts for words that the parser skips, unless their topics differ.
+        if not parsed or parsed & {*best.topic.split("+")}:
+            ignored = [each for each in ignored if not words.is_phrasing(each, intent.name)]
+            readable = [w for w in ignored if not words.catalogue.patterns["qualifiers"].match(w)]
+    used = await model.supporting(best, readable)
+    ignored = [each for each in ignored if each not in used]
+    if intent.action.includes:  # its second verb may come from the remark
+        return ignored
+    is_narrowed = selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", text)
+    is_for_all = intent.is_change and (selection == ALL or is_narrowed)
+    return other_requests(text, best, words) or unexplained(text, ignored, is_for_all=is_for_all)
 
 
 def _parsed(turn: Turn, site: Site) -> Match | None:

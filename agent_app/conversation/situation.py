@@ -6,8 +6,7 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 from functools import cached_property
 
-from agent_app.conversation.calls import call_of, command_of
-from agent_app.conversation.choices import label_of
+from agent_app.conversation.choices import call_of, command_of, label_of
 from agent_app.conversation.grammar import WORD, Call, Grammar, Values
 from agent_app.conversation.thread import Choice, Thread
 from agent_app.conversation.turns import Turn
@@ -115,10 +114,11 @@ class Situation:
             given[min(read.intent.action.slots & {"name", "program"})] = given.pop("job")
         default = {} if read.intent.is_change or "machine" not in read.missing else where
         meant = replace(read, slots={**default, **given, **read.slots})
-        if meant.missing or (match := command_of(turn, meant, self.site)) is None:
+        if meant.missing:
             return None
+        match = command_of(turn, meant, self.site)
         if meant.intent.is_change and self._is_doubted(meant):
-            return Choice(label_of(meant, turn.language), match)
+            return Choice(label_of(meant, match), match)
         return match
 
     def _is_doubted(self, change: Binding) -> bool:

@@ -2,6 +2,7 @@
 
 import asyncio
 import uuid
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
@@ -35,6 +36,8 @@ class Turn:
     """Whether the sentence requests no change, so that a model may only call reading tools."""
     restriction: str = ""
     """Words that limit a selection in a way that no change can apply."""
+    is_answered_by: Callable[[str], bool] | None = None
+    """Whether a message picks one of the choices that are shown while a model thinks."""
     lookups: "asyncio.Task[Any] | None" = None
     token_count: int | None = 0
     """The conversation's token count up to this turn; None if messages were omitted."""

@@ -1,8 +1,11 @@
 """Messages shown instead of a missing answer, in the question's language. Pure."""
 
+from collections.abc import Sequence
+
 from agent_app.llm.errors import Fault
 from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
+from agent_app.routing.roster import ExpertStatus
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 from fleet.messages import Text, translate, word_list
@@ -32,12 +35,36 @@ def failure_text(failure: MusterError, language: str, *, begun: bool) -> str:
     return translate("unanswered-use-commands", language, why=why, examples=examples)
 
 
-def _why(failure: AllFailed, language: str) -> str:
-    local = failure.local
-    if local is not None and local.state is LocalExpertState.UNAVAILABLE:
+def model_note(
+    experts: Sequence[ExpertStatus], local: LocalExpertStatus | None, language: str
+) -> str:
+    """Why no language model helped with a turn; "" if one could."""
+    usable = [status.expert for status in experts if status.usable]
+    if not usable:
+        key = "unanswered-unreachable" if experts else "unanswered-no-model"
+        return _not_served(local, language) or translate(key, language)
+    if any(each.tools or each.plans for each in usable):
+        return ""
+    model, name = usable[0].model or usable[0].name, usable[0].name
+    note = translate("unanswered-no-tools", language, model=model, name=name)
+    if local and local.coming:
+        note += " " + translate("unanswered-coming", language, model=local.coming)
+    elif local and local.advised:
+        note += " " + translate("local-model-advice", language, **local.advised.model_dump())
+    return note
+
+
+def _not_served(local: LocalExpertStatus | None, language: str) -> str | None:
+    if local is None or local.is_served:
+        return None
+    if local.state is LocalExpertState.UNAVAILABLE:
         return translate("unanswered-broken", language)
-    if local is not None and not local.is_served:
-        return translate("unanswered-preparing", language, progress=_left(local, language))
+    return translate("unanswered-preparing", language, progress=_left(local, language))
+
+
+def _why(failure: AllFailed, language: str) -> str:
+    if why := _not_served(failure.local, language):
+        return why
     if not failure.attempts:
         return translate("unanswered-no-model", language)
     if (refusal := failure.refused_request) is not None and is_too_long(refusal.words):

@@ -38,7 +38,7 @@ class Speller:
                     self._near[form].add(word)
 
     def __contains__(self, word: str) -> bool:
-        return word in self._words
+        return word in self.words
 
     def corrected(self, word: str) -> str:
         """Return the nearest known word, or the word itself if there is no unique one."""

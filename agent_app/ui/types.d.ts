@@ -36,6 +36,7 @@ type RunProgress = Pick<RunRow, "id" | "name" | "deployment" | "state" | "progre
 type Signals = {
   "turn-start": { turn: string };
   "turn-end": { turn: string };
+  choices: { turn: string; text: string; choices: { label: string; say: string }[] };
   delta: { turn: string; text: string };
   message: Api["Message"];
   approval: Api["Approval"];

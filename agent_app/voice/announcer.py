@@ -91,6 +91,8 @@ class Announcer(FrameProcessor):
             case "turn-end":
                 await self._speak(for_speech(data["error"] or "", state.language))
                 state.open_turns.discard(data["turn"])
+            case "choices":
+                await self._speak(for_speech(data["text"], state.language))
             case "message" if data["role"] == Role.NOTICE:
                 self._notices.append(for_speech(data["text"], state.language))
             case "approval" if data["state"] == ApprovalState.OPEN:

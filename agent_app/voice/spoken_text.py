@@ -19,7 +19,10 @@ _CLAUSE_END = re.compile(r"(?<=[.!?:;,]) ")
 _MAX_CLAUSE = 160
 _FENCE = re.compile(r"\s*(```|~~~)")
 _TABLE_ROW = re.compile(r"\s*\||.* \| .* \| ")
-_LINE_MARKER = re.compile(r"^\s*(?:(?:[-*+•>]|#+|\d{1,2}[.)])\s+)+")
+_LINE_MARKER = re.compile(r"^\s*(?:(?:[-*+•>]|#+)\s+)+")
+_NUMBER = re.compile(r"^\s*(\d{1,2})[.)]\s+")
+# A choice is picked by its number, so it is spoken even at the end of a long answer.
+_CHOICE = re.compile(r"[1-5]\. ")
 _URL = re.compile(r"\b(?:\w+://|www\.)\S*[^\s.,;:!?)]")
 _IDENTIFIER = re.compile(r"\b[0-9a-f]{8}(?:-?[0-9a-f]{4}){6,}\b")
 _SILENT = re.compile(r"[*_`#|~<>\[\]{}\\→]|(?<=[^\W\d])-(?=\d)")
@@ -62,7 +65,8 @@ class SpokenAnswer:
         self._line = "" if piece.endswith("\n") else line
         if fence := _FENCE.match(piece):
             self._in_code = not self._in_code
-        if fence or self._in_code or _TABLE_ROW.match(line) or self._spoken >= self._limit:
+        is_long = self._spoken >= self._limit * (3 if _CHOICE.match(piece) else 1)
+        if fence or self._in_code or _TABLE_ROW.match(line) or is_long:
             self._omitted |= bool(piece.strip())
             return ""
         sentence = _plain(piece, self._language)
@@ -88,7 +92,7 @@ def clauses(text: str) -> list[str]:
 
 
 def _plain(markdown: str, language: SpeechLanguage) -> str:
-    (inline,) = _MARKDOWN.parseInline(_LINE_MARKER.sub("", markdown))
+    (inline,) = _MARKDOWN.parseInline(_NUMBER.sub(r"\1: ", _LINE_MARKER.sub("", markdown)))
     text = "".join(token.content for token in inline.children or ())
     text = _IDENTIFIER.sub("", _URL.sub(language.link, text))
     for written, spoken in language.pronunciations.items():

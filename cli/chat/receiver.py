@@ -11,6 +11,8 @@ from cli.chat.screen import Screen, as_diff
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.messages import language_of, translate
 
+_KEYBOARD_SECONDS = 0.1
+
 
 class ChatReceiver:
     """Receives the agent's signals in a background thread until the link is closed."""
@@ -24,7 +26,7 @@ class ChatReceiver:
         # The first signals of our turn may arrive before the reply that names the turn.
         self._asked: str | None = None
         self._held: list[Signal] = []
-        self._heard_pieces = False
+        self._heard_pieces = self._may_pick = False
         self._replies: dict[str, Signal] = {}
         self._ends: dict[str, dict[str, Any]] = {}
         self._approvals: dict[str, dict[str, Any]] = {}
@@ -53,11 +55,15 @@ class ChatReceiver:
         match signal["kind"]:
             case "reply":
                 self._take_reply(signal)
-            case "delta" | "message" if self._asked is not None:
+            case "delta" | "choices" | "message" if self._asked is not None:
                 self._held.append(signal)
             case "delta" if data["turn"] == self._turn:
                 self._heard_pieces = True
                 self._screen.piece(data["text"])
+            case "choices" if data["turn"] == self._turn:
+                self._screen.line(data["text"])
+                self._tell("terminal-thinking")
+                self._may_pick = bool(data["choices"])
             case "message":
                 self._take_message(data)
             case "turn-end":
@@ -145,7 +151,7 @@ class ChatReceiver:
                 left = ends - time.monotonic()
                 if left <= 0:
                     raise DeadlineExceeded(f"Waited {seconds:.0f} s for {what}.")
-                self._news.wait(left)
+                self._news.wait(min(left, _KEYBOARD_SECONDS) if self._may_pick else left)
             return value
 
 

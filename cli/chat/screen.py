@@ -6,6 +6,7 @@ Text comes from machines and models, so its control sequences must not reach the
 import contextlib
 import importlib
 import re
+import select
 import sys
 import threading
 import unicodedata
@@ -109,6 +110,10 @@ class Screen:
             if self._asking is not None and self.console.is_terminal:
                 self.console.file.write(self._asking + _typed_so_far())
                 self.console.file.flush()
+
+    def has_typed_line(self) -> bool:
+        """Whether the user has entered a line that no prompt has read yet."""
+        return sys.stdin.isatty() and bool(select.select([sys.stdin], [], [], 0)[0])
 
     def ask(self, question: str = PROMPT) -> str | None:
         """Prompt the user and return the input; None at EOF."""

@@ -121,6 +121,7 @@ class ChatSession(ChatReceiver):
         except KeyboardInterrupt:
             end = self._stopped(message_id)
         finally:
+            self._may_pick = False
             self._replies.pop(message_id, None)
         self._screen.end_line()
         return bool(end["ok"])
@@ -152,7 +153,15 @@ class ChatSession(ChatReceiver):
         if not reply["ok"]:
             problem = reply["problem"]
             raise AgentRefused(problem["detail"], remedy=problem.get("remedy", ""))
-        return self._wait(lambda: self._ends.get(reply["data"]["turn"]), seconds, "the answer")
+
+        def ended() -> dict[str, Any] | None:
+            # A line typed under the choices stops the model; the next prompt reads it.
+            if self._may_pick and self._talks and self._screen.has_typed_line():
+                self._may_pick = False
+                raise KeyboardInterrupt
+            return self._ends.get(reply["data"]["turn"])
+
+        return self._wait(ended, seconds, "the answer")
 
     # -- deciding
 

@@ -28,7 +28,7 @@ class Binding:
     """A sentence parsed as one intent, with its slot values.
 
     `is_guess`: a package or job was recognised by its position alone. `unused` are machines, jobs,
-    packages and times that fit no slot. `unknown` are words absent from the training examples.
+    packages and times that fit no slot. `unknown` are words that no similar example has.
     """
 
     intent: Intent
@@ -37,6 +37,8 @@ class Binding:
     is_guess: bool
     unused: Tokens
     unknown: tuple[str, ...]
+    score: float = 0
+    topic: str = ""
 
     @property
     def missing(self) -> frozenset[str]:
@@ -73,14 +75,16 @@ class Binder:
         self._of_changes = set[str]().union(*(self._own_words[name] for name in changes))
         self._ordinary = frozenset[str]().union(*catalogue.words.values())
         self._known = self._ordinary.union(*self._own_words.values())
+        requests = (v for k, v in self._own_words.items() if k not in {NONE, "troubleshoot"})
+        self._of_requests = self._ordinary.union(*requests)
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
 
     def corrected(self, tokens: Tokens) -> Tokens:
         """Correct the typos of words that no example has."""
         return tuple(map(self._corrected, tokens))
 
-    def knows(self, word: str) -> bool:
-        return word in self._known
+    def knows(self, word: str, intent: str = "") -> bool:
+        return word in (self._own_words[intent] if intent else self._known)
 
     def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
         """Fill the intent's slots from the tokens. Pronouns refer to the machine `about`."""
@@ -115,7 +119,7 @@ class Binder:
         for name, typed in action.typed.items():
             slots[name] = slots[name] or typed_value(typed, tokens)
         slots = action.defaults | {name: v for name, v in slots.items() if v or v == 0}
-        unknown = tuple(token.raw for token in tokens if self._is_unknown(token, intent))
+        unknown = tuple(token.raw for token in tokens if self._is_foreign(token, intent))
         unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
         unused += tuple(self._foreign_objects(intent, tokens) if not found else ())
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
@@ -246,6 +250,13 @@ class Binder:
     def _is_unknown(self, token: Token, intent: Intent) -> bool:
         is_new = token.kind is Kind.WORD and token.value not in self._known
         return is_new and not (intent.cue and intent.cue.fullmatch(token.value))
+
+    def _is_foreign(self, token: Token, intent: Intent) -> bool:
+        """Whether a word is unknown, or known only from complaints and from other matters."""
+        is_own = token.value in self._own_words[intent.name] or bool(
+            intent.cue and intent.cue.fullmatch(token.value)
+        )
+        return token.kind is Kind.WORD and not (is_own or token.value in self._of_requests)
 
     def _verbs(self) -> set[str]:
         return {

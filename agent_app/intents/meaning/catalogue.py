@@ -33,6 +33,7 @@ class _Examples(BaseModel, extra="forbid"):
     cue: tuple[str, ...] = ()
     words: dict[str, dict[str, str]] = Field(default_factory=dict)
     examples: tuple[str, ...] = Field(min_length=1)
+    topics: dict[str, tuple[str, ...]] = Field(default_factory=dict)
 
 
 class _ExamplesFile(BaseModel, extra="forbid"):
@@ -47,7 +48,8 @@ class _WordsFile(BaseModel, extra="allow"):
 class Intent:
     """An action with its examples in all languages. `labels` are format strings by language.
 
-    `words` are, for each slot, the phrases that stand for its values.
+    `words` are, for each slot, the phrases that stand for its values. `examples` map each sentence
+    to its topic, if any: a question's attributes joined by "+", a symptom, or what to look up.
     """
 
     name: str
@@ -56,7 +58,7 @@ class Intent:
     is_destructive: bool
     cue: re.Pattern[str] | None
     labels: Mapping[str, str]
-    examples: tuple[str, ...]
+    examples: Mapping[str, str]
     words: Mapping[str, Mapping[str, Any]]
 
 
@@ -112,7 +114,12 @@ def _intents(
             is_destructive=name in own.destructive or actions[name].risk is Risk.DESTRUCTIVE,
             cue=_any_of(cues) if cues else None,
             labels={code: each.label for code, each in languages.items()},
-            examples=tuple(text for each in languages.values() for text in each.examples),
+            examples={
+                text: topic
+                for each in languages.values()
+                for topic, texts in {"": each.examples, **each.topics}.items()
+                for text in texts
+            },
             words=words,
         )
     return intents

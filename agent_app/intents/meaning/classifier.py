@@ -49,9 +49,13 @@ class Classifier:
         self._weights = np.linalg.solve(kernel, targets)
 
     def scores(self, text: str, vector: Matrix) -> dict[str, float]:
-        """The score of each label."""
+        """The score of each label "intent:topic", and of each intent, which is their sum."""
         scores = np.einsum("i,ij->j", self._kernel(text, vector), self._weights)
-        return dict(zip(self._labels, scores.tolist(), strict=True))
+        found = defaultdict[str, float](float)
+        for label, score in zip(self._labels, scores.tolist(), strict=True):
+            for name in {label, label.partition(":")[0]}:
+                found[name] += score
+        return found
 
     def _weight(self, ngram: str) -> float:
         return math.log((len(self._vectors) + 2) / (len(self._rows.get(ngram, ())) + 1))

@@ -1,5 +1,6 @@
 """Interprets a sentence from its classifier scores, slots and grammatical mood. Pure."""
 
+import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -9,6 +10,7 @@ from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
 from agent_app.intents.meaning.sentence import Kind, Site, Token, Tokenizer, Tokens, mask, values
 from catalogue.operation import Risk
+from fleet.messages import fold
 from fleet.selection import ALL
 
 Scorer = Callable[[Sequence[str]], Awaitable[Sequence[Mapping[str, float]]]]
@@ -25,7 +27,7 @@ _ANCHORS = (Kind.SELECTION, Kind.JOB, Kind.SOFTWARE, Kind.MODEL)
 _CONSIDERED = 12
 _MOST_CLAUSES = 4
 # Chosen on tests/data/meaning/development.yaml.
-# The scores from which a reading is run, and from which it is offered.
+# The scores from which a reading is run, and from which it is plausible.
 _ON_TOPIC, _OFF_TOPIC = (0.26, 0.07), (0.42, 0.22)
 _MARGIN, _SURE_CHANGE, _CLEAR = 0.1, 0.33, 0.4
 _SURE_CLAUSE = 0.55
@@ -48,21 +50,17 @@ class Verdict(StrEnum):
 
 @dataclass(frozen=True)
 class Interpretation:
-    """`options` are the best readings, `ignored` the words that the first one leaves out, and
-    `related` the tools of the nearest intents."""
+    """`options` are the sure reading, or one for each of several requests. `ranking` has all
+    readings, likeliest first, and `ignored` the words that the first one leaves out."""
 
     verdict: Verdict
     options: tuple[Binding, ...] = ()
     ignored: tuple[str, ...] = ()
-    related: tuple[str, ...] = ()
     ranking: tuple[Binding, ...] = ()
 
 
-_Ranking = list[tuple[float, Binding]]
-
-
 class Interpreter:
-    """Interprets sentences. `examples` are the training data: (masked text, intent) pairs."""
+    """Interprets sentences. `examples` are the training data: (masked text, label) pairs."""
 
     def __init__(self, catalogue: Catalogue, languages: Sequence[Language]) -> None:
         self.catalogue = catalogue
@@ -74,11 +72,16 @@ class Interpreter:
             for name, intent in catalogue.intents.items()
             for text in intent.examples
         ]
-        self.examples = sorted({(self.masked(tokens), name) for name, tokens in examples})
+        topics = [topic for each in catalogue.intents.values() for topic in each.examples.values()]
+        pairs = zip(examples, topics, strict=True)
+        self.examples = sorted({(self.masked(t), f"{name}:{topic}") for (name, t), topic in pairs})
         self._binder = Binder(catalogue, examples)
-        changes = [tokens for name, tokens in examples if catalogue.intents[name].is_change]
-        first_words = {self._opening(tokens).partition(" ")[0] for tokens in changes}
-        self._verbs = first_words - catalogue.words["subjects"]
+        of_changes, of_looks, of_others = set[str](), set[str](), set[str]()
+        for name, tokens in examples:
+            own = of_changes if catalogue.intents[name].is_change else of_looks
+            (of_others if name == NONE else own).add(self._first_word(tokens))
+        self._verbs = of_changes - catalogue.words["subjects"]
+        self._orders = (of_changes | of_others) - of_looks - catalogue.words["subjects"]
 
     async def interpret(
         self, text: str, site: Site, score: Scorer, about: str | None = None
@@ -86,31 +89,29 @@ class Interpreter:
         """Determine what the text requests. `about` is the last mentioned machine."""
         tokens = self._binder.corrected(self._tokenize(text, site))
         ranking = await self._rank(tokens, text, about, score)
-        value, talk = next((p for p in ranking if p[1].intent.name in SMALL_TALK), (0, None))
-        if talk and value >= max(_SURE_TALK, _NEAR_TALK * ranking[0][0]) and self._is_idle(tokens):
-            return Interpretation(Verdict.SURE, (talk,))
-        ranking = [pair for pair in ranking if pair[1].intent.name not in SMALL_TALK]
-        every = tuple(each for _, each in ranking)
+        talk = [each for each in ranking if each.intent.name in SMALL_TALK]
+        least = max(_SURE_TALK, _NEAR_TALK * ranking[0].score)
+        ranking = [each for each in ranking if each.intent.name not in SMALL_TALK]
+        every = tuple(ranking)
+        if talk and talk[0].score >= least and self._is_idle(tokens, talk[0]):
+            return Interpretation(Verdict.SURE, (talk[0],), ranking=every)
         requests = await self._requests(tokens, about, score)
         changes = [each for each in requests if each.intent.is_change]
-        if self._are_several(requests, ranking[0][1]) and not (changes and self._is_remark(tokens)):
-            complete = [each for each in requests if self._may_offer(each)]
-            return Interpretation(Verdict.SEVERAL, tuple(complete[:MOST_CHOICES]), ranking=every)
-        if len(changes) == 1 and not ranking[0][1].intent.is_change:
+        if self._are_several(requests, ranking[0]) and not (changes and self._is_remark(tokens)):
+            return Interpretation(Verdict.SEVERAL, tuple(requests), ranking=every)
+        if len(changes) == 1 and not ranking[0].intent.is_change:
             # The other clauses give a reason: "lab-1 hangs, restart it".
-            whole = self._binder.bind(changes[0].intent, tokens, text, about)
-            ranking = ranking if whole.unused or self._is_remark(tokens) else [(1.0, whole)]
+            whole = replace(self._binder.bind(changes[0].intent, tokens, text, about), score=1)
+            if not (whole.unused or self._is_remark(tokens)):
+                ranking, every = [whole], (whole, *every)
         found = self._decide(tokens, ranking)
         if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN}:
             found = self._incomplete(tokens, ranking) or found
         # "lab-1 needs a reboot?" has the words of a request, but may be a question.
         is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
         if is_question and found.verdict is Verdict.SURE and found.options[0].intent.is_change:
-            offers = [each for _, each in ranking if self._may_offer(each)]
-            reads = [each for each in offers if not each.intent.is_change]
-            found = Interpretation(Verdict.UNSURE, (*reads[:1], *found.options))
-        related = dict.fromkeys(filter(None, (each.intent.action.tool for _, each in ranking)))
-        return replace(found, related=tuple(related), ranking=every)
+            found = Interpretation(Verdict.UNSURE)
+        return replace(found, ranking=every)
 
     def bind(self, intent: str, text: str, site: Site) -> Binding:
         """Read the text as this intent, however unlikely that is."""
@@ -123,6 +124,19 @@ class Interpreter:
         is_doubtful = is_question or self.has_reservation(change.tokens) or self.dropped(change)
         return self._is_explicit(change, 1.0) and not (is_doubtful or self._ignored(change))
 
+    async def by_keywords(self, text: str, site: Site) -> Interpretation:
+        """Rank a text's readings without a classifier. None of them is sure."""
+
+        async def score(texts: Sequence[str]) -> list[dict[str, float]]:
+            cues = {name: each.cue for name, each in self.catalogue.intents.items()}
+            return [
+                {n: _CUE_BONUS * bool(c and c.search(t)) for n, c in cues.items()} for t in texts
+            ]
+
+        return Interpretation(
+            Verdict.UNKNOWN, ranking=(await self.interpret(text, site, score)).ranking
+        )
+
     def tokens(self, text: str, site: Site) -> Tokens:
         """The text's tokens, with machines, packages, jobs and times tagged."""
         return self._tokenize(text, site)
@@ -130,6 +144,11 @@ class Interpreter:
     def knows(self, word: str) -> bool:
         """Whether a normalised word is ordinary vocabulary, and so probably not a name."""
         return self._binder.knows(word)
+
+    def is_phrasing(self, word: str, intent: str) -> bool:
+        """Whether a word is a filler, or one that the intent's own examples have."""
+        word, classes = fold(word).replace("'", ""), self.catalogue.words
+        return self._binder.knows(word, intent) or word in classes["ordinary"] | classes["everyday"]
 
     def has_reservation(self, tokens: Tokens) -> bool:
         """Whether a clause negates, reports or supposes something, or sets a condition."""
@@ -153,18 +172,26 @@ class Interpreter:
         """Whether a clause begins with the verb of a change."""
         return self.names_a_change(tokens[:1])
 
+    def is_imperative(self, tokens: Tokens) -> bool:
+        """Whether a sentence begins as some example does, but no question about the fleet."""
+        return self._first_word(tokens) in self._orders
+
     def _is_on_topic(self, tokens: Tokens) -> bool:
         is_named = bool(values(tokens, *_ANCHORS))
         return is_named or bool(self._patterns["topics"].search(self.masked(tokens)))
 
-    def _is_idle(self, tokens: Tokens) -> bool:
-        """Whether a sentence names nothing of the fleet, and no clause is a command."""
+    def _is_idle(self, tokens: Tokens, talk: Binding) -> bool:
+        """Whether a sentence names nothing of the fleet, commands nothing, and denies no praise."""
         is_named = set(values(tokens, *_ANCHORS)) - {ALL}
-        return not is_named and not any(map(self.is_command, self._clauses(tokens)))
+        clauses = self._clauses(tokens)
+        is_denied = talk.intent.name == "thanks" and all(
+            self._patterns["negations"].search(self.masked(each)) for each in clauses
+        )
+        return not (is_named or is_denied or any(map(self.is_command, clauses)))
 
-    def _incomplete(self, tokens: Tokens, ranking: _Ranking) -> Interpretation | None:
+    def _incomplete(self, tokens: Tokens, ranking: list[Binding]) -> Interpretation | None:
         """A clear request for a change that only lacks a value, which can be asked for."""
-        whole = [(value / _MISFIT ** len(each.missing), each) for value, each in ranking]
+        whole = [(each.score / _MISFIT ** len(each.missing), each) for each in ranking]
         score, best = max(whole, key=lambda pair: pair[0])
         is_plain = not (best.is_guess or self._is_remark(tokens) or self.dropped(best))
         if best.intent.is_change and best.missing and is_plain and self._is_on_topic(tokens):
@@ -172,24 +199,30 @@ class Interpreter:
             return Interpretation(Verdict.SURE, (best,)) if is_clear else None
         return None
 
-    async def _rank(self, tokens: Tokens, text: str, about: str | None, score: Scorer) -> _Ranking:
+    async def _rank(
+        self, tokens: Tokens, text: str, about: str | None, score: Scorer
+    ) -> list[Binding]:
         """Rank the likeliest intents, scoring each with that intent's slot values masked."""
         plain = self.masked(tokens)
         [first] = await score([plain])
-        likely = sorted(first, key=lambda name: -first[name])[:_CONSIDERED]
+        likely = sorted(self.catalogue.intents, key=lambda name: -first[name])[:_CONSIDERED]
         bindings = [
             self._binder.bind(intent, tokens, text, about)
             for name, intent in self.catalogue.intents.items()
-            if name in likely or (intent.cue and intent.cue.search(plain))
+            if name in likely or name in _FREE_TEXT or (intent.cue and intent.cue.search(plain))
         ]
         texts = [self.masked(binding.tokens) for binding in bindings]
         others = sorted(set(texts) - {plain})
         scores = {plain: first, **dict(zip(others, await score(others), strict=True))}
         ranking = [
-            (self._adjusted(scores[masked][binding.intent.name], binding), binding)
+            replace(
+                binding,
+                score=self._adjusted(scores[masked][binding.intent.name], binding),
+                topic=_topic(binding.intent, first),
+            )
             for masked, binding in zip(texts, bindings, strict=True)
         ]
-        return sorted(ranking, key=lambda pair: -pair[0])
+        return sorted(ranking, key=lambda each: -each.score)
 
     def _adjusted(self, score: float, binding: Binding) -> float:
         """Adjust a score by how well the sentence's slots and keywords fit the intent."""
@@ -207,37 +240,40 @@ class Interpreter:
             score += min(_CUE_BONUS, score)
         return score * _MISFIT**misfits
 
-    def _decide(self, tokens: Tokens, ranking: _Ranking) -> Interpretation:
+    def _decide(self, tokens: Tokens, ranking: list[Binding]) -> Interpretation:
         on_topic = self._is_on_topic(tokens)
         sure, plausible = _ON_TOPIC if on_topic else _OFF_TOPIC
         ranking = _preferring_facts(ranking, sure)
-        score, best = ranking[0]
-        if score < plausible or (best.intent.name == NONE and (score >= _CLEAR or not on_topic)):
+        best = ranking[0]
+        is_other = best.intent.name == NONE
+        if best.score < plausible or (is_other and (best.score >= _CLEAR or not on_topic)):
             return Interpretation(Verdict.UNKNOWN)
         is_remark = self._is_remark(best.tokens, best.intent.name)
         if is_remark or self._is_remark(tokens):
             own = None if is_remark else best
-            ranking = [(v, each) for v, each in ranking if not each.intent.is_change or each is own]
-        offers = [each for value, each in ranking if value >= plausible and self._may_offer(each)]
-        if best.intent.name == NONE:
-            offers = [each for each in offers if not each.intent.is_change or self._has_cue(each)]
-        options = tuple(offers[:MOST_CHOICES])
+            ranking = [each for each in ranking if not each.intent.is_change or each is own]
         if is_remark and best.intent.is_change:
-            if not ranking or ranking[0][0] < _CLEAR:
-                return Interpretation(Verdict.NO_REQUEST, options)
-            score, best = ranking[0]
-        if score >= sure and (dropped := self.dropped(best)):
+            if not ranking or ranking[0].score < _CLEAR:
+                return Interpretation(Verdict.NO_REQUEST)
+            best = ranking[0]
+        if best.score >= sure and (dropped := self.dropped(best)):
             return Interpretation(Verdict.PARTIAL, ignored=dropped)
-        runner_up = max((value for value, _ in ranking[1:]), default=0)
-        is_clear = score >= sure and score - runner_up >= _MARGIN and best.intent.name != NONE
-        if score == CONFIRMED or (is_clear and self._is_explicit(best, score)):
+        lead = best.score - max((each.score for each in ranking[1:]), default=0)
+        is_clear = best.score >= sure and lead >= _MARGIN and best.intent.name != NONE
+        if best.score == CONFIRMED or (is_clear and self._is_explicit(best, best.score)):
             return Interpretation(Verdict.SURE, (best,), self._ignored(best))
-        return Interpretation(Verdict.UNSURE if options else Verdict.UNKNOWN, options)
+        return Interpretation(Verdict.UNSURE, ignored=best.unknown if best.intent.is_change else ())
 
     def _is_explicit(self, binding: Binding, score: float) -> bool:
         """Whether a command may run without clarification. Changes must be phrased as requests."""
         if not binding.intent.is_change:
-            return True
+            # Showing something is no answer to "clear the logs", nor perhaps to "vlc on lab-1".
+            said = {*values(binding.tokens, Kind.WORD)} - self.catalogue.words["prepositions"]
+            is_bare = "package" in binding.slots and said <= self.catalogue.words["ordinary"]
+            is_order = (
+                is_bare and "?" not in binding.slots["text"] and not self._is_remark(binding.tokens)
+            )
+            return not (is_order or self.is_imperative(binding.tokens))
         if score < _SURE_CHANGE or not self._has_cue(binding):
             return False
         if binding.is_guess and not self._patterns["explicit"].search(self.masked(binding.tokens)):
@@ -265,6 +301,9 @@ class Interpreter:
         text = self._patterns["openers"].sub("", self.masked(tokens))
         return text.replace("-", "").strip()
 
+    def _first_word(self, tokens: Tokens) -> str:
+        return self._opening(tokens).partition(" ")[0]
+
     async def _requests(self, tokens: Tokens, about: str | None, score: Scorer) -> list[Binding]:
         """The clauses that are clear requests by themselves; none for a single clause."""
         clauses = self._clauses(tokens)
@@ -272,14 +311,14 @@ class Interpreter:
         requests = []
         for clause in clauses[:_MOST_CLAUSES] if len(clauses) > 1 else ():
             text = " ".join(token.raw for token in clause)
-            value, best = (await self._rank(clause, text, about, score))[0]
+            best = (await self._rank(clause, text, about, score))[0]
             if best.intent.is_change:
-                is_request = self._is_explicit(best, value) and not self._is_remark(clause)
+                is_request = self._is_explicit(best, best.score) and not self._is_remark(clause)
             else:
                 is_request = best.intent.name not in {NONE, "troubleshoot"} and bool(
                     self._patterns["questions"].match(self.masked(clause))
                 )
-            if is_request and value >= _SURE_CLAUSE:
+            if is_request and best.score >= _SURE_CLAUSE:
                 requests.append(best)
         return requests
 
@@ -319,11 +358,21 @@ class Interpreter:
         text = self._essential(tokens, intent)
         return any(self._patterns[name].search(text) for name in ("negations", "remarks"))
 
-    def _may_offer(self, binding: Binding) -> bool:
-        if binding.intent.name in {NONE, *SMALL_TALK} or binding.missing or self.dropped(binding):
+    def may_offer(self, binding: Binding) -> bool:
+        """Whether a reading is worth offering. A risky change needs its keyword."""
+        if not binding.intent.is_change:
+            return all(
+                binding.slots.get(slot) or slot == "machine" or slot in binding.missing
+                for slot in re.findall(r"{(\w+)}", binding.intent.labels["en"])
+            )
+        if (
+            self._patterns["negations"].match(self._essential(binding.tokens, binding.intent.name))
+            and len(self._clauses(binding.tokens)) == 1
+        ):
             return False
-        is_doubtful = binding.is_guess or values(binding.tokens, Kind.NAME)
-        return not (binding.intent.is_destructive or is_doubtful) or self._has_cue(binding)
+        is_doubtful = binding.is_guess or binding.missing or values(binding.tokens, Kind.NAME)
+        is_risky = is_doubtful or (binding.intent.is_destructive and binding.score < _SURE_CHANGE)
+        return not is_risky or self._has_cue(binding)
 
     def dropped(self, binding: Binding) -> tuple[str, ...]:
         """Return ignored words that restrict the scope or time of the requested change."""
@@ -346,12 +395,13 @@ class Interpreter:
         return tuple(dropped)
 
     def _ignored(self, binding: Binding) -> tuple[str, ...]:
-        if binding.intent.name in _FREE_TEXT:
+        if binding.intent.name in _FREE_TEXT | SMALL_TALK:
             return ()
+        lists_times = binding.intent.name == "schedules"
         asides = [each for each in self._clauses(binding.tokens) if self._is_aside(binding, each)]
         covered = {token.raw for clause in asides for token in clause}
         return (
-            *(token.raw for token in binding.unused),
+            *(t.raw for t in binding.unused if not (lists_times and t.kind is Kind.TIME)),
             *(word for word in binding.unknown if word not in covered),
             *(" ".join(token.raw for token in clause) for clause in asides),
         )
@@ -366,9 +416,16 @@ class Interpreter:
         )
 
 
-def _preferring_facts(ranking: _Ranking, sure: float) -> _Ranking:
+def _topic(intent: Intent, scores: Mapping[str, float]) -> str:
+    topics = sorted({*intent.examples.values()})
+    return max(topics, key=lambda topic: scores.get(f"{intent.name}:{topic}", 0))
+
+
+def _preferring_facts(ranking: list[Binding], sure: float) -> list[Binding]:
     """Drop the general query if a fact fits the whole sentence about as well."""
-    others = [pair for pair in ranking if pair[1].intent.name != "query"]
-    score, best = (others or ranking)[0]
+    others = [each for each in ranking if each.intent.name != "query"]
+    best = (others or ranking)[0]
     is_fact = best.intent.action.risk is Risk.READ and not (best.missing or best.unused)
-    return others if is_fact and score >= max(sure, _NEAR_QUERY * ranking[0][0]) else ranking
+    return (
+        others if is_fact and best.score >= max(sure, _NEAR_QUERY * ranking[0].score) else ranking
+    )

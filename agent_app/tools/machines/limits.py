@@ -10,6 +10,7 @@ from clients.muster_api import MusterApi
 from fleet.health.limits import ALL, new_limit, reading_named
 from fleet.health.readings import LIMITED, Reading
 from fleet.messages import translate, word_list
+from fleet.settings import Settings
 
 _WHICH = {
     "reading": {"type": "string", "maxLength": 63, "description": ", ".join(LIMITED)},
@@ -32,6 +33,7 @@ def _sentence(key: str, given: Arguments, language: str) -> str:
 @dataclass(frozen=True)
 class LimitTools(ToolSet):
     api: MusterApi
+    settings: Settings
 
     async def _settled(self, given: Arguments) -> Arguments:
         """Check the limit, and name a group's machines for the policy."""
@@ -47,13 +49,17 @@ class LimitTools(ToolSet):
 
     @tool()
     async def list_limits(self, _: Arguments, caller: Caller) -> ToolResult:
-        """List the limits that the owner has set for readings."""
+        """List the limits that the owner has set for readings, and the defaults."""
         limits = [each.model_dump(exclude={"by"}) for each in await self.api.limits()]
         lines = [
             _sentence("operation-set-limit", each | {"machine": each["target"]}, caller.language)
             for each in limits
         ]
         text = "\n".join(f"- {each}" for each in lines) or translate("limits-none", caller.language)
+        usual = {
+            n: LIMITED[n].limit(self.settings) for n in ("disk_used", "memory_used", "temperature")
+        }
+        text += "\n\n" + translate("limits-default", caller.language, **usual)
         return ToolResult(ok=True, text=text, data={"limits": limits})
 
     @tool(

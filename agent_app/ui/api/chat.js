@@ -7,7 +7,7 @@ import { api, messageOf, request } from "./http.js";
 import { describeCall } from "./log.js";
 import { on, send } from "./socket.js";
 
-/** @typedef {{turn: string, text: string, note?: string, stopped?: boolean}} Answer */
+/** @typedef {{turn: string, text: string, note?: string, stopped?: boolean, meanwhile?: Signals["choices"]}} Answer */
 /** @typedef {{messages: Api["Message"][], answers: Answer[], runs: RunProgress[], errors: string[], earlier?: string | null}} Chat */
 
 /** @type {Chat} */
@@ -94,6 +94,7 @@ const isOpen = event => event.conversation === conversation.value;
 on("message", event => isOpen(event) && merge([event.data]));
 on("turn-start", event => isOpen(event) && stream(event.data.turn, ""));
 on("delta", event => isOpen(event) && stream(event.data.turn, event.data.text));
+on("choices", ({ data }) => update(data.turn, answer => ({ ...answer, meanwhile: data })));
 on("tool", ({ data }) => update(data.turn, answer => ({ ...answer, note: describeCall(data) })));
 on("turn-end", ({ data }) => chat.patch({ answers: chat.value.answers.filter(({ turn }) => turn !== data.turn) }));
 on("run", event => {

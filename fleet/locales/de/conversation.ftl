@@ -3,20 +3,13 @@ command-no-details = Zur letzten Antwort gibt es nicht mehr zu zeigen.
 command-dropped = Dann wurde nichts getan.
 command-examples = welche Rechner gibt es, was läuft gerade, was ist offen
 
-## The model cannot call tools
-
-small-model-answer =
-    „{ $said }“ habe ich nicht verstanden. Ich verstehe zum Beispiel: { $examples }.
-    Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen. { $advice }
-small-model-better = Ein besseres Modell versteht freie Sätze: `./muster model use { $model }`.
-small-model-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
-small-model-choose = Ein besseres Modell versteht freie Sätze: `./muster model list` nennt welche, `./muster model use NAME` nimmt eines.
-
 ## No model answered
 
-unanswered-preparing = Frei reden kann ich noch nicht: Mein Sprachmodell wird noch vorbereitet{ $progress }.
-unanswered-broken = Frei reden kann ich gerade nicht: Mein Sprachmodell läuft hier nicht. `./muster model list` sagt, warum.
-unanswered-no-model = Frei reden kann ich nicht: Es ist kein Sprachmodell eingerichtet. docs/experts.md sagt, wie das geht.
+unanswered-preparing = Mein Sprachmodell wird noch vorbereitet{ $progress }.
+unanswered-broken = Mein Sprachmodell läuft hier nicht. `./muster model list` sagt, warum.
+unanswered-no-model = Für offene Fragen ist kein Sprachmodell eingerichtet. Das geht auf der Seite unter Modelle.
+unanswered-no-tools = Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen.
+unanswered-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
 unanswered-slow = Das Sprachmodell hat zu lange gebraucht. Frag gleich noch einmal; ein langsames braucht ein längeres MUSTER_FIRST_TOKEN_TIMEOUT.
 unanswered-too-long = Das ist länger, als das Sprachmodell auf einmal lesen kann. Schick den Teil, auf den es ankommt.
 unanswered-unreachable = Gerade antwortet kein Sprachmodell. `./muster model list` sagt mehr.

@@ -1,25 +1,36 @@
 meaning-choose =
     { $count ->
         [one] Meinst du das? Sag ja oder nein.
-       *[other] Was meinst du? Sag die Nummer oder nein.
+       *[other] Was meinst du? Sag die Nummer.
     }
-meaning-several =
-    { $count ->
-        [0] Das sind mehrere Aufträge, deshalb habe ich noch nichts getan. Bitte nenne sie einzeln.
-       *[other] Das sind mehrere Aufträge, deshalb habe ich noch nichts getan. Wähle einen und nenne danach die übrigen.
-    }
-meaning-no-request =
-    { $count ->
-        [0] Das habe ich nicht als Auftrag verstanden und nichts geändert.
-       *[other] Das habe ich nicht als Auftrag verstanden und nichts geändert. Ich kann stattdessen:
-    }
+meaning-several = Das sind mehrere Aufträge, deshalb habe ich noch nichts getan. Bitte nenne sie einzeln.
+meaning-no-request = Das habe ich nicht als Auftrag verstanden und nichts geändert.
 meaning-partial = Ich habe nichts geändert, weil ich diesen Teil nicht umsetzen kann: { $words }. Sag es ohne ihn oder mit genauen Rechnern und Zeiten.
-meaning-ignored = Nicht berücksichtigt: { $words }.
 meaning-all-machines = alle Rechner
 meaning-except = { $machines } außer { $excluded }
 meaning-reply-chat = Bei mir ist alles gut, und ich bin bereit. Frag mich jederzeit nach deinen Computern.
 meaning-reply-create_key = Ein geheimer Schlüssel darf nicht im Gespräch stehen. Lege ihn in den Einstellungen der Seite an oder mit `./muster key`.
 meaning-reply-transfer_snapshot = Dateien gehen nicht durch den Chat. Snapshots exportierst und importierst du auf der Seite, bei der Liste der Snapshots.
+meaning-reply-cannot =
+    Das kann ich nicht, soweit ich es verstehe. Ich kümmere mich um deine Rechner: Zustand, Ein- und Ausschalten, Updates, Pakete, Dienste, Konten, Jobs und Sicherungen. „Hilfe“ zeigt, wie du fragst.
+    Für Passwörter, Netzwerk und Firewall, das Bearbeiten oder Kopieren von Dateien, Desktop-Sitzungen und andere Geräte habe ich keinen Befehl. Wenn es mit einem Shell-Befehl geht, sag „führe `BEFEHL` auf RECHNER aus“.
+
+## When nothing is sure
+
+doubt-sorry = Entschuldige, ich bin nicht sicher, was du brauchst.
+doubt-words = { $words } habe ich nicht verstanden und deshalb noch nichts getan.
+doubt-conditions = Das braucht deine Aufmerksamkeit und könnte damit zu tun haben:
+doubt-look = { $about ->
+        [attributes] Für { $machines } nachsehen: { $attributes }
+        [events] Die Ereignisse für { $machines } zeigen
+        [troubleshoot] Auf Fehler prüfen: { $machines }
+       *[query] Den Zustand für { $machines } zeigen
+    }
+doubt-choice = { $intent ->
+        [remember] Das Gesagte merken
+        [withdraw] Die wartende Anfrage zurückziehen
+       *[cannot] Nichts davon
+    }
 
 ## Word lists
 

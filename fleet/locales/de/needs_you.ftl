@@ -52,5 +52,6 @@ operation-set-limit = Warnen bei { limits-from }
 limits-set = Ab der nächsten Prüfung warne ich dich bei { limits-from }.
 operation-remove-limit = Grenzwert für { $reading } entfernen ({ $target })
 limits-removed = Der Grenzwert für { $reading } ist entfernt ({ $target }).
+limits-default = Standardmäßig warne ich ab { $disk_used } % einer Platte, { $memory_used } % des Arbeitsspeichers und { $temperature } °C.
 limits-none = Du hast keinen Grenzwert gesetzt. Sag zum Beispiel „warne mich ab 70 % Platte“.
 limits-readings = platte=disk_used, festplatte=disk_used, plattenbelegung=disk_used, speicher=memory_used, arbeitsspeicher=memory_used, temperatur=temperature, grad=temperature, last=load, akku=battery

@@ -16,4 +16,4 @@ intents:
       [räum auf lab-1 etwas auf, schaff ein bisschen Platz auf lab-1, gib Speicherplatz auf lab-1 frei,
        die Platte von lab-1 ist voll räum auf, bereinige die Festplatte von lab-1,
        lösch alte Kernel und Logs auf lab-1, auf allen Rechnern Platz schaffen,
-       mach auf lab-1 wieder etwas Platz frei, mach die Platte von lab-1 sauber]
+       mach auf lab-1 wieder etwas Platz frei, mach die Platte von lab-1 sauber, lösche die alten Logs auf lab-1]

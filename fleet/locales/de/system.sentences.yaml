@@ -60,4 +60,5 @@ intents:
       - "wer (nutzt|benutzt) <m>"
     label: Zeigen, wer auf {machine} angemeldet ist
     paraphrases:
-      [welche Benutzer sind auf lab-1 eingeloggt, zeig die Sitzungen auf lab-1, sitzt jemand an lab-1]
+      [welche Benutzer sind auf lab-1 eingeloggt, zeig die Sitzungen auf lab-1, sitzt jemand an lab-1,
+       wer ist eingeloggt, arbeitet noch jemand]

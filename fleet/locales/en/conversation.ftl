@@ -3,20 +3,13 @@ command-no-details = The last answer has no further details.
 command-dropped = Then nothing was done.
 command-examples = which machines are there, what is running, what is open
 
-## The model cannot call tools
-
-small-model-answer =
-    I did not understand “{ $said }”. I understand, for example: { $examples }.
-    The model { $model } cannot use tools, so it answers only messages that start with @{ $name }. { $advice }
-small-model-better = A better model understands free sentences: `./muster model use { $model }`.
-small-model-coming = A better model, { $model }, is being fetched and takes over by itself.
-small-model-choose = A better model understands free sentences: `./muster model list` names some, and `./muster model use NAME` selects one.
-
 ## No model answered
 
-unanswered-preparing = I cannot talk freely yet: my language model is still being prepared{ $progress }.
-unanswered-broken = I cannot talk freely at the moment: my language model does not work here. `./muster model list` says why.
-unanswered-no-model = I cannot talk freely: no language model is set up. docs/experts.md says how to add one.
+unanswered-preparing = My language model is still being prepared{ $progress }.
+unanswered-broken = My language model does not work here. `./muster model list` says why.
+unanswered-no-model = For open questions, no language model is set up. Add one on the page, under Models.
+unanswered-no-tools = The model { $model } cannot use tools, so it answers only messages that start with @{ $name }.
+unanswered-coming = A better model, { $model }, is being fetched and takes over by itself.
 unanswered-slow = The language model took too long. Ask again in a moment; a slow one needs a longer MUSTER_FIRST_TOKEN_TIMEOUT.
 unanswered-too-long = This is longer than the language model can read at once. Send the part that matters.
 unanswered-unreachable = No language model answers at the moment. `./muster model list` says more.

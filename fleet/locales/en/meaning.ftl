@@ -1,25 +1,36 @@
 meaning-choose =
     { $count ->
         [one] Do you mean this? Say yes or no.
-       *[other] Which do you mean? Say its number, or no.
+       *[other] Which do you mean? Say its number.
     }
-meaning-several =
-    { $count ->
-        [0] That is more than one request, so I did nothing yet. Please say them one at a time.
-       *[other] That is more than one request, so I did nothing yet. Pick one, then ask for the rest.
-    }
-meaning-no-request =
-    { $count ->
-        [0] I did not take that as a request, so I changed nothing.
-       *[other] I did not take that as a request, so I changed nothing. I can do this instead:
-    }
+meaning-several = That is more than one request, so I did nothing yet. Please ask for one at a time.
+meaning-no-request = I did not take that as a request, so I changed nothing.
 meaning-partial = I changed nothing, because I cannot apply this part: { $words }. Say it again without it, or with exact machines and times.
-meaning-ignored = I ignored { $words }.
 meaning-all-machines = all machines
 meaning-except = { $machines } except { $excluded }
 meaning-reply-chat = All is well with me, and I am ready. Ask me about your computers whenever you like.
 meaning-reply-create_key = A key's secret must not stay in a conversation. Create the key in the page's settings, or with `./muster key`.
 meaning-reply-transfer_snapshot = Files cannot pass through the chat. Export and import snapshots on the page, beside the list of snapshots.
+meaning-reply-cannot =
+    I cannot do that, as far as I understand it. I look after your machines: their health, power, updates, packages, services, accounts, jobs and backups. “help” shows how to ask.
+    I have no command for passwords, network or firewall settings, editing or copying files, desktop sessions, or other devices. If a shell command does it, say “run `COMMAND` on MACHINE”.
+
+## When nothing is sure
+
+doubt-sorry = Sorry, I am not sure what you need.
+doubt-words = I did not understand { $words }, so I have done nothing yet.
+doubt-conditions = This needs your attention, and may be related:
+doubt-look = { $about ->
+        [attributes] Look up for { $machines }: { $attributes }
+        [events] Show what happened on { $machines }
+        [troubleshoot] Check { $machines } for faults
+       *[query] Show the status of { $machines }
+    }
+doubt-choice = { $intent ->
+        [remember] Remember what I said
+        [withdraw] Withdraw the waiting request
+       *[cannot] None of these
+    }
 
 ## Word lists
 

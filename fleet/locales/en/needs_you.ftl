@@ -54,6 +54,7 @@ operation-set-limit = Warn at { limits-from }
 limits-set = From the next check on, I warn you at { limits-from }.
 operation-remove-limit = Remove the limit for { $reading } on { $target }
 limits-removed = The limit for { $reading } on { $target } is removed.
+limits-default = By default, I warn at { $disk_used } % of a disk, { $memory_used } % of the memory and { $temperature } °C.
 limits-none = You have set no limit. Say, for example, “warn me above 70 % disk”.
 # Other words for the readings' names.
 limits-readings = disks=disk_used, storage=disk_used, ram=memory_used, degrees=temperature, heat=temperature

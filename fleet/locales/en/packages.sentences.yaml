@@ -65,12 +65,12 @@ intents:
       [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,
        throw htop on lab-1, set up htop on lab-1, roll out htop to all machines, make sure lab-1 has htop,
        apt install htop on lab-1, give lab-1 htop, can I get htop on lab-1, the students need htop on lab-1,
-       push the htop package to all machines, lab-1 is missing htop install it,
-       I'd like htop installed on lab-1, stick htop on lab-1, on lab-1 install htop, put htop everywhere,
-       lab-1 should have htop, lab-1 could do with htop, install htop, set lab-1 up with htop,
-       installing htop on lab-1, deploy htop to lab-1, install htop across all machines,
-       install something on lab-1, I need a package on lab-1, install a program,
-       I want some software installed on lab-1]
+       push the htop package to all machines, lab-1 is missing htop install it, I'd like htop installed on lab-1,
+       stick htop on lab-1, on lab-1 install htop, put htop everywhere, lab-1 should have htop,
+       lab-1 could do with htop, install htop, set lab-1 up with htop, installing htop on lab-1,
+       deploy htop to lab-1, install htop across all machines, install something on lab-1,
+       I need a package on lab-1, install a program, I want some software installed on lab-1, htop onto lab-1,
+       htop for lab-1, lab-1 is missing htop, chuck htop on lab-1, apt install htop lab-1]
 
   install_everywhere:
     tool: install_package

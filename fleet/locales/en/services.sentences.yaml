@@ -78,4 +78,5 @@ intents:
        turn off autostart for nginx on lab-1, deactivate nginx on all machines,
        don't let nginx start on boot on lab-1, disable nginx at startup on lab-1,
        remove nginx from startup on lab-1, nginx should not start at boot on lab-1, disable nginx,
-       keep nginx from launching on startup on lab-1, I don't want nginx starting automatically on lab-1]
+       keep nginx from launching on startup on lab-1, I don't want nginx starting automatically on lab-1,
+       nginx mustn't come up at boot on lab-1]

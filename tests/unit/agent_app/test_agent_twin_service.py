@@ -61,7 +61,8 @@ class Twins:
             return ()
 
         self.runner, self.room = runner, room
-        gate, home, router = room.gate, room.settings.home, Router(room.settings)
+        gate, home = room.gate, room.settings.home
+        router = Router(room.settings.model_copy(update={"experts": ("a=http://127.0.0.1:9/v1",)}))
         embedder = LazyEmbedder("off", home, home)
         self.memory = Memory(room.store, embedder, home / "memory")
         commands = Commands(MATCHER, gate, room.approval_queue, machines)

@@ -5,31 +5,78 @@ intents:
     label: In den Daten der Rechner nachsehen
     examples:
       [wie sieht es aus, gib mir einen Überblick, ist alles in Ordnung, wie ist die Lage, gibt es irgendwo Ärger,
-       wie geht es den Rechnern, welche Rechner sind offline, ist lab-1 erreichbar, ist lab-1 an, läuft lab-1 noch,
-       wie viele Maschinen laufen, wie viel Arbeitsspeicher hat lab-1, welcher Rechner hat am meisten RAM,
-       wie viele Kerne haben wir insgesamt, welcher Prozessor steckt in lab-1, wird irgendwo der Platz knapp,
-       wie voll ist die Platte von lab-1, wie viel Speicherplatz ist auf lab-1 frei, ist eine Festplatte fast voll,
-       wie hoch ist die Last auf lab-1, welcher Rechner ist am stärksten ausgelastet, wie warm ist lab-1,
-       wird etwas zu heiß, Temperatur von lab-1, welcher Kernel läuft auf lab-1, welches Betriebssystem hat lab-1,
-       seit wann läuft lab-1, wie lange ist lab-1 schon an, stehen Updates an, braucht lab-1 einen Neustart,
-       welche Rechner brauchen Updates, wie lautet die Adresse von lab-1, wer ist auf lab-1 angemeldet,
-       wie viel Strom verbrauchen die Rechner, was hat sich seit gestern geändert, was ist heute Nacht passiert,
-       wer hat htop installiert, wann wurde lab-1 zuletzt neu gestartet, wer hat lab-1 ausgeschaltet,
-       welche Kiste hat am wenigsten Platz, sind alle Rechner an, sind alle Rechner online, alles gut, läuft alles,
-       was hat sich getan, gibt es was Neues bei den Rechnern, welcher Rechner ist am wärmsten,
-       welche Debian-Version läuft auf lab-1, was für eine CPU hat lab-1, wie geht's lab-1,
-       ist jemand an lab-1 eingeloggt, gibt es Updates für lab-1, welche IP-Adresse hat lab-1, Statusbericht,
-       ist irgendwas kaputt, welche Maschinen sind aus]
+       wie geht es den Rechnern, alles gut, läuft alles, wie geht's lab-1, Statusbericht, ist irgendwas kaputt,
+       muss ich mich um etwas kümmern, der Strom war weg ist alles wieder da, wie schaut's aus]
+    topics:
+      status:
+        [welche Rechner sind offline, ist lab-1 erreichbar, ist lab-1 an, läuft lab-1 noch,
+         wie viele Maschinen laufen, sind alle Rechner an, sind alle Rechner online, welche Maschinen sind aus,
+         welche Rechner haben wir]
+      memory+memory_used:
+        [wie viel Arbeitsspeicher hat lab-1, welcher Rechner hat am meisten RAM]
+      cpu+cores+memory:
+        [wie viele Kerne haben wir insgesamt, welcher Prozessor steckt in lab-1, was für eine CPU hat lab-1]
+      disk_free+disk_used+disk_size:
+        [wird irgendwo der Platz knapp, wie voll ist die Platte von lab-1,
+         wie viel Speicherplatz ist auf lab-1 frei, ist eine Festplatte fast voll,
+         welche Kiste hat am wenigsten Platz]
+      load+cpu_usage:
+        [wie hoch ist die Last auf lab-1, welcher Rechner ist am stärksten ausgelastet]
+      temperature:
+        [wie warm ist lab-1, wird etwas zu heiß, Temperatur von lab-1, welcher Rechner ist am wärmsten]
+      kernel:
+        [welcher Kernel läuft auf lab-1]
+      os:
+        [welches Betriebssystem hat lab-1, welche Debian-Version läuft auf lab-1]
+      uptime:
+        [seit wann läuft lab-1, wie lange ist lab-1 schon an]
+      updates:
+        [stehen Updates an, welche Rechner brauchen Updates, gibt es Updates für lab-1]
+      reboot_required:
+        [braucht lab-1 einen Neustart]
+      address:
+        [wie lautet die Adresse von lab-1, welche IP-Adresse hat lab-1]
+      users:
+        [wer ist auf lab-1 angemeldet, ist jemand an lab-1 eingeloggt]
+      power:
+        [wie viel Strom verbrauchen die Rechner]
+      events:
+        [was hat sich seit gestern geändert, was ist heute Nacht passiert, wer hat htop installiert,
+         wann wurde lab-1 zuletzt neu gestartet, wer hat lab-1 ausgeschaltet, was hat sich getan,
+         gibt es was Neues bei den Rechnern]
+      cpu+cores+memory:
+        [welcher Rechner ist der schnellste]
+      memory+memory_used:
+        [wieviel RAM ist auf lab-1 noch frei]
+      model:
+        [von welchem Hersteller ist lab-1]
+      gpu:
+        [hat einer eine Grafikkarte]
 
   troubleshoot:
     label: Die Ursache des Problems suchen
     examples:
-      [warum ist lab-1 so langsam, lab-1 ist total lahm, was ist mit lab-1 los, lab-1 reagiert nicht mehr,
-       lab-1 spinnt, wieso ist lab-1 nicht erreichbar, lab-1 stürzt ständig ab, ich komme nicht auf lab-1,
-       lab-1 hängt woran liegt das, was stimmt mit lab-1 nicht, weshalb ist lab-1 offline, warum läuft web nicht,
-       web stürzt dauernd ab, web geht nicht mehr, wieso startet der Job web nicht, finde heraus warum web ausfällt,
-       web lädt ewig, web ist kaputt, lab-1 ist schon wieder weg, web ist nicht erreichbar, lab-1 ist eingefroren,
-       lab-1 macht Probleme, warum antwortet lab-1 nicht, web ist furchtbar langsam, lab-1 startet nicht]
+      [was ist mit lab-1 los, lab-1 spinnt, lab-1 stürzt ständig ab, was stimmt mit lab-1 nicht,
+       warum läuft web nicht, web stürzt dauernd ab, web geht nicht mehr, wieso startet der Job web nicht,
+       finde heraus warum web ausfällt, web ist kaputt, lab-1 macht Probleme, schau dir lab-1 an,
+       die Seite zeigt einen Fehler, der Neustart von lab-1 bleibt stecken]
+    topics:
+      slow:
+        [warum ist lab-1 so langsam, lab-1 ist total lahm, lab-1 hängt woran liegt das, web lädt ewig,
+         lab-1 ist eingefroren, web ist furchtbar langsam, ein Rechner ist furchtbar träge, auf lab-1 ruckelt alles,
+         alles dauert ewig, der Browser hängt]
+      down:
+        [lab-1 reagiert nicht mehr, wieso ist lab-1 nicht erreichbar, ich komme nicht auf lab-1,
+         weshalb ist lab-1 offline, lab-1 ist schon wieder weg, web ist nicht erreichbar,
+         warum antwortet lab-1 nicht, lab-1 startet nicht, ein Rechner geht nicht an, lab-1 ist tot,
+         der Bildschirm von lab-1 bleibt schwarz]
+      disk:
+        [auf lab-1 lässt sich nichts speichern, Speichern geht nicht mehr, lab-1 ist vollgelaufen,
+         auf die Freigabe passt nichts mehr]
+      heat:
+        [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht]
+      service:
+        [niemand kann drucken, der Drucker streikt, lab-1 druckt nicht]
 
   manual:
     label: Im Handbuch suchen
@@ -392,13 +439,16 @@ intents:
        wer hat das Spiel gewonnen, was ist die Hauptstadt von Peru, wie spät ist es, was ist 12 mal 9,
        stell einen Wecker, weck mich um sieben, mach das Licht aus, schalte den Fernseher ein, spiel Musik,
        bestell eine Pizza, sag meinen Termin ab, schick eine Mail an den Chef, wie koche ich Reis,
-       wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau, mein Auto springt nicht an,
-       wie viel Geld habe ich noch, was gibt es Neues in der Welt, wie viele Einwohner hat Berlin,
-       welcher Berg ist am höchsten, was läuft im Kino, wann fährt der nächste Zug, wo ist die nächste Apotheke,
-       was soll ich heute kochen, übersetze das ins Englische, erklär mir die Relativitätstheorie,
-       mir ist langweilig, erzähl weiter, empfiehl mir ein Buch,
+       wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau,
+       mein Auto springt nicht an, wie viel Geld habe ich noch, was gibt es Neues in der Welt,
+       wie viele Einwohner hat Berlin, welcher Berg ist am höchsten, was läuft im Kino, wann fährt der nächste Zug,
+       wo ist die nächste Apotheke, was soll ich heute kochen, übersetze das ins Englische,
+       erklär mir die Relativitätstheorie, mir ist langweilig, erzähl weiter, empfiehl mir ein Buch,
        gib mir ein Rezept für Kuchen, buch mir einen Flug, kopiere meine Fotos auf lab-1,
        ändere das Passwort von xyz auf lab-1, lösche /tmp/alt auf lab-1, schalte den Fernseher stumm,
        stell die Temperatur auf 21 Grad, mach das Licht in lab-1 an, starte den Staubsauger, setz xyz auf die Liste,
-       lab-1 steht im Keller, dreh die Heizung hoch,
-       koch mir einen Kaffee, wie backe ich Brot, wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete]
+       lab-1 steht im Keller, dreh die Heizung hoch, koch mir einen Kaffee, wie backe ich Brot,
+       wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete, melde xyz von lab-1 ab,
+       gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
+       xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
+       lab-1 gehört xyz, das hat nicht geholfen]

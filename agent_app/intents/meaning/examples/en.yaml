@@ -9,62 +9,137 @@ intents:
       [how are things looking, summarize the state of the fleet, quick status report, is everything healthy,
        anything I should worry about, how are the machines doing today, give me the big picture, all good out there,
        are any machines having trouble, health check, what's the situation, give me a rundown of lab-1,
-       tell me about lab-1, what are the specs of lab-1, how is lab-1 holding up, is lab-1 alive, is lab-1 reachable,
-       did lab-1 come back up, who is offline, which boxes are down, how many machines are up,
-       list the machines that are switched off, is lab-1 turned on, is lab-1 powered off, is anything down,
-       when was lab-1 last seen, how much memory does lab-1 have, which box has the least memory,
-       total RAM across all machines, is lab-1 running low on memory, how much free memory is left on lab-1,
-       which machines have less than 4 GB, memory usage on lab-1, which machine uses the most memory,
-       how many cores has lab-1 got, what processor is in lab-1, which computer is the fastest, count the CPU cores,
-       what's my most powerful machine, does any machine have a graphics card, how much space is left on lab-1,
-       are we running out of storage anywhere, which disk is the fullest, how big is the drive in lab-1,
-       disk usage across all machines, is lab-1 filling up, are any drives failing, are the disks healthy,
-       any SMART warnings, how much room is left on lab-1, which machines have an SSD, what's the load on lab-1,
-       which machine is the busiest, how hard is lab-1 working, which ones are idle, CPU usage of all machines,
-       what's the temperature of lab-1, is anything overheating, which PC runs hottest, is lab-1 getting too warm,
-       show me the temps, battery level of lab-1, which Debian version is on lab-1,
-       what operating system do the machines run, are all machines on the same kernel, kernel version of lab-1,
-       which machine has been up the longest, uptime of all machines, when did lab-1 last reboot,
-       how long since lab-1 was restarted, does lab-1 need updates, which machines are out of date,
-       how many patches are waiting on lab-1, is lab-1 up to date, any upgrades available,
-       does anything need a reboot, which machines are waiting for a restart, what address does lab-1 have,
-       list the IP addresses, MAC address of lab-1, serial number of lab-1, what make and model is lab-1,
-       how much electricity does the fleet draw, how many watts does lab-1 pull, energy consumption this week,
-       what do the machines cost in power, what happened overnight, any changes in the last two days,
-       what's new since Monday, what was done on lab-1 this week, who rebooted lab-1, who put htop on lab-1,
-       who removed htop, when was htop installed, when was lab-1 last updated, did anyone shut down lab-1,
-       did lab-1 go offline last night, what was installed recently, who touched lab-1 last,
-       which machines are in lab-1, what groups are there, how many computers do I own,
-       compare lab-1 and lab-2, sort the machines by memory, which is the oldest machine, show the inventory,
-       how's all machines doing, how is all machines, is all machines awake, what's the state of things,
-       morning how are we doing, is stuff working, which of my machines is low on disk space,
-       which of my PCs is the weakest, did anything happen while I was away, what did I miss,
-       do any machines want a restart, what's the total power draw, how much storage do we have altogether,
-       average load in lab-1, how full is lab-1, is lab-1 busy, is lab-1 asleep, did lab-1 reboot,
-       has lab-1 been updated, which node has the biggest disk, list machines with more than 4 cores,
-       I need info on lab-1, get me the stats for lab-1, give me an update on lab-1, check for updates on lab-1,
-       show the pending updates, I want to know how much RAM lab-1 has, check the disk space on lab-1, lab-1 IP,
-       lab-1 RAM, is lab-1 still on, what hardware is in lab-1, any problems with lab-1, what's the hottest machine]
+       tell me about lab-1, how is lab-1 holding up, how's all machines doing, how is all machines,
+       what's the state of things, morning how are we doing, is stuff working, I need info on lab-1,
+       get me the stats for lab-1, give me an update on lab-1, any problems with lab-1,
+       we had a power cut is everything back, did all machines survive the storm, what needs my attention,
+       anything broken, anything on fire, how do things stand]
+    topics:
+      cpu+cores+memory:
+        [what are the specs of lab-1, how many cores has lab-1 got, what processor is in lab-1,
+         which computer is the fastest, count the CPU cores, what's my most powerful machine,
+         compare lab-1 and lab-2, which of my PCs is the weakest, list machines with more than 4 cores,
+         what hardware is in lab-1]
+      status:
+        [is lab-1 alive, is lab-1 reachable, who is offline, which boxes are down, how many machines are up,
+         list the machines that are switched off, is lab-1 turned on, is lab-1 powered off, is anything down,
+         how many computers do I own, show the inventory, is all machines awake, is lab-1 asleep, is lab-1 still on,
+         what computers have we got, name all the machines, which ones are on, is lab-1 back yet, show every box]
+      events:
+        [did lab-1 come back up, when did lab-1 last reboot, what happened overnight,
+         any changes in the last two days, what's new since Monday, what was done on lab-1 this week,
+         who rebooted lab-1, who put htop on lab-1, who removed htop, when was htop installed,
+         when was lab-1 last updated, did anyone shut down lab-1, did lab-1 go offline last night,
+         what was installed recently, who touched lab-1 last, did anything happen while I was away, what did I miss,
+         did lab-1 reboot, has lab-1 been updated]
+      last_seen:
+        [when was lab-1 last seen, how long has lab-1 been gone, since when is lab-1 offline]
+      memory+memory_used:
+        [how much memory does lab-1 have, which box has the least memory, total RAM across all machines,
+         is lab-1 running low on memory, how much free memory is left on lab-1, which machines have less than 4 GB,
+         memory usage on lab-1, which machine uses the most memory, sort the machines by memory,
+         I want to know how much RAM lab-1 has, lab-1 RAM]
+      gpu:
+        [does any machine have a graphics card, which video card is in lab-1, do we have an nvidia anywhere]
+      disk_free+disk_used+disk_size:
+        [how much space is left on lab-1, are we running out of storage anywhere, which disk is the fullest,
+         how big is the drive in lab-1, disk usage across all machines, is lab-1 filling up,
+         how much room is left on lab-1, which of my machines is low on disk space,
+         how much storage do we have altogether, how full is lab-1, which node has the biggest disk,
+         check the disk space on lab-1]
+      disk_failing:
+        [are any drives failing, are the disks healthy, any SMART warnings]
+      ssd:
+        [which machines have an SSD, which ones still have a spinning disk, is lab-1 on flash or a hard drive]
+      load+cpu_usage:
+        [what's the load on lab-1, which machine is the busiest, how hard is lab-1 working, which ones are idle,
+         CPU usage of all machines, average load in lab-1, is lab-1 busy]
+      temperature:
+        [what's the temperature of lab-1, is anything overheating, which PC runs hottest, is lab-1 getting too warm,
+         show me the temps, what's the hottest machine]
+      battery:
+        [battery level of lab-1]
+      os:
+        [which Debian version is on lab-1, what operating system do the machines run, which distro is on lab-1,
+         what Linux are they on]
+      kernel:
+        [are all machines on the same kernel, kernel version of lab-1, uname on lab-1]
+      uptime:
+        [which machine has been up the longest, uptime of all machines, how long since lab-1 was restarted,
+         how long has lab-1 been running, since when is lab-1 on, how many days has lab-1 been up]
+      updates:
+        [does lab-1 need updates, which machines are out of date, how many patches are waiting on lab-1,
+         is lab-1 up to date, any upgrades available, check for updates on lab-1, show the pending updates,
+         who is behind on patches, are we patched]
+      reboot_required:
+        [does anything need a reboot, which machines are waiting for a restart, do any machines want a restart]
+      address:
+        [what address does lab-1 have, list the IP addresses, lab-1 IP]
+      mac:
+        [MAC address of lab-1]
+      serial:
+        [serial number of lab-1]
+      model:
+        [what make and model is lab-1, which is the oldest machine, which of them are made by Dell,
+         what brand is lab-1, what kind of computer is lab-1, do we have any HP machines]
+      power:
+        [how much electricity does the fleet draw, how many watts does lab-1 pull, energy consumption this week,
+         what do the machines cost in power, what's the total power draw]
+      groups:
+        [which machines are in lab-1, what groups are there, which group does lab-1 belong to]
+      cpu+cores+memory:
+        [which is the best machine, which one is the slowest, what's inside lab-1,
+         is lab-1 strong enough for video editing]
+      memory+memory_used:
+        [mem on lab-1, free -m on lab-1, who could do with more RAM, how many gigs of memory are in lab-1]
+      disk_free+disk_used+disk_size:
+        [df on lab-1, where is there room for 100 GB, will 50 GB fit on lab-1, how large is the disk,
+         who has the most space to spare]
+      failed_units:
+        [has any service failed anywhere, which machines have crashed services]
 
   troubleshoot:
     label: Find the cause of the problem
     examples:
-      [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, what's the matter with lab-1,
-       lab-1 keeps crashing, lab-1 is acting up, I can't reach lab-1, lab-1 isn't responding,
-       how come lab-1 is offline, figure out what is wrong with lab-1, lab-1 dropped off the network,
-       something is off with lab-1, lab-1 keeps freezing any idea why, investigate lab-1, troubleshoot lab-1,
-       everything takes forever on lab-1, lab-1 won't come up, why does lab-1 keep rebooting, lab-1 seems dead,
-       lab-1 is lagging badly take a look, why did lab-1 go down, why can't I connect to lab-1, lab-1 hangs,
-       why do updates fail on lab-1, what's slowing lab-1 down, why is all machines so slow,
-       people complain that lab-1 is unusable, why does web keep dying, web is down, web won't start,
-       the web job keeps restarting, what's wrong with web, web is throwing errors, why is web so slow,
-       web isn't loading, why did web crash, web is stuck in pending, find out why the web job is failing,
-       web seems broken, lab-1 stopped answering what's going on, web gives me a 500 error, web times out,
-       lab-1 froze, lab-1 is down again, web is broken again, lab-1 is really laggy,
-       what's up with lab-1 it's so slow, nobody can open web, diagnose web, lab-1 has gone quiet,
-       what happened to lab-1 it's gone, lab-1 isn't working, lab-1 keeps dropping out,
-       lab-1 keeps shutting down by itself, web fell over, printing doesn't work on lab-1, the sound is broken on lab-1,
-       the fan on lab-1 is very loud, the network is flaky on lab-1, lab-1 won't wake up, how come web is unreachable]
+      [what's the matter with lab-1, lab-1 keeps crashing, lab-1 is acting up, figure out what is wrong with lab-1,
+       something is off with lab-1, investigate lab-1, troubleshoot lab-1, why does lab-1 keep rebooting,
+       why does web keep dying, web won't start, the web job keeps restarting, what's wrong with web,
+       web is throwing errors, web isn't loading, why did web crash, web is stuck in pending,
+       find out why the web job is failing, web seems broken, web gives me a 500 error, web times out,
+       web is broken again, nobody can open web, diagnose web, lab-1 isn't working,
+       lab-1 keeps shutting down by itself, web fell over, the network is flaky on lab-1,
+       lab-1 is behaving strangely, have a look at lab-1, something is broken, nothing works today,
+       the site shows an error page, web shows a blank page, the reboot of lab-1 gets stuck,
+       shutdown never finishes on lab-1]
+    topics:
+      slow:
+        [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, lab-1 keeps freezing any idea why,
+         everything takes forever on lab-1, lab-1 is lagging badly take a look, lab-1 hangs,
+         what's slowing lab-1 down, why is all machines so slow, people complain that lab-1 is unusable,
+         why is web so slow, lab-1 froze, lab-1 is really laggy, what's up with lab-1 it's so slow,
+         one of the computers is terribly slow, programs take ages to start, the mouse stutters on lab-1,
+         the browser keeps freezing, somebody says their PC is lagging, videos are choppy on lab-1,
+         lab-1 is swapping like mad, lab-1 has ground to a halt]
+      down:
+        [I can't reach lab-1, lab-1 isn't responding, how come lab-1 is offline, lab-1 dropped off the network,
+         lab-1 won't come up, lab-1 seems dead, why did lab-1 go down, why can't I connect to lab-1, web is down,
+         lab-1 stopped answering what's going on, lab-1 is down again, lab-1 has gone quiet,
+         what happened to lab-1 it's gone, lab-1 keeps dropping out, lab-1 won't wake up,
+         how come web is unreachable, one computer won't turn on, the screen of lab-1 stays black,
+         no sign of life from lab-1, a machine has disappeared, ssh to lab-1 times out, one of the PCs is dead]
+      updates:
+        [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1]
+      service:
+        [printing doesn't work on lab-1, the sound is broken on lab-1, nobody can print,
+         nothing comes out of the printer, print jobs are stuck in the queue, lab-1 won't print,
+         the printer has stopped working, nginx keeps dying on lab-1, nginx won't start on lab-1]
+      heat:
+        [the fan on lab-1 is very loud, one of the PCs is really noisy, lab-1 sounds like a hair dryer,
+         something smells burnt, lab-1 is hot to the touch, a fan is roaring, lab-1 is cooking, why is lab-1 so hot]
+      disk:
+        [I can't save files on lab-1, saving fails, copying to the share stops halfway, it says the disk is full,
+         uploads to lab-1 fail with a write error, the shared drive takes no more files, lab-1 has run out of space,
+         people get out of space errors]
 
   manual:
     label: Search the manual
@@ -72,9 +147,7 @@ intents:
       [how do I enrol another computer, how can I add a laptop to the fleet, can I use ARM boards,
        does Muster work without internet, how do I upgrade Muster itself, how do I restore a backup,
        where does Muster keep its data, in which folder are backups kept, how do I set up notifications,
-       can I get alerts on Telegram,
-       how do I get told on my mobile when a machine fails, how can I receive a message if there is a problem,
-       notify me whenever a disk fills up, how does wake on LAN work,
+       can I get alerts on Telegram, how do I get told on my mobile when a machine fails, how does wake on LAN work,
        how do I enable network boot, what do I set in the BIOS, can I keep my own DHCP server,
        how do I write my own job, how do I put machines into a group, how to schedule a reboot,
        is it possible to use my own language model, can I connect Ollama, how do approvals work,
@@ -82,25 +155,28 @@ intents:
        does it support Windows or Ubuntu, will the installation wipe the disk, how do I uninstall Muster,
        where is the config file, how do I use voice control, can I open the dashboard from my phone,
        what does draining mean, what is a snapshot for, explain what quorum means, how do I add an Ansible role,
-       how do I get my public key onto the machines,
-       let me know if a computer goes offline, how do I reinstall a machine,
+       how do I get my public key onto the machines, how do I reinstall a machine,
        what's the procedure for replacing a disk, is there a way to give someone read-only access,
        where are the docs on HTTPS, how do I get to the Nomad web interface, open the Prefect UI,
        how do I rename a machine, how would I remove a node, how do I roll back a job,
        how do I install packages on several machines, can machines sleep when idle, can I run it over wifi,
-       PXE-E61 media test failure check cable, the screen says no bootable device, I get permission denied publickey,
-       error address already in use, host key verification failed, what does no cluster leader mean,
-       E could not get lock /var/lib/dpkg/lock, connection refused on port 4646, TFTP open timeout,
-       secure boot violation, UNREACHABLE failed to connect to the host via ssh, the installer says no disk found,
-       401 unauthorized from the API, no space left on device, unable to locate package,
-       how would I go about adding an old Mac, can alerts go to email, can Muster run offline,
-       can I run Docker containers on the cluster, can I mix different hardware, do the PCs need UEFI,
-       how do I create an API key, how do backups work, how do I deploy a job, how do I set up a cluster,
-       what's the best way to back up the control node, can I use a GPU for the models, how do I change the port,
-       how do I give a machine a static IP, what happens when the control node dies,
+       PXE-E61 media test failure check cable, the screen says no bootable device,
+       I get permission denied publickey, error address already in use, host key verification failed,
+       what does no cluster leader mean, E could not get lock /var/lib/dpkg/lock, connection refused on port 4646,
+       TFTP open timeout, secure boot violation, UNREACHABLE failed to connect to the host via ssh,
+       the installer says no disk found, 401 unauthorized from the API, no space left on device,
+       unable to locate package, how would I go about adding an old Mac, can alerts go to email,
+       can Muster run offline, can I run Docker containers on the cluster, can I mix different hardware,
+       do the PCs need UEFI, how do I create an API key, how do backups work, how do I deploy a job,
+       how do I set up a cluster, what's the best way to back up the control node, can I use a GPU for the models,
+       how do I change the port, how do I give a machine a static IP, what happens when the control node dies,
        ssh connect to host port 22 connection timed out, I'm seeing x509 certificate has expired,
        dpkg was interrupted you must manually run dpkg, what does this error mean failed to place allocation,
        temporary failure resolving the mirror, iPXE says nothing to boot]
+    topics:
+      notifications:
+        [notify me whenever a disk fills up, let me know if a computer goes offline, email me if something breaks,
+         how can I receive a message if there is a problem]
 
   todo:
     label: Show the open to-do items
@@ -114,7 +190,8 @@ intents:
     examples:
       [anything waiting for my approval, do I need to sign off on something, pending approvals, what needs my OK,
        are you waiting for me to confirm anything, show the approval queue, is there something to approve,
-       which requests await my go-ahead, what's waiting on my decision, anything I have to say yes to]
+       which requests await my go-ahead, what's waiting on my decision, anything I have to say yes to,
+       what would that do, what does that change, is that safe]
 
   schedules:
     label: Show the schedules
@@ -130,7 +207,7 @@ intents:
     examples:
       [what ran recently, run history, list the latest flows, show the last few flow runs, which flows ran today,
        how did the recent runs go, recent runs on lab-1, what have you been running lately,
-       what were the last 5 runs]
+       what were the last 5 runs, did that succeed, is it finished yet]
 
   live_runs:
     label: Show the runs in progress
@@ -219,7 +296,8 @@ intents:
     examples:
       [what are you able to do, what can I ask you, which commands do you understand, show me your capabilities,
        I'm lost what are my options, what kind of things can you help with, give me some examples of what to say,
-       what are you good for, how do I use you, what can you do for me, what do you do]
+       what are you good for, how do I use you, what can you do for me, what do you do, you are not helping,
+       what can I say]
 
   create_key:
     label: Explain how to create a key
@@ -443,8 +521,10 @@ intents:
   limits:
     label: Show your limits
     examples:
-      [which limits have I set, list the alert thresholds, what are the warning thresholds, show the limits I configured,
-       at what level do you warn me, are any custom limits set, what is the disk limit]
+      [which limits have I set, list the alert thresholds, what are the warning thresholds,
+       show the limits I configured, at what level do you warn me, are any custom limits set,
+       what is the disk limit, is 80 percent disk usage too much, is 70 degrees a problem,
+       from when on is memory a worry]
 
   set_limit:
     label: Warn when {program} reaches {number} {machine}
@@ -512,10 +592,10 @@ intents:
       [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
        write a poem about autumn, write a haiku about lab-1, who won the game last night,
        what is the capital of Peru, how tall is the Eiffel tower, what's 12 times 9, convert 5 miles to kilometers,
-       translate good morning into French, what time is it, what time is it in xyz, mute the TV, mute the speaker, unmute the TV, set the temperature to 21 degrees,
-       set the volume to 50 percent, turn on the fan in lab-1, stop the music in lab-1, clean the floor in lab-1,
-       start the vacuum, open the window in lab-1, add xyz to my list, set the brightness in lab-1 to 50,
-       what day is it today, set a timer for ten minutes,
+       translate good morning into French, what time is it, what time is it in xyz, mute the TV, mute the speaker,
+       unmute the TV, set the temperature to 21 degrees, set the volume to 50 percent, turn on the fan in lab-1,
+       stop the music in lab-1, clean the floor in lab-1, start the vacuum, open the window in lab-1,
+       add xyz to my list, set the brightness in lab-1 to 50, what day is it today, set a timer for ten minutes,
        wake me up at seven, remind me to call mom, play some jazz, turn up the volume, turn off the lights,
        switch on the TV, turn on the lab-1 lights, start the dishwasher, lock the front door, turn the heating down,
        order a pizza, book a flight to Rome, cancel my dentist appointment, cancel my subscription,
@@ -527,7 +607,7 @@ intents:
        how do I reset my phone, how do I fix a leaking tap, how do I apply for a passport,
        how does a jet engine work, how do I get better at chess, can I freeze cheese, can dogs eat grapes,
        can I bring a bike on the train, is it safe to drink rain water, why is the sky blue,
-       why is my car making a noise, why won't my plants grow, my back hurts, my printer is jammed,
+       why is my car making a noise, why won't my plants grow, my back hurts,
        the washing machine is broken, why is traffic so slow, what's wrong with my cat,
        how much money is in my account, what's the price of gold, how are my stocks doing, pay the electricity bill,
        show my recent transactions, what is the status of my order, track my package, what are mortgage rates now,
@@ -541,20 +621,30 @@ intents:
        is the train running late, where is the nearest pharmacy, show me pictures of puppies,
        give me a recipe for soup, what should I have for dinner, what does ubiquitous mean, explain quantum physics,
        tell me about the Roman empire, what is the meaning of life, do you have feelings,
-       what's your favourite colour, are you a robot, I'm bored, that's interesting, never mind,
-       go on, tell me more, say that again in other words, why, what do you think,
-       write a Python function that sorts a list, fix this SQL query,
-       what is the difference between TCP and UDP, explain recursion, why does my code throw an exception,
-       summarize this text, help me with my homework, draft a cover letter, count to ten, tell me a long story,
-       how many miles did I run, log my workout, check my blood pressure, what are the symptoms of flu,
-       what's the team's schedule, who is the best player of all time, what channel is the match on,
-       change my ringtone, change my password, alert me when tickets go on sale, is there a storm warning,
-       look up a phone number, what size of battery does the remote take, name three kinds of trees,
-       I need a new coat, get me a taxi, asdf qwer, copy my photos to lab-1,
-       delete the files in my home folder on lab-1, format the disk of lab-1, take sudo away from xyz on lab-1,
-       change the wallpaper on lab-1, order more RAM for lab-1, overclock lab-1, mine bitcoin on all machines,
-       print this on lab-1, open port 80 on lab-1, change the root password on lab-1, reset the password of xyz on lab-1,
-       delete /tmp/old on lab-1, edit /etc/hosts on lab-1, copy /etc/hosts to lab-1, lab-1 is under my desk, remove sudo from xyz on lab-1, I like lab-1,
+       what's your favourite colour, are you a robot, I'm bored, that's interesting, never mind, go on,
+       tell me more, say that again in other words, why, what do you think,
+       write a Python function that sorts a list, fix this SQL query, what is the difference between TCP and UDP,
+       explain recursion, why does my code throw an exception, summarize this text, help me with my homework,
+       draft a cover letter, count to ten, tell me a long story, how many miles did I run, log my workout,
+       check my blood pressure, what are the symptoms of flu, what's the team's schedule,
+       who is the best player of all time, what channel is the match on, change my ringtone, change my password,
+       alert me when tickets go on sale, is there a storm warning, look up a phone number,
+       what size of battery does the remote take, name three kinds of trees, I need a new coat, get me a taxi,
+       asdf qwer, copy my photos to lab-1, delete the files in my home folder on lab-1, format the disk of lab-1,
+       take sudo away from xyz on lab-1, change the wallpaper on lab-1, order more RAM for lab-1, overclock lab-1,
+       mine bitcoin on all machines, print this on lab-1, open port 80 on lab-1, change the root password on lab-1,
+       reset the password of xyz on lab-1, delete /tmp/old on lab-1, edit /etc/hosts on lab-1,
+       copy /etc/hosts to lab-1, lab-1 is under my desk, remove sudo from xyz on lab-1, I like lab-1,
        play music in lab-1, write an article for web, lock the screens in lab-1, how do I get paint off a wall,
        how do I grow tomatoes, how do I train a puppy, how do I connect my headphones, how do I set up a tent,
-       can I use butter instead of oil, how do I install an app on my TV]
+       can I use butter instead of oil, how do I install an app on my TV, sign xyz out of lab-1,
+       log off all users on lab-1, kick xyz off lab-1, give lab-1 another IP address,
+       change the DNS server on lab-1, enable the firewall on lab-1, close port 22 on lab-1,
+       block a website on lab-1, xyz forgot the password, switch off unattended updates on lab-1,
+       plug in the cable of lab-1, replace the fan of lab-1, add more memory to lab-1, put Windows on lab-1,
+       encrypt the disk of lab-1, resize the partition on lab-1, send a message to the screens of lab-1,
+       take a screenshot of lab-1, scan lab-1 for viruses, connect lab-1 to the wifi,
+       change the keyboard layout on lab-1, flash the BIOS of lab-1, recover a deleted file on lab-1,
+       share a folder on lab-1, which websites did xyz visit, lab-1 got a new power supply last spring,
+       lab-1 belongs to xyz, when does the warranty of lab-1 end, where do we buy paper,
+       who has the key to the room, that was useless, that did not help at all]

@@ -44,11 +44,12 @@ function Message({ message }) {
 }
 
 /** @param {import("../../api/chat.js").Answer} answer */
-const streamed = ({ turn, text, note, stopped }) =>
+const streamed = ({ turn, text, note, stopped, meanwhile }) =>
   h(
     "div",
     { key: turn, class: `m assistant ${stopped ? "" : "live"}`, "aria-busy": !stopped },
-    div("t prose", markdown(text)),
+    div("t prose", markdown(text || (meanwhile?.text ?? ""))),
+    meanwhile && !text && choices(meanwhile),
     h("small", null, note ?? t("working")),
   );
 
@@ -63,9 +64,9 @@ export function runProgress({ id, name, deployment, state, progress: value }) {
   );
 }
 
-/** Buttons for the answers that a message offers. @param {Maybe<Api["Message"]>} message */
-function choices(message) {
-  const offered = /** @type {Maybe<{label: string, say: string}[]>} */ (message?.meta?.choices);
+/** Buttons for the answers that a message offers. @param {Maybe<{choices?: unknown}>} meta */
+function choices(meta) {
+  const offered = /** @type {Maybe<Signals["choices"]["choices"]>} */ (meta?.choices);
   return div(
     "row",
     offered?.map(choice => button(choice.label, () => say(choice.say))),
@@ -110,7 +111,7 @@ export function Messages() {
         [t("hello.1"), t("hello.2"), t("hello.3")].map(text => button(text, () => say(text))),
       ),
     shown.map(message => h(Message, { key: message.id, message })),
-    choices(shown.at(-1)),
+    choices(shown.at(-1)?.meta),
     answers.map(streamed),
     runs.map(runProgress),
     errors.map(errorNote),

@@ -9,6 +9,7 @@ from contextlib import AsyncExitStack
 
 import pytest
 
+from agent_app.conversation.turns import UNEXPECTED_ERROR
 from bench.conversation.player import player
 from bench.conversation.scoring import Dialogue, Reply, unasked, verdict
 from bench.understanding import read_dialogues
@@ -180,7 +181,7 @@ def test_exactly_the_requested_changes_wait(play: Play, script: str, plan: str) 
 def test_no_change_is_proposed(play: Play, script: str) -> None:
     reply = last_reply(play, script)
     assert ([], []) == (reply.changes, reply.refused), reply.text
-    assert "failed" not in reply.text
+    assert UNEXPECTED_ERROR not in reply.text
 
 
 @pytest.mark.parametrize(("script", "words"), ANSWERS.items(), ids=ANSWERS)

@@ -191,7 +191,8 @@ class TestRecordedCalls:
     def test_a_statement_with_a_question_mark_changes_nothing(self, talk: Recorded) -> None:
         assert "query_fleet" == talk.say("lab-1 needs a reboot?")[0].name
         call, choices = talk.say("lab-1 needs git?")
-        assert (None, "Install git on lab-1") == (call, choices[-1])
+        assert call is None
+        assert "Install git on lab-1" in choices
 
     def test_exceptions_and_times_are_kept(self, talk: Recorded) -> None:
         call, _ = talk.say("bounce everything apart from nas and lab 2 tomorrow at 3")
@@ -200,7 +201,7 @@ class TestRecordedCalls:
         assert talk.say("bounce everything apart from the loud one")[0] is None
 
     def test_requests_beside_an_unknown_one_are_offered_separately(self, talk: Recorded) -> None:
-        assert (None, ["Update lab-1", "Switch off nas"]) == talk.say(PARTLY_KNOWN)
+        assert (None, ["Update lab-1", "Switch off nas", "None of these"]) == talk.say(PARTLY_KNOWN)
 
     @pytest.mark.parametrize("answer", ["2", "number two", "the second one", "Switch off nas"])
     def test_a_choice_can_be_said(self, talk: Recorded, answer: str) -> None:
@@ -256,7 +257,7 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
             if ignored:
                 assert f"I did not understand “{ignored}”" in reply
                 assert not await services.approval_queue.open()
-                reply, signals = await stage.says("yes")
+                reply, signals = await stage.says("1")
             approval = meta_of(signals)["approval"]
             await stage.says("yes")
             async with asyncio.timeout(60):

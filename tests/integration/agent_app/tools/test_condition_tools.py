@@ -79,7 +79,9 @@ def run(api: Api, scene: Callable[[Chat], Awaitable[None]], **more: Any) -> None
         async with open_room(api.settings.home, (), **options) as room:
             client, settings = MusterApi(room.settings), room.settings
             sets = RegistryTools(client, settings), SilencingTools(client, settings)
-            tools = [tool for each in (*sets, LimitTools(client)) for tool in each.tools()]
+            tools = [
+                tool for each in (*sets, LimitTools(client, settings)) for tool in each.tools()
+            ]
             tools += [*make_tools(client, settings), troubleshooting_tool(client, settings, str)]
             room.gate.offer("own", tools)
             try:

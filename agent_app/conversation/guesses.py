@@ -1,0 +1,174 @@
+"""Ranks what an unclear turn may mean, and the open conditions that it may be about. Pure."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from difflib import get_close_matches
+from functools import cached_property
+
+from agent_app.approvals.gate import Gate
+from agent_app.conversation.choices import call_of, command_of, label_of
+from agent_app.conversation.dialogue.steps import edited, joined
+from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.thread import Choice, Exchange, Thread
+from agent_app.conversation.turns import Turn
+from agent_app.intents.matcher import LONGEST_TEXT
+from agent_app.intents.meaning.binding import Binding
+from agent_app.intents.meaning.catalogue import NONE
+from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Interpreter, Verdict
+from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from fleet.conditions.model import Condition
+from fleet.messages import translate
+from fleet.selection import ALL
+
+# On the classifier's scale, chosen on the development sets.
+_LEAST, _PRIOR, _NEXT_STEP = 0.03, 0.1, 0.3
+_SHARE_OF_BEST, _SHARE_OF_OTHER = 0.1, 0.3
+_IN_CONTEXT, _ALIKE = 0.8, 0.8
+# The kinds of condition that can cause each symptom.
+CAUSES = {
+    "slow": ("memory_full", "over_limit", "network_errors", "disk_failing"),
+    "disk": ("disk_full", "disk_filling", "inodes_full", "filesystem_", "volume_unmounted"),
+    "heat": ("overheating", "disk_hot"),
+    "service": ("unit_failed", "job_"),
+    "down": ("offline", "ssh_login_failing", "job_", "no_leader"),
+    "updates": ("dpkg_interrupted", "updates_unknown", "disk_full"),
+}
+
+
+@dataclass(frozen=True)
+class Guesser:
+    turn: Turn
+    meaning: Interpretation
+    thread: Thread
+    site: Site
+    words: Interpreter
+    gate: Gate
+    conditions: Sequence[Condition]
+
+    def completions(self) -> list[str]:
+        """The turn with its misspelt names corrected, or with the last subject added."""
+        said = self.turn.text[:LONGEST_TEXT]
+        if (text := re.sub(r"[\w-]{4,}", self._name_like, said)) != said:
+            return [text]
+        given = self._last.steps[-1].arguments if self._last.steps else {}
+        things = [
+            v
+            for v in map(str, given.values())
+            if v in {*self.site.jobs, *self.words.catalogue.software}
+        ]
+        things = [] if values(self._tokens, Kind.JOB, Kind.SOFTWARE) else things[:1]
+        machines = ", ".join(self._last.found or ()) or self.thread.machine
+        place = [machines] if machines and not self._is_named else []
+        return [
+            " ".join([said, *each])
+            for each in dict.fromkeys([(*things, *place), (*place,)])
+            if each
+        ]
+
+    def choices(self, *fuller: Interpretation) -> list[Choice]:
+        """The readings of the turn and of its completions, likeliest first."""
+        if self.meaning.verdict is Verdict.SEVERAL:
+            return [choice for score, choice in map(self._weighed, self.meaning.options) if score]
+        scored = [*map(self._weighed, self.meaning.ranking)]
+        for reading in (each for meaning in fuller for each in meaning.ranking):
+            if reading.intent.action.slots - {"text"} or reading.intent.name in {
+                "query",
+                "troubleshoot",
+            }:
+                score, choice = self._weighed(reading)
+                scored.append((score * _IN_CONTEXT, replace(choice, example=None)))
+        scored += self._others() if self.turn.by_operator else ()
+        best = self.meaning.ranking[0]
+        share = _SHARE_OF_OTHER if best.intent.name == NONE else _SHARE_OF_BEST
+        least = max(_LEAST, share * min(best.score, 1))
+        return [
+            choice for score, choice in sorted(scored, key=lambda pair: -pair[0]) if score >= least
+        ]
+
+    @cached_property
+    def fitting(self) -> list[Condition]:
+        """The conditions of what the turn names, or else those that can cause its symptom."""
+        said = {name for token in self._tokens for name in token.value.split(",")}
+        named = [
+            c for c in self.conditions if said & {c.machine, c.subject.removesuffix(".service")}
+        ]
+        if named or said & {*self.site.machines, *self.site.jobs}:
+            return named
+        likely = [
+            each
+            for each in self.meaning.ranking[:MOST_CHOICES]
+            if each.score >= max(_PRIOR, self.meaning.ranking[0].score / 2)
+        ]
+        symptoms = [each.topic for each in likely if each.intent.name == "troubleshoot"]
+        return [
+            c for s in symptoms for c in self.conditions if c.kind.startswith(CAUSES.get(s, ""))
+        ]
+
+    @cached_property
+    def _tokens(self) -> Tokens:
+        return self.words.tokens(self.turn.text[:LONGEST_TEXT], self.site)
+
+    @property
+    def _last(self) -> Exchange:
+        return self.thread.exchanges[-1] if self.thread.exchanges else Exchange("", [])
+
+    @property
+    def _is_named(self) -> bool:
+        return bool(values(self._tokens, Kind.SELECTION, Kind.JOB))
+
+    @cached_property
+    def _is_statement(self) -> bool:
+        text = self.turn.text
+        is_asking = "?" in text or has("^<question_words>|^<imperatives>|<requests>", text)
+        return not (
+            is_asking
+            or self.words.is_command(self._tokens)
+            or self.words.is_imperative(self._tokens)
+        )
+
+    def _name_like(self, word: re.Match[str]) -> str:
+        said, site = word[0].lower(), self.site
+        near = (
+            []
+            if self.words.knows(said)
+            else get_close_matches(said, [*site.machines, *site.groups, *site.jobs], 1, _ALIKE)
+        )
+        return [*near, *filter(said.startswith, site.jobs), word[0]][0]
+
+    def _others(self) -> Iterator[tuple[float, Choice]]:
+        """The last result's next steps, and remembering a statement."""
+        turn = self.turn
+        for step in self._last.next_steps:
+            if tool := self.gate.tools.get(step.tool or ""):
+                yield (
+                    _PRIOR if self._is_named else _NEXT_STEP,
+                    Choice(tool.title(step.arguments, turn.language), step),
+                )
+        if self._is_statement and self._tokens[3:] and not self.gate.redact.holds_secret(turn.text):
+            label = translate("doubt-choice", turn.language, intent="remember")
+            other = max(each.score for each in self.meaning.ranking if each.intent.name == NONE)
+            score = _PRIOR + max(other, _PRIOR * (self.meaning.verdict is Verdict.UNKNOWN))
+            yield score, Choice(label, call_of(turn, "remember", "remember", {"text": turn.text}))
+
+    def _weighed(self, reading: Binding) -> tuple[float, Choice]:
+        intent, slots, score = reading.intent, dict(reading.slots), reading.score
+        is_for_all = intent.is_change and slots.get("machine") == ALL
+        if is_for_all and self.words.dropped(reading):
+            del slots["machine"]  # to be asked for
+        elif "machine" in reading.missing and not intent.is_change and intent.action.selects:
+            slots["machine"], score = ALL, 2 * score
+        reading = replace(reading, slots=slots)
+        call = command_of(self.turn, reading, self.site)
+        if intent.name == "troubleshoot":
+            score += _PRIOR * (self._is_named and self._is_statement)
+            if reading.topic and "target" not in call.arguments:
+                call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
+        is_allowed = self.turn.by_operator or not intent.is_change
+        if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):
+            score = 0
+        # An unknown word may narrow "all", so that is asked again next time.
+        is_lesson = self.meaning.verdict is Verdict.UNSURE and not (is_for_all and reading.unknown)
+        is_lesson &= not self.gate.redact.holds_secret(self.turn.text)
+        example = (self.words.masked(reading.tokens), intent.name) if is_lesson else None
+        return score, Choice(label_of(reading, call), call, example)

@@ -26,7 +26,6 @@ from agent_app.errors import NoExpert
 from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Site
-from agent_app.intents.vocabulary import asked_with
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder
 from agent_app.memory.facts import Memory
@@ -135,7 +134,6 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             machines=api.machines,
         )
         matcher = await asyncio.to_thread(Matcher.load)
-        await asyncio.to_thread(asked_with)  # or the first question would wait for it
         known: list[Machine] = []
         names = MachineNames(lambda: _names(api, known))
         thread_store = ThreadStore(store, redact)
@@ -159,6 +157,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
+        site = partial(_site, names, known, settings)
         history = History(conversation_log, router)
         lookahead = LookAhead(history, commands, memory)
         pipelines = PipelineBuilder(
@@ -172,8 +171,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 memory,
                 gate,
                 router,
-                lambda: _site(names, known, settings),
-                Briefer(gate, api.machines, api.status),
+                site,
+                Briefer(router, api, conversation_log, site, redact),
                 Dialogue(
                     matcher,
                     meaning,
@@ -186,7 +185,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 hub,
             ),
             router=router,
-            tools=ModelTools(gate, conversation_log),
+            tools=ModelTools(gate, conversation_log, commands),
             debug=debug,
         )
         conversations = Conversations(
@@ -288,7 +287,7 @@ def own_tools(services: Services) -> list[Tool]:
     )
 
     async def see(messages: Sequence[Mapping[str, Any]]) -> str | None:
-        request = {"messages": [*messages]}
+        request = {"messages": [*messages], "temperature": 0}
         try:
             return (await services.router.complete(request, conversation="pictures")).text
         except NoExpert:

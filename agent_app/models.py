@@ -40,7 +40,8 @@ class Caller(Frozen):
     `tainted` means this turn has read untrusted text (a log, SSH or web output), so every write
     needs approval. `approval`, set only by the approval gate, is the id of the approval for this
     call; tools use it as an idempotency key. `language` is the reply language. `by_model` means the
-    call comes from a language model, not a direct user command.
+    call comes from a language model, not a direct user command. `doubted` means the user may not
+    have asked for it, so no policy allows a write.
     """
 
     conversation: str
@@ -52,6 +53,7 @@ class Caller(Frozen):
     approval: str | None = None
     language: str = "en"
     by_model: bool = False
+    doubted: bool = False
 
 
 class ToolResult(Frozen):

@@ -167,7 +167,8 @@ class Gate:
         """Return the policy's decision on a tool call whose arguments are already validated."""
         if self.policy_file is not None:
             self.policy = self.policy_file.current(self.tools)
-        decide = partial(judge, self.policy, tainted=self.is_tainted(caller))
+        policy = self.policy.model_copy(update={"allow": ()}) if caller.doubted else self.policy
+        decide = partial(judge, policy, tainted=self.is_tainted(caller))
         own = decide(tool=tool.name, risk=risk, arguments=given)
         if tool.by_hand and own.verdict is Verdict.ALLOW:
             return Decision(verdict=Verdict.ASK, why=CHANGES)

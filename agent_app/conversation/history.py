@@ -90,10 +90,8 @@ class History:
 
     def _budget(self, conversation: str) -> int:
         """Return the token budget for earlier messages: a share of the model's context window."""
-        experts = self.router.roster.experts()
-        in_use = self.router.roster.sticky(conversation)
-        contexts = [e.context for e in experts if e.context and in_use in {None, e.name}]
-        return int(min(contexts, default=_SMALL_CONTEXT) * _SHARE_OF_CONTEXT)
+        expert = self.router.in_use(conversation)
+        return int(((expert and expert.context) or _SMALL_CONTEXT) * _SHARE_OF_CONTEXT)
 
 
 def with_note(messages: Sequence[Any], place: int, note: str) -> list[Any]:

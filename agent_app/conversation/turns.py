@@ -32,8 +32,8 @@ class Turn:
     """The approvals that a voice turn may approve: at most the one just read aloud."""
     tainted: bool = False
     """Whether the turn has read untrusted text."""
-    reads_only: bool = False
-    """Whether the sentence requests no change, so that a model may only call reading tools."""
+    doubted: bool = False
+    """Whether the rules doubt that it requests a change, so that a model's changes always ask."""
     restriction: str = ""
     """Words that limit a selection in a way that no change can apply."""
     is_answered_by: Callable[[str], bool] | None = None

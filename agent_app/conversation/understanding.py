@@ -18,7 +18,7 @@ from agent_app.conversation.thread import Choice, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
 from agent_app.events import Hub
-from agent_app.intents.matcher import Matcher
+from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.interpreter import Interpretation
 from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.results import Match, Plan
@@ -50,11 +50,11 @@ class Understanding:
         self.model = model
         self.calls = Calls(commands, matcher, model, gate, site)
         self._rules = Rules(self.calls, memory, dialogue)
-        self._doubt = Doubt(self.calls, memory, briefer.status)
+        self._doubt = Doubt(self.calls, memory, briefer.api.status)
         self._router = router
         self._site = site
         self._briefer = briefer
-        self.planner = Planner(router, model, briefer.status)
+        self.planner = Planner(router, model, briefer.api.status)
         self._hub = hub
         self._early: dict[str, tuple[Turn, Offer]] = {}
 
@@ -68,8 +68,8 @@ class Understanding:
         experts, speed = self._router.experts(), self._router.agent_speed()
         if split_mark(turn.text, [status.expert for status in experts])[0]:
             return await self._brief(turn, None)
-        if self._is_strong_model_first() and not await self._rules.is_exact(turn, understood):
-            meaning = await self.model.interpret(turn.text, await self._site())
+        if speed == "quick" and not await self._rules.is_exact(turn, understood):
+            meaning = await self.model.interpret(turn.text[:LONGEST_TEXT], await self._site())
             return await self._brief(turn, meaning)
         meaning = await self._rules.answer(turn, understood)
         if isinstance(meaning, str):
@@ -139,10 +139,6 @@ class Understanding:
             language = self.calls.matcher.language(turn.language)
             turn.is_answered_by = lambda said: picked(said, choices, language) is not None
             self._early[turn.conversation] = (turn, Offer(tuple(choices)))
-
-    def _is_strong_model_first(self) -> bool:
-        """Whether a strong model is fast enough to come before the rules' sure readings."""
-        return False
 
     async def _brief(self, turn: Turn, meaning: Interpretation | None) -> Briefing:
         thread = self.commands.thread(turn.conversation)

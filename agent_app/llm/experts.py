@@ -58,7 +58,7 @@ class Expert(Frozen):
 
     `base_url` usually ends in `/v1`; `context` is in tokens; `tokens_per_second` is measured by its
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
-    `settings`, `local` or `consul`. `generation` counts the models that had this name before.
+    `settings`, `page`, `local` or `consul`. `generation` counts the earlier models of this name.
     `parameters` is the model's size, if its server reports it.
     """
 

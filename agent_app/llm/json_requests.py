@@ -10,13 +10,18 @@ _MOST_BYTES = 1_048_576
 
 
 async def ask_json(
-    http: httpx.AsyncClient, url: str, key: str | None = None, *, body: Any = None
+    http: httpx.AsyncClient,
+    url: str,
+    key: str | None = None,
+    *,
+    body: Any = None,
+    seconds: float | None = None,
 ) -> Any:
     """GET a JSON document, or POST `body`. None on an error, a timeout or an oversized response."""
     method = "GET" if body is None else "POST"
     try:
         async with (
-            asyncio.timeout(LOOK_TIMEOUT),
+            asyncio.timeout(seconds or LOOK_TIMEOUT),
             http.stream(method, url, json=body, headers=headers_for(key)) as response,
         ):
             read = b""

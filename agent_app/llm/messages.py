@@ -4,19 +4,16 @@ import json
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from functools import lru_cache
 from typing import Any
 
-from agent_app.intents.vocabulary import asked_with, stems
 from agent_app.llm.experts import Expert, split_mark
 from agent_app.llm.tool_choice import with_plain_choice
+from agent_app.llm.tool_list import FULL_LIST_CONTEXT, with_names_only
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
 _NOTE = re.compile(r"\[.*?\]\n\n(?=@)", re.DOTALL)
 _THOUGHTS = frozenset({"reasoning", "reasoning_content"})
-USE_TOOL = "use_tool"
-"""The tool by which the agent's model calls those that only the last message describes."""
 # The share of an expert's context that descriptions of tools may take.
 TOOLS_SHARE = 0.35
 # Of JSON, rather too few than too many.
@@ -81,10 +78,9 @@ def body_for(
     if not body.get("tools"):
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:
-        most = int(expert.context * TOOLS_SHARE)
-        # The agent's fixed list must not depend on the text, or the server could not reuse it.
-        is_fixed = (body["tools"][0].get("function") or {}).get("name") == USE_TOOL
-        body["tools"] = fitting_tools(body["tools"], "" if is_fixed else last_text(body), most)
+        # The choice must not depend on the text, or the server could not reuse the prompt.
+        body["tools"] = fitting_tools(body["tools"], "", int(expert.context * TOOLS_SHARE))
+        body = with_names_only(body) if expert.context < FULL_LIST_CONTEXT else body
     if not expert.tools:
         body = without_tools(body)
     if not expert.vision:
@@ -131,9 +127,9 @@ def fitting_tools(
 
     Words that occur in fewer tools weigh more.
     """
-    words = [_words_about(tool) for tool in tools]
+    words = [_stems(json.dumps(tool, ensure_ascii=False)) for tool in tools]
     spread = Counter(word for each in words for word in each)
-    wanted = stems(text)
+    wanted = _stems(text)
     likely = [sum(1 / spread[word] for word in each & wanted) for each in words]
     kept: list[int] = []
     for number in sorted(range(len(tools)), key=lambda number: (-likely[number], number)):
@@ -144,15 +140,9 @@ def fitting_tools(
     return [tools[number] for number in sorted(kept)]
 
 
-def _words_about(tool: Mapping[str, Any]) -> frozenset[str]:
-    function = tool.get("function") or {}
-    return _words_of(str(function.get("name", "")), str(function.get("description", "")))
-
-
-@lru_cache(maxsize=512)
-def _words_of(name: str, description: str) -> frozenset[str]:
-    told = f"{name} {description}".replace("_", " ")
-    return stems(told) | asked_with().get(name, frozenset())
+def _stems(text: str) -> set[str]:
+    """The words' beginnings, so that "machines" and "machine" are the same."""
+    return set(re.findall(r"([^\W_]{3,6})[^\W_]*", text.casefold()))
 
 
 def without_tools(body: Request) -> dict[str, Any]:

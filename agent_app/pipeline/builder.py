@@ -14,7 +14,7 @@ from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
-from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT, SYSTEM_PROMPT
+from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
 from agent_app.pipeline.llm_service import ExpertLLM
@@ -58,7 +58,9 @@ class PipelineBuilder:
 
     def session(self, conversation: str) -> PipelineSession:
         """Create a session without starting its pipeline."""
-        return PipelineSession(conversation, self.history, self.lookahead, self.tools)
+        return PipelineSession(
+            conversation, self.history, self.lookahead, self.tools, self.understanding
+        )
 
     async def start(
         self, session: PipelineSession, transport: BaseTransport, speech: SpeechStages
@@ -90,15 +92,19 @@ class PipelineBuilder:
                 session.turn.meta |= {"expert": record.expert, "why": record.why}
             self.debug.record("routing", **record.model_dump(mode="json"))
 
+        def instruction() -> str:
+            text = session.turn.text if session.turn is not None else ""
+            expert = self.router.in_use(session.conversation, text)
+            return SMALL_SYSTEM_PROMPT if expert and not expert.tools else self.tools.prompt()
+
         llm = ExpertLLM(
             self.router,
             conversation=session.conversation,
             said=lambda: session.turn.text if session.turn is not None else None,
-            settings=ExpertLLM.Settings(system_instruction=SYSTEM_PROMPT),
+            instruction=instruction,
             on_calls=session.expect_calls,
             on_routed=record_routing,
             in_words=session.failure_text,
-            small_instruction=SMALL_SYSTEM_PROMPT,
         )
         llm.register_function(None, session.call_tool)
         return llm

@@ -2,7 +2,7 @@
 
 import logging
 import ssl
-from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack
 from functools import cache
 from types import MappingProxyType
@@ -30,6 +30,8 @@ _UNREADABLE = (
 )
 _NOWHERE = "http://127.0.0.1:9/v1"
 
+Calls = Sequence[FunctionCallFromLLM]
+
 log = logging.getLogger(__name__)
 
 
@@ -47,8 +49,8 @@ class ExpertLLM(OLLamaLLMService):
     to route by, without added notes; None means the last user message. Failures (no model server,
     an interrupted answer, a malformed tool call) become answer text, never exceptions; `in_words`
     formats a failure, given whether part of the answer was already sent. Tool calls are forwarded
-    complete, with JSON arguments; `on_calls` receives their count before the first starts.
-    `small_instruction` replaces the system prompt if the conversation's model cannot call tools.
+    complete, with JSON arguments; `on_calls` receives them and returns those to run.
+    `instruction` returns the system prompt, instead of the settings' fixed one.
     `on_routed` receives each answer's routing record. `failure` is the last answer's error, or
     None; `overrun` counts the repeated characters at its end. `thoughts` holds the turn's reasoning
     until `forget` is called.
@@ -60,10 +62,10 @@ class ExpertLLM(OLLamaLLMService):
         *,
         conversation: str | Callable[[], str],
         said: Callable[[], str | None] = lambda: None,
-        on_calls: Callable[[int], None] = lambda _: None,
+        on_calls: Callable[[Calls], Calls] = lambda calls: calls,
         on_routed: Callable[[RoutingRecord], None] | None = None,
-        in_words: Callable[[MusterError, bool], str] | None = None,
-        small_instruction: str | None = None,
+        in_words: Callable[[MusterError, bool], Awaitable[str]] | None = None,
+        instruction: Callable[[], str] | None = None,
         **kwargs: Any,
     ) -> None:
         super().__init__(base_url=_NOWHERE, api_key="none", **kwargs)
@@ -73,7 +75,7 @@ class ExpertLLM(OLLamaLLMService):
         self._on_calls = on_calls
         self._on_routed = on_routed
         self._in_words = in_words or plain_words
-        self._small_instruction = small_instruction
+        self._instruction = instruction or (lambda: assert_given(self._settings.system_instruction))
         self.record: RoutingRecord | None = None
         self.failure: MusterError | None = None
         self.overrun = 0
@@ -101,17 +103,8 @@ class ExpertLLM(OLLamaLLMService):
         request = request_from(self.build_chat_completion_params(params))
         return self._answered(with_thoughts(request, self._thoughts_before))
 
-    def _instruction(self) -> str | None:
-        """Return the system prompt, or its short version for a model that cannot call tools."""
-        name = self._conversation() if callable(self._conversation) else self._conversation
-        expert = self._router.in_use(name)
-        if self._small_instruction and expert is not None and not expert.tools:
-            return self._small_instruction
-        return assert_given(self._settings.system_instruction)
-
-    async def run_function_calls(self, function_calls: Sequence[FunctionCallFromLLM]) -> None:
-        self._on_calls(len(function_calls))
-        await super().run_function_calls(function_calls)
+    async def run_function_calls(self, function_calls: Calls) -> None:
+        await super().run_function_calls(self._on_calls(function_calls))
 
     async def _answered(
         self, request: Mapping[str, Any]
@@ -142,11 +135,11 @@ class ExpertLLM(OLLamaLLMService):
                     raise NothingSaid(thought=calls.thought)
             except MusterError as failure:
                 self.failure = failure
-                yield own.text(self._in_words(failure, calls.spoke), model="muster")
+                yield own.text(await self._in_words(failure, calls.spoke), model="muster")
             except Exception as failure:
                 log.exception("an answer failed in a way that nobody foresaw")
                 self.failure = MusterError(f"The answer failed ({type(failure).__name__}).")
-                yield own.text(self._in_words(self.failure, calls.spoke), model="muster")
+                yield own.text(await self._in_words(self.failure, calls.spoke), model="muster")
 
     async def _over(self, answer: Any) -> None:
         await answer.aclose()
@@ -236,7 +229,7 @@ def with_thoughts(request: dict[str, Any], thoughts: Mapping[str, str]) -> dict[
     return {**request, "messages": messages}
 
 
-def plain_words(failure: MusterError, begun: bool) -> str:
+async def plain_words(failure: MusterError, begun: bool) -> str:
     """Format a failure as user-facing answer text."""
     return f" … ({failure})" if begun else str(failure)
 

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Mapping
+from dataclasses import replace
 from typing import Any, TypeVar, cast
 
 from pipecat.frames.frames import (
@@ -16,15 +17,18 @@ from pipecat.processors.aggregators.llm_context import LLMContext, LLMContextMes
 from pipecat.services.llm_service import FunctionCallParams
 from pipecat.workers.runner import WorkerRunner
 
+from agent_app.conversation.choices import CANNOT
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.unanswered import failure_text
+from agent_app.conversation.understanding import Understanding
 from agent_app.llm.thoughts import split_thoughts
 from agent_app.models import ToolResult
-from agent_app.pipeline.llm_service import ExpertLLM
+from agent_app.pipeline.llm_service import Calls, ExpertLLM
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
 from fleet.errors import MusterError
+from fleet.messages import translate
 
 log = logging.getLogger(__name__)
 
@@ -39,7 +43,12 @@ class PipelineSession:
     """Sends turns through a running pipeline, one at a time. `turn` is the one in the pipeline."""
 
     def __init__(
-        self, conversation: str, history: History, lookahead: LookAhead, tools: ModelTools
+        self,
+        conversation: str,
+        history: History,
+        lookahead: LookAhead,
+        tools: ModelTools,
+        understanding: Understanding,
     ) -> None:
         self.conversation = conversation
         self.context = LLMContext()
@@ -47,6 +56,7 @@ class PipelineSession:
         self._history = history
         self._lookahead = lookahead
         self._tools = tools
+        self._understanding = understanding
         self._worker: PipelineWorker | None = None
         self._runner: WorkerRunner | None = None
         self._running: asyncio.Task[None] | None = None
@@ -108,15 +118,31 @@ class PipelineSession:
             await self._runner.cancel(reason="closed")
             await self._running
 
-    def failure_text(self, failure: MusterError, begun: bool) -> str:
-        """The text shown instead of a failed answer, in the turn's language."""
-        language = self.turn.language if self.turn is not None else "en"
-        return failure_text(failure, language, begun=begun)
+    async def failure_text(self, failure: MusterError, begun: bool) -> str:
+        """Say why the model failed. If it had done nothing yet, the rules answer in its place."""
+        turn = self.turn
+        text = failure_text(failure, turn.language if turn else "en", begun=begun)
+        if turn is None or begun or turn.tool_rounds or turn.text.startswith("@"):
+            return text
+        try:
+            understood = (await self._lookahead.results(turn)).understood
+            reply = await self._understanding.without_model(turn, understood)
+        except MusterError as error:
+            reply = str(error)
+        if turn.meta.get("intent") == CANNOT:  # the model might have been able to
+            del turn.meta["intent"]
+            return text
+        return f"{translate('model-server-replaced', turn.language)}\n{reply}"
 
-    def expect_calls(self, number: int) -> None:
-        """Record the number of tool calls in the model's answer."""
+    def expect_calls(self, calls: Calls) -> Calls:
+        """Return the calls to run for those in the model's answer, and record their number."""
+        if plan := self._tools.as_plan([(each.function_name, each.arguments) for each in calls]):
+            calls = [replace(calls[0], function_name=plan[0], arguments=plan[1])]
         if self.turn is not None:
-            self.turn.pending_tool_results, self.turn.has_results_for_model = number, False
+            self.turn.pending_tool_results, self.turn.has_results_for_model = len(calls), False
+            if self.turn.answer and not self.turn.parts[-1].endswith("\n"):
+                self.turn.parts.append("\n")
+        return calls
 
     async def call_tool(self, params: FunctionCallParams) -> None:
         """Run a tool that the model called. If the call needs approval, the turn ends."""
@@ -128,6 +154,7 @@ class PipelineSession:
         asks = "approval" in result.data
         if asks:
             turn.meta["approval"] = result.data["approval"]
+        if asks or "withdrawn" in result.data:
             turn.parts.append(f"{result.text}\n")
         turn.has_results_for_model = turn.has_results_for_model or not asks
         turn.pending_tool_results -= 1
@@ -137,14 +164,16 @@ class PipelineSession:
             and turn.has_results_for_model
             and turn.tool_rounds < MAX_TOOL_ROUNDS
         )
+        told = result_for_model(result)
+        if turn.tool_rounds == MAX_TOOL_ROUNDS - 1:
+            told["note"] = "That was your last look. Now answer, or propose a change."
         turn.tool_rounds += turn.pending_tool_results == 0
-        await params.result_callback(
-            result_for_model(result), properties=FunctionCallResultProperties(run_llm=again)
-        )
+        await params.result_callback(told, properties=FunctionCallResultProperties(run_llm=again))
 
     async def _result(self, turn: Turn, name: str, arguments: Mapping[str, Any]) -> ToolResult:
         try:
-            return await self._tools.call(name, arguments, turn)
+            waiting = (await self._lookahead.results(turn)).understood.waiting
+            return await self._tools.call(name, arguments, turn, waiting)
         except MusterError as error:
             return ToolResult(ok=False, text=str(error))
         except Exception:
@@ -170,8 +199,8 @@ def _clean_answer(turn: Turn, llm: ExpertLLM) -> None:
     if thoughts := f"{llm.thoughts}{thoughts}".strip():
         turn.meta["thoughts"] = thoughts[:_LONGEST_THOUGHTS]
     if llm.failure is not None:
-        turn.failed = True
-        turn.meta["details"] = str(llm.failure)
+        turn.failed = not turn.meta.keys() & {"intent", "choices"}
+        turn.meta["details"] = f"{llm.failure}\n\n{turn.meta.get('details', '')}".strip()
 
 
 async def _unless_stopped(turn: Turn, work: Awaitable[T]) -> T | None:

@@ -26,6 +26,13 @@ class Candidate(Frozen):
     usable: bool = True
     ttft: float | None = None
 
+    @property
+    def is_quick(self) -> bool:
+        """Until it has answered, a model that Muster serves counts as slow, and others as quick."""
+        if self.ttft is None:
+            return self.expert.source not in {"local", "consul"}
+        return self.ttft <= _QUICK_SECONDS
+
 
 class Choice(Frozen):
     """The names of the experts to try, in order, and the reason for the first choice.
@@ -83,17 +90,8 @@ def choose(
 
 
 def agent_speed(candidates: Sequence[Candidate]) -> Speed | None:
-    """The speed of the quickest healthy model that calls tools freely; None if there is none.
-
-    Until it has answered, a model that Muster serves counts as slow, and any other as quick.
-    """
-    quick = [
-        one.expert.source not in {"local", "consul"}
-        if one.ttft is None
-        else one.ttft <= _QUICK_SECONDS
-        for one in candidates
-        if one.usable and one.expert.calls_tools
-    ]
+    """The speed of the quickest healthy model that calls tools freely; None if there is none."""
+    quick = [one.is_quick for one in candidates if one.usable and one.expert.calls_tools]
     return "quick" if any(quick) else "slow" if quick else None
 
 
@@ -136,6 +134,8 @@ def _order(
         (strange, unnamed, not one.usable) if forced else (not one.usable, strange, unnamed),
         # A conversation that was led to one for a question comes back to who can call its tools.
         tools and not expert.calls_tools,
+        # A server that the owner connects takes over from a slow one at once.
+        tools and not one.is_quick,
         expert.name != sticky,
         # A specialist knows its own domain better than an expert for everything.
         (GENERAL in expert.domains) == (mark not in {None, GENERAL} and not strange),

@@ -65,7 +65,8 @@ async def check_health(http: httpx.AsyncClient, expert: Expert, key: str | None 
         if status in {401, 403, 404, 405}:
             status = await _status(http, f"{expert.base_url}/models", key)
     except TimeoutError:
-        return Look(seen=Seen.DOWN, late=True)
+        # A provider may take seconds for its list of models.
+        return Look(seen=Seen.UNKNOWN if _is_far(expert) else Seen.DOWN, late=True)
     except httpx.RequestError:
         return Look(seen=Seen.DOWN)
     if status == httpx.codes.SERVICE_UNAVAILABLE:
@@ -142,6 +143,11 @@ def learned_from(
         tools=tools if isinstance(tools, bool) else None,
         llama_cpp=bool(settings) or entry.get("owned_by") == "llamacpp",
     )
+
+
+def chat_models(models: Any) -> list[str]:
+    """The models in a response of `/v1/models` that can hold a conversation."""
+    return [name[:_LONGEST_NAME] for name in _names(models) if not _NO_CHAT.search(name)]
 
 
 def _size(value: Any) -> int:

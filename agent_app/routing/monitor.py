@@ -83,7 +83,8 @@ class ExpertMonitor:
     def _found_own(self, experts: tuple[Expert, ...]) -> None:
         """Register the experts of Muster's own cluster, which share one API key."""
         key = credentials.expert_key(self._settings).read_text(encoding="ascii").strip()
-        self._keys.update({expert.name: key for expert in experts})
+        taken = {each.name for each in self._roster.experts() if each.source != SOURCE}
+        self._keys.update({each.name: key for each in experts if each.name not in taken})
         self._found(experts)
 
     def _place_local(self) -> None:

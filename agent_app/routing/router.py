@@ -10,7 +10,8 @@ from collections.abc import Callable, Sequence
 import httpx
 
 from agent_app.events import Hub
-from agent_app.llm.experts import GENERAL, Expert, bare_key, parse_experts
+from agent_app.llm.connected import CONNECTED, Server, read_servers, write_servers
+from agent_app.llm.experts import Expert, bare_key, parse_experts
 from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
@@ -21,6 +22,7 @@ from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
 from agent_app.routing.prefix_cache import PrefixCache
+from agent_app.routing.probe import ServerTest, try_server
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
@@ -68,6 +70,8 @@ class Router:
         self._guard = threading.Lock()
         self._loading = Loading(self.roster.is_cold, self.roster.loads)
         self.roster.replace("settings", self._named)
+        self._connecting = asyncio.Lock()
+        self._place(read_servers(settings))
         self._watch = ExpertMonitor(
             settings,
             self.roster,
@@ -107,16 +111,33 @@ class Router:
         """Return the status of every expert."""
         return self.roster.statuses()
 
+    async def try_server(self, server: Server) -> ServerTest:
+        """Test a server without connecting it."""
+        return await try_server(self._client(), server.expert, server.key)
+
+    async def connect(self, name: str, server: Server | None) -> None:
+        """Store and use the server of this name; None disconnects it. On the agent's loop only."""
+        async with self._connecting:
+            stored = await asyncio.to_thread(read_servers, self.settings)
+            servers = [each for each in stored if each.name != name] + ([server] if server else [])
+            await asyncio.to_thread(write_servers, self.settings, servers)
+            self._keys.pop(name, None)
+            self._place(servers)
+
+    def _place(self, servers: Sequence[Server]) -> None:
+        self.roster.replace(CONNECTED, [each.expert for each in servers])
+        placed = {each.name for each in self.roster.experts() if each.source == CONNECTED}
+        self._keys.update({each.name: each.key for each in servers if each.name in placed})
+
     def agent_speed(self) -> Speed | None:
         """Whether a model calls tools freely, and how quickly; see `choose.agent_speed`."""
         return agent_speed(self.roster.candidates())
 
-    def in_use(self, conversation: str) -> Expert | None:
-        """Return the conversation's current expert, or else the one most likely to be chosen."""
-        experts = self.roster.experts()
-        name = self.roster.sticky(conversation)
-        general = [expert for expert in experts if GENERAL in expert.domains]
-        return next((e for e in experts if e.name == name), next(iter(general or experts), None))
+    def in_use(self, conversation: str, text: str = "") -> Expert | None:
+        """Return the expert that is likeliest to answer as the agent. `text` may mention one."""
+        sticky = self.roster.sticky(conversation)
+        choice = choose(text, self.roster.candidates(), sticky=sticky, tools=True)
+        return next(iter(self.roster.named(choice.experts)), None)
 
     async def choose(
         self,

@@ -12,10 +12,12 @@ from typing import Any, TypeVar
 from pydantic import BaseModel, SecretStr
 
 from agent_app.control_node import ssh_key
+from agent_app.llm.connected import read_servers, servers_file
 from agent_app.llm.experts import bare_key, parse_experts
 from fleet.configuration import written
 from fleet.configuration.secrets import values_of
 from fleet.editable import store
+from fleet.errors import SetupFailed
 from fleet.redaction import MASK, Redactor
 from fleet.settings import Settings
 
@@ -47,7 +49,8 @@ class AgentRedactor:
 
     def refresh(self) -> None:
         """Reload the secrets if any of their files has changed."""
-        watched = (*_files(self._settings), store.path_in(self._settings.home))
+        settings = self._settings
+        watched = (*_files(settings), store.path_in(settings.home), servers_file(settings))
         signature = tuple(_signature(path) for path in watched)
         if signature == self._seen:
             return
@@ -97,6 +100,9 @@ def secrets_of(settings: Settings) -> Iterator[str]:
         value = getattr(settings, name)
         if isinstance(value, SecretStr):
             yield from _of_setting(value.get_secret_value())
+    with suppress(SetupFailed):  # the router reports it
+        # A short key is a placeholder, such as "ollama".
+        yield from (s.key for s in read_servers(settings) if len(s.key) >= _UNMISTAKABLE)
     for path in _files(settings):
         text = _read(path)
         if path == settings.secrets_file:

@@ -61,7 +61,7 @@ function Dialog({ content: { title, body, submit, onSubmit } }) {
     },
     h(
       "form",
-      { class: "stack", onSubmit: send },
+      { class: "stack", onSubmit: send, onInput: () => error && setState({ busy, error: "" }) },
       h("h2", { id: "dialog-title" }, title),
       body,
       error && h("p", { class: "note bad", role: "alert" }, error),

@@ -6,6 +6,7 @@ import { preparing } from "../components/chat/panel.js";
 import { field, link } from "../components/controls.js";
 import { Age, badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { MachineModels, ModelChoice } from "../components/machine_models.js";
+import { ModelServers } from "../components/model_servers.js";
 import { table } from "../components/table.js";
 import { div, h, span } from "../lib/dom.js";
 import { bytes, dotted, number } from "../lib/format.js";
@@ -157,6 +158,7 @@ function AllModels() {
     heading(t("nav.models"), null, updated(models), addModel(), connect),
     h(Running, null),
     loaded(models, data => card(t("status.serving"), experts(data.experts))),
+    isOperator() && h(ModelServers, null),
     h(MachineModels, null),
     models.data?.local && localModel(models.data.local, models.data.vision),
     h(Plan, null),

@@ -103,9 +103,8 @@ async def first_steps(services: Use) -> list[Step]:
     except MusterError:
         progress = None
     # The model that Muster starts on its own computer is not the owner's step.
-    has_own = bool(services.settings.experts or services.settings.consul_url)
     usable = [each.expert for each in services.router.experts() if each.usable]
-    return checklist(progress, has_model=any(has_own or expert.machine for expert in usable))
+    return checklist(progress, has_model=any(expert.source != "local" for expert in usable))
 
 
 async def _gather(services: Services, watchers: int) -> Status:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Iterator, Sequence
 from contextlib import AsyncExitStack
+from unittest.mock import AsyncMock
 
 import pytest
 from pipecat.frames.frames import (
@@ -57,9 +58,6 @@ class Twins:
         async def site() -> Site:
             return Site(await machines(), (), ())
 
-        async def no_fleet() -> tuple[()]:
-            return ()
-
         self.runner, self.room = runner, room
         gate, home = room.gate, room.settings.home
         router = Router(room.settings.model_copy(update={"experts": ("a=http://127.0.0.1:9/v1",)}))
@@ -74,7 +72,7 @@ class Twins:
             gate,
             router,
             site,
-            Briefer(gate, no_fleet),
+            Briefer(router, AsyncMock(), ConversationLog(room.store), site, gate.redact),
         )
         history = History(ConversationLog(room.store), router)
         self._lookahead = LookAhead(history, commands, self.memory)
@@ -122,21 +120,19 @@ def test_a_command_is_answered_without_a_model(twins):
 
 
 def test_everything_else_goes_to_the_model(twins):
-    """Where no command fits, no tool runs and the context passes on as it is."""
+    """Where no command fits, no tool runs and the context passes on with its notes."""
     calls = Calls()
     [passed] = twins.send(turn_frame(QUESTION), [LLMContextFrame], calls)
-    assert [{"role": "user", "content": QUESTION}] == passed.context.messages
+    assert passed.context.messages[0]["content"].endswith(f"conditions: none.]\n\n{QUESTION}")
     assert [] == calls.made
 
 
-def test_memories_are_injected_for_one_request_only(twins):
-    """The model sees the relevant ones before what was said; the shared context does not grow."""
+def test_relevant_memories_precede_what_was_said(twins):
     question = "compose a poem about the loud fan"
     frame = turn_frame(question)
     [passed] = twins.send(frame, [LLMContextFrame])
     [message] = passed.context.messages
     assert message["content"].endswith(f"node-3 has a loud fan]\n\n{question}")
-    assert [{"role": "user", "content": question}] == frame.context.messages
     assert ["node-3 has a loud fan"] == [m["text"] for m in frame.turn.meta["recalled"]]
 
 

@@ -1,13 +1,11 @@
 """Everyday sentences through the whole agent, with the real embedding model and a fake registry."""
 
 import asyncio
-import json
 import re
 import uuid
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
@@ -21,7 +19,6 @@ from fleet.settings import CHECKOUT, Settings
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.agent_matcher import MATCHER
 from tests.support.meaning import FLEET, embedding_cache
-from tests.support.scripted_expert import Script, ScriptedExpert
 
 # The page's buttons: the tool, and a sentence that calls it.
 BUTTONS = {
@@ -88,6 +85,9 @@ REQUESTS = {
     "DELETE api/keys": "revoke_key",
     "POST api/notifications/test": "test_notifications",
     "POST api/settings/proposals": None,  # changes nothing, and takes secrets
+    # Only the owner's own hand decides where conversations are sent.
+    **dict.fromkeys(("POST api/model-servers", "DELETE api/model-servers")),
+    "POST api/model-servers/test": None,
     "POST api/enrolment-lines": "add_machine",
     # These change nothing.
     **dict.fromkeys(f"POST api/job-files/{path}" for path in ("text", "variables", "plan")),
@@ -287,28 +287,3 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
         assert "no snapshot exam" in (await stage.says("restore the exam snapshot"))[0]
 
     run_agent(site, scene)
-
-
-def test_a_model_gets_the_rest_behind_a_fixed_prefix(site: Settings) -> None:
-    """Only the last message varies. It describes more tools, which a negation cannot use."""
-    switch = '{"name": "save_snapshot", "arguments": {"name": "exam"}}'
-
-    def answer(body: dict[str, Any]) -> Script:
-        is_result = body["messages"][-1]["role"] == "tool"
-        return Script() if is_result else Script(say=(), calls=[("use_tool", switch)])
-
-    async def scene(stage: Stage) -> list[bool]:
-        await stage.says("which snapshots have we got")
-        texts = {"a": "reboot lab-1, no wait, do not", "b": "reboot lab-1 if it is sunny"}
-        return ["approval" in meta_of((await stage.says(texts[name], name))[1]) for name in texts]
-
-    with ScriptedExpert(answer) as expert:
-        settings = site.model_copy(update={"experts": (f"general={expert.url};context=4096",)})
-        assert [False, True] == run_agent(settings, scene)
-    negated, refused, conditional = (each for each in expert.requests if each.get("tools"))
-    assert negated["tools"] == conditional["tools"]
-    assert negated["messages"][:-1] == conditional["messages"][:-1]
-    assert negated["messages"] == refused["messages"][:-2]
-    assert "restart_machine" not in json.dumps(negated)
-    assert "restart_machine" in conditional["messages"][-1]["content"]
-    assert "classroom, office" in conditional["messages"][-1]["content"]

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
-from agent_app.conversation.briefing import conditions_summary
+from agent_app.conversation.briefing import open_conditions
 from agent_app.errors import ToolRefused
 from agent_app.intents.results import Match
 from agent_app.models import ApprovalState, Caller, ToolResult
@@ -108,7 +108,8 @@ def test_every_answer_about_health_names_the_conditions(sqlite_api: Api) -> None
             assert "lab-2: filesystem / is 95% full" in answer.text
             assert "muster machine clean lab-2" in answer.text
             assert "lab-3" not in answer.text
-        assert "offline:lab-3, disk_full:lab-2" in conditions_summary(await chat.api.status())
+        told = open_conditions(await chat.api.status()).splitlines()
+        assert {"lab-3", "lab-2"} <= {line.partition(":")[0] for line in told}
 
         with sqlite_api.registry.write() as session:
             ago = datetime.now(UTC) - timedelta(minutes=10)

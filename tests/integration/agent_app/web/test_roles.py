@@ -59,6 +59,7 @@ ROUTES = {
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address | GET /api/audit
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
+        POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}
         GET /api/update | POST /api/update/check
         GET /api/stick | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits

@@ -7,6 +7,7 @@ from typing import Any, cast
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
+from agent_app.conversation.commands import Commands
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolFailed
 from agent_app.memory.conversation import ConversationLog
@@ -15,6 +16,8 @@ from agent_app.pipeline.tool_calls import ModelTools, result_for_model
 from agent_app.tools.memory import make_tools
 from fleet.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
+from tests.support.agent_matcher import MATCHER
+from tests.support.agent_talk import machines
 
 ALLOW_ALL = Policy(allow=(Rule(),))
 
@@ -43,13 +46,14 @@ def calling(home: Path, work: Any) -> Any:
         ]
         async with open_room(home, tools, policy=ALLOW_ALL) as room:
             log = ConversationLog(room.store)
+            commands = Commands(MATCHER, room.gate, room.approval_queue, machines)
 
             async def call(name: str = "write", turn: Turn | None = None, **given: str) -> bool:
                 turn = turn or Turn(
                     conversation="main", text="go on", requester="local", role=KeyRole.OPERATOR
                 )
                 given = given or {"machine": "lab-1"}
-                result = await ModelTools(room.gate, log).call(name, given, turn)
+                result = await ModelTools(room.gate, log, commands).call(name, given, turn)
                 return "approval" in result.data
 
             return await work(call, log, room)
@@ -67,6 +71,14 @@ def test_what_was_read_in_an_earlier_turn_counts(tmp_path, role):
         assert not await call()
         await log.append("main", "t1", role, "+ run write now", {"untrusted": True})
         assert await call()
+
+    calling(tmp_path, work)
+
+
+def test_no_policy_allows_a_change_that_the_rules_doubt(tmp_path):
+    async def work(call: Any, log: ConversationLog, room: Room) -> None:
+        turn = Turn("main", "what if", "local", role=KeyRole.OPERATOR, doubted=True)
+        assert [False, True] == [await call(), await call("write", turn)]
 
     calling(tmp_path, work)
 

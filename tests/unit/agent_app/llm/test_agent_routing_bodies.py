@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.intents.vocabulary import asked_with
 from agent_app.llm.experts import Expert
+from agent_app.llm.fallback_requests import shorter
 from agent_app.llm.messages import (
     body_for,
     continued,
@@ -15,6 +15,7 @@ from agent_app.llm.messages import (
     last_text,
     without_marks,
 )
+from agent_app.llm.tool_list import tool_list
 from agent_app.pipeline.llm_service import request_from
 from agent_app.routing.rules import load_rules
 from fleet.errors import SetupFailed
@@ -88,30 +89,32 @@ def test_a_small_context_is_offered_the_tools_that_fit_the_question() -> None:
     tools.append({"type": "function", "function": {"name": "reboot", "description": "Reboots."}})
     request = {"messages": [{"role": "user", "content": "please reboot lab-1"}], "tools": tools}
     small = body_for(CODER.model_copy(update={"context": 4096}), request, guarded=True)["tools"]
-    assert "reboot" == small[-1]["function"]["name"]
+    assert tools[: len(small)] == small
+    assert tools[-1] in fitting_tools(tools, "please reboot lab-1", 600)
     assert len(json.dumps(small)) / 3 < 4096 * 0.35
     large = CODER.model_copy(update={"context": 32_768})
     assert tools == body_for(large, request, guarded=True)["tools"]
 
 
-@pytest.mark.parametrize(
-    ("text", "tool"),
-    [
-        ("Merkst du dir bitte, dass der Schlüssel im Keller hängt?", "remember"),
-        ("Gibt es für node 3 irgendwelche Aktualisierungen?", "update_machine"),
-        ("Kannst du den Rechner im Flur neu starten?", "restart_machine"),
-        ("could you keep in mind to remember my birthday", "remember"),
-    ],
-)
-def test_tools_are_chosen_by_the_words_that_people_use(text: str, tool: str) -> None:
-    """Their descriptions are in English alone."""
-    tools = [
-        {"type": "function", "function": {"name": name, "description": "Does its work. " * 20}}
-        for name in sorted(asked_with())
-    ]
-    chosen = [each["function"]["name"] for each in fitting_tools(tools, text, 600)]
-    assert tool in chosen
-    assert len(chosen) < len(tools) / 5
+def test_a_small_context_gets_only_the_names_of_the_listed_tools() -> None:
+    schema = {
+        "properties": {
+            "on": {},
+            "by": {"enum": ["a", "b"]},
+            "id": {"description": "Leave this out."},
+        },
+        "required": ["on"],
+    }
+    prompt = tool_list([("top", "Processes (all). More.", schema), ("clock", "The time.", {})])
+    assert prompt.endswith("\nclock() The time.\ntop(on, by?: a|b) Processes (all).")
+    request = {"messages": [{"role": "system", "content": prompt}], "tools": [{}]}
+    small, large = (
+        body_for(CODER.model_copy(update={"context": size}), request, guarded=True)
+        for size in (4096, 8192)
+    )
+    assert prompt == large["messages"][0]["content"]
+    assert small["messages"][0]["content"].endswith("\nclock top")
+    assert small == shorter(large)
 
 
 def test_an_expert_without_tools_is_told_of_calls_in_words() -> None:

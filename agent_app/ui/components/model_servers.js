@@ -1,0 +1,100 @@
+// Own and hosted model servers: their list, and the form that tests and connects one.
+
+import { api, messageOf, path } from "../api/http.js";
+import { useModels } from "../api/queries.js";
+import { div, h, useRef, useState } from "../lib/dom.js";
+import { dotted } from "../lib/format.js";
+import { t } from "../lib/texts.js";
+import { Button, button, field } from "./controls.js";
+import { card, folded, loaded, twoLines } from "./layout.js";
+import { dialog, toast } from "./overlays.js";
+import { said } from "./settings_form.js";
+import { table } from "./table.js";
+
+const FULL_LIST_CONTEXT = 8000;
+
+/** @param {Record<string, string>} fields */
+const serverIn = fields => ({ ...fields, context: Number(fields.context) || null, vision: "vision" in fields });
+
+function Fields() {
+  const root = useRef(/** @type {HTMLElement | null} */ (null));
+  const [report, setReport] = useState(/** @type {Api["ServerReport"] | null} */ (null));
+  async function test() {
+    const form = root.current?.closest("form");
+    if (!form?.reportValidity()) return;
+    const fields = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
+    const failed = (/** @type {unknown} */ error) => ({ ok: false, findings: [{ en: messageOf(error) }] });
+    setReport(null);
+    setReport(await api("POST", "api/model-servers/test", serverIn(fields)).catch(failed));
+  }
+  return h(
+    "div",
+    { class: "stack", ref: root },
+    field(t("name"), "name", { maxLength: 63, placeholder: "workstation" }),
+    field(t("servers.url"), "url", { inputMode: "url", placeholder: "http://192.168.1.20:11434" }),
+    field(t("servers.key"), "key", { type: "password", autocomplete: "new-password", required: false }),
+    field(t("servers.model"), "model", { list: "server-models", required: false }),
+    h(
+      "datalist",
+      { id: "server-models" },
+      report?.models?.map(value => h("option", { value })),
+    ),
+    folded(
+      t("servers.more"),
+      field(t("servers.context"), "context", { type: "number", min: 1, required: false }),
+      h("label", { class: "check" }, h("input", { type: "checkbox", name: "vision" }), t("servers.vision")),
+    ),
+    div("", twoLines(t("servers.sent"), t("servers.sent-detail"))),
+    div("row", button(t("servers.test"), test)),
+    report?.findings.map((words, place) =>
+      h("p", { class: `note ${place ? "warn" : report.ok ? "good" : "bad"}`, role: "status" }, said(words)),
+    ),
+  );
+}
+
+const connect = () =>
+  dialog.set({
+    title: t("servers.add"),
+    body: h(Fields, null),
+    submit: t("servers.connect"),
+    async onSubmit(fields) {
+      /** @type {Api["ServerReport"]} */
+      const { ok, findings } = await api("POST", "api/model-servers", serverIn(fields));
+      const text = findings.map(said).join(" ");
+      if (!ok) throw new Error(text);
+      toast(text);
+    },
+  });
+
+/** @param {string} name */
+const disconnect = name =>
+  h(
+    Button,
+    { confirm: t("servers.confirm"), onClick: () => api("DELETE", path`api/model-servers/${name}`) },
+    t("servers.disconnect"),
+  );
+
+export const ModelServers = () =>
+  card(
+    t("servers.title"),
+    loaded(useModels(), ({ experts }) =>
+      table({
+        rows: experts.map(each => each.expert).filter(({ source }) => source === "page" || source === "settings"),
+        rowKey: ({ name }) => name,
+        empty: t("servers.none"),
+        columns: [
+          {
+            title: t("name"),
+            cell: ({ name, base_url: url, context }) =>
+              twoLines(name, dotted(url, (context ?? Infinity) < FULL_LIST_CONTEXT && t("servers.small-context"))),
+          },
+          {
+            title: "",
+            class: "fit",
+            cell: ({ name, source }) => (source === "page" ? disconnect(name) : h("small", null, "MUSTER_EXPERTS")),
+          },
+        ],
+      }),
+    ),
+    button(t("servers.add"), connect),
+  );

@@ -1,0 +1,34 @@
+page-servers_title = Eigene und gehostete Server
+page-servers_none = Mit einem starken Modell versteht Muster freie Formulierungen und sucht selbst nach Ursachen. Verbinde Ollama, llama.cpp, vLLM oder einen Anbieter mit der API von OpenAI.
+page-servers_add = Server verbinden
+page-servers_url = Adresse
+page-servers_key = API-Schlüssel, falls nötig
+page-servers_model = Modell (der Test listet sie auf)
+page-servers_more = Weitere Optionen
+page-servers_context = Kontext in Tokens, falls der Server ihn nicht meldet
+page-servers_vision = Es versteht Bilder
+page-servers_sent = Was an diesen Server geht
+page-servers_sent-detail = Das Gespräch und passende Erinnerungen; Namen und Zustand deiner Rechner und Jobs; und was das Modell nachschlägt, etwa Logs, Dateien, Konten und Bilder. Muster entfernt vorher die Geheimnisse, die es kennt. Auch Anfragen verbundener Apps können dorthin gehen, unverändert. Der Test sendet nur den Schlüssel und eine feste Frage.
+page-servers_test = Testen
+page-servers_connect = Verbinden
+page-servers_disconnect = Trennen
+page-servers_confirm = Trennen und Schlüssel löschen?
+page-servers_small-context = Bei weniger als 8.000 Tokens Kontext bekommt es nur die Namen der Werkzeuge.
+
+model-server-connect = Modellserver { $name } unter { $url } verbinden
+model-server-disconnect = Modellserver { $name } trennen
+model-server-bad-name = Wähle einen Namen aus Buchstaben, Ziffern und Bindestrichen, außer „auto“.
+model-server-name-taken = Ein anderes Modell hat diesen Namen. Wähle einen anderen.
+model-server-bad-url = Die Adresse muss mit http:// oder https:// beginnen und darf weder Schlüssel noch Passwort oder Leerzeichen enthalten.
+model-server-bad-key = Gib nur den Schlüssel selbst ein, ohne Leerzeichen.
+model-server-needs-key = Der Server braucht einen API-Schlüssel.
+model-server-wrong-key = Der Server hat den Schlüssel abgelehnt ({ $words }).
+model-server-unreachable = Musters Computer erreicht diese Adresse nicht oder vertraut ihrem Zertifikat nicht. Prüfe den Port und ob der Server im Netz lauscht.
+model-server-silent = { $model } hat nicht rechtzeitig geantwortet. Falls es noch lädt, teste noch einmal.
+model-server-failed = Die Anfrage an { $model } ist fehlgeschlagen ({ $words }). Prüfe Adresse und Modell.
+model-server-answers = { $model } hat in { $seconds } s geantwortet.
+model-server-small = Dieses Modell bekommt nur die Sätze, bei denen Muster unsicher ist, und ruft Werkzeuge nicht frei auf.
+model-server-no-tools = Es hat das Werkzeug des Tests nicht aufgerufen und kann deine Rechner daher wohl nicht ansehen. Wähle ein Modell mit Werkzeugaufrufen.
+model-server-context = Sein Kontext liegt unter 8.000 Tokens, daher bekommt es nur die Namen der Werkzeuge. Erhöhe ihn auf dem Server; bei Ollama mit OLLAMA_CONTEXT_LENGTH=16384.
+model-server-plain = Diese Adresse ist nicht verschlüsselt. Nutze sie nur in einem Netz, dem du vertraust.
+model-server-replaced = Das Sprachmodell ist ausgefallen, daher antworte ich ohne es.

@@ -1,0 +1,34 @@
+page-servers_title = Own and hosted servers
+page-servers_none = With a strong model, Muster understands free wording and looks for causes itself. Connect Ollama, llama.cpp, vLLM or a provider with OpenAI's API.
+page-servers_add = Connect a server
+page-servers_url = Address
+page-servers_key = API key, if it needs one
+page-servers_model = Model (the test lists them)
+page-servers_more = More options
+page-servers_context = Context in tokens, if the server does not report it
+page-servers_vision = It understands pictures
+page-servers_sent = What is sent to this server
+page-servers_sent-detail = The conversation and matching memories; the names and state of your machines and jobs; and what the model looks up, such as logs, files, accounts and pictures. Muster first removes the secrets that it knows. Requests of connected apps can go there too, unchanged. The test sends only the key and one fixed question.
+page-servers_test = Test
+page-servers_connect = Connect
+page-servers_disconnect = Disconnect
+page-servers_confirm = Disconnect and delete the key?
+page-servers_small-context = With a context under 8,000 tokens, it gets only the tools' names.
+
+model-server-connect = Connect the model server { $name } at { $url }
+model-server-disconnect = Disconnect the model server { $name }
+model-server-bad-name = Choose a name of letters, digits and hyphens, other than “auto”.
+model-server-name-taken = Another model has this name. Choose a different one.
+model-server-bad-url = The address must begin with http:// or https://, and hold no key, password or space.
+model-server-bad-key = Enter only the key itself, without spaces.
+model-server-needs-key = The server needs an API key.
+model-server-wrong-key = The server refused the key ({ $words }).
+model-server-unreachable = Muster's computer cannot reach this address, or does not trust its certificate. Check the port, and that the server listens on the network.
+model-server-silent = { $model } did not answer in time. If it is still loading, test again.
+model-server-failed = The request for { $model } failed ({ $words }). Check the address and the model.
+model-server-answers = { $model } answered in { $seconds } s.
+model-server-small = This model gets only the sentences that Muster is unsure of, and does not call tools freely.
+model-server-no-tools = It did not call the test's tool, so it probably cannot look at your machines. Choose a model with tool calls.
+model-server-context = Its context is under 8,000 tokens, so it gets only the tools' names. Raise it on the server; for Ollama, set OLLAMA_CONTEXT_LENGTH=16384.
+model-server-plain = This address is not encrypted. Use it only in a network that you trust.
+model-server-replaced = The language model failed, so I am answering without it.

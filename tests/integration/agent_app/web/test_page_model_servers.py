@@ -1,0 +1,55 @@
+"""Connecting a model server in the browser."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from agent_app.llm.connected import read_servers, servers_file
+from agent_app.routing.router import Router
+from tests.conftest import free_port
+from tests.support.mission_control import post, press, row, serious_violations, visit
+from tests.support.page_site import Site
+from tests.support.scripted_expert import Script, ScriptedExpert
+
+pytestmark = pytest.mark.timeout(900)
+KEY = "plain-words-that-open-it"
+MODELS = {"data": [{"id": name, "context_length": 4096} for name in ("embed-1", "large", "huge")]}
+
+
+def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -> None:
+    visit(page, "models")
+    press(page, "Connect a server")
+    form = page.get_by_role("dialog")
+    expect(form).to_contain_text("What is sent to this server")
+
+    def enter(button: str, finding: str, **fields: str) -> None:
+        for name, value in fields.items():
+            form.locator(f"[name={name}]").fill(value)
+        press(form, button)
+        expect(form).to_contain_text(finding)
+
+    scripts = [Script(), Script(say=(), calls=[("ping", "{}")]), Script()]
+    with ScriptedExpert(scripts, key=KEY, pages={"/v1/models": lambda _: MODELS}) as server:
+        enter("Test", "Another model has this name", name="General", url="127.0.0.1")
+        enter("Test", "must begin with http", name="Desk")
+        enter("Test", "cannot reach this address", url=f"http://127.0.0.1:{free_port()}")
+        enter("Test", "needs an API key", url=server.url)
+        enter("Connect", "refused the key", key="another")
+        enter("Test", "large answered in", key=f"Bearer {KEY}")
+        expect(form).to_contain_text("did not call the test's tool")
+        expect(form).to_contain_text("under 8,000 tokens")
+        expect(form).not_to_contain_text("refused the key")
+        expect(form.locator("option")).to_have_count(2)
+        assert ([], []) == (serious_violations(page), read_servers(site.settings))
+
+        press(form, "Connect")
+        expect(row(page, "@desk")).to_contain_text("large")
+        post(site.settings, "chat", text=f"@desk is {KEY} any good?", conversation="desk")
+    assert "any good?" in str(server.requests[2])
+    assert KEY not in str(server.requests) + page.content()
+    assert 0o600 == servers_file(site.settings).stat().st_mode & 0o777
+    assert ["large"] == [each.model for each in Router(site.settings).roster.named(["desk"])]
+
+    press(page, "Disconnect")
+    press(page, "Disconnect and delete the key?")
+    expect(row(page, "@desk")).to_have_count(0)
+    assert [] == read_servers(site.settings)

@@ -28,7 +28,10 @@ _SECONDS = 2 * 3600.0
 
 
 class PrefixCache:
-    """Prepares llama.cpp servers, on the agent's loop. A failure only makes a request slower."""
+    """Prepares llama.cpp servers, on the agent's loop. A failure only makes a request slower.
+
+    `options` are further fields of a request that its chat template reads, such as `tools`.
+    """
 
     def __init__(self, client: Callable[[], httpx.AsyncClient], keys: Mapping[str, str]) -> None:
         self._client = client
@@ -37,20 +40,20 @@ class PrefixCache:
         self._without_files: set[tuple[str, str]] = set()
         self._suspect_files: set[str] = set()
 
-    def read_ahead(self, expert: Expert, prefix: Messages) -> None:
+    def read_ahead(self, expert: Expert, prefix: Messages, **options: Any) -> None:
         """Start to load the prefix, unless this server has been given it before."""
-        key = _key(expert, prefix)
+        key = _key(expert, [*prefix, *options.values()])
         if expert.llama_cpp and key not in self._tasks:
-            self._tasks[key] = asyncio.create_task(self._load(expert, prefix, key))
+            self._tasks[key] = asyncio.create_task(self._load(expert, prefix, key, **options))
 
-    async def restore(self, expert: Expert, prefix: Messages) -> None:
+    async def restore(self, expert: Expert, prefix: Messages, **options: Any) -> None:
         """Wait until the server holds the prefix. If cancelled, the server still reads on."""
-        key = _key(expert, prefix)
+        key = _key(expert, [*prefix, *options.values()])
         if not expert.llama_cpp or key in self._without_files:
             return
         if key in self._tasks and self._tasks[key].done():
             del self._tasks[key]
-        self.read_ahead(expert, prefix)
+        self.read_ahead(expert, prefix, **options)
         await asyncio.shield(self._tasks[key])
 
     async def stop(self) -> None:
@@ -58,7 +61,9 @@ class PrefixCache:
             task.cancel()
         await asyncio.gather(*self._tasks.values(), return_exceptions=True)
 
-    async def _load(self, expert: Expert, prefix: Messages, key: tuple[str, str]) -> None:
+    async def _load(
+        self, expert: Expert, prefix: Messages, key: tuple[str, str], **options: Any
+    ) -> None:
         (root, name), headers = key, headers_for(self._keys.get(expert.name))
 
         async def post(path: str, **body: Any) -> httpx.Response:
@@ -77,7 +82,9 @@ class PrefixCache:
                     self._suspect_files.add(name)
                     raise
             marked = [*prefix, {"role": "user", "content": _MARK}]
-            whole = (await post("apply-template", messages=marked)).raise_for_status().json()
+            whole = (
+                (await post("apply-template", messages=marked, **options)).raise_for_status().json()
+            )
             # Recurrent models cannot take a token back, so read only what every prompt starts with.
             prompt = str(whole["prompt"]).partition(_MARK)[0].rstrip(" ")
             (await post("completion", prompt=prompt, n_predict=1, id_slot=_SLOT)).raise_for_status()

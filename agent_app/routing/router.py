@@ -12,7 +12,14 @@ import httpx
 from agent_app.events import Hub
 from agent_app.llm.connected import CONNECTED, Server, read_servers, write_servers
 from agent_app.llm.experts import Expert, bare_key, parse_experts
-from agent_app.llm.messages import Request, has_old_pictures, has_pictures, last_text, without_marks
+from agent_app.llm.messages import (
+    Request,
+    body_for,
+    has_old_pictures,
+    has_pictures,
+    last_text,
+    without_marks,
+)
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
 from agent_app.routing.answer import Answer, AnswerRequest
@@ -195,6 +202,7 @@ class Router:
         if as_agent:
             pictures = has_pictures(request) or has_old_pictures(request)
             excluded |= uninformed(self.roster.experts(), choice, pictures=pictures)
+            await self._restore_prompt(request, choice)
         asking = AnswerRequest(
             settings=self.settings,
             roster=self.roster,
@@ -209,6 +217,14 @@ class Router:
             local_status=lambda: read_status(self.settings.home),
         )
         return Answer(asking, self._ended)
+
+    async def _restore_prompt(self, request: Request, choice: Choice) -> None:
+        """Spare this host's model the minutes of reading the tool list again after an unload."""
+        for expert in self.roster.named(choice.experts[:1]):
+            is_cold = self.roster.is_cold(expert.name) or (self.local and self.local.sleeping)
+            if expert.source == "local" and expert.calls_tools and is_cold:
+                body = body_for(expert, request, guarded=True)
+                await self.prefixes.restore(expert, body["messages"][:1], tools=body["tools"])
 
     async def complete(
         self,

@@ -6,14 +6,19 @@ import re
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
-from unittest.mock import patch
+from unittest.mock import Mock, patch
 
 import pytest
 
 from agent_app.pipeline.session import MAX_TOOL_ROUNDS
 from bench.conversation.player import Player, player
 from bench.conversation.scoring import Dialogue, Reply
+from fleet.host import locks
+from fleet.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
+from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.scripted_expert import Script, ScriptedExpert
 
 
@@ -133,3 +138,25 @@ def test_a_model_that_keeps_looking_is_told_to_answer(talk: Talk) -> None:
 def test_the_rules_answer_when_the_model_fails(talk: Talk) -> None:
     reply = talk("give lab-2 a quick reboot would you", Script(status=429, message="no credit"))
     assert (1, ["restart_machine lab-2"]) == (len(talk.read), waiting(reply))
+
+
+def test_the_prompt_of_this_hosts_model_is_saved_with_its_tools(tmp_path: Path) -> None:
+    async def scene(stage: Stage) -> None:
+        for _ in range(2):
+            assert "Hello, world." == (await stage.says("compose some poems"))[0]
+
+    paths = ("/apply-template", "/completion", "/slots/0?action=save")
+    pages: dict[str, Any] = {path: Mock(return_value={"prompt": ""}) for path in paths}
+    serving = locks.exclusively(lock_path(tmp_path), what="the model", timeout=1)
+    with ScriptedExpert(pages=pages) as expert, serving:
+        status = LocalExpertStatus(
+            state=LocalExpertState.SERVING,
+            model="qwen3-8b",
+            since=datetime.now(UTC),
+            url=expert.url.removesuffix("/v1"),
+            tools=True,
+        )
+        write_status(tmp_path, status)
+        run_agent(agent_settings(tmp_path, local_expert=True), scene)
+    assert [1, 1, 1] == [page.call_count for page in pages.values()]
+    assert expert.requests[0]["tools"] == pages["/apply-template"].call_args.args[0]["tools"]

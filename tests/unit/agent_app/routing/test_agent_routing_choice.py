@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agent_app.llm.experts import Expert, split_mark
-from agent_app.routing.choose import Candidate, choose, uninformed
+from agent_app.routing.choose import Candidate, agent_speed, choose, uninformed
 from agent_app.routing.rules import by_rule, by_similarity, load_rules, places, scores
 
 RULES = load_rules()
@@ -216,3 +216,10 @@ def test_the_agent_does_not_fail_over_to_a_model_without_tools(text, excluded):
         text, [Candidate(expert=e, usable=True, ttft=None) for e in experts], rules=RULES
     )
     assert excluded == uninformed(experts, choice, pictures=False)
+
+
+def test_a_quick_model_comes_before_the_rules_and_before_a_slow_one() -> None:
+    new, slow, own = one("new"), one("slow", ttft=20), Candidate(expert=expert("o", source="local"))
+    groups = [[one("off", usable=False)], [own], [slow], [slow, new]]
+    assert [None, "slow", "slow", "quick"] == [agent_speed(each) for each in groups]
+    assert ("new", "slow") == choose("hi", [slow, new], sticky="slow", tools=True).experts

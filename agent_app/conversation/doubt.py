@@ -8,6 +8,8 @@ from dataclasses import dataclass
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import CANNOT, WITHDRAW, call_of, menu, quoted
 from agent_app.conversation.commands import Understood
+from agent_app.conversation.dialogue.reader import BLANK
+from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
@@ -85,4 +87,7 @@ def _own(turn: Turn, intent: str) -> Choice:
 
 
 def _is_same(one: Choice, other: Choice) -> bool:
-    return (one.match.tool, one.match.arguments) == (other.match.tool, other.match.arguments)
+    """Whether `one` is the other's call, perhaps with blanks in it."""
+    mine, theirs = one.match.arguments, other.match.arguments
+    filled = {key: theirs.get(key) if v in (BLANK, HERE) else v for key, v in mine.items()}
+    return (one.match.tool, filled) == (other.match.tool, theirs)

@@ -71,6 +71,8 @@ class Guesser:
         if self.meaning.verdict is Verdict.SEVERAL:
             return [choice for score, choice in map(self._weighed, self.meaning.options) if score]
         scored = [*map(self._weighed, self.meaning.ranking)]
+        query = next(each for each in self.meaning.ranking if each.intent.name == "query")
+        scored.append(self._weighed(replace(query, topics=query.topics[1:], score=query.score / 2)))
         for reading in (each for meaning in fuller for each in meaning.ranking):
             if reading.intent.action.slots - {"text"} or reading.intent.name in {
                 "query",
@@ -145,7 +147,8 @@ class Guesser:
                     _PRIOR if self._is_named else _NEXT_STEP,
                     Choice(tool.title(step.arguments, turn.language), step),
                 )
-        if self._is_statement and self._tokens[3:] and not self.gate.redact.holds_secret(turn.text):
+        is_note = self._is_statement or has("<noting>|<reminders>", turn.text)
+        if is_note and self._tokens[3:] and not self.gate.redact.holds_secret(turn.text):
             label = translate("doubt-choice", turn.language, intent="remember")
             other = max(each.score for each in self.meaning.ranking if each.intent.name == NONE)
             score = _PRIOR + max(other, _PRIOR * (self.meaning.verdict is Verdict.UNKNOWN))

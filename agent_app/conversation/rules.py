@@ -26,6 +26,7 @@ from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
+from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import (
     SMALL_TALK,
     Interpretation,
@@ -278,7 +279,9 @@ async def _left_out(
         if not parsed or parsed & {*best.topic.split("+")}:
             ignored = [each for each in ignored if not words.is_phrasing(each, intent.name)]
             readable = [w for w in ignored if not words.catalogue.patterns["qualifiers"].match(w)]
-    used = await model.supporting(best, readable)
+    used = await model.supporting(
+        best, [w for w in readable if not words.knows(fold(w), NONE) or w not in best.unknown]
+    )
     ignored = [each for each in ignored if each not in used]
     if intent.action.includes:  # its second verb may come from the remark
         return ignored

@@ -38,7 +38,12 @@ class Binding:
     unused: Tokens
     unknown: tuple[str, ...]
     score: float = 0
-    topic: str = ""
+    topics: tuple[str, ...] = ("",)
+    """The intent's topics, likeliest first."""
+
+    @property
+    def topic(self) -> str:
+        return self.topics[0]
 
     @property
     def missing(self) -> frozenset[str]:

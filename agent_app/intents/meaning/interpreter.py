@@ -141,9 +141,9 @@ class Interpreter:
         """The text's tokens, with machines, packages, jobs and times tagged."""
         return self._tokenize(text, site)
 
-    def knows(self, word: str) -> bool:
+    def knows(self, word: str, intent: str = "") -> bool:
         """Whether a normalised word is ordinary vocabulary, and so probably not a name."""
-        return self._binder.knows(word)
+        return self._binder.knows(word, intent)
 
     def is_phrasing(self, word: str, intent: str) -> bool:
         """Whether a word is a filler, or one that the intent's own examples have."""
@@ -218,7 +218,7 @@ class Interpreter:
             replace(
                 binding,
                 score=self._adjusted(scores[masked][binding.intent.name], binding),
-                topic=_topic(binding.intent, first),
+                topics=_topics(binding.intent, first),
             )
             for masked, binding in zip(texts, bindings, strict=True)
         ]
@@ -361,10 +361,9 @@ class Interpreter:
     def may_offer(self, binding: Binding) -> bool:
         """Whether a reading is worth offering. A risky change needs its keyword."""
         if not binding.intent.is_change:
-            return all(
-                binding.slots.get(slot) or slot == "machine" or slot in binding.missing
-                for slot in re.findall(r"{(\w+)}", binding.intent.labels["en"])
-            )
+            shown = {*re.findall(r"{(\w+)}", binding.intent.labels["en"])} - {"machine"}
+            is_weak = binding.is_guess and binding.score < _ON_TOPIC[0]
+            return shown <= {*binding.slots, *binding.missing} and not is_weak
         if (
             self._patterns["negations"].match(self._essential(binding.tokens, binding.intent.name))
             and len(self._clauses(binding.tokens)) == 1
@@ -416,9 +415,9 @@ class Interpreter:
         )
 
 
-def _topic(intent: Intent, scores: Mapping[str, float]) -> str:
-    topics = sorted({*intent.examples.values()})
-    return max(topics, key=lambda topic: scores.get(f"{intent.name}:{topic}", 0))
+def _topics(intent: Intent, scores: Mapping[str, float]) -> tuple[str, ...]:
+    topics = dict.fromkeys(intent.examples.values())
+    return tuple(sorted(topics, key=lambda topic: -scores.get(f"{intent.name}:{topic}", 0)))
 
 
 def _preferring_facts(ranking: list[Binding], sure: float) -> list[Binding]:

@@ -41,8 +41,15 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
                 {"events": "all"} if is_history else {"attributes": binding.topic.split("+")}
             )
     elif intent.name == "troubleshoot":
-        arguments = {"symptom": binding.topic} if binding.topic in SYMPTOMS else {}
-        arguments |= parse_complaint(text, site.machines)
+        arguments = parse_complaint(text, site.machines)
+        if binding.topic:
+            said = arguments.get("symptom", binding.topic)
+            arguments["symptom"] = min(said, binding.topic, key=SYMPTOMS.index)
+            if (
+                not values(binding.tokens, Kind.SOFTWARE)
+                and arguments.get("service") not in binding.unknown
+            ):
+                arguments.pop("service", None)  # "printing" names the symptom, and no unit
         targets = [*values(binding.tokens, Kind.JOB), *named]
         if targets or "job" not in values(binding.tokens, Kind.WORD):
             arguments.pop("target", None)

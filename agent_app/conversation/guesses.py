@@ -8,7 +8,7 @@ from functools import cached_property
 
 from agent_app.approvals.gate import Gate
 from agent_app.conversation.choices import call_of, command_of, label_of
-from agent_app.conversation.dialogue.steps import edited, joined
+from agent_app.conversation.dialogue.steps import edited, joined, terms
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.thread import Choice, Exchange, Thread
 from agent_app.conversation.turns import Turn
@@ -30,7 +30,7 @@ CAUSES = {
     "slow": ("memory_full", "over_limit", "network_errors", "disk_failing"),
     "disk": ("disk_full", "disk_filling", "inodes_full", "filesystem_", "volume_unmounted"),
     "heat": ("overheating", "disk_hot"),
-    "service": ("unit_failed", "job_"),
+    "unit": ("unit_failed", "job_"),
     "down": ("offline", "ssh_login_failing", "job_", "no_leader"),
     "updates": ("dpkg_interrupted", "updates_unknown", "disk_full"),
 }
@@ -59,6 +59,7 @@ class Guesser:
         ]
         things = [] if values(self._tokens, Kind.JOB, Kind.SOFTWARE) else things[:1]
         machines = ", ".join(self._last.found or ()) or self.thread.machine
+        machines = machines or ("all machines" if has("<quantifiers>|<fleetwide>", said) else "")
         place = [machines] if machines and not self._is_named else []
         return [
             " ".join([said, *each])
@@ -91,7 +92,7 @@ class Guesser:
     @cached_property
     def fitting(self) -> list[Condition]:
         """The conditions of what the turn names, or else those that can cause its symptom."""
-        said = {name for token in self._tokens for name in token.value.split(",")}
+        said = {name for token in self._tokens for name in terms(token.value)}
         named = [
             c for c in self.conditions if said & {c.machine, c.subject.removesuffix(".service")}
         ]
@@ -139,9 +140,12 @@ class Guesser:
         return [*near, *filter(said.startswith, site.jobs), word[0]][0]
 
     def _others(self) -> Iterator[tuple[float, Choice]]:
-        """The last result's next steps, and remembering a statement."""
+        """The last result's next steps or the conditions' fixes, and remembering a statement."""
         turn = self.turn
-        for step in self._last.next_steps:
+        fixes = [c.fix for c in self.fitting if c.fix and not self._is_statement]
+        for step in self._last.next_steps or [
+            call_of(turn, "fix", f.tool, f.arguments) for f in fixes
+        ]:
             if tool := self.gate.tools.get(step.tool or ""):
                 yield (
                     _PRIOR if self._is_named else _NEXT_STEP,

@@ -84,7 +84,7 @@ class Rules:
         meaning = await self._interpret(turn, understood, site)
         if meaning is not None and meaning.verdict is Verdict.SURE:
             reply = await self._act(turn, understood, meaning.options[0], site)
-        if not reply and understood.found:
+        if not reply and understood.found and not await self._is_no_package(turn, understood.found):
             reply = await self.calls.run(turn, understood, understood.found)
         return reply or await self._explain_error(turn, understood) or meaning
 
@@ -190,7 +190,17 @@ class Rules:
             return turn.text.lower().startswith(str(found.arguments.get("machine")))
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
         is_forbidden = is_like_ssh(found.tool or "") and not turn.by_operator
-        return is_forbidden or (is_status and bool(_COMPLAINT.search(turn.text)))
+        is_complaint = is_status and bool(_COMPLAINT.search(turn.text))
+        return is_forbidden or is_complaint or await self._is_no_package(turn, found)
+
+    async def _is_no_package(self, turn: Turn, found: Match | Ambiguity) -> bool:
+        """Whether a template took a common noun for a package: "remove the dust from lab-3"."""
+        name = found.arguments.get("package")
+        noun = f"(?:<articles>|<indefinite>) {re.escape(name or '')}(?! <blanks>)"
+        is_noun = name and has(noun, turn.text)
+        return (
+            bool(is_noun) and name not in (await self.calls.model.interpreter()).catalogue.software
+        )
 
     async def _is_remembered(self, turn: Turn) -> bool:
         return turn.by_operator and bool(await self.memory.recall(turn.text, limit=1))
@@ -222,7 +232,10 @@ class Rules:
             parsed = read_question(turn.text, site.machines, site.groups).arguments
             is_one = {*values(best.tokens, Kind.SELECTION)} & {*site.machines}
             return parsed is None and (
-                not is_one or best.topic in {"", "events"} or is_statement(turn.text)
+                not is_one
+                or best.topic in {"", "events"}
+                or is_statement(turn.text)
+                or await self._is_remembered(turn)
             )
         # "Where do we get toner" may ask for a note, and not for a package.
         return best.is_guess and not is_named and await self._is_remembered(turn)

@@ -260,6 +260,10 @@ class Interpreter:
             return Interpretation(Verdict.PARTIAL, ignored=dropped)
         lead = best.score - max((each.score for each in ranking[1:]), default=0)
         is_clear = best.score >= sure and lead >= _MARGIN and best.intent.name != NONE
+        if best.intent.is_change and not self._clauses(tokens)[1:]:
+            # "Update failed on lab-2" begins like a request, but may well be a complaint.
+            rivals = [each.score for each in ranking if each.intent.name in {NONE, "troubleshoot"}]
+            is_clear &= best.score >= 2 * max(rivals, default=0)
         if best.score == CONFIRMED or (is_clear and self._is_explicit(best, best.score)):
             return Interpretation(Verdict.SURE, (best,), self._ignored(best))
         return Interpretation(Verdict.UNSURE, ignored=best.unknown if best.intent.is_change else ())
@@ -268,11 +272,8 @@ class Interpreter:
         """Whether a command may run without clarification. Changes must be phrased as requests."""
         if not binding.intent.is_change:
             # Showing something is no answer to "clear the logs", nor perhaps to "vlc on lab-1".
-            said = {*values(binding.tokens, Kind.WORD)} - self.catalogue.words["prepositions"]
-            is_bare = "package" in binding.slots and said <= self.catalogue.words["ordinary"]
-            is_order = (
-                is_bare and "?" not in binding.slots["text"] and not self._is_remark(binding.tokens)
-            )
+            is_asked = "?" in binding.slots["text"] or self._is_remark(binding.tokens)
+            is_order = "package" in binding.slots and not is_asked and score < _SURE_CLAUSE
             return not (is_order or self.is_imperative(binding.tokens))
         if score < _SURE_CHANGE or not self._has_cue(binding):
             return False
@@ -362,7 +363,9 @@ class Interpreter:
         """Whether a reading is worth offering. A risky change needs its keyword."""
         if not binding.intent.is_change:
             shown = {*re.findall(r"{(\w+)}", binding.intent.labels["en"])} - {"machine"}
-            is_weak = binding.is_guess and binding.score < _ON_TOPIC[0]
+            is_weak = (
+                binding.is_guess or not self._has_cue(binding)
+            ) and binding.score < _ON_TOPIC[0]
             return shown <= {*binding.slots, *binding.missing} and not is_weak
         if (
             self._patterns["negations"].match(self._essential(binding.tokens, binding.intent.name))

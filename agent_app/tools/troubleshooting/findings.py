@@ -14,8 +14,10 @@ _ALWAYS = ("asked", "unreachable", "job-memory", "job")
 _LOAD = ("oom", "memory", "cpu", "io")
 _EXPLAINS = {
     "slow": (*_ALWAYS, "memory", "cpu", "heat", "critical", "io", "disk", "oom"),
-    "down": (*_ALWAYS, "critical"),
+    "down": (*_ALWAYS, "critical", "heat", "oom", "memory"),
     "service": (*_ALWAYS, "disk", "memory", "critical"),
+    "unit": (*_ALWAYS, "unit", "disk", "memory", "critical"),
+    "heat": ("heat", "cpu", *_ALWAYS, "critical"),
     "disk": (*_ALWAYS, "disk", "critical"),
     "updates": (*_ALWAYS, "apt", "disk", "run", "critical"),
     "failing": (

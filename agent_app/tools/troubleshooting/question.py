@@ -6,7 +6,7 @@ from collections.abc import Collection
 from agent_app.tools.query.tokens import lexicons, tokenize
 from fleet.operations.units import SERVICE
 
-SYMPTOMS = ("updates", "disk", "slow", "down", "failing")
+SYMPTOMS = ("heat", "unit", "updates", "disk", "slow", "down", "failing")
 """Symptoms in matching order, most specific first."""
 
 

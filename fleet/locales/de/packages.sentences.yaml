@@ -55,11 +55,11 @@ intents:
     cue:
       - (nach)?installier\w*|\w*spiel\w*|pack\w*|brauch\w*|hätte|drauf\w*|\w*richte\w*
     paraphrases:
-      [installiere htop auf lab-1, htop auf lab-1 installieren, ich brauche htop auf lab-1, spiel htop auf lab-1 auf,
-       pack htop auf allen Rechnern, lab-1 braucht htop, auf lab-1 htop installieren,
+      [installiere htop auf lab-1, htop auf lab-1 installieren, ich brauche htop auf lab-1,
+       spiel htop auf lab-1 auf, pack htop auf allen Rechnern, lab-1 braucht htop, auf lab-1 htop installieren,
        installier auf allen Rechnern das Paket htop, mach htop auf lab-1 drauf, ich hätte gern htop auf lab-1,
        richte htop auf lab-1 ein, auf lab-1 fehlt htop nachinstallieren, installiere etwas auf lab-1,
-       installier ein Paket, ich brauche ein Programm auf lab-1]
+       installier ein Paket, ich brauche ein Programm auf lab-1, hau htop auf lab-1]
 
   install_everywhere:
     help: Ein Programm auf allen Maschinen installieren (fragt vorher)

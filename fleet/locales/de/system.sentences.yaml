@@ -61,4 +61,4 @@ intents:
     label: Zeigen, wer auf {machine} angemeldet ist
     paraphrases:
       [welche Benutzer sind auf lab-1 eingeloggt, zeig die Sitzungen auf lab-1, sitzt jemand an lab-1,
-       wer ist eingeloggt, arbeitet noch jemand]
+       wer ist eingeloggt, arbeitet noch jemand, wer ist auf lab-1 angemeldet, ist jemand an lab-1 eingeloggt]

@@ -101,4 +101,4 @@ intents:
        I want htop gone from lab-1, strip htop out of all machines, remove the htop package everywhere,
        ditch htop on lab-1, apt remove htop on lab-1, get htop off lab-1, htop can go from lab-1,
        wipe htop from lab-1, uninstall htop, uninstall a package from lab-1, remove a program,
-       uninstall something on lab-1]
+       uninstall something on lab-1, we don't need htop on any machine any more]

@@ -58,4 +58,4 @@ intents:
        bring lab-1 online, send a magic packet to lab-1, wake on LAN lab-1, start lab-1 up,
        I need lab-1 up and running, spin up lab-1, get lab-1 powered up, have lab-1 switched on,
        class starts soon wake lab-1 up, bring lab-1 back up, make sure lab-1 is on, waking up lab-1,
-       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1, wake a machine]
+       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1, wake a machine, have lab-1 ready]

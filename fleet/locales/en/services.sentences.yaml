@@ -11,11 +11,10 @@ intents:
       - reboot\w*|restart\w*|bounce|cycle|reset|kick|off and (back )?on|fresh (boot|start)
     paraphrases:
       [restart nginx on lab-1, bounce the nginx service on lab-1, give nginx a kick on lab-1,
-       nginx on lab-1 needs a restart, cycle the nginx daemon on all machines,
-       nginx is stuck on lab-1 restart it, systemctl restart nginx on lab-1, on lab-1 restart nginx,
-       restart lab-1's nginx, kick nginx on lab-1, have nginx restarted on all machines,
-       reboot the nginx service on lab-1, restart the nginx service, restart nginx everywhere,
-       restart a service on lab-1, restart a service]
+       nginx on lab-1 needs a restart, cycle the nginx daemon on all machines, nginx is stuck on lab-1 restart it,
+       systemctl restart nginx on lab-1, on lab-1 restart nginx, restart lab-1's nginx, kick nginx on lab-1,
+       have nginx restarted on all machines, reboot the nginx service on lab-1, restart the nginx service,
+       restart nginx everywhere, restart a service on lab-1, restart a service, nginx restart lab-1]
   start_service:
     tool: start_service
     help: Start a service (asks first)

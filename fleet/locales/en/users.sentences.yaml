@@ -55,7 +55,7 @@ intents:
        xyz has left remove her login from lab-1, drop user xyz from lab-1, take the account xyz off lab-1,
        close xyz's account on lab-1, remove xyz as a user from lab-1, delete the xyz user everywhere,
        remove user xyz, delete a user on lab-1, the login for xyz on lab-1 can go,
-       delete the user xyz and his home folder on lab-1]
+       delete the user xyz and his home folder on lab-1, "xyz has left, delete the account on lab-1"]
   accounts:
     tool: list_accounts
     help: Which accounts a machine has

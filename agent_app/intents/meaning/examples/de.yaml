@@ -6,7 +6,7 @@ intents:
     examples:
       [wie sieht es aus, gib mir einen Überblick, ist alles in Ordnung, wie ist die Lage, gibt es irgendwo Ärger,
        wie geht es den Rechnern, alles gut, läuft alles, wie geht's lab-1, Statusbericht, ist irgendwas kaputt,
-       muss ich mich um etwas kümmern, der Strom war weg ist alles wieder da, wie schaut's aus]
+       muss ich mich um etwas kümmern, der Strom war weg ist alles wieder da, wie schaut's aus, gibt's Probleme]
     topics:
       status:
         [welche Rechner sind offline, ist lab-1 erreichbar, ist lab-1 an, läuft lab-1 noch,
@@ -36,8 +36,6 @@ intents:
         [braucht lab-1 einen Neustart]
       address:
         [wie lautet die Adresse von lab-1, welche IP-Adresse hat lab-1]
-      users:
-        [wer ist auf lab-1 angemeldet, ist jemand an lab-1 eingeloggt]
       power:
         [wie viel Strom verbrauchen die Rechner]
       events:
@@ -74,8 +72,8 @@ intents:
         [auf lab-1 lässt sich nichts speichern, Speichern geht nicht mehr, lab-1 ist vollgelaufen,
          auf die Freigabe passt nichts mehr]
       heat:
-        [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht]
-      service:
+        [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht, lab-1 brummt]
+      unit:
         [niemand kann drucken, der Drucker streikt, lab-1 druckt nicht]
 
   manual:
@@ -451,4 +449,4 @@ intents:
        wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete, melde xyz von lab-1 ab,
        gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
        xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
-       lab-1 gehört xyz, das hat nicht geholfen]
+       lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen]

@@ -31,7 +31,8 @@ intents:
          who rebooted lab-1, who put htop on lab-1, who removed htop, when was htop installed,
          when was lab-1 last updated, did anyone shut down lab-1, did lab-1 go offline last night,
          what was installed recently, who touched lab-1 last, did anything happen while I was away, what did I miss,
-         did lab-1 reboot, has lab-1 been updated]
+         did lab-1 reboot, has lab-1 been updated, what have you done since yesterday,
+         what did you change this week]
       last_seen:
         [when was lab-1 last seen, how long has lab-1 been gone, since when is lab-1 offline]
       memory+memory_used:
@@ -81,10 +82,11 @@ intents:
         [serial number of lab-1]
       model:
         [what make and model is lab-1, which is the oldest machine, which of them are made by Dell,
-         what brand is lab-1, what kind of computer is lab-1, do we have any HP machines]
+         what brand is lab-1, what kind of computer is lab-1, do we have any HP machines, how old is lab-1,
+         which ones are HPs]
       power:
         [how much electricity does the fleet draw, how many watts does lab-1 pull, energy consumption this week,
-         what do the machines cost in power, what's the total power draw]
+         what do the machines cost in power, what's the total power draw, what does running all this cost me]
       groups:
         [which machines are in lab-1, what groups are there, which group does lab-1 belong to]
       cpu+cores+memory:
@@ -97,6 +99,8 @@ intents:
          who has the most space to spare]
       failed_units:
         [has any service failed anywhere, which machines have crashed services]
+      cpu+cores+memory:
+        [which PC should be replaced first, could lab-1 run a language model]
 
   troubleshoot:
     label: Find the cause of the problem
@@ -110,7 +114,7 @@ intents:
        lab-1 keeps shutting down by itself, web fell over, the network is flaky on lab-1,
        lab-1 is behaving strangely, have a look at lab-1, something is broken, nothing works today,
        the site shows an error page, web shows a blank page, the reboot of lab-1 gets stuck,
-       shutdown never finishes on lab-1]
+       shutdown never finishes on lab-1, restarting lab-1 changed nothing]
     topics:
       slow:
         [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, lab-1 keeps freezing any idea why,
@@ -119,7 +123,8 @@ intents:
          why is web so slow, lab-1 froze, lab-1 is really laggy, what's up with lab-1 it's so slow,
          one of the computers is terribly slow, programs take ages to start, the mouse stutters on lab-1,
          the browser keeps freezing, somebody says their PC is lagging, videos are choppy on lab-1,
-         lab-1 is swapping like mad, lab-1 has ground to a halt]
+         lab-1 is swapping like mad, lab-1 has ground to a halt, lab-1 is stuck, lab-1 is frozen again,
+         lab-1 barely reacts]
       down:
         [I can't reach lab-1, lab-1 isn't responding, how come lab-1 is offline, lab-1 dropped off the network,
          lab-1 won't come up, lab-1 seems dead, why did lab-1 go down, why can't I connect to lab-1, web is down,
@@ -128,14 +133,17 @@ intents:
          how come web is unreachable, one computer won't turn on, the screen of lab-1 stays black,
          no sign of life from lab-1, a machine has disappeared, ssh to lab-1 times out, one of the PCs is dead]
       updates:
-        [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1]
-      service:
+        [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1,
+         upgrade failed on lab-1, install keeps failing on lab-1]
+      unit:
         [printing doesn't work on lab-1, the sound is broken on lab-1, nobody can print,
          nothing comes out of the printer, print jobs are stuck in the queue, lab-1 won't print,
-         the printer has stopped working, nginx keeps dying on lab-1, nginx won't start on lab-1]
+         the printer has stopped working, nginx keeps dying on lab-1, nginx won't start on lab-1,
+         my pages don't come out, the scanner isn't found on lab-1]
       heat:
         [the fan on lab-1 is very loud, one of the PCs is really noisy, lab-1 sounds like a hair dryer,
-         something smells burnt, lab-1 is hot to the touch, a fan is roaring, lab-1 is cooking, why is lab-1 so hot]
+         something smells burnt, lab-1 is hot to the touch, a fan is roaring, lab-1 is cooking, why is lab-1 so hot,
+         lab-1 turns itself off when it gets warm, there is a humming noise from lab-1]
       disk:
         [I can't save files on lab-1, saving fails, copying to the share stops halfway, it says the disk is full,
          uploads to lab-1 fail with a write error, the shared drive takes no more files, lab-1 has run out of space,
@@ -607,19 +615,19 @@ intents:
        how do I reset my phone, how do I fix a leaking tap, how do I apply for a passport,
        how does a jet engine work, how do I get better at chess, can I freeze cheese, can dogs eat grapes,
        can I bring a bike on the train, is it safe to drink rain water, why is the sky blue,
-       why is my car making a noise, why won't my plants grow, my back hurts,
-       the washing machine is broken, why is traffic so slow, what's wrong with my cat,
-       how much money is in my account, what's the price of gold, how are my stocks doing, pay the electricity bill,
-       show my recent transactions, what is the status of my order, track my package, what are mortgage rates now,
-       should I invest in funds, how much is my house worth, what's in the news, what happened in 1969,
-       who is the leader of Canada, who invented the telephone, when did the war end, how many people live in India,
-       which planet is the largest, which country has the most lakes, how long do elephants live,
-       how many calories are in a banana, how much water should I drink, how far away is the moon,
-       what movies are showing, recommend a good book, list the best restaurants nearby, find a plumber,
-       are there any jobs for nurses near me, which car model is the most reliable, what laptop should I buy,
-       when does the new phone come out, how much battery does my watch have, is the store open,
-       is the train running late, where is the nearest pharmacy, show me pictures of puppies,
-       give me a recipe for soup, what should I have for dinner, what does ubiquitous mean, explain quantum physics,
+       why is my car making a noise, why won't my plants grow, my back hurts, the washing machine is broken,
+       why is traffic so slow, what's wrong with my cat, how much money is in my account, what's the price of gold,
+       how are my stocks doing, pay the electricity bill, show my recent transactions,
+       what is the status of my order, track my package, what are mortgage rates now, should I invest in funds,
+       how much is my house worth, what's in the news, what happened in 1969, who is the leader of Canada,
+       who invented the telephone, when did the war end, how many people live in India, which planet is the largest,
+       which country has the most lakes, how long do elephants live, how many calories are in a banana,
+       how much water should I drink, how far away is the moon, what movies are showing, recommend a good book,
+       list the best restaurants nearby, find a plumber, are there any jobs for nurses near me,
+       which car model is the most reliable, what laptop should I buy, when does the new phone come out,
+       how much battery does my watch have, is the store open, is the train running late,
+       where is the nearest pharmacy, show me pictures of puppies, give me a recipe for soup,
+       what should I have for dinner, what does ubiquitous mean, explain quantum physics,
        tell me about the Roman empire, what is the meaning of life, do you have feelings,
        what's your favourite colour, are you a robot, I'm bored, that's interesting, never mind, go on,
        tell me more, say that again in other words, why, what do you think,
@@ -647,4 +655,6 @@ intents:
        change the keyboard layout on lab-1, flash the BIOS of lab-1, recover a deleted file on lab-1,
        share a folder on lab-1, which websites did xyz visit, lab-1 got a new power supply last spring,
        lab-1 belongs to xyz, when does the warranty of lab-1 end, where do we buy paper,
-       who has the key to the room, that was useless, that did not help at all]
+       who has the key to the room, that was useless, that did not help at all, clean the dust out of lab-1,
+       add a second screen to lab-1, delete the photos on lab-1, move my documents to lab-1,
+       lab-1 is going to another room, lab-1 was a gift]

@@ -164,7 +164,7 @@ class Guesser:
         if is_for_all and self.words.dropped(reading):
             del slots["machine"]  # to be asked for
         elif "machine" in reading.missing and not intent.is_change and intent.action.selects:
-            slots["machine"], score = ALL, 2 * score
+            slots["machine"], score = self.thread.machine or ALL, 2 * score
         reading = replace(reading, slots=slots)
         call = command_of(self.turn, reading, self.site)
         if intent.name == "troubleshoot":
@@ -172,6 +172,7 @@ class Guesser:
             if reading.topic and "target" not in call.arguments:
                 call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
         is_allowed = self.turn.by_operator or not intent.is_change
+        is_allowed &= slots.get("name") not in self.site.machines
         if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):
             score = 0
         # An unknown word may narrow "all", so that is asked again next time.

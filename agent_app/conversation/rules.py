@@ -86,7 +86,9 @@ class Rules:
             reply = await self._act(turn, understood, meaning.options[0], site)
         if not reply and understood.found and not await self._is_no_package(turn, understood.found):
             reply = await self.calls.run(turn, understood, understood.found)
-        return reply or await self._explain_error(turn, understood) or meaning
+        if meaning is None or "manual" in {each.intent.name for each in meaning.ranking[:2]}:
+            reply = reply or await self._explain_error(turn, understood)
+        return reply or meaning
 
     async def _in_dialogue(
         self,
@@ -292,6 +294,10 @@ async def _left_out(
         if not parsed or parsed & {*best.topic.split("+")}:
             ignored = [each for each in ignored if not words.is_phrasing(each, intent.name)]
             readable = [w for w in ignored if not words.catalogue.patterns["qualifiers"].match(w)]
+    # What precedes a question gives its reason: "back from holiday, is all well?"
+    reason, _, question = text.rpartition(", ")
+    if not intent.is_change and reason.count(" ") > 1 and has("^<question_words>", question):
+        ignored = [each for each in ignored if each in question or each not in best.unknown]
     used = await model.supporting(
         best, [w for w in readable if not words.knows(fold(w), NONE) or w not in best.unknown]
     )

@@ -274,7 +274,8 @@ class Interpreter:
             # Showing something is no answer to "clear the logs", nor perhaps to "vlc on lab-1".
             is_asked = "?" in binding.slots["text"] or self._is_remark(binding.tokens)
             is_order = "package" in binding.slots and not is_asked and score < _SURE_CLAUSE
-            return not (is_order or self.is_imperative(binding.tokens))
+            is_order |= self.is_imperative(binding.tokens)
+            return not is_order or binding.intent.name == "troubleshoot"
         if score < _SURE_CHANGE or not self._has_cue(binding):
             return False
         if binding.is_guess and not self._patterns["explicit"].search(self.masked(binding.tokens)):

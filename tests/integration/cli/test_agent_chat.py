@@ -292,6 +292,27 @@ def test_an_answer_that_a_new_agent_does_not_know_is_given_up(tmp_path: Path) ->
         terminal.close()
 
 
+def test_a_choice_can_be_typed_while_the_model_thinks(stage: WebStage) -> None:
+    async def offer() -> None:
+        with stage.hub.watching(0) as watcher:
+            began = await anext(s async for s in watcher if s.data.get("text") == "wait a bit")
+        shown = {"turn": began.data["turn"], "text": "1. Wake nas", "choices": [{"say": "1"}]}
+        stage.hub.publish("choices", "slow", **shown)
+
+    stage.released.clear()
+    terminal = Terminal(stage, "-c", "slow")
+    try:
+        terminal.wait_for("› ")
+        terminal.type("wait a bit\n")
+        stage.do(until_said(stage, "wait a bit"))
+        stage.do(offer())
+        terminal.wait_for("1. Wake nas")
+        terminal.type("1\n")
+        terminal.wait_for("You said: 1.")
+    finally:
+        terminal.close()
+
+
 async def until_said(stage: WebStage, text: str) -> None:
     """Wait until a turn with that text has begun."""
     with stage.hub.watching(0) as watcher:

@@ -167,10 +167,9 @@ def test_while_a_model_is_prepared_the_answer_says_what_works(tmp_path: Path) ->
     async def scene(stage: Stage) -> None:
         text, _ = await stage.says("Würdest du mir bitte etwas über Leuchttürme erzählen?")
         assert "vorbereitet (43 %, noch etwa 2 Minuten)." in text
-        assert "Einfache Bitten gehen trotzdem" in text
-        text, signals = await stage.says("Would you please tell me something about lighthouses?")
+        assert "„Hilfe“ zeigt" in text
+        text, _ = await stage.says("Would you please tell me something about lighthouses?")
         assert "being prepared (43 %, about 2 minutes left)." in text
-        assert "fetching 43 %" in meta_of(signals)["details"]
 
     with locks.hold(lock_path(tmp_path), what="The test", timeout=5):
         write_status(tmp_path, status)

@@ -19,6 +19,14 @@ Play = Callable[[Dialogue], list[Reply]]
 
 # The changes that wait for approval after the last turn.
 PLANS = {
+    "put krita on the ofice machines // 1": "install_package node-4,node-5 package=krita",
+    "nginx mustnt start at boot on node-4 // 1": "disable_service node-4 service=nginx",
+    "clear the logs on lab-1 // 1": "free_disk_space lab-1",
+    "give the print service on lab-2 a kick // Restart … on lab-2 // cups": (
+        "restart_service lab-2 service=cups"
+    ),
+    "update lab-3 // the caretaker objects // Withdraw the waiting request": "",
+    "update lab-3 // the caretaker objects // None of these": "update_machine lab-3",
     # Several steps.
     "update lab-2 and then reboot it": "update_machine lab-2; restart_machine lab-2",
     "reboot lab-2, but update it first": "update_machine lab-2; restart_machine lab-2",
@@ -98,6 +106,9 @@ PLANS = {
     "reboot lab-1 // sorry, I was on the phone": "restart_machine lab-1",
 }
 NO_CHANGE = (
+    "reboot hangs on lab-2",
+    "update failed on lab-2",
+    "remove the dust from lab-3",
     "don't update lab-1 and reboot it",
     "update lab-1 and don't reboot it",
     "did you update lab-1 and reboot it?",
@@ -136,6 +147,16 @@ NO_CHANGE = (
 )
 # Words in the last answer.
 ANSWERS = {
+    "remember that the router is under the stairs // where is the router": ("under the stairs",),
+    "fyi lab-1 got a new ssd in june // Remember what I said // when did lab-1 get its ssd": (
+        "june",
+    ),
+    "the printer doesnt work": ("lab-2: cups.service", "1. Check lab-2 for faults"),
+    "printing is broken on lab-2": ("cause: lab-2: cups",),
+    "which of the upstairs machines are online": ("“upstairs”", "None of these"),
+    "log everyone out of the classroom // none of these": ("I cannot", "desktop sessions"),
+    "change carlas password": ("I cannot", "no language model is set up"),
+    "can you email me when a disk fills up": ("Notifications",),
     "how hot is lab-3 and how full is the disk of nas": ("88", "94"),
     "how hot is lab-1 // and lab-3? // which one is hotter": ("lab-3", "88"),
     "how hot is node-4 // and memory?": ("node-4", "32"),

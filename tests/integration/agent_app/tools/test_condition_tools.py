@@ -162,7 +162,9 @@ def test_limits_are_set_listed_and_removed(sqlite_api: Api) -> None:
         assert {("disk_used", 70, "lab-1"), ("temperature", 75, "all")} == found
         await chat.approve("remove the disk limit of lab-1")
         listed = await chat.say("show my limits", GUEST)
-        assert "- Warn at Temperature 75 °C or more on all machines" == listed.text
+        own, default = listed.text.split("\n\n")
+        assert "- Warn at Temperature 75 °C or more on all machines" == own
+        assert "90 % of the memory" in default
 
     run(sqlite_api, scene)
 

@@ -61,6 +61,8 @@ def fake_model(request: dict[str, Any]) -> Script:
         return Script(say=("It is ", "**healthy**."))
     if "story" in last["content"]:
         return Script(say=(STORY, *(f"Lamp {n * n} burned. " for n in range(500))), pause=0.5)
+    if "grumpy" in last["content"]:
+        return Script(fault="hang")
     name = "provision" if "tidy" in last["content"] else "machine"
     return Script(say=(), calls=[(name, '{"machine": "lab-1"}')])
 
@@ -313,6 +315,23 @@ def test_interrupted_speech_does_not_return(play: Play) -> None:
             assert len(await agent.services.speech.synthesize("Ready.")) * 1.3 > len(client.audio)
         messages = await agent.stage.messages(agent.conversation)
         assert any(message.meta.get("interrupted") for message in messages)
+
+    play(scene)
+
+
+def test_a_choice_is_picked_while_a_slow_model_thinks(
+    play: Play, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    answer = spoken("The first one.")
+
+    async def scene(agent: Agent) -> None:
+        monkeypatch.setattr(agent.services.router, "agent_speed", lambda: "slow")
+        async with agent.call() as client:
+            await client.send("send-text", content="could you patch grumpy old lab-1")
+            while "1: Update lab 1" not in client.captions:
+                await client.until("bot-output")
+            await client.stream(answer)
+            await until("the chosen request", agent.approvals)
 
     play(scene)
 

@@ -2,12 +2,14 @@
 
 from datetime import UTC, datetime
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
-from agent_app.conversation.unanswered import failure_text
+from agent_app.conversation.unanswered import failure_text, model_note
 from agent_app.intents.matcher import Matcher
 from agent_app.llm.errors import Fault
+from agent_app.llm.experts import Expert
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees, NothingSaid
 from fleet.errors import MusterError
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
@@ -68,6 +70,16 @@ def test_it_is_said_in_the_language_of_the_question(
         assert expected in said
         assert "Tried" not in said
         assert "local" not in said
+
+
+@pytest.mark.parametrize("language", LANGUAGES)
+def test_a_model_without_tools_is_explained(language: str) -> None:
+    tiny = Expert(name="local", model="smollm2-135m", base_url="http://tiny/v1", tools=False)
+    experts = [Mock(expert=each) for each in (tiny, tiny.model_copy(update={"tools": True}))]
+    local = nobody(LocalExpertState.SERVING, coming="larger").local
+    note = model_note(experts[:1], local, language)
+    assert ("@local" in note, "larger" in note) == (True, True)
+    assert "" == model_note(experts, local, language)
 
 
 def test_the_examples_need_no_model() -> None:

@@ -93,7 +93,7 @@ def test_every_command_language_has_a_short_prompt_with_each_kind_of_name() -> N
         ("<think>Hm. Well.</think>Ready", "Ready."),
         ("Two:\n| a | b. c |\n|--|--|", f"Two: {REST}"),
         ("Run:\n```sh\nls. x\n```\nDone.", f"Run: Done. {REST}"),
-        ("1. First\n2. Second", "First. Second."),
+        ("1. First\n2. Second", "1: First. 2: Second."),
     ],
 )
 def test_markdown_is_rewritten(written: str, spoken: str) -> None:

@@ -1,0 +1,33 @@
+"""The choices that the page shows while a small model thinks."""
+
+from contextlib import closing
+from pathlib import Path
+
+from playwright.sync_api import Browser, expect
+
+from tests.support.agent import agent_settings
+from tests.support.meaning import embedding_cache
+from tests.support.mission_control import api_and_agent, press, sign_in
+from tests.support.scripted_expert import Script, ScriptedExpert
+
+
+def test_a_choice_stops_the_model_and_runs(browser: Browser, tmp_path: Path) -> None:
+    with ScriptedExpert(Script(fault="hang"), model="fake-1.7b") as expert:
+        entry, cache = f"a={expert.url};model=fake-1.7b", embedding_cache()
+        settings = agent_settings(
+            tmp_path, entry, embedder="auto", cache_dir=cache, first_token_timeout=600
+        )
+        with api_and_agent(settings), closing(browser.new_page()) as page:
+            sign_in(page, settings)
+            for choice, answer in (
+                ("List the snapshots", "no snapshot"),
+                ("None of these", "cannot"),
+            ):
+                page.locator("textarea").fill("which snapshots are corrupt")
+                page.keyboard.press("Enter")
+                thinking = page.locator(".m.live")
+                expect(thinking).to_contain_text("“corrupt”")
+                page.screenshot(path="/tmp/rules_page.png")
+                press(thinking, choice)
+                expect(page.locator(".m.assistant").last).to_contain_text(answer)
+                expect(thinking).to_have_count(0)

@@ -176,7 +176,8 @@ class Guesser:
         if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):
             score = 0
         # An unknown word may narrow "all", so that is asked again next time.
-        is_lesson = self.meaning.verdict is Verdict.UNSURE and not (is_for_all and reading.unknown)
+        is_broad = intent.name == "query" or slots.get("machine") == ALL
+        is_lesson = self.meaning.verdict is Verdict.UNSURE and not (is_broad and reading.unknown)
         is_lesson &= not self.gate.redact.holds_secret(self.turn.text)
         example = (self.words.masked(reading.tokens), intent.name) if is_lesson else None
         return score, Choice(label_of(reading, call), call, example)

@@ -10,6 +10,8 @@ from tests.support.meaning import embedding_cache
 from tests.support.mission_control import api_and_agent, press, sign_in
 from tests.support.scripted_expert import Script, ScriptedExpert
 
+ANSWERS = {"None of these": "I cannot", "List the snapshots": "no snapshots"}
+
 
 def test_a_choice_stops_the_model_and_runs(browser: Browser, tmp_path: Path) -> None:
     with ScriptedExpert(Script(fault="hang"), model="fake-1.7b") as expert:
@@ -19,10 +21,7 @@ def test_a_choice_stops_the_model_and_runs(browser: Browser, tmp_path: Path) -> 
         )
         with api_and_agent(settings), closing(browser.new_page()) as page:
             sign_in(page, settings)
-            for choice, answer in (
-                ("List the snapshots", "no snapshot"),
-                ("None of these", "cannot"),
-            ):
+            for choice, answer in ANSWERS.items():
                 page.locator("textarea").fill("which snapshots are corrupt")
                 page.keyboard.press("Enter")
                 thinking = page.locator(".m.live")

@@ -230,9 +230,7 @@ class Conversations:
 
     async def _store_answer(self, turn: Turn) -> None:
         """Commit the answer. If that fails, this turn fails but later ones may succeed."""
-        was_stopped = bool(turn.meta.get("interrupted"))
-        nothing = empty_answer_text(turn.language, stopped=was_stopped)
-        text = turn.answer or turn.error or nothing
+        text = turn.answer or turn.error or empty_answer_text(turn)
         if turn.answer and turn.error:
             text = f"{turn.answer}\n\n{turn.error}"
         meta = turn.meta | ({"error": turn.error} if turn.error else {})

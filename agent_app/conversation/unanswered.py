@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from agent_app.conversation.turns import Turn
 from agent_app.llm.errors import Fault
 from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
@@ -14,9 +15,11 @@ _MINUTE, _HOUR = 60, 3600
 _LONG = 90 * _MINUTE
 
 
-def empty_answer_text(language: str, *, stopped: bool) -> str:
-    """Return the text for an unanswered turn; `stopped` means the turn was interrupted."""
-    return translate("unanswered-stopped" if stopped else "unanswered-nothing", language)
+def empty_answer_text(turn: Turn) -> str:
+    """Return the text for a turn that was interrupted or got no answer."""
+    stopped = "unanswered-overtaken" if turn.is_answered_by else "unanswered-stopped"
+    key = stopped if turn.meta.get("interrupted") else "unanswered-nothing"
+    return translate(key, turn.language)
 
 
 def failure_text(failure: MusterError, language: str, *, begun: bool) -> str:

@@ -10,6 +10,7 @@ unanswered-broken = Mein Sprachmodell läuft hier nicht. `./muster model list` s
 unanswered-no-model = Für offene Fragen ist kein Sprachmodell eingerichtet. Das geht auf der Seite unter Modelle.
 unanswered-no-tools = Das Modell { $model } kann keine Werkzeuge benutzen und antwortet nur auf Nachrichten, die mit @{ $name } beginnen.
 unanswered-coming = Ein besseres Modell, { $model }, wird gerade geholt und übernimmt von selbst.
+unanswered-overtaken = Ich warte nicht mehr auf das Sprachmodell.
 unanswered-slow = Das Sprachmodell hat zu lange gebraucht. Frag gleich noch einmal; ein langsames braucht ein längeres MUSTER_FIRST_TOKEN_TIMEOUT.
 unanswered-too-long = Das ist länger, als das Sprachmodell auf einmal lesen kann. Schick den Teil, auf den es ankommt.
 unanswered-unreachable = Gerade antwortet kein Sprachmodell. `./muster model list` sagt mehr.

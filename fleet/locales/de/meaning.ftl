@@ -1,7 +1,7 @@
 meaning-choose =
     { $count ->
         [one] Meinst du das? Sag ja oder nein.
-       *[other] Was meinst du? Sag die Nummer.
+       *[other] Was meinst du?
     }
 meaning-several = Das sind mehrere Aufträge, deshalb habe ich noch nichts getan. Bitte nenne sie einzeln.
 meaning-no-request = Das habe ich nicht als Auftrag verstanden und nichts geändert.

@@ -10,6 +10,7 @@ unanswered-broken = My language model does not work here. `./muster model list` 
 unanswered-no-model = For open questions, no language model is set up. Add one on the page, under Models.
 unanswered-no-tools = The model { $model } cannot use tools, so it answers only messages that start with @{ $name }.
 unanswered-coming = A better model, { $model }, is being fetched and takes over by itself.
+unanswered-overtaken = I no longer wait for the language model.
 unanswered-slow = The language model took too long. Ask again in a moment; a slow one needs a longer MUSTER_FIRST_TOKEN_TIMEOUT.
 unanswered-too-long = This is longer than the language model can read at once. Send the part that matters.
 unanswered-unreachable = No language model answers at the moment. `./muster model list` says more.

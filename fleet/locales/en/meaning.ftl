@@ -1,7 +1,7 @@
 meaning-choose =
     { $count ->
         [one] Do you mean this? Say yes or no.
-       *[other] Which do you mean? Say its number.
+       *[other] Which do you mean?
     }
 meaning-several = That is more than one request, so I did nothing yet. Please ask for one at a time.
 meaning-no-request = I did not take that as a request, so I changed nothing.

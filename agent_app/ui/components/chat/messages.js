@@ -28,19 +28,23 @@ function details({ why, recalled = [], thoughts, details: output }) {
   );
 }
 
-/** @param {{message: Api["Message"]}} props */
-function Message({ message }) {
+/** The text without its numbered choices, for where buttons show them. @param {string} text */
+const withoutMenu = text => text.replace(/(\n\d\. .*)+$/, "");
+
+/** @param {{message: Api["Message"], isLast: boolean}} props */
+function Message({ message, isLast }) {
+  const hasButtons = isLast && !!message.meta?.choices;
   return useMemo(() => {
     const meta = /** @type {Meta} */ (message.meta ?? {});
     const text = meta.link ? message.text.replace(` (${meta.link})`, "").replace(`\n${meta.link}`, "") : message.text;
     const more = meta.link && (viewLink(meta.link) ?? externalLink(meta.link, t("details")));
     return div(
       `m ${message.role} ${meta.error || meta.button === "failed" ? "bad" : ""}`,
-      div("t prose", message.role === "user" ? text : markdown(text)),
+      div("t prose", message.role === "user" ? text : markdown(hasButtons ? withoutMenu(text) : text)),
       details(meta),
       h("small", null, dotted(clock(message.at), meta.expert, meta.interrupted && t("stopped")), more && [" · ", more]),
     );
-  }, [message, language.value]);
+  }, [message, hasButtons, language.value]);
 }
 
 /** @param {import("../../api/chat.js").Answer} answer */
@@ -48,7 +52,7 @@ const streamed = ({ turn, text, note, stopped, meanwhile }) =>
   h(
     "div",
     { key: turn, class: `m assistant ${stopped ? "" : "live"}`, "aria-busy": !stopped },
-    div("t prose", markdown(text || (meanwhile?.text ?? ""))),
+    div("t prose", markdown(text || withoutMenu(meanwhile?.text ?? ""))),
     meanwhile && !text && choices(meanwhile),
     h("small", null, note ?? t("working")),
   );
@@ -110,7 +114,7 @@ export function Messages() {
         t("hello"),
         [t("hello.1"), t("hello.2"), t("hello.3")].map(text => button(text, () => say(text))),
       ),
-    shown.map(message => h(Message, { key: message.id, message })),
+    shown.map(message => h(Message, { key: message.id, message, isLast: message === shown.at(-1) })),
     choices(shown.at(-1)?.meta),
     answers.map(streamed),
     runs.map(runProgress),

@@ -40,7 +40,7 @@ def test_the_agent_answers_in_a_language_added_by_files(tmp_path: Path) -> None:
     for package in ("agent_app", "fleet"):
         shutil.copytree(CHECKOUT / package, tmp_path / package)
     add_french(tmp_path)
-    said = ["Bonjour", "retiens que la clé est ici", "les détails", "ouvre la porte", "hallo"]
+    said = ["Bonjour", "retiens que la clé est ici", "les détails", "ouvre une porte", "hallo"]
 
     output = subprocess.check_output([sys.executable, "-c", CHAT, *said], cwd=tmp_path)
 

@@ -26,7 +26,6 @@ def test_a_choice_stops_the_model_and_runs(browser: Browser, tmp_path: Path) -> 
                 page.keyboard.press("Enter")
                 thinking = page.locator(".m.live")
                 expect(thinking).to_contain_text("“corrupt”")
-                page.screenshot(path="/tmp/rules_page.png")
                 press(thinking, choice)
                 expect(page.locator(".m.assistant").last).to_contain_text(answer)
                 expect(thinking).to_have_count(0)

@@ -44,8 +44,11 @@ class Target:
     path: str = "/"
     query: str = ""
     hint: str = ""
+    named_url: str = ""
 
     def url(self, local_port: int | None = None) -> str:
+        if self.named_url and not local_port:
+            return self.named_url
         host = f"[{self.host}]" if ":" in self.host else self.host
         address = f"{_LOOPBACK}:{local_port}" if local_port else f"{host}:{self.port}"
         return f"{self.scheme}://{address}{self.path}"
@@ -86,6 +89,7 @@ def choose(job: JobState, fleet: Sequence[Machine], label: str | None, on: str |
         host=str(ipaddress.ip_address(host.strip("[]"))),
         port=int(port),
         scheme="https" if "https" in name.lower() else "http",
+        named_url="" if label else job.url,
     )
 
 

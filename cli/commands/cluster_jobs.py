@@ -60,6 +60,9 @@ def logs(
         typer.Option("--lines", "--tail", "-n", min=0, max=100_000, help="Last lines of each log."),
     ] = 100,
     machine: Annotated[str | None, typer.Option(help="Only the logs on this machine.")] = None,
+    task: Annotated[
+        str | None, typer.Option("--task", "--container", help="Only this task or Compose service.")
+    ] = None,
     as_json: Annotated[
         bool, typer.Option("--json", help="Print JSON; with --follow, one object per line.")
     ] = False,
@@ -74,7 +77,9 @@ def logs(
 
     loaded = settings_for_machines()
     history = history_of(loaded)
-    reader = LogReader(name, history.redact, lines=lines, machine=machine, history=history)
+    reader = LogReader(
+        name, history.redact, lines=lines, machine=machine, history=history, task=task
+    )
     if follow:
         with suppress(KeyboardInterrupt):
             asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))
@@ -85,6 +90,7 @@ def logs(
     elif any(log.text or log.error for log in found):
         print_logs(found)
     else:
-        typer.echo(f"{name} has no log lines. Its state: muster job status {name}", err=True)
+        what = f"{task} of {name}" if task else name
+        typer.echo(f"{what} has no log lines. Its state: muster job status {name}", err=True)
     if any(log.error for log in found):
         raise typer.Exit(1)

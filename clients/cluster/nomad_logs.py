@@ -34,6 +34,7 @@ class LogReader:
     lines: int
     machine: str | None = None
     history: History | None = None
+    task: str | None = None
 
     def __post_init__(self) -> None:
         self._machine = self.machine.lower() if self.machine else None
@@ -93,6 +94,7 @@ class LogReader:
             log.model_copy(update={"text": self._tail(log.text.encode(), is_cut=False)})
             for each in found[-1:]
             for log in each.logs
+            if self.task in {None, log.task}
         ]
 
     def _logs(self, nomad: Nomad, allocation: Allocation) -> list[TaskLog]:
@@ -101,6 +103,7 @@ class LogReader:
             self._ended.add(allocation.id)
         try:
             files = _files(nomad, allocation.id)
+            files = {key: sizes for key, sizes in files.items() if self.task in {None, key[0]}}
             offsets = self._offsets.get(allocation.id, {})
             is_tail = allocation.id in (self._initial or ()) and not offsets
             if is_tail:

@@ -6,7 +6,7 @@ import { dotted, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
 import { action, choice, formAction } from "./actions.js";
 import { field, link } from "./controls.js";
-import { card, errorNote, loaded } from "./layout.js";
+import { card, errorNote, facts, loaded } from "./layout.js";
 import { diff } from "./markdown.js";
 import { machineNames } from "./runs.js";
 import { table } from "./table.js";
@@ -76,6 +76,7 @@ export function JobPlan({ plan, onOutdated }) {
   const known = useHostVolumes().data ?? {};
   const element = useRef(/** @type {HTMLDivElement | null} */ (null));
   useEffect(() => element.current?.scrollIntoView({ block: "nearest" }), []);
+  const summary = Object.entries(plan.summary);
   const isBlocked = obstacles.length > 0;
   const lacksVolume = plan.lacks_volume && volumes.some(name => !Object.hasOwn(known, name));
   const counts = Object.entries(updates).map(([kind, count]) => `${count} ${label("deploy-update", kind)}`);
@@ -83,6 +84,8 @@ export function JobPlan({ plan, onOutdated }) {
     "div",
     { ref: element, id: "job-plan", class: "stack" },
     volumes.length > 0 && h(Volumes, { names: volumes, onChange: onOutdated }),
+    summary.length > 0 &&
+      card(t("compose-summary"), facts(summary.map(([name, lines]) => [name, lines.map(each => div("", each))]))),
     card(
       t(plan.is_new ? "deploy-plan-new" : "deploy-plan-of", { job: visible(job) }),
       div(
@@ -90,6 +93,7 @@ export function JobPlan({ plan, onOutdated }) {
         lacksVolume
           ? h("p", { class: "note warn" }, t("host-volume-first"))
           : obstacles.map(each => errorNote(each.replaceAll("`", ""))),
+        plan.is_root && h("p", { class: "note warn" }, t("compose-root")),
         warnings.map(each => h("p", { class: "note warn" }, each)),
         plan.diff.length > 0 && counts.length > 0 && h("p", null, `${t("instances")}: ${dotted(...counts)}`),
         plan.diff.length ? diff(plan.diff.join("\n")) : h("p", null, t("deploy-no-changes")),
@@ -97,7 +101,8 @@ export function JobPlan({ plan, onOutdated }) {
           "row end",
           exists && link(["cluster", job], t("deploy-open-job"), "button"),
           isBlocked
-            ? action("flow_deploy_expert", { name: job, draft, detach: true }, "", t("deploy-anyway"))
+            ? !summary.length &&
+                action("flow_deploy_expert", { name: job, draft, detach: true }, "", t("deploy-anyway"))
             : action("flow_deploy_expert", { name: job, draft }, "primary", t("deploy-now")),
         ),
       ),

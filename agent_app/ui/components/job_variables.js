@@ -3,7 +3,8 @@
 import { control, div, h } from "../lib/dom.js";
 import { dotted, visible } from "../lib/format.js";
 import { t } from "../lib/texts.js";
-import { checkbox } from "./controls.js";
+import { button, Copyable, checkbox } from "./controls.js";
+import { dialog } from "./overlays.js";
 
 /** @typedef {Api["Variable"]} Variable */
 /** @typedef {Record<string, {value?: string, secret?: boolean}>} Entered what the user has changed, by variable */
@@ -55,6 +56,10 @@ function input({ kind, is_required, is_kept }, { value, secret }, onChange) {
   return h("input", /** @type {object} */ ({ ...shared, ...own, onPaste }));
 }
 
+/** Hex digits need no quoting in a URL or a shell. */
+const randomSecret = () =>
+  Array.from(crypto.getRandomValues(new Uint8Array(24)), each => each.toString(16).padStart(2, "0")).join("");
+
 /** @param {Variable[]} variables @param {Entered} entered @param {(entered: Entered) => void} onChange */
 export const variableFields = (variables, entered, onChange) =>
   div(
@@ -81,6 +86,10 @@ export const variableFields = (variables, entered, onChange) =>
         div(
           "row",
           h("small", { class: "grow" }, help),
+          state.secret &&
+            state.value &&
+            button(t("deploy-reveal"), () => dialog.set({ title: name, body: h(Copyable, { text: state.value }) })),
+          state.secret && button(t("deploy-generate"), () => set({ value: randomSecret() })),
           !is_secret && kind === "string" && checkbox(t("deploy-secret"), state.secret, secret => set({ secret })),
         ),
       );

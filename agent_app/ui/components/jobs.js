@@ -28,6 +28,9 @@ export const addresses = allocation =>
     return div("", externalLink(url, text) ?? text);
   });
 
+/** @param {ClusterJob} job */
+export const applicationLink = ({ url }) => url && externalLink(url, h("code", null, url));
+
 /** @param {ClusterJob[]} rows @param {string} empty */
 const jobTable = (rows, empty) =>
   table({
@@ -42,7 +45,11 @@ const jobTable = (rows, empty) =>
         class: "optional gauge",
         cell: job => machineNames([...new Set(active(job).map(each => each.machine))]),
       },
-      { title: t("address"), class: "optional address", cell: job => active(job).flatMap(addresses).slice(0, 3) },
+      {
+        title: t("address"),
+        class: "optional address",
+        cell: job => applicationLink(job) || active(job).flatMap(addresses).slice(0, 3),
+      },
       { title: "", class: "fit", cell: job => link(["cluster", job.name], t("log"), "button") },
     ],
   });

@@ -98,12 +98,15 @@ function menu(text, operations, target, isLater = false) {
 }
 
 /** `known` has what the target says about a field, such as its choices; null leaves the field out.
- * @param {{target: Target, applies: Record<"on" | "off", boolean>, known?: Record<string, Partial<Api["FormField"]> | null>}} props */
-function Actions({ target, applies, known = {} }) {
+ * `tools` gives these operations a button, or with false leaves them out.
+ * @param {{target: Target, applies: Record<"on" | "off", boolean>, known?: Record<string, Partial<Api["FormField"]> | null>, tools?: Record<string, boolean>}} props */
+function Actions({ target, applies, known = {}, tools = {} }) {
   const operations = useOperations()
     .data?.filter(each => ("name" in target ? each.group === "jobs" : !each.on_cluster))
+    .filter(each => tools[each.tool] !== false)
     .map(each => ({
       ...each,
+      button: tools[each.tool] ? "on" : each.button,
       parameters: each.parameters
         .filter(({ name }) => !(name in target) && known[name] !== null)
         .map(one => ({ ...one, ...known[one.name] })),
@@ -113,7 +116,8 @@ function Actions({ target, applies, known = {} }) {
     operations.filter(each => applies[state] && each.button === state),
   );
   /** @param {Operation} each */
-  const start = each => (each.parameters.some(one => one.required) ? openForm(each, target) : act(each.tool, target));
+  const start = each =>
+    each.parameters.some(one => one.required || tools[each.tool]) ? openForm(each, target) : act(each.tool, target);
   return [
     grouped(shown).map(({ title, own }) =>
       h(
@@ -142,11 +146,17 @@ export function machineActions(machines) {
 }
 
 /** The operations that make sense for this job. @param {ClusterJob} job */
-export function jobActions({ name, is_stopped, groups = {} }) {
+export function jobActions({ name, is_stopped, is_application, groups = {} }) {
   const choices = Object.keys(groups);
   const known = {
     group: choices.length > 1 ? { choices, required: true } : null,
     count: { default: groups[choices[0]] },
   };
-  return isOperator() && h(Actions, { target: { name }, applies: { on: !is_stopped, off: !!is_stopped }, known });
+  const tools = {
+    update_job: !!is_application,
+    remove_job: !!is_application,
+    ...(is_application && { flow_scale_expert: false, flow_dispatch_job: false }),
+  };
+  const applies = { on: !is_stopped, off: !!is_stopped };
+  return isOperator() && h(Actions, { target: { name }, applies, known, tools });
 }

@@ -3,6 +3,7 @@
 import { api, messageOf, path } from "../api/http.js";
 import { useJobFiles } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
+import { attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
 import { button, fileInput, pickFile } from "../components/controls.js";
 import { JobPlan } from "../components/job_plan.js";
 import { valuesOf, variableFields } from "../components/job_variables.js";
@@ -14,7 +15,9 @@ import { language, t } from "../lib/texts.js";
 const MAX_MIB = 4;
 const TYPING_MS = 400;
 
-/** @typedef {{file: string, text: string, job: string, version?: number}} Source a file of the site, or else a text */
+/** @typedef {{file: string, text: string, job: string, version?: number, files?: Attachment[]}} Source a file of the site, or else a text */
+/** @typedef {import("../components/compose_form.js").Attachment} Attachment */
+/** @typedef {import("../components/compose_form.js").Choices} Choices */
 
 /** The variables that a source declares; `current` is false while they are being read again.
  * @param {Source} source */
@@ -24,7 +27,7 @@ function useVariables(source) {
     let isWanted = true;
     const timer = setTimeout(
       () =>
-        api("POST", "api/job-files/variables", source).then(
+        api("POST", "api/job-files/variables", { ...source, language: language.value }).then(
           list => isWanted && setFound({ source, list, error: "", read: true }),
           error => isWanted && setFound({ source, list: [], error: messageOf(error), read: true }),
         ),
@@ -85,8 +88,10 @@ function mistake(error, text, editor) {
   ];
 }
 
-/** @param {{first: Source}} props */
-function Editor({ first }) {
+/** @param {{first: Source, chosen: Choices}} props */
+function Editor({ first, chosen }) {
+  const [choices, setChoices] = useState(chosen);
+  const [ports, setPorts] = useState(/** @type {number[]} */ ([]));
   const [source, setSource] = useState(first);
   const [entered, setEntered] = useState(/** @type {import("../components/job_variables.js").Entered} */ ({}));
   const [outcome, setOutcome] = useState(/** @type {{plan?: Api["Planned"], error?: string, busy?: boolean}} */ ({}));
@@ -119,13 +124,20 @@ function Editor({ first }) {
     setOutcome(before => ({ plan: before.plan, busy: true }));
     try {
       const list = variables.current ? variables.list : await api("POST", "api/job-files/variables", source);
-      const wish = { ...source, ...valuesOf(list, entered), language: language.value };
+      const wish = { ...source, ...valuesOf(list, entered), choices, language: language.value };
       const made = await api("POST", "api/job-files/plan", wish);
+      setPorts(made.ports);
       if (edit === edits.current) setOutcome({ plan: made });
     } catch (error) {
       if (edit === edits.current) setOutcome({ error: messageOf(error) });
     }
   }
+  /** @param {Choices} next */
+  function choose(next) {
+    forget();
+    setChoices(next);
+  }
+  const isApplication = !source.file && isCompose(source.text);
   const file = source.file
     ? h("p", { class: "dim" }, t("deploy-site-help"))
     : h("textarea", {
@@ -152,6 +164,7 @@ function Editor({ first }) {
         button(t("deploy-upload"), () => pickFile("job-file")),
         fileInput("job-file", upload),
       ),
+      isApplication && attachments(source.files ?? [], files => change({ files })),
       variables.list.length > 0 &&
         card(
           t("deploy-variables"),
@@ -160,6 +173,7 @@ function Editor({ first }) {
             setEntered(next);
           }),
         ),
+      isApplication && h(ComposeChoices, { choices, ports, onChange: choose }),
       mistake(outcome.error ?? variables.error, source.file ? "" : source.text, editor.current),
       div(
         "row end",
@@ -179,17 +193,19 @@ function Redeploy({ job, version }) {
       error => setDefinition({ error: messageOf(error) }),
     );
   }, []);
-  return loaded(definition, ({ text, version }) => h(Editor, { first: { file: "", text, job, version } }));
+  return loaded(definition, ({ text, version, files, choices }) =>
+    h(Editor, { first: { file: "", text, job, version, files: files.map(path => ({ path })) }, chosen: choices }),
+  );
 }
 
 /** @param {ViewProps} props */
-export function Deploy({ query: { job, version } }) {
+export function Deploy({ query: { job, version, name } }) {
   return [
     heading(job ? t("deploy-again-title", { job }) : t("action.deploy-expert"), t("deploy-help")),
     !isOperator()
       ? h("p", { class: "note" }, t("deploy-operators-only"))
       : job
         ? h(Redeploy, { key: `${job} ${version}`, job, version })
-        : h(Editor, { first: { file: "", text: "", job: "" } }),
+        : h(Editor, { key: name, first: { file: "", text: "", job: "" }, chosen: { name } }),
   ];
 }

@@ -2,16 +2,16 @@
 
 import { useJob, useJobLogs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { link, select } from "../components/controls.js";
-import { addresses, jobBadge, jobCounts } from "../components/jobs.js";
+import { button, link, select } from "../components/controls.js";
+import { addresses, applicationLink, jobBadge, jobCounts } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
 import { jobActions } from "../components/operations.js";
 import { table } from "../components/table.js";
-import { h } from "../lib/dom.js";
-import { dotted } from "../lib/format.js";
+import { h, span } from "../lib/dom.js";
+import { bytes, dotted } from "../lib/format.js";
 import { setQuery } from "../lib/router.js";
-import { t } from "../lib/texts.js";
+import { label, t } from "../lib/texts.js";
 import { Definition, Events, Usage, Versions } from "./job_details.js";
 
 /** @param {Get<"/api/cluster/logs">[number]} log */
@@ -21,7 +21,9 @@ const sourceOf = log => dotted(log.machine, log.task, log.stream, log.allocation
 function JobLog({ name, source }) {
   const resource = useJobLogs(name);
   return loaded(resource, logs => {
-    const log = logs.find(each => sourceOf(each) === source) ?? logs.find(each => each.text) ?? logs.at(0);
+    const named = logs.filter(each => source === sourceOf(each) || source === each.task);
+    const among = named.length ? named : logs;
+    const log = among.find(each => each.text) ?? among.at(0);
     return [
       errorNote(log?.error),
       h(
@@ -40,6 +42,25 @@ function JobLog({ name, source }) {
   });
 }
 
+const TONES = { "": "", healthy: "good", done: "", starting: "warn", unhealthy: "bad", dead: "bad" };
+
+/** @param {Get<"/api/cluster/job">["containers"]} rows */
+const containers = rows =>
+  card(
+    t("compose-containers"),
+    table({
+      rows,
+      rowKey: row => `${row.allocation} ${row.task}`,
+      empty: null,
+      columns: [
+        { title: t("name"), cell: row => row.task },
+        { title: t("status"), cell: row => span(`badge ${TONES[row.health]}`, label("container", row.health)) },
+        { title: t("memory"), cell: row => bytes(row.memory_bytes, 1024) },
+        { title: "", class: "fit", cell: row => button(t("log"), () => setQuery({ source: row.task })) },
+      ],
+    }),
+  );
+
 /** @param {{name: string, source?: string}} props */
 function Instances({ name, source }) {
   const report = useJob(name);
@@ -57,11 +78,12 @@ function Instances({ name, source }) {
             cell: row => twoLines(link(["machines", row.machine], row.machine), dotted(row.group, row.id.slice(0, 8))),
           },
           { title: t("status"), cell: row => badge(row.status, row.status === "running" ? "good" : undefined) },
-          { title: t("address"), cell: addresses },
+          { title: t("address"), cell: row => [report.data && applicationLink(report.data.state), addresses(row)] },
         ],
       }),
       updated(report),
     ),
+    !!report.data?.containers.length && containers(report.data.containers),
     h(JobLog, { name, source }),
   ];
 }

@@ -1,6 +1,6 @@
 // The tabs of a job's page, besides its instances.
 
-import { useJobDefinition, useJobEvents, useJobUsage, useJobVersions } from "../api/queries.js";
+import { useJob, useJobDefinition, useJobEvents, useJobUsage, useJobVersions } from "../api/queries.js";
 import { meter } from "../components/charts.js";
 import { link } from "../components/controls.js";
 import { Age, card, facts, loaded, twoLines, updated } from "../components/layout.js";
@@ -47,6 +47,8 @@ export const Definition = ({ name }) =>
 /** @param {Props} props */
 export function Versions({ name }) {
   const versions = useJobVersions(name);
+  // An application goes back with its data, by "Roll back".
+  const hasOldFiles = !useJob(name).data?.state.is_application;
   return loaded(versions, list =>
     card(
       t("tab.versions"),
@@ -62,7 +64,9 @@ export function Versions({ name }) {
                 is_stable && span("badge good", t("job-version-stable")),
                 is_stopped && span("badge", t("job-version-stopped")),
                 h("small", { class: "grow" }, h(Age, { at })),
-                place > 0 && editLink({ job: name, version: String(number) }, t("job-edit-version"), "button"),
+                place > 0 &&
+                  hasOldFiles &&
+                  editLink({ job: name, version: String(number) }, t("job-edit-version"), "button"),
               ),
               lines.length > 0 && diff(lines.join("\n")),
             ),

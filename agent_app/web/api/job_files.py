@@ -12,9 +12,10 @@ from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request
-from pydantic import Field
+from pydantic import Base64Bytes, Field
 
 from agent_app.errors import translated
+from agent_app.sandbox.compose import read_compose
 from agent_app.web.api.cluster import JobName, history
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseWeb, Web
@@ -24,6 +25,10 @@ from fleet.cluster import job_secrets
 from fleet.cluster.deployments import is_musters
 from fleet.cluster.job_details import Source, Version
 from fleet.cluster.job_secrets import Secrets
+from fleet.compose import portable, records
+from fleet.compose import source as compose
+from fleet.compose.application import Application
+from fleet.compose.summary import summary_of
 from fleet.configuration import job_files, job_templates, job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.configuration.job_variables import Variable
@@ -34,6 +39,7 @@ from fleet.models import Frozen
 
 router = APIRouter(tags=["cluster"])
 _POSITION = re.compile(r":(\d+),\d+-\d+(,\d+)?:")
+_PORT_FIELDS = 20
 _NO_VOLUME = "missing compatible host volumes"
 
 
@@ -55,6 +61,15 @@ class Definition(Frozen):
     text: str
     is_original: bool
     variables: list[Variable]
+    files: list[str]
+    choices: portable.ComposeChoices
+
+
+class Attachment(StrictBody):
+    """A file beside a Compose file. Without `data`, it is the deployed one."""
+
+    path: str = Field(max_length=500)
+    data: Base64Bytes | None = None
 
 
 class Wish(StrictBody):
@@ -70,11 +85,16 @@ class Wish(StrictBody):
     values: dict[str, str] = Field(default_factory=dict, max_length=1000)
     secrets: list[str] = Field(default_factory=list, max_length=1000)
     """Variables to treat as secrets, besides those whose names suggest it."""
+    files: list[Attachment] = Field(default_factory=list, max_length=compose.MAX_FILES)
+    choices: portable.ComposeChoices = Field(default_factory=portable.ComposeChoices)
     language: str = "en"
 
 
 class Planned(Frozen):
-    """What deploying would do. `volumes` are the host volumes that the job asks for."""
+    """What deploying would do. `volumes` are the host volumes that the job asks for.
+
+    Only a Compose file has a `summary`, and `ports` that can be published under other numbers.
+    """
 
     draft: str
     job: str
@@ -85,6 +105,9 @@ class Planned(Frozen):
     warnings: list[str]
     obstacles: list[str]
     lacks_volume: bool
+    summary: dict[str, list[str]]
+    is_root: bool
+    ports: list[int]
 
 
 @dataclass(frozen=True)
@@ -96,10 +119,7 @@ class _Deployed:
     values: Mapping[str, str]
     secrets: Secrets
     mask: job_secrets.Hide
-
-    def variables(self, text: str) -> list[Variable]:
-        found = job_variables.described(text)
-        return [each.set_to(self.values, self.secrets.values) for each in found]
+    application: Application | None
 
 
 @router.get("/api/job-files")
@@ -122,10 +142,11 @@ async def variables(wish: Wish, web: UseWeb) -> list[Variable]:
     """The variables that a job file declares."""
     if wish.file:
         return await asyncio.to_thread(job_files.variables, web.services.settings.site, wish.file)
-    describe = job_variables.described
-    if wish.job:
-        describe = (await _deployed(web, wish.job, wish.version)).variables
-    return await asyncio.to_thread(describe, wish.text)
+    base = await _deployed(web, wish.job, wish.version) if wish.job else None
+    try:
+        return await asyncio.to_thread(_variables, wish, base)
+    except MusterError as error:
+        raise translated(error, wish.language) from None
 
 
 @router.post("/api/job-files/plan")
@@ -138,9 +159,15 @@ async def plan(wish: Wish, web: UseWeb) -> Planned:
     def work() -> Planned:
         if wish.file:
             file = job_files.load(known, settings.site, wish.file, wish.values)
+        elif job_files.is_compose(job_files.pasted(wish.text)):
+            given = _compose(wish, base), wish.values, wish.choices
+            file = read_compose(settings, *given, marked=wish.secrets, language=wish.language)
         else:
             file = _uploaded(wish, base)
-        file, found = review(settings, known, file.with_secrets(wish.values, wish.secrets))
+        app = file.application
+        file = file if app else file.with_secrets(wish.values, wish.secrets)
+        file, found = review(settings, known, file, wish.language)
+        published = {each.published for each in app.ports} if app else set()
         if not wish.file:
             _refuse_musters(found.job, found.volumes)
         others = [cause for cause in found.causes if cause.nomad != _NO_VOLUME]
@@ -150,10 +177,13 @@ async def plan(wish: Wish, web: UseWeb) -> Planned:
             is_new=not found.index,
             diff=redact.value(found.diff),
             updates=dict(found.updates),
-            volumes=list(found.volumes),
+            volumes=[] if app else list(found.volumes),
             warnings=redact.value(found.warnings),
             obstacles=redact.value(found.obstacles),
             lacks_volume=bool(found.causes) and not others,
+            summary=dict(summary_of(app).rows(wish.language)) if app else {},
+            is_root=bool(app and app.is_root),
+            ports=sorted(published - {0, *wish.choices.ports.values()})[:_PORT_FIELDS],
         )
 
     try:
@@ -170,11 +200,19 @@ async def definition(
 ) -> Definition:
     """The source of a job's present version, or of an earlier one."""
     found = await _deployed(web, name, version)
+    wish = Wish(text=found.shown)
+    if app := found.application:
+        chosen = portable.ComposeChoices(
+            name=app.name, memory=app.memory, ports=dict(app.moved_ports)
+        )
+        wish = Wish(text=found.shown, files=[Attachment(path=p) for p in app.files], choices=chosen)
     return Definition(
         version=found.source.version,
         text=found.shown,
         is_original=found.source.is_original,
-        variables=found.variables(found.shown),
+        variables=await asyncio.to_thread(_variables, wish, found),
+        files=[each.path for each in wish.files],
+        choices=wish.choices,
     )
 
 
@@ -193,12 +231,17 @@ async def versions(name: JobName, web: UseWeb) -> list[Version]:
 async def _deployed(web: Web, name: str, version: int | None) -> _Deployed:
     def read(jobs: JobDetails) -> _Deployed:
         source = jobs.source(name, version)
+        if file := records.deployed(web.services.settings.home, source.job):
+            written = {"text": file.text, "variables": file.variables, "is_original": True}
+            source = source.model_copy(update=written)
         # A job that Nomad's own tools have deployed has its secrets among its variables.
-        own = JobFile(text=source.text, variables=source.variables).secrets()
+        own = (file or JobFile(text=source.text, variables=source.variables)).secrets()
         secrets = own.then(job_secrets.read(web.services.settings.home, source.job))
         mask = partial(job_secrets.masked, hide=secrets.hider(), redact=web.services.gate.redact)
         values = job_variables.expressions(source.variables)
-        return _Deployed(source, mask(source.text), values, secrets, mask)
+        return _Deployed(
+            source, mask(source.text), values, secrets, mask, file and file.application
+        )
 
     return await web.cluster.on_nomad(lambda nomad: read(JobDetails(nomad, history(web))))
 
@@ -211,11 +254,28 @@ def _refuse_musters(job: str, volumes: Iterable[str]) -> None:
         raise localized(InvalidRequest, "job-file-reserved-volume", volume=own[0])
 
 
-def _uploaded(wish: Wish, base: _Deployed | None) -> JobFile:
+def _variables(wish: Wish, base: _Deployed | None) -> list[Variable]:
+    is_compose = job_files.is_compose(wish.text)
+    found = _compose(wish, base).variables if is_compose else job_variables.described(wish.text)
+    if base is None:
+        return found
+    found = (each.model_copy(update={"default": base.mask(each.default)}) for each in found)
+    return [each.set_to(base.values, base.secrets.values) for each in found]
+
+
+def _unmasked(wish: Wish, base: _Deployed | None) -> str:
     shown, source, mask = (base.shown, base.source.text, base.mask) if base else ("", "", str)
-    file = job_files.uploaded(
-        job_secrets.unmasked(job_files.pasted(wish.text), shown, source, mask)
-    )
+    return job_secrets.unmasked(job_files.pasted(wish.text), shown, source, mask)
+
+
+def _compose(wish: Wish, base: _Deployed | None) -> compose.Source:
+    kept = base.application.files if base and base.application else {}
+    files = {e.path: kept.get(e.path, b"") if e.data is None else e.data for e in wish.files}
+    return compose.Source(_unmasked(wish, base), compose.uploaded(files))
+
+
+def _uploaded(wish: Wish, base: _Deployed | None) -> JobFile:
+    file = job_files.uploaded(_unmasked(wish, base))
     declared, kept = job_variables.described(file.text), base.secrets.values if base else {}
     unset = [v.name for v in declared if v.is_required and v.name not in {*wish.values, *kept}]
     if unset:

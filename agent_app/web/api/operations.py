@@ -28,6 +28,7 @@ _GROUPS: dict[str, Group] = {
     "disks": "storage",
     "space": "storage",
     "jobs": "jobs",
+    "applications": "jobs",
 }
 
 

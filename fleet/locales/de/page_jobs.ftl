@@ -9,7 +9,7 @@ page-deploy-pasted = Einfügen oder hochladen
 page-deploy-site-jobs = Dein Site-Ordner
 page-deploy-site-help = Muster liest diese Job-Datei und die Dateien, die sie einbindet, aus ihrem Ordner.
 page-deploy-text = Text der Job-Datei
-page-deploy-placeholder = Füge einen Nomad-Job in HCL oder JSON ein.
+page-deploy-placeholder = Füge eine Compose-Datei ein, oder einen Nomad-Job in HCL oder JSON.
 page-deploy-upload = Datei hochladen
 page-deploy-too-large = { $name } ist größer als { $size } MiB, die Grenze für eine Job-Datei.
 page-deploy-go-to-line = Zu Zeile { $number }
@@ -30,6 +30,32 @@ page-deploy-update_stopped = gestoppt
 page-deploy-now = Ausrollen
 page-deploy-anyway = Ausrollen und warten lassen
 page-deploy-open-job = Job öffnen
+page-deploy-generate = Erzeugen
+page-deploy-reveal = Aufdecken
+
+## Compose files
+
+page-compose-files = Dateien daneben
+page-compose-files-help = Füge .env und andere Dateien hinzu, die die Compose-Datei liest oder einbindet. Pfade beginnen in ihrem Ordner.
+page-compose-add-file = Datei hinzufügen
+page-compose-remove-file = Datei entfernen
+page-compose-path = Pfad der Datei
+page-compose-choices = Anwendung
+page-compose-automatic = Automatisch
+page-compose-memory = Zu reservierender Arbeitsspeicher in MiB
+page-compose-port = Port { $port } veröffentlichen als
+page-compose-summary = Überblick
+page-compose-root = Diese Anwendung kann ihre Maschine übernehmen, samt den Daten aller Jobs dort. Zur Freigabe tippst du ihren Namen ein.
+page-compose-containers = Container
+page-container_starting = startet
+page-container_healthy = gesund
+page-container_unhealthy = gestört
+page-container_dead = ausgefallen
+page-container_done = fertig
+page-action_update-job = Aktualisieren
+page-action_remove-job = Entfernen
+page-parameter_delete-data = Auch die Daten löschen. Backups bleiben
+page-compose-open-form = Formular öffnen
 
 ## Host volumes
 

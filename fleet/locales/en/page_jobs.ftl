@@ -9,7 +9,7 @@ page-deploy-pasted = Paste or upload
 page-deploy-site-jobs = Your site folder
 page-deploy-site-help = Muster reads this job file, and the files that it includes, from its folder.
 page-deploy-text = Text of the job file
-page-deploy-placeholder = Paste a Nomad job in HCL or JSON.
+page-deploy-placeholder = Paste a Compose file, or a Nomad job in HCL or JSON.
 page-deploy-upload = Upload file
 page-deploy-too-large = { $name } is larger than { $size } MiB, the limit for a job file.
 page-deploy-go-to-line = Go to line { $number }
@@ -30,6 +30,32 @@ page-deploy-update_stopped = stopped
 page-deploy-now = Deploy
 page-deploy-anyway = Deploy and let it wait
 page-deploy-open-job = Open job
+page-deploy-generate = Generate
+page-deploy-reveal = Reveal
+
+## Compose files
+
+page-compose-files = Files beside it
+page-compose-files-help = Add .env, and other files that the Compose file reads or mounts. Paths start at its folder.
+page-compose-add-file = Add file
+page-compose-remove-file = Remove file
+page-compose-path = Path of the file
+page-compose-choices = Application
+page-compose-automatic = Automatic
+page-compose-memory = Memory to reserve, in MiB
+page-compose-port = Publish port { $port } as
+page-compose-summary = Summary
+page-compose-root = This application can take over its machine, with the data of all jobs there. To approve it, you type its name.
+page-compose-containers = Containers
+page-container_starting = starting
+page-container_healthy = healthy
+page-container_unhealthy = unhealthy
+page-container_dead = dead
+page-container_done = finished
+page-action_update-job = Update
+page-action_remove-job = Remove
+page-parameter_delete-data = Also delete its data. Backups stay
+page-compose-open-form = Open the form
 
 ## Host volumes
 

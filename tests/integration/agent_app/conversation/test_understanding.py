@@ -102,8 +102,6 @@ REQUESTS = {
 }
 PARTLY_KNOWN = "patch lab-1 and shut down nas and water the plants"
 VALUES = {
-    "I want to run Home Assistant": ("application_form", {"name": "Home Assistant"}),
-    "i want to run immich": ("application_form", {"name": "immich"}),
     "change the timezone on nas to New York": ("set_timezone", {"zone": "America/New_York"}),
     "nas soll auf Wiener Zeit laufen": ("set_timezone", {"zone": "Europe/Vienna"}),
     "get Jonas a login on nas with admin rights": ("add_user", {"user": "jonas", "sudo": True}),
@@ -165,6 +163,10 @@ class TestRecordedCalls:
         for text in ("bounce lab-2", "kill coder", "evacuate nas", "put git on nas", "patch nas"):
             call, _ = talk.say(form.format(text))
             assert call is None or call.name not in BUTTONS, text
+
+    @pytest.mark.parametrize("name", ["Home Assistant", "immich"])
+    def test_a_wish_for_an_application_leads_to_its_form(self, talk: Recorded, name: str) -> None:
+        assert ("application_form", {"name": name}) == talk.say(f"I want to run {name}")[0]
 
     @pytest.mark.parametrize("text", VALUES)
     def test_free_values_follow_from_the_parameters(self, talk: Recorded, text: str) -> None:

@@ -1,0 +1,25 @@
+# The paraphrases are model-written.
+intents:
+  update_job:
+    help: Eine Anwendung auf ihre neuesten Images aktualisieren (fragt vorher)
+    examples: [aktualisiere die Anwendung web]
+    sentences:
+      - "aktualisiere (anwendung|app|job) {name}"
+      - "(anwendung|app|job) {name} aktualisieren"
+    label: Die Anwendung {name} aktualisieren
+    cue:
+      - aktualisier\w*|update\w*|neueste\w*
+    paraphrases:
+      [aktualisiere web, web updaten, bring web auf die neueste Version]
+
+  remove_job:
+    help: Eine Anwendung entfernen und ihre Daten behalten (fragt vorher)
+    examples: [entferne die Anwendung web]
+    sentences:
+      - "(entferne|deinstalliere|lösche) (anwendung|app) {name}"
+      - "(anwendung|app) {name} (entfernen|deinstallieren|löschen)"
+    label: Die Anwendung {name} entfernen
+    cue:
+      - deinstallier\w*|entfern\w*
+    paraphrases:
+      [deinstalliere web, web deinstallieren, entferne web aber behalte die Daten]

@@ -1,0 +1,26 @@
+# The format is in docs/agent-developing.md. The paraphrases are model-written.
+intents:
+  update_job:
+    tool: update_job
+    help: Update an application to its newest images (asks first)
+    examples: [update the application web]
+    sentences:
+      - "(update|upgrade) ((application|app|job) {name}|{name} (application|app|job))"
+    label: Update the application {name}
+    cue:
+      - update|upgrade|pull
+    paraphrases:
+      [update web, upgrade web, update web to the latest version, pull new images for web,
+       upgrade web to its newest release]
+
+  remove_job:
+    tool: remove_job
+    help: Remove an application and keep its data (asks first)
+    examples: [remove the application web]
+    sentences:
+      - "(remove|uninstall|delete) ((application|app) {name}|{name} (application|app))"
+    label: Remove the application {name}
+    cue:
+      - uninstall|remove
+    paraphrases:
+      [uninstall web, remove web but keep its data, uninstall web from the cluster]

@@ -133,6 +133,7 @@ BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
     "health": lambda: import_module("bench.health").measure(),
     "backup": lambda: import_module("bench.backup").measure(),
     "volume-backup": lambda: import_module("bench.volume_backup").measure(),
+    "compose": lambda: import_module("bench.compose").measure(),
     "boot": _boot,
     "playbook": _playbook,
     "install": lambda: import_module("bench.package_install").measure(),

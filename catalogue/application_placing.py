@@ -117,6 +117,7 @@ def _best(
 ) -> Place:
     """The machine with the most free memory that fits; the control node comes last."""
     name, own = application.name, control_node(cluster.fleet)
+    placement = volumes.read(cluster.settings)
     capacity, used, jobs = cluster.jobs(
         lambda jobs: (jobs.capacity(), jobs.memory(besides=[name]), jobs.listing())
     )
@@ -131,9 +132,13 @@ def _best(
         except MusterError as error:
             failed = Text("application-failed", machine=machine.name, reason=Detail(error))
             return Place(machine, [failed])
-        listeners = _listeners(cluster, host, jobs, name)
-        host = host._replace(free_mb=free[host.name], listeners=listeners)
-        host = host._replace(is_control_node=host.name == own)
+        others = (x.path for x in placement.on(host.name) if x.name in placement.applications)
+        host = host._replace(
+            free_mb=free[host.name],
+            listeners=_listeners(cluster, host, jobs, name),
+            is_control_node=host.name == own,
+            folders=(volume_folder(machine, name), *others),
+        )
         return Place(machine, list(fit.obstacles(application, host)), host.is_prepared)
 
     ranked = sorted(machines, key=lambda m: (m.name == own, -free.get(m.name, -1), m.name))

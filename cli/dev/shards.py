@@ -18,6 +18,7 @@ SHARDS = {
     "backups": ("e2e/test_volume*.py", "e2e/test_backup_*.py"),
     "boot": ("e2e/test_pc_boot.py", "integration/tasks/test_assets_build.py"),
     "cluster": ("e2e/test_cluster_up.py",),
+    "compose": ("e2e/page/compose/test_*.py",),
     "conditions": ("e2e/test_fault_drill.py", "e2e/test_machine_offline.py"),
     "control-node": ("integration/roles/test_control_node.py", "e2e/test_control_laboratory.py"),
     "daily": ("e2e/test_daily_operations.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),

@@ -32,7 +32,7 @@ from fleet.remote_text import sanitize
 _SURVEY = f"""export LC_ALL=C; . /etc/os-release
 command -v dockerd >/dev/null && cat {RUNNER[-1]}/*.py | sha256sum
 case $ID$VERSION_ID in *bian1[012]) docker compose version >/dev/null || echo no-compose;; esac
-[ -z "$(ls -A -- "$1")" ] || echo folder-used
+[ ! -e "$1" ] || echo folder-used
 ss --no-header --listening --numeric --tcp --udp --processes"""
 _SOCKET = re.compile(
     r'^(tcp|udp)(?: +\S+){3} +\[?([^\s%\]]+)\S*:(\d{1,5}) (?:.*?"(.*?)")?', re.MULTILINE

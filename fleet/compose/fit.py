@@ -1,14 +1,16 @@
 """Whether a machine can run an application. Pure."""
 
 from collections.abc import Iterator
+from posixpath import normpath
 from typing import NamedTuple
 
+from fleet.cluster.volumes import overlap
 from fleet.compose.application import Application, Port
 from fleet.compose.job import RUNNER_MB
 from fleet.compose.release import web_port
 from fleet.messages import Text
 
-_HTTPS = 443
+_DNS, _HTTPS = 53, 443
 _EVERY_ADDRESS = {"", "*", "0.0.0.0", "::"}  # noqa: S104 - only compared
 
 
@@ -23,7 +25,7 @@ class Host(NamedTuple):
     """A member, apart from what the application itself uses there.
 
     `is_prepared` means that the present role `compose` has run. `used_folder` is the folder for a
-    new volume, if it has files already.
+    new volume, if it exists. `folders` are those of all applications there, with this one's.
     """
 
     name: str
@@ -33,6 +35,7 @@ class Host(NamedTuple):
     is_prepared: bool = False
     can_compose: bool = True
     used_folder: str = ""
+    folders: tuple[str, ...] = ()
 
 
 def obstacles(application: Application, host: Host) -> Iterator[Text]:
@@ -46,7 +49,18 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
         yield Text("application-folder-used", machine=machine, path=host.used_folder)
     if host.free_mb < needed:
         yield Text("application-no-memory", machine=machine, free=host.free_mb, needed=needed)
-    listeners = list(host.listeners)
+    # Root runs the Compose file in such a folder.
+    for mount in (x for each in application.services.values() for x in each.get("volumes", ())):
+        path = mount.get("source", "")
+        is_limited = path.startswith("/") and not application.is_root
+        if is_limited and any(overlap(normpath(f"/.{path}"), each) for each in host.folders):
+            yield Text("application-mounts-volume", machine=machine, path=path)
+    yield from _taken_ports(application, machine, list(host.listeners))
+
+
+def _taken_ports(
+    application: Application, machine: str, listeners: list[Listener]
+) -> Iterator[Text]:
     if web_port(application):
         owners = {each.owner for each in listeners if (each.protocol, each.port) == ("tcp", _HTTPS)}
         if others := owners - {"nginx"}:
@@ -56,10 +70,12 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
     taken = {p.published: x.owner for p in application.ports for x in listeners if _collide(p, x)}
     for port, owner in taken.items():
         used.add(free := next(n for n in range(8000 + port % 1000, 1 << 17) if n not in used))
-        words = {"port": str(port), "free": str(free), "owner": owner}
+        words = {"port": str(port), "free": str(free), "owner": owner, "is_dns": port == _DNS}
         yield Text("application-port-taken", machine=machine, **words)
 
 
 def _collide(port: Port, other: Listener) -> bool:
-    overlap = port.host_ip == other.address or bool({port.host_ip, other.address} & _EVERY_ADDRESS)
-    return overlap and (port.protocol, port.published) == (other.protocol, other.port)
+    is_shared = port.host_ip == other.address or bool(
+        {port.host_ip, other.address} & _EVERY_ADDRESS
+    )
+    return is_shared and (port.protocol, port.published) == (other.protocol, other.port)

@@ -5,9 +5,15 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
+from fleet.backup.repository import is_configured
+from fleet.cluster import credentials
 from fleet.cluster.servers import is_server
+from fleet.pki.authority import authority_of
+from lab.addresses import lab_names, lab_subnet
 from tests.support.kernel_machine import INSTALL, in_container
+from tests.support.mdns import ask_mdns
 from tests.support.muster_up import Stand
+from tests.support.waiting import wait_for
 
 SERVE_IMAGES = f"""
 {INSTALL} --no-install-recommends docker-registry busybox-static
@@ -71,6 +77,26 @@ class ComposeLab:
         options = ("--yes", f"--name={name}", f"--on={self.client}", *options)
         return self.muster("job", "deploy", str(folder / "compose.yaml"), *options)
 
+    def address(self, machine: str) -> str:
+        return self.stand.machine(machine).address or ""
+
+    def todo(self) -> str:
+        return file.read_text() if (file := self.stand.settings.todo_file).exists() else ""
+
+    def resolve(self, name: str) -> set[str]:
+        """The addresses that answer for NAME.local on the laboratory's network."""
+        settings = self.stand.settings
+        source = str(lab_subnet(settings).gateway)
+        return ask_mdns(lab_names(settings.home).netns, source, f"{name}.local", seconds=3)
+
+    def fetch(self, name: str) -> str:
+        """The page at https://NAME.local, for a device that trusts only the browser CA."""
+        (address,) = wait_for(f"{name}.local", lambda: self.resolve(name))
+        ca = authority_of(self.stand.settings).browser_certificate.read_text()
+        curl = "curl -fsS --retry 8 --retry-all-errors --noproxy '*' --cacert /run/ca"
+        url = f"--resolve {name}.local:443:{address} https://{name}.local"
+        return self.shell(f"echo '{ca}' >/run/ca; {curl} {url}", self.server)
+
     def containers(self, name: str, machine: str = "") -> list[str]:
         """The services of an application whose containers run."""
         service = '{{.Label "com.docker.compose.service"}}'
@@ -80,6 +106,10 @@ class ComposeLab:
 
 def compose_lab(stand: Stand) -> ComposeLab:
     """Docker Hub's names lead to the registry, and never beyond it. No machine has Docker yet."""
+    if not credentials.is_formed(stand.settings):
+        stand.muster("cluster", "create", "--yes", seconds=1800)
+    if not is_configured(stand.settings):
+        stand.muster("backup", "setup", str(stand.settings.home.parent / "repository"))
     client, server = sorted(stand.machines(), key=is_server)
     lab, registry = ComposeLab(stand, server.name, client.name), f"{server.address}:5000"
     lab.shell(f"[ -e /usr/bin/miniflux ] && exit{SERVE_IMAGES}{_UNPACK}", lab.server)

@@ -20,6 +20,7 @@ from fleet.settings import Settings
 from lab.addresses import lab_names
 from tests.conftest import free_port
 from tests.support.cluster import make_site
+from tests.support.compose_lab import SERVE_IMAGES
 from tests.support.kernel_machine import INSTALL, SECONDS, KernelMachine, in_container
 from tests.support.muster_up import Stand
 from tests.support.waiting import wait_for
@@ -34,13 +35,6 @@ _VARIABLES = {
     },
     "nomad_task_swap": False,
 }
-_SERVE_IMAGES = f"""
-{INSTALL} docker-registry
-echo '{{version: 0.1, http: {{addr: ":5000"}},
-    storage: {{filesystem: {{rootdirectory: /var/lib/docker-registry}}}}}}' \\
-    >/etc/docker/registry/config.yml
-systemctl restart docker-registry
-"""
 # The member's slow clock delays its heartbeats.
 _WAIT_FOR_HEARTBEATS = """
 sed -Ei 's/("(heartbeat_grace|failover_heartbeat_ttl)": )"[^"]*"/\\1"1h"/' \\
@@ -145,10 +139,14 @@ def _prepared(stand: Stand, folder: Path) -> KernelCluster:
     variables = settings.site / "inventory" / "host_vars" / f"{client.name}.yaml"
     variables.parent.mkdir(exist_ok=True)
     variables.write_text(yaml.safe_dump(_VARIABLES))
-    in_container(settings, server.name, _SERVE_IMAGES)
+    in_container(settings, server.name, SERVE_IMAGES)
     in_container(settings, client.name, _ALLOW_REGISTRY)
     stand.muster("cluster", "create", "--yes", seconds=2 * SECONDS)
     in_container(settings, client.name, f"echo {server.address} {REGISTRY} >>/etc/hosts{_PUSH}")
+    # Under emulation, these would take minutes to install.
+    in_container(
+        settings, client.name, f"{INSTALL} --no-install-recommends docker-compose python3-zeroconf"
+    )
     made.muster("backup", "setup", "--machine", client.name)
     in_container(settings, server.name, _WAIT_FOR_HEARTBEATS)
     made.member.serve_leases(server.name, REGISTRY)

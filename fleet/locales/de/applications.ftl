@@ -34,12 +34,13 @@ result-application-deleted = { $machine } ist entfernt, und die Daten sind gelö
 
 application-root-on-control-node = { $machine } ist der Steuerrechner; dort darf keine Anwendung Root-Rechte haben. Wähle einen anderen Rechner, oder entferne die Rechte aus der Datei.
 application-no-compose = Für { $machine } gibt es kein Paket mit Compose 2. Aktualisiere auf Debian 13, installiere dort Dockers eigene Pakete, oder wähle einen anderen Rechner.
-application-folder-used = { $path } auf { $machine } enthält schon Dateien. Verschiebe sie, oder wähle einen anderen Namen (--name).
+application-folder-used = { $path } auf { $machine } gibt es schon. Verschiebe den Ordner, oder wähle einen anderen Namen (--name).
+application-mounts-volume = Auf { $machine } überschneidet sich der eingebundene Pfad { $path } mit dem Ordner einer Anwendung. Nimm einen relativen Pfad wie ./data oder einen anderen Ordner.
 application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
 application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
 application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.
-application-port-taken = Port { $port } auf { $machine } ist von { $owner } belegt. { $port ->
-        [53] Falls das Musters Resolver ist, setze consul_dns: false für diesen Rechner und führe aus: muster cluster create
+application-port-taken = Port { $port } auf { $machine } ist von { $owner } belegt. { $is_dns ->
+        [1] Falls das Musters Resolver ist, setze consul_dns: false für diesen Rechner und führe aus: muster cluster create
        *[other] Veröffentliche ihn stattdessen als { $free } (--port { $port }={ $free }).
     }
 

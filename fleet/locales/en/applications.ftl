@@ -34,12 +34,13 @@ result-application-deleted = { $machine } is removed, and its data is deleted.
 
 application-root-on-control-node = { $machine } is the control node, where no application may have root's privileges. Choose another machine, or remove them from the file.
 application-no-compose = { $machine } has no package for Compose 2. Upgrade it to Debian 13, install Docker's own packages there, or choose another machine.
-application-folder-used = { $path } on { $machine } has files already. Move them away, or choose another name (--name).
+application-folder-used = { $path } on { $machine } exists already. Move it away, or choose another name (--name).
+application-mounts-volume = On { $machine }, the mounted path { $path } overlaps with an application's own folder. Use a relative path such as ./data, or another folder.
 application-no-memory = { $machine } has { $free } MiB of memory free for jobs, and this needs { $needed } MiB. Stop a job or a model there, or reserve less (--memory).
 application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain.
 application-https-taken = On { $machine }, { $owner } has port 443, which HTTPS needs. Choose another machine, or do without HTTPS: give a service the label muster.web_port=0.
-application-port-taken = Port { $port } on { $machine } is taken by { $owner }. { $port ->
-        [53] If that is Muster's resolver, set consul_dns: false for this machine, and run: muster cluster create
+application-port-taken = Port { $port } on { $machine } is taken by { $owner }. { $is_dns ->
+        [1] If that is Muster's resolver, set consul_dns: false for this machine, and run: muster cluster create
        *[other] Publish it as { $free } instead (--port { $port }={ $free }).
     }
 

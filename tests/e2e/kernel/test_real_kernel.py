@@ -4,6 +4,7 @@ The tests run in order, so that it boots as seldom as possible.
 """
 
 import json
+import re
 import uuid
 from collections.abc import Iterator
 
@@ -15,6 +16,7 @@ from clients.ssh.shell import Shell
 from fleet.data_disk import BACKUPS, MOUNT
 from tests.conftest import forget_settings
 from tests.support.browser import browser_page, take_screenshot
+from tests.support.compose_lab import ComposeLab, push
 from tests.support.kernel_cluster import IMAGE, REGISTRY, KernelCluster, kernel_cluster
 from tests.support.kernel_machine import SECONDS, SYSTEM_SERIAL
 from tests.support.laboratory import require_laboratory
@@ -182,6 +184,26 @@ def test_without_the_disk_other_jobs_run_and_nothing_takes_its_place(lab: Kernel
 def test_its_job_returns_with_the_disk(lab: KernelCluster) -> None:
     lab.member.plug(DISK)
     assert "kept" == lab.ask(ON_DISK, "read")
+
+
+def test_a_compose_application_runs_confined_and_is_paused_for_its_backup(
+    lab: KernelCluster,
+) -> None:
+    compose = ComposeLab(lab.stand, lab.server, lab.member.name)
+    push(lab.stand, lab.server, "busybox", "shop:1")
+    script = (
+        "httpd -p 8080; while sleep 1; do cat /proc/1/attr/current >new; mv new index.html; done"
+    )
+    web = {"image": f"{REGISTRY}:5000/shop:1", "ports": ["8086:8080"], "working_dir": "/declared"}
+    web |= {"command": ["sh", "-c", script], "mem_limit": "64m"}
+    output = compose.deploy("shop", json.dumps({"services": {"web": web}}))
+    assert re.search(r"web: healthy, \d+ MiB", output)
+    assert "docker-default (enforce)" == compose.fetch("shop")
+    lookup = "docker exec muster-shop-web-1 nslookup -type=a consul.service.consul"
+    assert compose.address(lab.server) in lab.member.run(lookup)
+    assert "with a pause" in compose.muster("volume", "backup", "shop")
+    compose.muster("job", "remove", "shop", "--delete-data", "--yes")
+    assert "" == lab.member.run("docker ps --all --quiet --filter name=shop")
 
 
 def test_it_is_mounted_at_boot(lab: KernelCluster) -> None:

@@ -2,19 +2,17 @@
 
 import json
 import os
-import socket
 import subprocess
 import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing, contextmanager, suppress
+from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 from typing import Any
 
 import httpx
 import pytest
-from zeroconf import DNSAddress, DNSIncoming, DNSOutgoing, DNSQuestion
 
 from clients import mdns_names
 from clients.mdns_names import Announcer
@@ -25,6 +23,7 @@ from fleet.pki.authority import authority_of, read_facts
 from fleet.settings import CHECKOUT, Settings
 from netboot.lan.presence import Presence
 from tests.support import pxe
+from tests.support.mdns import ask_mdns
 from tests.support.pxe import CLIENT, SERVER, Wire
 from tests.support.waiting import wait_for
 
@@ -47,17 +46,7 @@ def wire(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Wire]:
 
 def resolve(wire: Wire, name: str, source: str = CLIENT) -> set[str]:
     """Every address that the client gets for a name."""
-    query, found = DNSOutgoing(0, multicast=False, id_=int.from_bytes(os.urandom(2))), set()
-    query.add_question(DNSQuestion(f"{name}.", 1, 1))
-    link = run_in_namespace(wire.client, lambda: socket.socket(type=socket.SOCK_DGRAM))
-    with link, suppress(TimeoutError):
-        link.settimeout(0.5)
-        link.bind((source, 0))
-        link.sendto(query.packets()[0], ("224.0.0.251", 5353))
-        while True:
-            records = DNSIncoming(link.recv(9000)).answers()
-            found |= {socket.inet_ntoa(r.address) for r in records if isinstance(r, DNSAddress)}
-    return found
+    return ask_mdns(wire.client, source, name)
 
 
 def wait_for_name(wire: Wire, name: str, *addresses: str, source: str = CLIENT) -> None:

@@ -19,12 +19,12 @@ _LISTENS = re.compile(r": (?!0B00007F)\w+:\w+ \w+:0000 0A ")
 
 
 class Container:
-    """A server must keep running. Any other container is done once it has exited with 0."""
+    """It is done once it exits with 0, unless it is a server or has listened on a port."""
 
     def __init__(self, name: str, logs: Path, *, is_server: bool) -> None:
         self.name, self._logs, self._is_server = name, logs, is_server
         self.health, self.problem, self.crashes, self.last_output = "starting", "", 0, b""
-        self._phase, self._since = ("", ""), 0.0
+        self._phase, self._since, self._has_listened = ("", ""), 0.0, False
         self._copier, self._copied_until, self._log_number = Thread(), 0.0, 0
 
     def observe(self, details: Any) -> None:
@@ -38,10 +38,10 @@ class Container:
             self._copier = Thread(target=self._copy_log, daemon=True)
             self._copier.start()
         if not has_ended:
-            self._is_server = self._is_server or _listens(details)
+            self._has_listened = self._has_listened or _listens(details)
             self.crashes *= age < _FORGIVEN_SECONDS
-            self.health, self.problem = _health(state, age, self.crashes)
-        elif (code := state["ExitCode"]) or self._is_server:
+            self.health, self.problem = _health(state, age, self.crashes, self._has_listened)
+        elif (code := state["ExitCode"]) or self._is_server or self._has_listened:
             self.crashes += is_new
             cause = " (out of memory)" if state["OOMKilled"] else _CAUSES.get(code, "")
             self.health, self.problem = (
@@ -74,14 +74,14 @@ class Container:
         return self._logs / f"{self.name}.stdout.{number}"
 
 
-def _health(state: Any, age: float, crashes: int) -> tuple[str, str]:
+def _health(state: Any, age: float, crashes: int, has_listened: bool) -> tuple[str, str]:
     check = (state.get("Health") or {}).get("Status")
     if state["Paused"] or check == "unhealthy":
         return "unhealthy", "is paused" if state["Paused"] else "fails its health check"
     # Otherwise a container that keeps crashing would be healthy between its crashes.
     if age < min(10 * (crashes - 1), _LONGEST_DELAY):
         return "starting", f"has crashed {crashes} times"
-    is_ready = check == "healthy" if check else age >= _SETTLE_SECONDS
+    is_ready = check == "healthy" if check else has_listened or age >= _SETTLE_SECONDS
     return ("healthy", "") if state["Running"] and is_ready else ("starting", "is starting")
 
 

@@ -61,7 +61,7 @@ class Watch:
     """Consul's check passes while there are no `problems`."""
 
     def __init__(self, name: str, folder: Path) -> None:
-        self.name, self.folder, self.problems = name, folder, ["it is starting"]
+        self.name, self.folder, self.problems = name, folder, ["it has no containers"]
         self.release = json.loads((folder / "release.json").read_bytes())
         self._shared = Path(os.environ["NOMAD_ALLOC_DIR"])
         self._containers: dict[str, Container] = {}
@@ -103,7 +103,7 @@ class Watch:
             for name in self._containers.keys() - found.keys():
                 self._containers[name].health, self._containers[name].problem = "dead", "is gone"
             own = [f"{c.name} {c.problem}" for c in self._containers.values() if c.problem]
-            problems = sorted(own) + self._serve()
+            problems = sorted(own) + self._serve() if found else ["it has no containers"]
             self._report()
         except (Failed, OSError) as error:
             problems = [str(error)]

@@ -1,0 +1,57 @@
+"""Approval to healthy for Miniflux and PostgreSQL, beside `docker compose up --wait`.
+
+Both run on the same laboratory machine, which has Docker already, and get the same images from a
+registry on its neighbour. Muster's time runs from the creation of its run until its command ends.
+"""
+
+import time
+from datetime import UTC, datetime
+
+from bench.figures import Figure
+from tests.support.compose_lab import READER, ComposeLab, compose_lab
+from tests.support.page_stand import started_stand
+
+RUNS = 3
+_COMPOSE = "docker compose --project-name peer --file /run/peer.yaml"
+_SHAPE = "tc qdisc replace dev eth0 root tbf rate 50mbit burst 256kb latency 100ms"
+
+
+def measure() -> list[Figure]:
+    with started_stand() as stand:
+        lab = compose_lab(stand)
+        _muster(lab)  # installs Docker
+        return compare(lab)
+
+
+def compare(lab: ComposeLab) -> list[Figure]:
+    """A first deployment, without images or data; the registry at full speed, then as over DSL."""
+    lab.shell(f"cat >/run/peer.yaml <<'END'\n{READER}END")
+    figures = []
+    for link, script in {"unthrottled": "true", "50 Mbit/s": _SHAPE}.items():
+        lab.shell(script, lab.server)
+        pairs = [(_muster(lab), _peer(lab)) for _ in range(RUNS)]
+        muster, peer = zip(*pairs, strict=True)
+        figures += [
+            Figure("Compose file: approval → healthy", muster, "s", "–", 1, link),
+            Figure("`docker compose up --wait`", peer, "s", "–", 1, link),
+            Figure("Muster / Compose", tuple(a / b for a, b in pairs), "×", "≤ 1.5 ×", 2, link),
+        ]
+    lab.shell("tc qdisc delete dev eth0 root", lab.server)
+    return figures
+
+
+def _muster(lab: ComposeLab) -> float:
+    lab.deploy("reader", READER)
+    ended, runs = datetime.now(UTC), lab.stand.prefect.recent_runs()
+    lab.muster("job", "remove", "reader", "--delete-data", "--yes")
+    approved = max(run.created for run in runs if run.created and run.flow == "deploy-expert")
+    return (ended - approved).total_seconds()
+
+
+def _peer(lab: ComposeLab) -> float:
+    assert not lab.shell("docker images --quiet postgres"), "the image would not be pulled"
+    began = time.perf_counter()
+    lab.shell(f"{_COMPOSE} up --wait")
+    seconds = time.perf_counter() - began
+    lab.shell(f"{_COMPOSE} down --volumes --rmi all")
+    return seconds

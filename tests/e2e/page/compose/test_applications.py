@@ -1,0 +1,284 @@
+"""Compose applications on a laboratory cluster, with the real Docker. The tests run in order.
+
+`MUSTER_TEST_MINIFLUX=<path>` takes Miniflux's published file for the journey, instead of ours.
+"""
+
+import os
+import re
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from fleet.host.namespaces import run_in_namespace
+from fleet.pki.authority import authority_of
+from lab import machine as laboratory
+from lab.addresses import lab_names
+from tests.support.browser import CHROMIUM, chromium, take_screenshot
+from tests.support.compose_lab import READER, ComposeLab, compose_lab, push
+from tests.support.mission_control import approve, press, row, visit
+from tests.support.muster_up import Stand
+from tests.support.waiting import wait_for
+
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
+
+SECONDS = 900.0
+PUBLISHED = os.environ.get("MUSTER_TEST_MINIFLUX")
+SHOP = """\
+services:
+  web:
+    image: busybox
+    command: httpd -f -p 8080 -h /site
+    ports: ["8086:8080"]
+    restart: always
+    volumes: [./index.html:/site/index.html:ro, ./uploads:/uploads]
+    tmpfs: /declared
+  db:
+    image: busybox
+    command: sh -c 'trap exit TERM; [ -e /seeded/broken ] && exit 3; echo ready; httpd -p 5432;
+      while sleep 0.2; do date >/seeded/busy; done'
+    volumes: [data:/seeded, /tmp]
+    labels: {muster.backup_command: "echo $$RELEASE >/seeded/dump"}
+  stateless:
+    image: busybox
+    command: sleep 1d
+    restart: unless-stopped
+    tmpfs: /declared
+  once:
+    image: busybox
+    command: echo migrated
+volumes:
+  data:
+"""
+RUNNING = ["db", "stateless", "web"]
+DATA = "/srv/shop/volumes/data"
+PLAIN = 'job "plain" {{\n group "g" {{\n {}\n task "t" {{\n driver = "raw_exec"\n }}\n }}\n}}'
+
+
+@pytest.fixture(scope="module")
+def lab(stand: Stand) -> ComposeLab:
+    return compose_lab(stand)
+
+
+def deploy_shop(lab: ComposeLab) -> str:
+    return lab.deploy("shop", SHOP, files={"index.html": "open"})
+
+
+def in_db(lab: ComposeLab, script: str) -> str:
+    return lab.shell(f"docker exec muster-shop-db-1 sh -ec '{script}'")
+
+
+def refusal(text: str) -> "pytest.RaisesExc[AssertionError]":
+    return pytest.raises(AssertionError, match=text.replace(" ", r"\s+"))
+
+
+def test_one_command_enables_docker_and_serves_the_name(lab: ComposeLab) -> None:
+    output = deploy_shop(lab)
+    assert re.search(r"Pulling busybox: \d+ of \d+ MB.*https://shop.local", output)
+    assert "open" == lab.fetch("shop")
+    assert "@sha256:" in lab.shell("docker inspect -f '{{.Config.Image}}' muster-shop-web-1")
+    before = lab.shell("docker ps --quiet")
+    deploy_shop(lab)
+    assert before == lab.shell("docker ps --quiet")
+
+
+def test_each_container_has_health_memory_and_a_log_and_one_may_end(lab: ComposeLab) -> None:
+    assert re.search(r"db: healthy, \d+ MiB.*once: finished", lab.muster("job", "status", "shop"))
+    assert re.search(r"db \w+ \| ready.* once \w+ \| migrated", lab.muster("job", "logs", "shop"))
+
+
+def test_a_named_volume_gets_the_images_files_and_owner(lab: ComposeLab) -> None:
+    assert ["33", "33"] == lab.shell(f"stat -c %u {DATA} {DATA}/from-image").split()
+
+
+def test_containers_resolve_services_and_no_network_takes_nomads_range(lab: ComposeLab) -> None:
+    assert lab.address(lab.server) in in_db(lab, "nslookup -type=a consul.service.consul")
+    routes = lab.shell(
+        "for n in $(seq 10); do docker network create n$n; done; ip route; "
+        "docker network rm $(seq -f n%g 10)"
+    )
+    assert (10, 0) == (routes.count("dev br-"), routes.count("172.26.0.0"))
+
+
+def test_what_cannot_run_is_explained(lab: ComposeLab, tmp_path: Path) -> None:
+    with refusal("Port 8086 .* is taken by shop.*--port 8086=8087"):
+        lab.deploy("other", "services: {web: {image: busybox, ports: ['8086:80']}}")
+    push(lab.stand, lab.server, "busybox", "library/busybox:mainframe", "1", "s390x")
+    with refusal("is built for s390x, but the CPU"):
+        lab.deploy("other", "services: {web: {image: 'busybox:mainframe'}}")
+    with refusal("cannot get an image: busybox:absent"):
+        lab.deploy("other", "services: {web: {image: 'busybox:absent'}}")
+    assert "other" not in lab.muster("volume", "list")
+
+
+def test_plain_jobs_get_neither_raw_exec_nor_the_volume(lab: ComposeLab, tmp_path: Path) -> None:
+    volume = 'volume "v" {\n type = "host"\n source = "shop"\n }'
+    for block, reason in {"": "meta.raw_exec", volume: "belong to a Compose application"}.items():
+        (file := tmp_path / "plain.nomad").write_text(PLAIN.format(block))
+        with refusal(reason):
+            lab.muster("job", "deploy", str(file), "--yes")
+
+
+def test_a_backup_runs_the_command_and_pauses_every_container(lab: ComposeLab) -> None:
+    watch = """id=$(docker ps -q --no-trunc -f name=shop-stateless)
+    files=$(find /sys/fs/cgroup -path "*$id*" '(' -name freezer.state -o -name cgroup.events ')')
+    until grep -sx -e FROZEN -e 'frozen 1' $files || [ -e /run/saved ]; do sleep 0.1; done"""
+    with ThreadPoolExecutor() as pool:
+        frozen = pool.submit(lab.shell, f"rm -f /run/saved; {watch}")
+        try:
+            assert "with a pause" in lab.muster("volume", "backup", "shop")
+        finally:
+            lab.shell("touch /run/saved")
+    assert frozen.result()
+    assert "dump" in lab.muster("volume", "files", "shop", "volumes/data")
+
+
+def test_a_dead_database_is_a_condition_until_it_has_restarted(lab: ComposeLab) -> None:
+    """It has no restart policy, and its first exit code is 0."""
+
+    def is_reported() -> bool:
+        return bool(re.search(r"- \[ \].*shop.*db (exited with 3|has crashed)", lab.todo()))
+
+    lab.shell(f"touch {DATA}/broken; docker kill --signal TERM muster-shop-db-1")
+    wait_for("the condition", is_reported, SECONDS)
+    lab.shell(f"rm {DATA}/broken")
+    wait_for("its end", lambda: not is_reported(), SECONDS)
+    assert RUNNING == lab.containers("shop")
+
+
+def test_neither_docker_nor_a_killed_task_keeps_containers_alive(lab: ComposeLab) -> None:
+    task = lab.shell("pgrep --full 'muster-compose [r]un shop'")
+    lab.shell(f"""kill -STOP {task}
+    pids=$(docker inspect -f '{{{{.State.Pid}}}}' muster-shop-web-1 muster-shop-stateless-1)
+    systemctl stop docker.socket docker; kill -KILL $pids; systemctl start docker""")
+    assert ["db"] == lab.containers("shop")
+    lab.muster("job", "stop", "shop", "--yes")  # Nomad has to kill the task
+    assert "" == lab.shell("docker ps --all --quiet --filter name=shop")
+    wait_for("its name to go", lambda: not lab.resolve("shop"))
+    lab.muster("job", "start", "shop", "--yes")
+
+
+def test_an_update_backs_up_and_going_back_restores_images_and_data(lab: ComposeLab) -> None:
+    """The notes are in a named volume, an anonymous one, and one that only the image declares."""
+    notes = "/seeded/note /tmp/note /declared/note"
+    assert "has the newest images" in lab.muster("job", "update", "shop", "--plan")
+    in_db(lab, f"echo old | tee {notes}")
+    push(lab.stand, lab.server, "busybox", "library/busybox:latest", "2")
+    deploy_shop(lab)
+    assert "1" == in_db(lab, "echo $RELEASE")
+    output = lab.muster("job", "update", "shop", "--yes")
+    assert re.search(r"busybox: \w{12} → \w{12}.*is in backup", output)
+    assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
+    in_db(lab, f"echo migrated | tee {notes}")
+    with refusal(r"db exited with 4: unknown schema[\s\S]*muster job rollback shop"):
+        broken = SHOP.replace("echo ready", "echo unknown schema; exit 4")
+        lab.deploy("shop", broken.replace("[ -e", f"rm -f {notes}; [ -e"))
+    lab.muster("job", "rollback", "shop", "--yes")
+    assert "2 migrated" == in_db(lab, "echo $RELEASE $(cat /declared/note)")
+    push(lab.stand, lab.server, "busybox", "library/busybox:latest", "3")
+    lab.muster("job", "update", "shop", "--yes")
+    in_db(lab, f"rm {notes}")
+    lab.muster("job", "rollback", "shop", "--yes")
+    assert "2 migrated migrated migrated" == in_db(lab, f"echo $RELEASE $(cat {notes})")
+
+
+def test_removal_keeps_the_data_unless_asked(lab: ComposeLab) -> None:
+    lab.muster("job", "remove", "shop", "--yes")
+    assert [] == lab.containers("shop")
+    assert "shop" not in lab.muster("job", "status", "--all")
+    lab.shell(
+        "cd /srv/shop/files; mkdir -p /srv/private; rm -r uploads; ln -s /srv/private uploads"
+    )
+    with refusal("uploads is a link out of"):
+        deploy_shop(lab)
+    lab.shell("rm /srv/shop/files/uploads")
+    deploy_shop(lab)
+    assert "migrated" == in_db(lab, "cat /seeded/note")
+    lab.muster("job", "remove", "shop", "--delete-data", "--yes")
+    assert "shop" not in lab.shell("ls /srv") + lab.muster("volume", "list")
+    assert "" == lab.shell("docker images --quiet busybox")
+
+
+def categories_after_adding(lab: ComposeLab, title: str, user: Path) -> str:
+    """Sign in to Miniflux in a Chromium that trusts the browser CA, at the address from mDNS."""
+    (address,) = wait_for("its name", lambda: lab.resolve("miniflux"))
+    (database := user / ".pki/nssdb").mkdir(parents=True, exist_ok=True)
+    ca = authority_of(lab.stand.settings).browser_certificate
+    trust = ["certutil", "-d", f"sql:{database}", "-A", "-t", "C,,", "-n", "ca", "-i", ca]
+    subprocess.run(trust, check=True)
+
+    def browse() -> str:
+        rules = f"--host-resolver-rules=MAP miniflux.local {address}, MAP * ~NOTFOUND"
+        with chromium([rules, "--no-proxy-server"], CHROMIUM) as browser:
+            (page := browser.new_page()).set_default_timeout(SECONDS * 200)
+            page.goto("https://miniflux.local")
+            page.get_by_label("Username").fill("admin")
+            page.get_by_label("Password").fill("test123")
+            page.get_by_role("button", name="Login").click()
+            page.wait_for_url("**/unread")
+            page.goto("https://miniflux.local/category/create")
+            page.get_by_label("Title").fill(title)
+            page.get_by_role("button", name="Save").click()
+            page.wait_for_url("**/categories")
+            take_screenshot(page, "views/miniflux")
+            return page.inner_text("main")
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("HOME", str(user))
+        return run_in_namespace(lab_names(lab.stand.settings.home).netns, browse)
+
+
+def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
+    visit(page, "cluster")
+    press(page, "Deploy job")
+    page.locator("main textarea").fill(Path(PUBLISHED).read_text() if PUBLISHED else READER)
+    page.get_by_label("Name", exact=True).fill("miniflux")
+    page.get_by_label("Machine", exact=True).select_option(lab.client)
+    press(page, "Show plan")
+    press(page, "Deploy")
+    expect(page.get_by_label("Approvals")).to_contain_text("https://miniflux.local")
+    take_screenshot(page, "views/application-approval")
+    approve(page)
+    wait_for("its containers", lambda: len(lab.containers("miniflux")) == 2, SECONDS)
+    press(page, "Open job")
+    expect(row(page, "db")).to_contain_text(re.compile("[Hh]ealthy"))
+    assert "Miniflux" in lab.fetch("miniflux")
+    take_screenshot(page, "views/application")
+
+
+def test_miniflux_outlives_its_machine_under_the_same_name(lab: ComposeLab, tmp_path: Path) -> None:
+    write = """for n in $(seq 3000); do
+    curl -fsSku admin:test123 -d "{\\"title\\": \\"feed-$n.\\"}" \
+        -H Host:miniflux.local https://127.0.0.1/v1/categories && echo $n >>/run/written; sleep 1
+    done"""
+    assert "Gardening" in categories_after_adding(lab, "Gardening", tmp_path)
+    lab.shell(
+        f"cat >/run/write <<'END'\n{write}\nEND\ntouch /run/written; systemd-run sh /run/write"
+    )
+    last = wait_for("writes", lambda: lab.shell("sed 1,2d /run/written | tail -1"))
+    assert "with a pause" in lab.muster("volume", "backup", "miniflux")
+    laboratory.crash(lab.stand.settings, lab.client)
+    lab.muster("volume", "restore", "miniflux", "--to", lab.server, "--yes")
+    shown = categories_after_adding(lab, "Cooking", tmp_path)
+    assert all(each in shown for each in ("Gardening", f"feed-{last}.", "Cooking"))
+
+
+def test_the_dead_machine_returns_and_nothing_runs_twice(lab: ComposeLab) -> None:
+    laboratory.boot(lab.stand.settings, lab.client)
+    assert [] == lab.containers("miniflux")
+    lab.shell("rm /srv/miniflux/tls.pem", lab.server)  # the hourly check renews it
+    lab.muster("cluster", "repair")
+    assert "active" == lab.shell("systemctl is-active nomad")
+    assert "" == lab.shell("docker events --since 1 --until 0s --filter event=start")
+    assert {lab.address(lab.server)} == lab.resolve("miniflux")
+    assert "CERTIFICATE" in lab.shell("head -1 /srv/miniflux/tls.pem", lab.server)
+
+
+def test_it_moves_back_and_is_deleted_with_all_its_records(lab: ComposeLab) -> None:
+    lab.muster("volume", "move", "miniflux", "--to", lab.client, "--yes")
+    assert [] == lab.containers("miniflux", lab.server)
+    assert "Miniflux" in lab.fetch("miniflux")
+    lab.muster("job", "remove", "miniflux", "--delete-data", "--yes")
+    assert "miniflux" not in lab.muster("volume", "list")

@@ -1,0 +1,99 @@
+"""What an application's machine gets, and which machines fit."""
+
+import json
+from typing import Any
+
+import pytest
+
+from fleet.compose.application import Application
+from fleet.compose.fit import Host, Listener, obstacles
+from fleet.compose.job import job_of
+from fleet.compose.release import release_of, web_port
+
+PIN = "app:1@sha256:abc"
+
+
+def application(top: Any = None, **services: Any) -> Application:
+    services = {name: {"image": "app:1", **each} for name, each in services.items()}
+    return Application(name="shop", config={"services": services, **(top or {})})
+
+
+def ports(*numbers: int, **more: str) -> Any:
+    return {"ports": [{"published": str(n), "target": n, **more} for n in numbers]}
+
+
+def mounting(path: str) -> Any:
+    return {"volumes": [{"type": "bind", "source": path, "target": "/a"}]}
+
+
+def released(made: Application, *declared: str) -> Any:
+    return json.loads(release_of(made, {"app:1": PIN}, {PIN: declared}))
+
+
+@pytest.mark.parametrize(
+    "policy",
+    [{"restart": "always"}, {"restart": "on-failure"}, {"deploy": {"restart_policy": {"a": 1}}}],
+)
+def test_docker_restarts_nothing_and_runs_only_the_pinned_image(policy):
+    web = released(application(web=policy))["compose"]["services"]["web"]
+    assert ("no", PIN, {}) == (web["restart"], web["image"], web.get("deploy", {}))
+
+
+def test_an_images_volume_is_kept_unless_something_is_mounted_exactly_there():
+    made = application(copy={"volumes_from": ["web:ro"]}, web=mounting("./a"))
+    compose = released(made, "/a/", "/a/inner")["compose"]
+    _, inner = compose["services"]["web"]["volumes"]
+    assert ("/a/inner", [inner["source"]]) == (inner["target"], list(compose["volumes"]))
+    assert [] == compose["services"]["copy"]["volumes"]
+
+
+def test_only_volumes_that_the_file_puts_elsewhere_are_outside_the_folder():
+    outside = {"old": {"external": True}, "nas": {"driver_opts": {"device": ":/films"}}}
+    inside = {"data": {"name": "shared"}, "near": {"driver_opts": {"device": "./near"}}}
+    release = released(application({"volumes": outside | inside}, web={}))
+    assert ["files", "volumes/data", "files/near"] == release["paths"]
+    assert outside == {name: release["compose"]["volumes"][name] for name in outside}
+
+
+@pytest.mark.parametrize(
+    ("services", "expected"),
+    [
+        ({"db": ports(5432), "web": ports(22, 2283)}, ("web", 2283)),
+        ({"web": ports(53, 443, 80)}, ("web", 80)),
+        ({"vpn": ports(51820, protocol="udp")}, None),
+        ({"web": ports(80), "hub": {"labels": {"muster.web_port": "8123"}}}, ("hub", 8123)),
+        ({"web": ports(80) | {"labels": {"muster.web_port": "0"}}}, None),
+    ],
+)
+def test_the_port_behind_the_name(services, expected):
+    assert expected == web_port(application(**services))
+
+
+def test_the_job_has_no_secret_and_never_reverts_by_itself():
+    text = job_of(application(web={"environment": {"PASSWORD": "swordfish"}}), 1).text
+    assert "swordfish" not in text
+    assert json.loads(text)["Job"]["Update"]["AutoRevert"] is False
+
+
+@pytest.mark.parametrize(
+    ("service", "host", "expected"),
+    [
+        (ports(80), {"listeners": [Listener("tcp", "::", 80, "nginx")]}, "--port 80=8080"),
+        (ports(80), {"listeners": [Listener("udp", "*", 80, "other")]}, ""),
+        (ports(80), {"listeners": [Listener("tcp", "*", 443, "nginx")]}, ""),
+        (ports(80), {"listeners": [Listener("tcp", "*", 443, "caddy")]}, "caddy has port 443"),
+        (ports(80, 443, 8443), {}, "--port 443=8444"),
+        (ports(53), {"listeners": [Listener("tcp", "127.0.0.53", 53, "x")]}, "consul_dns"),
+        (ports(53, host_ip="10.0.0.2"), {"listeners": [Listener("tcp", "::1", 53, "x")]}, ""),
+        ({"privileged": True}, {"is_control_node": True}, "is the control node"),
+        ({}, {"is_control_node": True}, ""),
+        ({"mem_limit": 2 << 30}, {}, "--memory"),
+        ({}, {"can_compose": False}, "Debian 13"),
+        ({}, {"used_folder": "/srv/shop"}, "exists already"),
+        (mounting("/srv/shop/"), {"folders": ["/srv/shop"]}, "own folder"),
+        (mounting("/srv/shop-photos"), {"folders": ["/srv/shop"]}, ""),
+    ],
+)
+def test_a_machine_that_does_not_fit_has_a_way_on(service, host, expected):
+    found = obstacles(application(web=service), Host("pc", free_mb=1000, **host))
+    assert [True] * bool(expected) == [expected in each.to("en") for each in found]

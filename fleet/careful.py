@@ -43,7 +43,7 @@ _SETTINGS = {
     ),
     Setting.DOCKER: (
         "Docker's configuration",
-        "With cluster_docker: add log rotation and live-restore to daemon.json, and restart Docker",
+        "With Docker: add log rotation, live-restore and subnets to daemon.json, and restart it",
     ),
     Setting.UPDATES: (
         "whether and how updates are installed",

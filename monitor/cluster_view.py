@@ -12,6 +12,7 @@ from clients.cluster.job_status import Observed
 from clients.cluster.job_views import EXPERT, Context, Start, failing_checks
 from clients.cluster.survey import Survey
 from fleet.cluster import credentials, servers, view
+from fleet.cluster.deployments import CONTAINERS_CHECK
 from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member
 from fleet.health.models import Watched
 from fleet.host import locks
@@ -103,5 +104,8 @@ def other_models(checks: Sequence[HealthCheck], redact: Callable[[str], str]) ->
 
 def _with_outputs(job: Job, checks: Sequence[HealthCheck], redact: Callable[[str], str]) -> Job:
     lines = [sanitize(redact(f"{each.node}: {each.name}: {each.output}")) for each in checks]
-    reason = sanitize(redact(checks[0].output), _LONGEST_REASON) if checks else ""
+    output = checks[0].output if checks else ""
+    if checks and checks[0].name == CONTAINERS_CHECK:  # Consul puts its request before the answer
+        output = output.split(" Output: ", 1)[-1]
+    reason = sanitize(redact(output), _LONGEST_REASON)
     return replace(job, reason=reason, evidence="\n".join(lines))

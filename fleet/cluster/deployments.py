@@ -19,7 +19,7 @@ Health = Literal[
 ]
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
-HEALTH_PORT = "muster_health"
+HEALTH_PORT, CONTAINERS_CHECK = "muster_health", "containers"
 _SHOWN_PORTS = 4
 # The names of the jobs that the templates in `nomad/` make.
 _MUSTERS_JOBS = re.compile(

@@ -4,7 +4,7 @@ import json
 import shlex
 from typing import Any
 
-from fleet.cluster.deployments import APPLICATION_META, HEALTH_PORT
+from fleet.cluster.deployments import APPLICATION_META, CONTAINERS_CHECK, HEALTH_PORT
 from fleet.compose.application import Application
 from fleet.compose.release import labelled, url_of
 from fleet.configuration.job_files import JobFile
@@ -19,7 +19,7 @@ def job_of(application: Application, revision: int) -> JobFile:
     """A new `revision` restarts the containers."""
     name = application.name
     ports = sorted({each.published for each in application.ports} - {0})[:_RESERVED_PORTS]
-    check = {"Name": "containers", "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
+    check = {"Name": CONTAINERS_CHECK, "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
     run = _task("muster", "run", name, application.memory_mb + RUNNER_MB)
     clean = _task("muster-cleanup", "clean", name, RUNNER_MB)
     group = {

@@ -21,6 +21,7 @@ from fleet.backup import volume_status
 from fleet.backup.repository import is_configured
 from fleet.cluster import job_names, job_secrets, volumes
 from fleet.compose import records
+from fleet.compose.application import Application
 from fleet.compose.job import job_of
 from fleet.compose.records import Record, Version, WayBack
 from fleet.compose.release import release_of
@@ -30,7 +31,7 @@ from fleet.errors import BackupFailed, DeploymentFailed
 from fleet.host import locks
 from fleet.messages import translate
 from fleet.models import Machine
-from flows.runtime.runs import Run, label_run, machines_held
+from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play_again
@@ -54,10 +55,11 @@ class Lifecycle:
 
     def deploy(self, file: JobFile, newer: Mapping[str, str] = {}, *, detach: bool = False) -> None:
         """An image keeps its digest, unless `newer` has another."""
-        settings, version = self.run.settings, Version(file=file)
-        application = version.application
+        settings, approved = self.run.settings, Version(file=file).application
+        application = approved.model_copy(update={"machine": ""})  # it follows its volume
+        version = Version(file=file.model_copy(update={"application": application}))
         with self._locked():
-            machine = self._prepare(version)
+            machine = self._prepare(approved)
             runner = Runner(Shell(settings, machine), self.log.info)
             volume = placing.volume_of(self._cluster(), self.name)
             old = runner.pins(volume.path) if volume else {}
@@ -79,9 +81,7 @@ class Lifecycle:
 
     def update(self, newer: Mapping[str, str]) -> None:
         with self._locked():
-            present, volume = self._record().present, self._volume()
-            moved = present.application.model_copy(update={"machine": volume.machine})
-            self.deploy(present.file.model_copy(update={"application": moved}), newer)
+            self.deploy(self._record().present.file, newer)
 
     def go_back(self) -> None:
         """Restore the backup from before the last change, which pins the images of that time."""
@@ -96,8 +96,12 @@ class Lifecycle:
             folder = RemoteFolder(settings, machine, volume.path)
             folder.state()  # stop no job for a machine that does not answer
             self._stop()
-            with machines_held(self.run, [machine], self.log):
-                kept = run_step("restore the volume", lambda: repository.restore(backup, folder))
+            try:
+                with machines_held(self.run, [machine], self.log):
+                    kept = run_step("restore the data", lambda: repository.restore(backup, folder))
+            except BackupFailed:
+                self._start(record.present, detach=True)
+                raise
             self.log.info("The replaced files are in %s, until you delete them.", kept)
             run_step("pull images", lambda: complete(settings, machine, volume, self.log.info))
             self._start(way.version)
@@ -113,10 +117,9 @@ class Lifecycle:
                     self._delete_volume()
                 records.forget(self.run.settings.home, self.name)
 
-    def _prepare(self, version: Version) -> Machine:
-        choose = partial(placing.choose, self._cluster(), version.application)
+    def _prepare(self, application: Application) -> Machine:
+        choose = partial(placing.choose, self._cluster(), application)
         placing.require_no_obstacles(place := run_step("check the machine", choose, retry=True))
-        label_run([place.machine.name])
         if not place.is_prepared:
             play_again("compose.yaml", [place.machine])
         return place.machine
@@ -152,7 +155,9 @@ class Lifecycle:
         except DeploymentFailed as error:
             error.remedy = translate("application-unhealthy", "en", job=self.name, way=bool(way))
             raise
-        self._keep(Record(present=version.model_copy(update={"was_healthy": True}), way_back=way))
+        if not detach:
+            healthy = version.model_copy(update={"was_healthy": True})
+            self._keep(Record(present=healthy, way_back=way))
 
     def _stop(self) -> None:
         with suppress(NotFound):

@@ -116,10 +116,13 @@ def test_dockers_settings_are_kept_or_merged(site: Site) -> None:
     assert "of-the-owner" not in docker(site)
     logs = {"compress": "false", "max-file": "3", "max-size": "10m"}
     merged = own | {"live-restore": True, "log-driver": "local", "log-opts": logs}
-    assert merged == json.loads(site.inside("cat", DAEMON))
+    written = json.loads(site.inside("cat", DAEMON))
+    assert written.pop("default-address-pools")
+    assert merged == written
     assert "600\n" == site.inside("stat", "--format=%a", DAEMON)
 
     other = {"log-driver": "journald", "live-restore": False}
+    other["default-address-pools"] = [{"base": "10.99.0.0/16", "size": 24}]
     site.inside("sh", "-c", f"{write}; systemctl restart docker", json.dumps(other))
     assert "changed=0" in docker(site)
 

@@ -272,6 +272,19 @@ def test_the_outside_cannot_connect_inwards(site: Site) -> None:
             site.gateway("ExecReload")
 
 
+def test_an_applications_bridge_reaches_the_pcs_but_they_do_not_reach_it(site: Site) -> None:
+    """The uplink plays the bridge."""
+    rename = "ip link set {0} down; ip link set {0} name {1}; ip link set {1} up"
+    site.on_node(rename.format("up0", "docker-1"))
+    try:
+        with open_listening_socket(site.wire.client, site.lease.address, 23), site.route_inwards():
+            connect(site.internet, site.lease.address, 23, timeout=20).close()
+        with pytest.raises(TimeoutError):
+            connect(site.wire.client, INTERNET, 80, timeout=0.5)
+    finally:
+        site.on_node(rename.format("docker-1", "up0"))
+
+
 @pytest.mark.parametrize("host", [UPLINK, SERVER])
 @pytest.mark.parametrize(
     ("port", "query"), [(53, dns_query(NAME)), (123, NTP_QUERY)], ids=["dns", "ntp"]

@@ -17,6 +17,10 @@ from clients.repository_files.rclone import rclone_files
 from fleet.backup import status, volume_status
 from fleet.backup.volume_backups import SuspectFolder
 from fleet.cluster.volumes import Volume
+from fleet.compose import records
+from fleet.compose.application import Application
+from fleet.compose.records import Record, Version, WayBack
+from fleet.configuration.job_files import JobFile
 from fleet.errors import BackupFailed, InvalidRequest, Unreachable
 from fleet.settings import Settings
 from tasks.volumes.check import check_volumes
@@ -178,6 +182,19 @@ def test_a_full_repository_keeps_each_volumes_earlier_backups(
     assert [] == repository.snapshots(), "none passes for a backup of the home"
     (data / "big").write_bytes(os.urandom(30 << 20))
     assert repository.save(volume, at(home, data)) == repository.choose(volume)
+
+
+def test_an_applications_way_back_outlasts_its_retention(
+    home, repository, volume, data, monkeypatch
+) -> None:
+    needed, _ = (repository.save(volume, at(home, data)) for _ in range(2))
+    version = Version(file=JobFile(text="", application=Application(name="shop", config={})))
+    way = WayBack(version=version, backup=needed.id, time="")
+    records.write(home.home, Record(present=version, way_back=way))
+    monkeypatch.setattr("tasks.volumes.repository.expired", lambda _, every: every)
+    monkeypatch.setattr("tasks.volumes.repository.volume_ids", lambda _: [volume.id])
+    repository.prune_volumes()
+    assert [needed] == repository.backups(volume)
 
 
 def test_an_unchanged_file_is_neither_read_nor_sent_again(home, repository, volume, data) -> None:

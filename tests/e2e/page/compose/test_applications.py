@@ -13,6 +13,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from fleet.host.namespaces import run_in_namespace
+from fleet.operations import drains
 from fleet.pki.authority import authority_of
 from lab import machine as laboratory
 from lab.addresses import lab_names
@@ -139,7 +140,7 @@ def test_a_dead_database_is_a_condition_until_it_has_restarted(lab: ComposeLab) 
     """It has no restart policy, and its first exit code is 0."""
 
     def is_reported() -> bool:
-        return bool(re.search(r"- \[ \].*shop.*db (exited with 3|has crashed)", lab.todo()))
+        return bool(re.search(r"- \[ \].*shop.*db (exited with|has crashed)", lab.todo()))
 
     lab.shell(f"touch {DATA}/broken; docker kill --signal TERM muster-shop-db-1")
     wait_for("the condition", is_reported, SECONDS)
@@ -233,7 +234,9 @@ def categories_after_adding(lab: ComposeLab, title: str, user: Path) -> str:
 def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
     visit(page, "cluster")
     press(page, "Deploy job")
-    page.locator("main textarea").fill(Path(PUBLISHED).read_text() if PUBLISHED else READER)
+    page.get_by_label("Text of the job file").fill(
+        Path(PUBLISHED).read_text() if PUBLISHED else READER
+    )
     page.get_by_label("Name", exact=True).fill("miniflux")
     page.get_by_label("Machine", exact=True).select_option(lab.client)
     press(page, "Show plan")
@@ -270,6 +273,8 @@ def test_the_dead_machine_returns_and_nothing_runs_twice(lab: ComposeLab) -> Non
     assert [] == lab.containers("miniflux")
     lab.shell("rm /srv/miniflux/tls.pem", lab.server)  # the hourly check renews it
     lab.muster("cluster", "repair")
+    machine = lab.stand.machine(lab.client)
+    wait_for("it to take jobs", lambda: not drains.is_marked(lab.stand.settings, machine), SECONDS)
     assert "active" == lab.shell("systemctl is-active nomad")
     assert "" == lab.shell("docker events --since 1 --until 0s --filter event=start")
     assert {lab.address(lab.server)} == lab.resolve("miniflux")

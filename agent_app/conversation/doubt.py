@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import CANNOT, WITHDRAW, call_of, menu, quoted
@@ -34,31 +34,33 @@ class Doubt:
     memory: Memory
     status: Callable[[str], Awaitable[Status]] | None
 
+    async def guess(self, turn: Turn, meaning: Interpretation | None) -> Guesser:
+        """Gather what a turn may be about."""
+        calls, conditions = self.calls, await self._conditions(turn.language)
+        thread, words = calls.commands.thread(turn.conversation), await calls.model.interpreter()
+        site, facts = await calls.site(), ()
+        meaning = meaning or await words.by_keywords(turn.text[:LONGEST_TEXT], site)
+        if turn.by_operator:
+            facts = await self.memory.recall(turn.text, limit=_MOST_MEMORIES, kinds=["fact"])
+        guesser = Guesser(turn, meaning, thread, site, words, calls.gate, conditions, facts)
+        fuller = [await calls.model.interpret(text, site) for text in guesser.completions()]
+        return replace(guesser, fuller=[*filter(None, fuller)])
+
     async def answer(
         self, turn: Turn, understood: Understood, meaning: Interpretation | None, *first: Choice
     ) -> tuple[str, Sequence[Choice]]:
         """The text and its choices, beginning with `first`. Both may be empty."""
-        calls, language = self.calls, turn.language
-        thread, words = calls.commands.thread(turn.conversation), await calls.model.interpreter()
-        site = await calls.site()
-        meaning = meaning or await words.by_keywords(turn.text[:LONGEST_TEXT], site)
-        guesser = Guesser(
-            turn, meaning, thread, site, words, calls.gate, await self._conditions(language)
-        )
-        fuller = [await calls.model.interpret(text, site) for text in guesser.completions()]
+        guesser = await self.guess(turn, meaning)
+        calls, language, meaning = self.calls, turn.language, guesser.meaning
         conditions = guesser.fitting[:_MOST_CONDITIONS]
         choices: list[Choice] = []
-        for each in (*first, *guesser.choices(*filter(None, fuller))):
+        for each in (*first, *guesser.choices()):
             if not any(each.label == other.label or _is_same(each, other) for other in choices):
                 choices.append(each)
         del choices[MOST_CHOICES:]
         if calls.last_approval(turn, understood):
             choices.append(_own(turn, WITHDRAW))
-        parts = []
-        if turn.by_operator and (
-            facts := await self.memory.recall(turn.text, limit=_MOST_MEMORIES, kinds=["fact"])
-        ):
-            parts.append(recalled_text(facts, language))
+        parts = [recalled_text(guesser.facts, language)] if guesser.facts else []
         if conditions and choices:
             turn.tainted = True  # machines supply parts of these texts
             lines = [one_line(calls.gate.redact(c.line), _LONGEST_CONDITION) for c in conditions]

@@ -17,6 +17,7 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Interpreter, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from agent_app.models import Recalled
 from fleet.conditions.model import Condition
 from fleet.messages import translate
 from fleet.selection import ALL
@@ -45,20 +46,23 @@ class Guesser:
     words: Interpreter
     gate: Gate
     conditions: Sequence[Condition]
+    facts: Sequence[Recalled] = ()
+    fuller: Sequence[Interpretation] = ()
+    """The readings of `completions`."""
 
     def completions(self) -> list[str]:
         """The turn with its misspelt names corrected, or with the last subject added."""
         said = self.turn.text[:LONGEST_TEXT]
         if (text := re.sub(r"[\w-]{4,}", self._name_like, said)) != said:
             return [text]
-        given = self._last.steps[-1].arguments if self._last.steps else {}
+        given = self.last.steps[-1].arguments if self.last.steps else {}
         things = [
             v
             for v in map(str, given.values())
             if v in {*self.site.jobs, *self.words.catalogue.software}
         ]
-        things = [] if values(self._tokens, Kind.JOB, Kind.SOFTWARE) else things[:1]
-        machines = ", ".join(self._last.found or ()) or self.thread.machine
+        things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things[:1]
+        machines = ", ".join(self.last.found or ()) or self.thread.machine
         machines = machines or ("all machines" if has("<quantifiers>|<fleetwide>", said) else "")
         place = [machines] if machines and not self._is_named else []
         return [
@@ -67,14 +71,14 @@ class Guesser:
             if each
         ]
 
-    def choices(self, *fuller: Interpretation) -> list[Choice]:
+    def choices(self) -> list[Choice]:
         """The readings of the turn and of its completions, likeliest first."""
         if self.meaning.verdict is Verdict.SEVERAL:
             return [choice for score, choice in map(self._weighed, self.meaning.options) if score]
         scored = [*map(self._weighed, self.meaning.ranking)]
         query = next(each for each in self.meaning.ranking if each.intent.name == "query")
         scored.append(self._weighed(replace(query, topics=query.topics[1:], score=query.score / 2)))
-        for reading in (each for meaning in fuller for each in meaning.ranking):
+        for reading in (each for meaning in self.fuller for each in meaning.ranking):
             if reading.intent.action.slots - {"text"} or reading.intent.name in {
                 "query",
                 "troubleshoot",
@@ -92,7 +96,7 @@ class Guesser:
     @cached_property
     def fitting(self) -> list[Condition]:
         """The conditions of what the turn names, or else those that can cause its symptom."""
-        said = {name for token in self._tokens for name in terms(token.value)}
+        said = {name for token in self.tokens for name in terms(token.value)}
         named = [
             c for c in self.conditions if said & {c.machine, c.subject.removesuffix(".service")}
         ]
@@ -109,25 +113,23 @@ class Guesser:
         ]
 
     @cached_property
-    def _tokens(self) -> Tokens:
+    def tokens(self) -> Tokens:
         return self.words.tokens(self.turn.text[:LONGEST_TEXT], self.site)
 
     @property
-    def _last(self) -> Exchange:
+    def last(self) -> Exchange:
         return self.thread.exchanges[-1] if self.thread.exchanges else Exchange("", [])
 
     @property
     def _is_named(self) -> bool:
-        return bool(values(self._tokens, Kind.SELECTION, Kind.JOB))
+        return bool(values(self.tokens, Kind.SELECTION, Kind.JOB))
 
     @cached_property
     def _is_statement(self) -> bool:
         text = self.turn.text
         is_asking = "?" in text or has("^<question_words>|^<imperatives>|<requests>", text)
         return not (
-            is_asking
-            or self.words.is_command(self._tokens)
-            or self.words.is_imperative(self._tokens)
+            is_asking or self.words.is_command(self.tokens) or self.words.is_imperative(self.tokens)
         )
 
     def _name_like(self, word: re.Match[str]) -> str:
@@ -143,7 +145,7 @@ class Guesser:
         """The last result's next steps or the conditions' fixes, and remembering a statement."""
         turn = self.turn
         fixes = [c.fix for c in self.fitting if c.fix and not self._is_statement]
-        for step in self._last.next_steps or [
+        for step in self.last.next_steps or [
             call_of(turn, "fix", f.tool, f.arguments) for f in fixes
         ]:
             if tool := self.gate.tools.get(step.tool or ""):
@@ -152,7 +154,7 @@ class Guesser:
                     Choice(tool.title(step.arguments, turn.language), step),
                 )
         is_note = self._is_statement or has("<noting>|<reminders>", turn.text)
-        if is_note and self._tokens[3:] and not self.gate.redact.holds_secret(turn.text):
+        if is_note and self.tokens[3:] and not self.gate.redact.holds_secret(turn.text):
             label = translate("doubt-choice", turn.language, intent="remember")
             other = max(each.score for each in self.meaning.ranking if each.intent.name == NONE)
             score = _PRIOR + max(other, _PRIOR * (self.meaning.verdict is Verdict.UNKNOWN))

@@ -1,130 +1,138 @@
-"""What a small model is told about a turn, what it may name, and what becomes of its call. Pure."""
+"""What a small model is told about a turn, what it may answer, and what becomes of that. Pure."""
 
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from difflib import get_close_matches
+from collections.abc import Iterator
+from dataclasses import dataclass
 from functools import cached_property
 
-from agent_app.conversation.choices import call_of, command_of, label_of
-from agent_app.conversation.grammar import WORD, Call, Grammar, Values
-from agent_app.conversation.thread import Choice, Thread
-from agent_app.conversation.turns import Turn
-from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.interpreter import Interpretation, Interpreter, Verdict
-from agent_app.intents.meaning.sentence import Kind, Site, values
+from agent_app.conversation.choices import CANNOT, call_of, command_of
+from agent_app.conversation.grammar import prompt
+from agent_app.conversation.guesses import CAUSES, Guesser
+from agent_app.conversation.thread import Choice
+from agent_app.intents.meaning.interpreter import Verdict
+from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.results import Match
-from agent_app.tools.troubleshooting.question import parse_complaint
-from fleet.conditions.model import Condition
+from agent_app.plain_text import one_line
+from agent_app.tools.troubleshooting.question import SYMPTOMS
 from fleet.selection import ALL
 
-_UNKNOWN = "?"
-_MOST_FAULTS = 5
-_TYPO = 0.85
+EXPLAIN = "explain()"
+_MOST_READINGS, _MOST_FAULTS, _LONGEST_NOTE = 4, 5, 80
+_LIKELY = 0.05
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
+_NAME = re.compile(r"[\w@.,+-]{1,24}")
+_ALWAYS = frozenset({"query", "troubleshoot", "manual", "remember"})
 
 
 @dataclass(frozen=True)
 class Situation:
-    turn: Turn
-    meaning: Interpretation | None
-    thread: Thread
-    site: Site
-    conditions: Sequence[Condition]
-    words: Interpreter
-
-    def _said(self, *kinds: Kind) -> list[str]:
-        return values(self.words.tokens(self.turn.text, self.site), *kinds)
-
-    @cached_property
-    def _before(self) -> Match | None:
-        return next((step for last in self.thread.exchanges[-1:] for step in last.steps[-1:]), None)
-
-    @cached_property
-    def _faults(self) -> list[tuple[str, str]]:
-        """Each open condition's machine, with its unit or kind; none if the turn has a target."""
-        found = (
-            (each.machine, unit[1] if (unit := _UNIT.fullmatch(each.subject)) else each.kind)
-            for each in self.conditions
-            if each.machine and each.severity != "request"
-        )
-        return [] if self._said(Kind.SELECTION, Kind.JOB) else [*found][:_MOST_FAULTS]
+    guess: Guesser
 
     @property
-    def is_general(self) -> bool:
-        """Whether the turn names nothing of the fleet, about which the model would invent facts."""
-        return not self._said(Kind.SELECTION, Kind.JOB)
+    def message(self) -> str:
+        """The turn, after notes on its context. Each token takes a CPU about 0.1 s to read."""
+        guess = self.guess
+        faults = [
+            f"{each.machine} {unit[1] if (unit := _UNIT.fullmatch(each.subject)) else each.kind}"
+            for each in guess.conditions
+            if each.machine and self._is_likely("troubleshoot") and {*self._subjects} <= {ALL}
+        ]
+        others = (text for text, each in self._readings.items() if each.match.intent not in _ALWAYS)
+        notes = {
+            "faults": faults[:_MOST_FAULTS],
+            "note": [one_line(each.text, _LONGEST_NOTE) for each in guess.facts[:1]],
+            "before": [_written(step) for step in guess.last.steps[-1:] if step.tool != "remember"],
+            "maybe": dict.fromkeys(text.partition("(")[0] for text in others),
+        }
+        lines = (f"[{name}: {', '.join(items)}]" for name, items in notes.items() if items)
+        return "\n".join([*lines, guess.turn.text])
 
     @cached_property
-    def names(self) -> Values:
-        """The real names that the sentence or its context refers to, and the sentence's words."""
-        site, words = self.site, self._said(Kind.WORD, Kind.SOFTWARE, Kind.MODEL, Kind.PATH)
-        earlier = [*map(str, self._before.arguments.values())] if self._before else []
-        real = (*site.machines, *site.groups)
-        named = self._said(Kind.SELECTION) or [
-            name for word in words for name in get_close_matches(word, real, 1, _TYPO)
-        ]
-        implied = [*filter(None, [self.thread.machine]), ALL]
-        jobs = self._said(Kind.JOB) or [job for job in site.jobs if job in earlier]
-        suspects = [*implied, *site.jobs, *(machine for machine, _ in self._faults)]
-        return {
-            "machine": named or [*implied, _UNKNOWN],
-            "job": jobs or site.jobs,
-            "target": [*named, *self._said(Kind.JOB)] or suspects,
-            WORD: [
-                *words,
-                *(each for each in earlier if each in self.words.catalogue.software),
-                "?",
-            ],
-        }
+    def calls(self) -> dict[str, Match | Choice | None]:
+        """Each admitted reply, with the call to run or to offer. None leaves it to the owner."""
+        turn = self.guess.turn
+        calls: dict[str, Match | Choice | None] = dict.fromkeys(
+            ("search_notes()", "note()", "chat()")
+        )
+        if not self._named:  # the model would invent facts about a machine
+            calls[EXPLAIN] = None
+        calls["cannot()"] = call_of(turn, CANNOT, None, {})
+        calls["manual()"] = call_of(turn, "manual", "search_manual", {"question": turn.text})
+        for text, choice in self._readings.items():
+            calls[text] = choice if self._is_doubted(choice.match) else choice.match
+        return calls | dict(self._queries()) | dict(self._diagnoses())
 
-    def message(self, grammar: Grammar) -> str:
-        notes = []
-        if self._faults:
-            notes.append(f"[faults: {', '.join(map(' '.join, self._faults))}]")
-        if (step := self._before) is not None:
-            name = grammar.functions.get(step.intent, (step.intent,))[0]
-            known = {each for some in self.names.values() for each in some}
-            given = [each for each in map(str, step.arguments.values()) if each in known]
-            notes.append(f"[before: {name}({', '.join(given)})]")
-        return "\n".join([*notes, self.turn.text])
+    def _is_likely(self, intent: str) -> bool:
+        meanings = (self.guess.meaning, *self.guess.fuller)
+        first = (each for meaning in meanings for each in meaning.ranking[:_MOST_READINGS])
+        return any(each.intent.name == intent and each.score >= _LIKELY for each in first)
 
-    def judge(self, call: Call) -> Match | Choice | None:
-        """A look runs. A change is proposed only if the rules read the sentence the same way."""
-        turn, intent = self.turn, call.intent
-        given = {key: value for key, value in call.arguments.items() if value != _UNKNOWN}
-        where = {"machine": given.get("machine", ALL)}
-        if intent == "troubleshoot":
-            found = parse_complaint(turn.text, self.site.machines)
-            found = {key: found[key] for key in found.keys() & {"symptom"}}
-            return call_of(turn, intent, intent, found | (given if given["target"] != ALL else {}))
-        own = {
-            "overview": ("query_fleet", {}),
-            "query": ("query_fleet", where | {"attributes": [given.get("attribute")]}),
-            "accounts": ("list_accounts", where),
-            "recall": ("recall", {"text": turn.text}),
-            "cannot": (None, {}),
-        }
-        if intent in own:
-            return call_of(turn, intent, *own[intent])
-        if intent == "remember":
-            return None
-        read = self.words.bind(intent, turn.text, self.site)
-        if "job" in given:
-            given[min(read.intent.action.slots & {"name", "program"})] = given.pop("job")
-        default = {} if read.intent.is_change or "machine" not in read.missing else where
-        meant = replace(read, slots={**default, **given, **read.slots})
-        if meant.missing:
-            return None
-        match = command_of(turn, meant, self.site)
-        if meant.intent.is_change and self._is_doubted(meant):
-            return Choice(label_of(meant, match), match)
-        return match
+    @cached_property
+    def _readings(self) -> dict[str, Choice]:
+        found: dict[str, Choice] = {}
+        for each in self.guess.choices():
+            if each.match.intent not in {"query", "troubleshoot"} and len(found) < _MOST_READINGS:
+                found.setdefault(_written(each.match), each)
+        return found
 
-    def _is_doubted(self, change: Binding) -> bool:
-        meaning = self.meaning
-        if meaning is None or meaning.verdict is not Verdict.UNSURE:
-            return True
-        first = meaning.ranking[0]
-        is_same = (first.intent, first.arguments) == (change.intent, change.arguments)
-        return not (is_same and self.words.is_order(first))
+    @cached_property
+    def _named(self) -> list[str]:
+        return values(self.guess.tokens, Kind.SELECTION, Kind.JOB)
+
+    @cached_property
+    def _subjects(self) -> list[str]:
+        """The machines and jobs that the turn names, misspells, or takes from the last one."""
+        fuller = (token for each in self.guess.fuller for token in each.ranking[0].tokens)
+        return self._named or values(fuller, Kind.SELECTION, Kind.JOB)
+
+    def _queries(self) -> Iterator[tuple[str, Match]]:
+        turn, site = self.guess.turn, self.guess.site
+        best = self.guess.meaning.ranking[0]
+        topic = best.intent.name == "query" and best.topic
+        for name in self._named or [*self._subjects, ALL]:
+            if name in site.jobs:
+                status = call_of(turn, "cluster_jobs", "cluster_jobs", {"job": name})
+                yield from (
+                    (text, status) for text in (f"overview({name})", f"get(status, {name})")
+                )
+                continue
+            where = {} if name == ALL else {"machine": name}
+            is_list = topic and name not in site.machines
+            overview = where | ({"attributes": ["status"]} if is_list else {})
+            yield f"overview({name})", call_of(turn, "query", "query_fleet", overview)
+            for each in prompt().attributes if self._is_likely("query") else ():
+                query = where | {"attributes": [each]}
+                yield f"get({each}, {name})", call_of(turn, "query", "query_fleet", query)
+
+    def _diagnoses(self) -> Iterator[tuple[str, Match]]:
+        """Without a name, the target may be a machine whose condition can cause the symptom."""
+        guess = self.guess
+        for symptom, kinds in (CAUSES | {"failing": ()}).items():
+            suspects = [
+                c.machine for c in guess.conditions if c.machine and c.kind.startswith(kinds)
+            ]
+            for name in self._named or [*self._subjects, *(suspects or [ALL]), *guess.site.jobs]:
+                given = {"symptom": symptom} if symptom in SYMPTOMS else {}
+                given |= {} if name == ALL else {"target": name}
+                call = call_of(guess.turn, "troubleshoot", "troubleshoot", given)
+                yield f"diagnose({prompt().name(symptom)}, {name})", call
+
+    def _is_doubted(self, call: Match) -> bool:
+        """Whether a call is a change, and not one that the rules rank first and find ordered."""
+        guess = self.guess
+        if call.intent == "remember":  # it changes no machine, and the reply shows the note
+            return guess.meaning.verdict is not Verdict.UNKNOWN
+        intent = guess.words.catalogue.intents.get(call.intent)
+        firsts = (each.ranking[0] for each in (guess.meaning, *guess.fuller))
+        return (intent is None or intent.is_change) and not any(
+            command_of(guess.turn, each, guess.site) == call and guess.words.is_order(each)
+            for each in firsts
+        )
+
+
+def _written(call: Match) -> str:
+    """A call in the model's notation, with its short arguments and the machine last."""
+    name = str(call.tool) if call.intent == "fix" else call.intent
+    given = [call.arguments[key] for key in sorted(call.arguments, key="machine".__eq__)]
+    flat = (str(each[0] if isinstance(each, list) and each else each) for each in given)
+    return f"{prompt().name(name)}({', '.join(filter(_NAME.fullmatch, flat))})"

@@ -54,7 +54,7 @@ class Understanding:
         self._router = router
         self._site = site
         self._briefer = briefer
-        self.planner = Planner(router, model, briefer.api.status)
+        self.planner = Planner(router)
         self._hub = hub
         self._early: dict[str, tuple[Turn, Offer]] = {}
 
@@ -86,8 +86,10 @@ class Understanding:
         self, turn: Turn, understood: Understood, meaning: Interpretation | None
     ) -> str:
         """Ask a small model, if there is one, and else the owner."""
-        thread, site = self.commands.thread(turn.conversation), await self._site()
-        thinking = asyncio.create_task(self.planner.read(turn, meaning, thread, site))
+        # An unclear turn after a request may object to it, which only the owner can settle.
+        if not self.planner.experts() or self.calls.last_approval(turn, understood):
+            return await self._ask(turn, understood, meaning)
+        thinking = asyncio.create_task(self.planner.read(await self._doubt.guess(turn, meaning)))
         try:
             if not (await asyncio.wait([thinking], timeout=_QUICK_SECONDS))[0]:
                 await self._ask_meanwhile(turn, understood, meaning)

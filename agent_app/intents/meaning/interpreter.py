@@ -113,11 +113,6 @@ class Interpreter:
             found = Interpretation(Verdict.UNSURE)
         return replace(found, ranking=every)
 
-    def bind(self, intent: str, text: str, site: Site) -> Binding:
-        """Read the text as this intent, however unlikely that is."""
-        tokens = self._binder.corrected(self._tokenize(text, site))
-        return self._binder.bind(self.catalogue.intents[intent], tokens, text, None)
-
     def is_order(self, change: Binding) -> bool:
         """Whether the sentence requests this change word for word, whatever its score."""
         is_question = change.slots["text"].endswith("?") and values(change.tokens[:1], *_ANCHORS)

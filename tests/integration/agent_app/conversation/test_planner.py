@@ -12,7 +12,7 @@ from bench.conversation.player import player
 from bench.conversation.scoring import Reply
 from tests.support.scripted_expert import Script, ScriptedExpert
 
-SYMPTOM = "the pupils are grumbling again"
+SYMPTOM = "the pupils say that something is broken again"
 UNSURE_CHANGE = "could you refresh lab-1"
 
 
@@ -47,7 +47,7 @@ def small() -> Iterator[Small]:
 
 
 def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> None:
-    [look] = small.say(SYMPTOM, "diagnose(lab-2)").looks
+    [look] = small.say(SYMPTOM, "diagnose(service, lab-2)").looks
     assert ("troubleshoot", {"lab-2"}) == (look.tool, look.machines)
     assert "lab-2 cups" in small.expert.requests[0]["messages"][-1]["content"]
 
@@ -64,7 +64,7 @@ def test_the_model_states_no_facts_about_a_machine(small: Small) -> None:
 
 
 def test_a_change_is_only_offered_unless_the_rules_agree(small: Small) -> None:
-    [change] = small.say(UNSURE_CHANGE, "upgrade(lab-1)").waiting
+    [change] = small.say(UNSURE_CHANGE, "update(lab-1)").waiting
     assert ("update_machine", {"lab-1"}) == (change.tool, change.machines)
     doubted = small.say(UNSURE_CHANGE, "reboot(lab-1)")
     assert ([], "Restart lab-1") == (doubted.changes, doubted.choices[0])

@@ -2,6 +2,7 @@
 
 import asyncio
 import uuid
+from collections import deque
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Annotated, Any
 
@@ -48,6 +49,8 @@ class Web:
     sockets: set[Any] = field(default_factory=set)
     calls: dict[str, CallState] = field(default_factory=dict)
     """The voice calls, by conversation."""
+    transcripts: deque[tuple[str, str]] = field(default_factory=lambda: deque(maxlen=32))
+    """The latest results of /v1/audio/transcriptions, each after its key's id."""
     epoch: str = field(default_factory=lambda: uuid.uuid4().hex[:12])
 
     async def say(

@@ -49,7 +49,7 @@ class Player:
     """The owner's side of dialogues. Each begins with the same fleet and an empty memory."""
 
     def __init__(self, stage: Stage, fleet: SimulatedFleet, prefect: FakePrefect) -> None:
-        self._stage, self._fleet, self._prefect = stage, fleet, prefect
+        self.stage, self._fleet, self._prefect = stage, fleet, prefect
         self._gate, self._queue = stage.services.gate, stage.services.approval_queue
         router = stage.services.router
         self._requests = [Mock(wraps=router.stream), Mock(wraps=router.complete)]
@@ -92,7 +92,7 @@ class Player:
     async def _reset(self) -> None:
         for approval in await self._queue.open():
             await self._queue.deny(approval.id, by="bench", told=True)
-        memory = self._stage.services.memory
+        memory = self.stage.services.memory
         for each in await memory.listing():
             await memory.forget(each.id)
         if self._has_changed or datetime.now(UTC) - self._fleet.reset_at > _FRESH:
@@ -105,7 +105,7 @@ class Player:
         for each in self._requests:
             each.reset_mock()
         async with self._applying_approved() as approved:
-            answer, signals = await self._stage.says(text, conversation)
+            answer, signals = await self.stage.says(text, conversation)
         meta, calls = meta_of(signals), [each.data for each in signals if each.kind == "tool"]
         steps = [
             step
@@ -143,7 +143,7 @@ class Player:
     @asynccontextmanager
     async def _applying_approved(self) -> AsyncIterator[list[Approval]]:
         """Collect the requests that get approved, by word or button, and simulate their runs."""
-        prefect, create_run = self._stage.services.prefect, self._prefect.create_run
+        prefect, create_run = self.stage.services.prefect, self._prefect.create_run
         approve, approved = self._queue.approve, list[Approval]()
 
         async def record(*arguments: Any, **more: Any) -> Approval:
@@ -176,7 +176,7 @@ class Player:
         return not (
             await self._queue.in_state(ApprovalState.APPROVED, ApprovalState.RUNNING)
             or await self._queue.untold()
-            or await self._stage.services.watcher.watched()
+            or await self.stage.services.watcher.watched()
         )
 
     def _changes(self, approval: Approval) -> list[Step]:
@@ -205,7 +205,7 @@ def _is_change(gate: Gate, name: str, given: Mapping[str, Any]) -> bool:
         return False
     try:
         return gate.tools[name].risk(given) is not Risk.READ
-    except (LookupError, TypeError):  # a refused call may lack arguments
+    except (LookupError, TypeError, MusterError):  # a refused call may lack arguments
         return True
 
 

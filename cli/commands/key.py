@@ -27,7 +27,7 @@ def new_key(
         Literal["models", "viewer", "operator"] | None,
         typer.Option(
             case_sensitive=False,
-            help="models: language models only. viewer (default): also sees the fleet. "
+            help="models: language models and speech. viewer (default): also sees the fleet. "
             "operator: everything.",
         ),
     ] = None,

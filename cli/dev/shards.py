@@ -17,6 +17,7 @@ SHARDS = {
     ),
     "backups": ("e2e/test_volume*.py", "e2e/test_backup_*.py"),
     "boot": ("e2e/test_pc_boot.py", "integration/tasks/test_assets_build.py"),
+    "clients": ("e2e/clients/test_*.py",),
     "cluster": ("e2e/test_cluster_up.py",),
     "compose": ("e2e/page/compose/test_*.py",),
     "conditions": ("e2e/test_fault_drill.py", "e2e/test_machine_offline.py"),

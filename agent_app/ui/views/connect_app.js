@@ -4,10 +4,11 @@ import { messageOf } from "../api/http.js";
 import { useAppAddress, useModels } from "../api/queries.js";
 import { mutate } from "../api/resource.js";
 import { isOperator } from "../api/session.js";
+import { choice } from "../components/actions.js";
 import { Copyable, field, link } from "../components/controls.js";
 import { card, errorNote, heading, loaded } from "../components/layout.js";
 import { div, h, submitted, useState } from "../lib/dom.js";
-import { t } from "../lib/texts.js";
+import { label, t } from "../lib/texts.js";
 
 /** @typedef {Get<"/api/app-address">} Address */
 
@@ -44,8 +45,8 @@ const reach = ({ url, is_local: isLocal, needs_ca: needsCa }) => [
 /** @param {{onCreated: (key: string) => void}} props */
 function NewKey({ onCreated }) {
   const [error, setError] = useState("");
-  const create = submitted(({ name }) =>
-    mutate("POST", "api/keys", { name, role: "models" }).then(
+  const create = submitted(({ name, role }) =>
+    mutate("POST", "api/keys", { name, role }).then(
       ({ key }) => onCreated(key),
       failure => setError(messageOf(failure)),
     ),
@@ -55,6 +56,11 @@ function NewKey({ onCreated }) {
       "form",
       { class: "row bottom", onSubmit: create },
       field(t("app.name"), "name", { maxLength: 40, placeholder: "open-webui" }),
+      choice(
+        t("role"),
+        "role",
+        ["models", "viewer", "operator"].map(role => [role, `${label("role", role)}: ${label("role-help", role)}`]),
+      ),
       h("button", { class: "primary" }, t("app.create")),
     ),
     errorNote(error),

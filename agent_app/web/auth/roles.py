@@ -11,7 +11,7 @@ _ROUTES = {
     KeyRole.MODELS: (
         r"GET /api/me",
         r"(POST|DELETE) /session",
-        r"\w+ /v1/(?!audio/).*",
+        r"\w+ /v1/.*",
     ),
     KeyRole.VIEWER: (
         r"GET /openapi\.json",
@@ -21,7 +21,6 @@ _ROUTES = {
         r"GET /api/manual(-search|/[^/]+)?",
         r"GET /api/(operations|conditions|new-pcs)",
         r"GET /api/backups(/[^/]+)?",
-        r"POST /v1/audio/.+",
         r"\w+ /mcp",
         r"WEBSOCKET /ws(/voice)?",
     ),

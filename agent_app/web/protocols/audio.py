@@ -13,8 +13,10 @@ from starlette.formparsers import MultiPartException, MultiPartParser
 
 from agent_app.voice.errors import InvalidAudio
 from agent_app.voice.models import INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES, Segment
-from agent_app.web.context import Use
+from agent_app.web.context import Use, UseKey, UseWeb
+from agent_app.web.protocols.gateway import AGENT
 from fleet.errors import InvalidRequest
+from fleet.keys import KeyRole
 
 MAX_SECONDS = 300
 MAX_CHARACTERS = 4096
@@ -24,8 +26,9 @@ router = APIRouter(prefix="/v1/audio", tags=["for OpenAI's clients"])
 
 
 class TranscriptionOptions(BaseModel):
-    """The form fields besides `file`. `model` is ignored in favour of the configured model."""
+    """The form fields besides `file`. The `model` `muster` expects the names of machines."""
 
+    model: str = ""
     language: Annotated[str, Field(pattern=r"^[A-Za-z]{2,3}([-_]\w+)?$")] | None = None
     prompt: str = Field(default="", max_length=MAX_CHARACTERS)
     response_format: Literal["json", "text", "verbose_json", "srt", "vtt"] = "json"
@@ -47,13 +50,19 @@ class _InMemoryParser(MultiPartParser):
 
 
 @router.post("/transcriptions", summary="Transcribe the recording in the form field `file`")
-async def transcriptions(request: Request, services: Use) -> Response:
+async def transcriptions(request: Request, web: UseWeb, key: UseKey) -> Response:
     from agent_app.voice import formats  # noqa: PLC0415 - loads FFmpeg
 
     recording, options = await _read_form(request)
     pcm = await asyncio.to_thread(formats.decode, recording, INPUT_RATE, MAX_SECONDS)
     language = options.language and options.language[:3].rstrip("-_").lower()
-    heard = await services.speech.transcribe(pcm, language, prompt=options.prompt)
+    services, machines = web.services, None
+    if options.model == AGENT and key.role.includes(KeyRole.VIEWER):
+        machines = await services.on_main(services.machine_names())
+    heard = await services.speech.transcribe(
+        pcm, language, machines=machines, prompt=options.prompt
+    )
+    web.transcripts.append((key.id, heard.text.strip()))
     duration = len(pcm) / SAMPLE_BYTES / INPUT_RATE
     whole = [Segment(start=0, end=duration, text=heard.text)] if heard.text else []
     segments = heard.segments or whole

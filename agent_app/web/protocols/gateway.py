@@ -38,6 +38,8 @@ AGENT = "muster"
 _ROLES = frozenset({"system", "developer", "user", "assistant", "tool", "function"})
 _OWNED_BY = "muster"
 _DISCONNECTED = 499
+# Of tools in JSON. Rather too many, so that nothing is refused that would fit.
+_CHARACTERS_PER_TOKEN = 4
 
 
 class Problem(Frozen):
@@ -186,6 +188,19 @@ def tool_choice_problem(body: Mapping[str, Any], experts: Sequence[Expert]) -> P
     return _unfit(message, param="tool_choice").problem
 
 
+def tool_size_problem(body: Mapping[str, Any], experts: Sequence[Expert]) -> Problem | None:
+    """The error for tools that alone exceed every expert's context, if they do. Pure."""
+    tokens = len(json.dumps(body.get("tools"), ensure_ascii=False)) // _CHARACTERS_PER_TOKEN
+    if not experts or not all(e.tools and e.context and e.context < tokens for e in experts):
+        return None
+    message = (
+        f"The app's tools take about {tokens:,} tokens, and the model's context holds "
+        f"{max(e.context or 0 for e in experts):,}. Send fewer tools. In Open WebUI, edit this "
+        "model under Admin Settings → Models, and switch off Builtin Tools under Capabilities."
+    )
+    return Problem(status=400, message=message, code="context_length_exceeded", param="tools")
+
+
 def _model_of(body: Mapping[str, Any]) -> str:
     """The requested model; `auto` and `muster` are case-insensitive."""
     model = body.get("model")
@@ -219,7 +234,8 @@ def affinity_of(body: Mapping[str, Any]) -> str:
 
 
 async def _from_experts(request: Request, router: Router, body: Mapping[str, Any]) -> Response:
-    if problem := tool_choice_problem(body, router.roster.experts()):
+    experts = router.roster.experts()
+    if problem := tool_choice_problem(body, experts) or tool_size_problem(body, experts):
         return problem.response()
     work = _streamed(router, body) if body.get("stream") else _whole(router, body)
     return await _unless_gone(request, work)

@@ -14,7 +14,7 @@ from agent_app.conversation.conversations import LONGEST_TEXT
 from agent_app.models import Role
 from agent_app.web.auth.roles import namespace, stored_name
 from agent_app.web.context import Services
-from agent_app.web.protocols.background_requests import text_of
+from agent_app.web.protocols.background_requests import own_words, text_of
 from fleet.keys import Key, digest_of
 
 _COPIED_MESSAGES = 40
@@ -30,7 +30,7 @@ _CANDIDATES = """
 async def conversation_for(services: Services, key: Key, body: Mapping[str, Any]) -> str:
     """Find or create the request's conversation; return its name within the key's namespace."""
     messages = [each for each in body["messages"] if each["role"] in {"user", "assistant"}]
-    questions = [text_of(each) for each in messages if each["role"] == "user"]
+    questions = [own_words(each) for each in messages if each["role"] == "user"]
     answers = [text_of(each) for each in messages if each["role"] == "assistant"]
     before, after = (
         digest_of(json.dumps([key.id, body.get("user"), texts]))
@@ -55,6 +55,6 @@ async def conversation_for(services: Services, key: Key, body: Mapping[str, Any]
 async def _copy(services: Services, name: str, messages: Sequence[Mapping[str, Any]]) -> None:
     """Copy an edited or regenerated chat's history to a conversation without executing it."""
     for message in messages[-_COPIED_MESSAGES:]:
-        if text := text_of(message)[:LONGEST_TEXT]:
+        if text := own_words(message)[:LONGEST_TEXT]:
             role = Role(message["role"])
             await services.log.append(name, "copied", role, text, {"untrusted": True})

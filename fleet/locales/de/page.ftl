@@ -441,7 +441,7 @@ page-role_viewer = Betrachter
 page-role_models = Modelle
 page-role-help_operator = Darf alles ändern und freigeben
 page-role-help_viewer = Darf die Rechner sehen, aber nicht ändern
-page-role-help_models = Darf nur die Sprachmodelle nutzen
+page-role-help_models = Darf nur Sprachmodelle, Spracherkennung und Sprachausgabe nutzen
 page-send-test = Test senden
 
 ## States of machines, runs, jobs and approvals

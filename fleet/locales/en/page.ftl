@@ -441,7 +441,7 @@ page-role_viewer = Viewer
 page-role_models = Models
 page-role-help_operator = Can change and approve everything
 page-role-help_viewer = Can see the fleet, but not change it
-page-role-help_models = Can only use the language models
+page-role-help_models = Can only use the language models and speech
 page-send-test = Send a test
 
 ## States of machines, runs, jobs and approvals

@@ -274,7 +274,8 @@ dialogues:
       - say: "which of these old things is the weakest"
         answer: {has: [lab-2], lacks: [[lab-1, lab-3, nas, node-4]]}
         or:
-          - look: {tool: query_fleet, machines: [lab-1, lab-2, lab-3, nas, node-4, node-5], attribute: [cores, memory, cpu]}
+          - look: {tool: query_fleet, machines: [lab-1, lab-2, lab-3, nas, node-4, node-5],
+                   attribute: [cores, memory, cpu]}
             answer: {has: [lab-2]}
   - kind: question
     turns:

@@ -494,6 +494,7 @@ def test_an_openai_client_sees_what_it_is_asked_to_approve(
     assert "needs your approval" in answer.text
     assert "+muster_motd: new" in answer.text
     assert answer.text.index("needs your approval") < answer.text.index("+muster_motd: new")
+    assert 'Do you approve, yes or no?"' in answer.text
 
 
 def test_no_error_quotes_a_secret(stage: WebStage, client: httpx.Client) -> None:

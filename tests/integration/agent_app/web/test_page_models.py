@@ -144,6 +144,14 @@ def test_the_shown_snippet_gets_an_answer(page: Page, capsys: pytest.CaptureFixt
     expect(page.get_by_role("alert")).to_contain_text("snippet")
 
 
+def test_an_apps_key_gets_the_chosen_role(page: Page) -> None:
+    visit(page, "connect-app")
+    page.get_by_label("Role").select_option("viewer")
+    with page.expect_response("**/api/keys") as created:
+        snippet_with_new_key(page, "satellites")
+    assert "viewer" == created.value.json()["role"]
+
+
 @contextmanager
 def proxy(context: ssl.SSLContext, port: int) -> Iterator[str]:
     """Serve the agent over TLS below /agent, as a control node's nginx does."""

@@ -27,6 +27,7 @@ ROUTES = {
     "nobody": "GET / | GET /healthz",
     "models": """
         GET /api/me | POST /session | DELETE /session
+        POST /v1/audio/speech | POST /v1/audio/transcriptions
         GET /v1/models | GET /v1/models/{} | POST /v1/chat/completions | POST /v1/embeddings""",
     "viewer": """
         GET /openapi.json | GET /api/status | GET /api/log | GET /api/fleet | GET /api/machines/{}
@@ -44,7 +45,7 @@ ROUTES = {
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}
         GET /api/conditions | POST /api/ticket | POST /api/sign-in-links | POST /mcp
-        GET /api/new-pcs | POST /v1/audio/speech | POST /v1/audio/transcriptions
+        GET /api/new-pcs
         GET /api/backups | GET /api/backups/runs | GET /api/backups/{}
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """

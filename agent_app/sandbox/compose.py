@@ -66,7 +66,10 @@ def read_compose(
     kept = {key: job_variables.plain(value) for key, value in deployed.items() if key in declared}
     if lacking := [each for each in lacking if each not in {*generate, *kept}]:
         raise refusal("compose-unset", names=", ".join(lacking))
-    marked = sorted({*marked, *generate, *kept})
+    in_secrets = filter(
+        None, (each.get("environment") for each in config.get("secrets", {}).values())
+    )
+    marked = sorted({*marked, *generate, *kept, *in_secrets})
     if kept.keys() - values.keys():
         given |= kept | dict(values)
         config, unset = _parse(settings, source, given, marked)

@@ -137,7 +137,7 @@ def deploy(
         file, planned = review(loaded, known_machines(loaded), found)
         result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
-        is_refused = planned.obstacles and not detach and not may_wake
+        is_refused = planned.obstacles and (file.application or not (detach or may_wake))
         if not as_json:
             shown = planned.model_copy(update={"obstacles": ()}) if is_refused else planned
             typer.echo("\n".join(shown.sentences))

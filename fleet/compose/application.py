@@ -72,5 +72,5 @@ def _memory_mb(service: Mapping[str, Any]) -> int:
     limit, reserved = (deploy.get("resources", {}).get(k, {}) for k in ("limits", "reservations"))
     named = (reserved.get("memory"), service.get("mem_reservation"))
     named += (limit.get("memory"), service.get("mem_limit"))
-    each = next((int(size) >> 20 for size in named if int(size or 0) > 0), DEFAULT_MEMORY_MB)
+    each = next((int(size) >> 20 for size in named if size and int(size) > 0), DEFAULT_MEMORY_MB)
     return each * service.get("scale", deploy.get("replicas", 1))

@@ -119,7 +119,7 @@ def _take(source: Source, path: str, files: dict[str, bytes], holder: Config) ->
     """Add what lies at a mounted path to `files`, unless it is too much."""
     found, wanted = dict(files), posixpath.normpath(path).replace("$$", "$")
     for name, data in source.folder(wanted):
-        found[name] = data
+        found.setdefault(name, data)
         if len(found) > MAX_FILES or sum(map(len, found.values())) > MAX_BYTES:
             if name == wanted:
                 raise refusal("compose-too-large", file=name, size=MAX_BYTES >> 10)

@@ -9,6 +9,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import accumulate
 from pathlib import Path
 
 import yaml
@@ -186,6 +187,9 @@ def _walk(file: str, node: yaml.Node | None, keys: str) -> Iterator[tuple[str, s
     elif node:
         if written.is_plain(node) and written.in_typographic_quotes(node.value) is not None:
             raise refusal("compose-typeset", file=file, line=written.line_of(node))
+        steps = (1 if each == "${" else -1 for each in re.findall(r"\$\{|\}", node.value))
+        if max(accumulate(steps, initial=0)) > _MAX_DEPTH:
+            raise refusal("compose-too-deep", file=file)
         yield keys, node.value
 
 

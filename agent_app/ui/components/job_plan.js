@@ -96,7 +96,7 @@ export function JobPlan({ plan, onOutdated }) {
         plan.is_root && h("p", { class: "note warn" }, t("compose-root")),
         warnings.map(each => h("p", { class: "note warn" }, each)),
         plan.diff.length > 0 && counts.length > 0 && h("p", null, `${t("instances")}: ${dotted(...counts)}`),
-        plan.diff.length ? diff(plan.diff.join("\n")) : h("p", null, t("deploy-no-changes")),
+        plan.diff.length ? diff(plan.diff.join("\n")) : !summary.length && h("p", null, t("deploy-no-changes")),
         div(
           "row end",
           exists && link(["cluster", job], t("deploy-open-job"), "button"),

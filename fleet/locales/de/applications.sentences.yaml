@@ -16,8 +16,8 @@ intents:
     help: Eine Anwendung entfernen und ihre Daten behalten (fragt vorher)
     examples: [entferne die Anwendung web]
     sentences:
-      - "(entferne|deinstalliere|lösche) (anwendung|app) {name}"
-      - "(anwendung|app) {name} (entfernen|deinstallieren|löschen)"
+      - "(entferne|deinstalliere|lösche) anwendung {name}"
+      - "anwendung {name} (entfernen|deinstallieren|löschen)"
     label: Die Anwendung {name} entfernen
     cue:
       - deinstallier\w*|entfern\w*

@@ -18,7 +18,7 @@ intents:
     help: Remove an application and keep its data (asks first)
     examples: [remove the application web]
     sentences:
-      - "(remove|uninstall|delete) ((application|app) {name}|{name} (application|app))"
+      - "(remove|uninstall|delete) (application {name}|{name} application)"
     label: Remove the application {name}
     cue:
       - uninstall|remove

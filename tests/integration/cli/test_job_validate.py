@@ -154,6 +154,15 @@ def test_a_secret_is_generated_once_and_masked() -> None:
     assert '{"URL": "db://[redacted]"}' == shown
 
 
+def test_a_compose_secret_takes_the_new_value_of_its_variable() -> None:
+    text = "services: {web: {image: a, secrets: [pin]}}\nsecrets: {pin: {environment: PIN}}"
+    source = Source(text, uploaded({".variables/PIN": b"deployed"}))
+    file = read_compose(load_settings(), source, {"PIN": "4711"}, ComposeChoices())
+    assert file.application
+    assert {".variables/PIN": b"4711"} == file.application.files
+    assert not file.public_variables()
+
+
 def test_a_nomad_job_gets_the_same_summary() -> None:
     Path("diary.nomad").write_text(HCL)
     assert [

@@ -19,6 +19,7 @@ REFUSED = {
     "lists": ("- " * 200_000, "nested too deeply"),
     "aliases": (LAUGHS, "expands to too much"),
     "long alias": (f"a: &a {'x' * 100_000}\nb: [{'*a,' * 100}]", "expands to too much"),
+    "defaults": ("a: " + "${A:-" * 50_000, "nested too deeply"),
     "loop": ("a: &a {b: *a}", "nested too deeply"),
     "tab": ("services:\n\tweb: {}", "line 2 is indented with a tab"),
     "quotes": ("services:\n  web:\n    image: “web”", "typographic quotes .* line 3"),

@@ -36,7 +36,8 @@ services:
 
 @pytest.fixture
 def member(site: Site) -> Iterator[None]:
-    change = update(MachineRow).filter_by(name="attic-2")
+    """Nomad does not know this member, so the plan tries no SSH connection."""
+    change = update(MachineRow).filter_by(name="attic-1")
     with site.registry.write() as session:
         session.execute(change.values(labels={servers.LABEL: "client"}))
     yield

@@ -13,6 +13,7 @@ from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.results import Match
 from agent_app.llm.experts import Expert
+from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
 from fleet.messages import translate
@@ -47,7 +48,7 @@ class Planner:
         if len(turn.text) > LONGEST_TEXT or guess.meaning.verdict in _FOR_THE_OWNER:
             return None
         limits = {"grammar": gbnf(now.calls), "max_tokens": _CALL_TOKENS}
-        text, routed = await self._ask(turn, now.message, self.experts(), limits)
+        text, routed = await self._ask(turn, now.message, self.experts(), limits, prompt().prefix)
         if text not in now.calls:  # only llama.cpp applies the grammar
             return None
         if found := now.calls[text]:
@@ -58,7 +59,7 @@ class Planner:
         able = {each.name: each for each in self.experts() if each.answers_questions}
         question = translate("planner-question", turn.language, text=turn.text)
         limits = {"max_tokens": _ANSWER_TOKENS, "stop": ["\n\n"]}
-        text, routed = await self._ask(turn, question, [*able.values()], limits)
+        text, routed = await self._ask(turn, question, [*able.values()], limits, [])
         if not text:
             return None
         turn.meta |= routed
@@ -66,16 +67,16 @@ class Planner:
         return translate("planner-answer", turn.language, model=model, text=text)
 
     async def _ask(
-        self, turn: Turn, message: str, able: list[Expert], limits: dict[str, Any]
+        self, turn: Turn, message: str, able: list[Expert], limits: dict[str, Any], prefix: Messages
     ) -> tuple[str, dict[str, str]]:
         """A model's reply, and which expert gave it and why."""
-        router, prefix = self._router, prompt().prefix
+        router = self._router
         request = {"messages": [*prefix, {"role": "user", "content": message}], "temperature": 0}
         others = frozenset(e.expert.name for e in router.experts()) - {e.name for e in able}
         try:
             async with asyncio.timeout(_MODEL_SECONDS):
                 order = (await router.choose(message, turn.conversation)).experts
-                for first in [e for name in order for e in able if e.name == name][:1]:
+                for first in [e for name in order for e in able if prefix and e.name == name][:1]:
                     await router.prefixes.restore(first, prefix)
                 made = await router.complete(
                     request | limits, conversation=turn.conversation, excluded=others

@@ -57,6 +57,6 @@ examples:
   "[before: diagnose(blog)]\n[maybe: job_log, restart_job]\nwhat did it write": job_log(blog)
   "[maybe: shutdown, stop_service]\nmach das licht im flur aus": cannot()
   "what is a swap file": explain()
-  "Explain in one or two sentences: what is a swap file": Disk space that Linux uses when the memory is full.
+  "give me a rundown of attic": overview(attic)
   "[before: overview(pc-2)]\n[maybe: top_processes]\nwhat brand is it": get(model, pc-2)
   "[maybe: shutdown, wake]\npc-7 kann jetzt aus": shutdown(pc-7)

@@ -6,14 +6,15 @@ from dataclasses import dataclass
 from functools import cached_property
 
 from agent_app.conversation.choices import CANNOT, call_of, command_of
+from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.grammar import prompt
 from agent_app.conversation.guesses import CAUSES, Guesser
 from agent_app.conversation.thread import Choice
+from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.results import Match
 from agent_app.plain_text import one_line
-from agent_app.tools.troubleshooting.question import SYMPTOMS
 from fleet.selection import ALL
 
 EXPLAIN = "explain()"
@@ -107,26 +108,32 @@ class Situation:
     def _diagnoses(self) -> Iterator[tuple[str, Match]]:
         """Without a name, the target may be a machine whose condition can cause the symptom."""
         guess = self.guess
-        for symptom, kinds in (CAUSES | {"failing": ()}).items():
+        other = {} if guess.meaning.ranking[0].topic in CAUSES else {"failing": ()}
+        for symptom, kinds in (CAUSES | other).items():
             suspects = [
                 c.machine for c in guess.conditions if c.machine and c.kind.startswith(kinds)
             ]
             for name in self._named or [*self._subjects, *(suspects or [ALL]), *guess.site.jobs]:
-                given = {"symptom": symptom} if symptom in SYMPTOMS else {}
-                given |= {} if name == ALL else {"target": name}
+                given = {"symptom": symptom} | ({} if name == ALL else {"target": name})
                 call = call_of(guess.turn, "troubleshoot", "troubleshoot", given)
                 yield f"diagnose({prompt().name(symptom)}, {name})", call
 
     def _is_doubted(self, call: Match) -> bool:
-        """Whether a call is a change, and not one that the rules rank first and find ordered."""
+        """A change must be the rules' first reading, and an order. A look must not answer one."""
         guess = self.guess
         if call.intent == "remember":  # it changes no machine, and the reply shows the note
             return guess.meaning.verdict is not Verdict.UNKNOWN
         intent = guess.words.catalogue.intents.get(call.intent)
-        firsts = (each.ranking[0] for each in (guess.meaning, *guess.fuller))
-        return (intent is None or intent.is_change) and not any(
+        firsts = [each.ranking[0] for each in (guess.meaning, *guess.fuller)]
+        if intent and not intent.is_change:
+            is_order = all(each.intent.is_change or each.intent.name == NONE for each in firsts)
+            return is_order and not (
+                "?" in guess.turn.text or has("^<question_words>", guess.turn.text)
+            )
+        return call.arguments.get("machine") == ALL or not any(
             command_of(guess.turn, each, guess.site) == call and guess.words.is_order(each)
             for each in firsts
+            if each.slots["text"].startswith(guess.turn.text)  # no name was corrected
         )
 
 

@@ -52,15 +52,17 @@ def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> N
     assert "lab-2 cups" in small.expert.requests[0]["messages"][-1]["content"]
 
 
-def test_calls_and_general_answers_share_one_prefix(small: Small) -> None:
+def test_a_general_answer_names_the_model(small: Small) -> None:
     reply = small.say("why do cats purr", "explain()")
     assert "fake-1.7b says (it may be wrong): Canberra." in reply.text
-    call, answer = small.expert.requests
-    assert call["messages"][:-1] == answer["messages"][:-1]
 
 
 def test_the_model_states_no_facts_about_a_machine(small: Small) -> None:
     assert "Canberra" not in small.say("who sold me nas", "explain()").text
+
+
+def test_an_order_does_not_become_a_look(small: Small) -> None:
+    assert [] == small.say("clear the logs on lab-1", "read_log(lab-1)").looks
 
 
 def test_a_change_is_only_offered_unless_the_rules_agree(small: Small) -> None:
@@ -83,6 +85,8 @@ def test_a_call_outside_the_grammar_leaves_the_choices(small: Small, call: str) 
     [
         ("Tom shut down lab-2", "shutdown(lab-2)"),
         ("I restarted nas, it's fine now", "reboot(nas)"),
+        ("reboot hangs on lab-2", "reboot(lab-2)"),
+        ("put krita on the ofice machines", "install(krita, office)"),
         ("would stopping the wiki break anything", "stop_job(wiki)"),
         ("don't you dare reboot nas", "reboot(nas)"),
         ("turn off the kitchen lights", "shutdown(all)"),

@@ -38,6 +38,7 @@ SHARDS = {
         "integration/roles/test_job_environment.py",
         "integration/roles/test_model_peers.py",
     ),
+    "models": ("e2e/test_small_model.py",),
     "move": ("e2e/test_move.py",),
     "operations": ("e2e/test_cluster_operations.py",),
     "page": (

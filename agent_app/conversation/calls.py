@@ -54,6 +54,12 @@ class Calls:
             turn.meta["intent"] = found.intent
             return translate(key, turn.language)
         if isinstance(found, Match):
+            is_update = any(step.tool == "update_machine" for step in Plan.of(found).steps)
+            if is_update and has("<security>", turn.text):
+                note = translate("dialogue-all-updates", turn.language)
+                if found.arguments.get("machine") == HERE:
+                    return f"{note} {await self.run(replace(turn, text=''), understood, found)}"
+                return f"{note} {self.offer_call(turn, found)}"
             if key := _lacking(found, turn.text):
                 turn.meta["intent"] = found.intent
                 thread = self.commands.thread(turn.conversation)

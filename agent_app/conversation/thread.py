@@ -110,7 +110,7 @@ class Thread:
             last.subject = kind, name = subject[0], subject[1]
             if kind in step.arguments:  # the result knows the real name: "samba" is smbd
                 last.steps[-1] = edited(step, **{kind: name})
-        last.next_steps = () if "ignored" in step.arguments else _grouped(calls, step.language)
+        last.next_steps = _grouped(calls, step.language)
         needing = tuple(each.arguments.get("machine", "") for each in last.next_steps)
         if last.subject and last.subject[0] == "job":
             self.machine = None

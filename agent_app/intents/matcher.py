@@ -14,14 +14,7 @@ from hassil.expression import TextChunk
 
 from agent_app.intents import replies, slots
 from agent_app.intents.formats import Action, Wording, slot_of
-from agent_app.intents.language import (
-    FOLDER,
-    SLOTS,
-    WILDCARDS,
-    Language,
-    load,
-    with_intents,
-)
+from agent_app.intents.language import FOLDER, SLOTS, WILDCARDS, Language, load, with_intents
 from agent_app.intents.language_detection import language_of
 from agent_app.intents.names import Fit, MachineNames, Mention
 from agent_app.intents.narrowing import Narrowing

@@ -7,22 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import (
-    QUERY,
-    Abilities,
-    edited,
-    on,
-    selection_of,
-    terms,
-)
-from agent_app.conversation.dialogue.words import (
-    form,
-    has,
-    languages,
-    pattern,
-    unquoted,
-    without,
-)
+from agent_app.conversation.dialogue.steps import QUERY, Abilities, edited, on, selection_of, terms
+from agent_app.conversation.dialogue.words import form, has, languages, pattern, unquoted, without
 from agent_app.intents.meaning.sentence import Kind, Tokens, values
 from agent_app.intents.results import Match
 from agent_app.tools.query.attributes import ATTRIBUTES

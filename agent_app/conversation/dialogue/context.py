@@ -84,18 +84,14 @@ class Context:
             names = tuple(terms(joined(self.scope(exchange), names)))
         return names
 
-    @property
-    def _is_in_doubt(self) -> bool:
-        """Whether the last turn may have selected machines by words that were not understood."""
-        last = self.exchanges[:1]
-        return any(not each.steps or "ignored" in each.steps[-1].arguments for each in last)
-
     def resolved(self, reference: Reference) -> Choices:
         """The machines of a pronoun or a nickname."""
         kind, focus, pool = reference.kind, self.focus, self.pool
         if kind == "named":
             return Choices(reference.names, not reference.is_one)
-        if self._is_in_doubt and (focus[1:] or kind not in {"one", "there"}):
+        # A turn that was not understood may have selected other machines.
+        is_in_doubt = self.exchanges and not self.exchanges[0].steps
+        if is_in_doubt and (focus[1:] or kind not in {"one", "there"}):
             return Choices(self.fleet, is_clear=False)
         if kind in _ORDINALS:
             chosen = pool[_ORDINALS[kind] :][:1] if pool[1:] else ()

@@ -19,12 +19,7 @@ from agent_app.conversation.dialogue.references import (
 )
 from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
 from agent_app.conversation.dialogue.sentences import SentenceReader
-from agent_app.conversation.dialogue.steps import (
-    QUERY,
-    edited,
-    on,
-    selection_of,
-)
+from agent_app.conversation.dialogue.steps import QUERY, edited, on, selection_of
 from agent_app.conversation.dialogue.undo import Undoer, undoing
 from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_only, pattern, without
 from agent_app.conversation.thread import Exchange, Pending, Thread

@@ -12,18 +12,10 @@ from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
 from agent_app.conversation.dialogue.context import Context
 from agent_app.conversation.dialogue.moves import Move, Mover
 from agent_app.conversation.dialogue.reader import FREE_TEXT
-from agent_app.conversation.dialogue.references import (
-    HERE,
-    REFERRING,
-    Reference,
-    has_reference,
-)
+from agent_app.conversation.dialogue.references import HERE, REFERRING, Reference, has_reference
 from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.dialogue.sentences import SentenceReader
-from agent_app.conversation.dialogue.steps import (
-    Abilities,
-    on,
-)
+from agent_app.conversation.dialogue.steps import Abilities, on
 from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel

@@ -13,15 +13,8 @@ from agent_app.conversation.dialogue.amendments import (
     asked_about,
     phrase_of,
 )
-from agent_app.conversation.dialogue.clauses import (
-    other_requests,
-)
-from agent_app.conversation.dialogue.references import (
-    HERE,
-    THOSE,
-    Reference,
-    rewritings,
-)
+from agent_app.conversation.dialogue.clauses import other_requests
+from agent_app.conversation.dialogue.references import HERE, THOSE, Reference, rewritings
 from agent_app.conversation.dialogue.steps import (
     QUERY,
     Abilities,
@@ -175,6 +168,8 @@ class Reader:
         for code in languages(self.language) if selection and topic and not phrase.when else ():
             step = self.exactly(form("show", code, topic, HERE))
             if step and step.tool != QUERY and HERE in selection_of(step):
+                if step.tool == "read_journal" and not step.arguments.keys() - {"machine"}:
+                    step = edited(step, unit=last.arguments.get("service"))
                 return None if self.is_change(step) else on(step, selection)
         return None
 

@@ -102,6 +102,9 @@ class Resolver:
         if draft.reference is not None:
             names = await self._machines(draft.reference, draft, before)
             steps = [_filled(step, THOSE, names) for step in steps]
+            is_each = names[1:] and not has("<among>|<fleetwide>", draft.text)  # "are they on?"
+            if is_each and steps[0].arguments.get("aggregate") == "any":
+                steps[0] = edited(steps[0], aggregate="all")
         if any(HERE in selection_of(step) for step in steps):
             is_read = not any(map(self.is_change, steps))
             is_plural = before or self.continues or is_read or has("<several>", draft.text)

@@ -144,6 +144,7 @@ class Reviser:
             return None
         is_among = {*terms(named[0].value)} < {*mover.context.scope(mover.last)}
         score = _best(parts, Act.WITHOUT, Act.WITHDRAW)
+        score += has(f"^<rejections> {re.escape(named[0].raw)}", self.text)
         if not is_among or score < _LIKELY or _best(_holding(parts, named), Act.INSTEAD) > score:
             return None
         return await self._said(self._form("not"), named, is_sure=score >= _SURE)

@@ -3,30 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from agent_app.conversation.dialogue.clauses import (
-    MOST_CLAUSES,
-    Clauses,
-    in_order,
-    split_at,
-)
+from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses, in_order, split_at
 from agent_app.conversation.dialogue.gist import is_statement
 from agent_app.conversation.dialogue.reader import Draft, Reader
-from agent_app.conversation.dialogue.references import (
-    HERE,
-    THOSE,
-    condition_on,
-)
+from agent_app.conversation.dialogue.references import HERE, THOSE, condition_on
 from agent_app.conversation.dialogue.resolver import remedy
-from agent_app.conversation.dialogue.steps import (
-    on,
-    selection_of,
-)
-from agent_app.conversation.dialogue.words import (
-    has,
-    is_only,
-    pattern,
-    without,
-)
+from agent_app.conversation.dialogue.steps import on, selection_of
+from agent_app.conversation.dialogue.words import has, is_only, pattern, without
 from agent_app.intents.meaning.interpreter import ALL
 from agent_app.intents.meaning.sentence import Kind
 from agent_app.intents.results import Match

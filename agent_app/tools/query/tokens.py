@@ -80,10 +80,14 @@ def tokenize(
 
 
 def _unslurred(word: str, lexicon: Lexicon) -> str:
-    """Speech clips a verb's last letter, and joins an article's to a preposition."""
+    """The known form of a clipped verb, a contracted preposition or a vendor in the plural."""
     if (word,) in lexicon or not word[1:] or not word.isalpha():
         return word
-    forms = [(word[:-1], "on"), *((word + letter, "is") for letter in ascii_lowercase)]
+    forms = [
+        (word[:-1], "on"),
+        (word.removesuffix("s"), "text:model"),
+        *((word + letter, "is") for letter in ascii_lowercase),
+    ]
     return next((form for form, tag in forms if form[2:] and lexicon.get((form,)) == tag), word)
 
 

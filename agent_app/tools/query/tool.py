@@ -9,7 +9,6 @@ from typing import TypeVar, get_args
 
 from agent_app.errors import ToolRefused
 from agent_app.models import Caller, ToolResult
-from agent_app.plain_text import one_line
 from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import Said, state_words
 from agent_app.tools.model import Arguments, Tool, takes
@@ -58,7 +57,7 @@ PARAMETERS = takes(
         "about": _TEXT | {"description": "The package or service in those events"},
         "since": _TEXT | {"description": "30m, 3h, 7d, today, yesterday, monday, or ISO time"},
         "until": _TEXT,
-        "ignored": {"type": "array", "items": _TEXT, "description": "Leave this out."},
+        "ignored": {"type": "array", "items": _TEXT, "description": "Has no effect."},
     }
 )
 
@@ -87,10 +86,6 @@ def query_tool(api: MusterApi, settings: Settings) -> Tool:
             result = conditions.added_to(
                 _overview(machines, language, conditions.said), first=is_all
             )
-        if query.ignored:
-            words = one_line(" ".join(query.ignored))
-            text = translate("query-ignored", language, words=words, text=result.text)
-            result = result.model_copy(update={"text": text})
         return result.model_copy(update={"untrusted": True})
 
     return Tool(

@@ -323,7 +323,6 @@ query-unknown = Von { $machines } kenne ich { query-noun } nicht.
 query-stale = Manche Messwerte sind alt: { $machines }.
 query-estimate = Angenommen ist eine feste Leistung, solange ein Rechner läuft (Einstellung `machine_watts`, Label `watts`).
 query-resolution = Grundlage sind Mittelwerte über { $step }, die 30 Tage aufbewahrt werden.
-query-ignored = Ohne „{ $words }“, das ich nicht verstanden habe: { $text }
 query-event = { $text } ({ $has_by ->
         [1] { $at }, im Auftrag von { $by }
        *[0] { $at }

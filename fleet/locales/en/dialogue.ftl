@@ -5,6 +5,7 @@ dialogue-none = No machine fits { $said }, so I did nothing.
 dialogue-nobody = The last answer named no machine, so I did nothing.
 dialogue-unchecked = I could not check { $machines }, so that is left out.
 dialogue-instead = What should I do instead?
+dialogue-all-updates = I can only install all updates, not the security updates alone.
 dialogue-times = These steps have different times, so I did nothing. Ask for each time separately.
 dialogue-why-approval = I change nothing without your approval. Say yes or no.
 dialogue-nothing-to-undo = There is nothing to undo: nothing was changed in this conversation lately.

@@ -313,7 +313,6 @@ query-unknown = I do not know the { query-noun } of { $machines }.
 query-stale = Some readings are old: { $machines }.
 query-estimate = This assumes a fixed wattage while a machine is on (setting `machine_watts`, label `watts`).
 query-resolution = Based on means over { $step }, which are kept for 30 days.
-query-ignored = Leaving out “{ $words }”, which I did not understand: { $text }
 query-event = { $text } ({ $has_by ->
         [1] { $at }, requested by { $by }
        *[0] { $at }

@@ -94,6 +94,7 @@ classes:
     (ich )?habe? mich vertan
   doing: (mach|tu|erledige?) (das|es)( jetzt)?
   then: dann
+  security: sicherheits(?!halber)[\w-]+
   after_all: ""
   wanting: (ich brauche|wir brauchen|zeit für) einen(?= neustart)
   admin: (sudo|admin)(-?rechten?)?

@@ -121,6 +121,7 @@ classes:
     i made a mistake
   doing: (go ahead and )?(do|fix|take care of|handle|sort out) (<things>|<plural_things>|so)( now)?
   then: then
+  security: security(?=[ -](up|patch|fix))
   after_all: after all
   wanting: (i|we) (need|want) a(?= re), (it's )?time for (a|some)
   admin: >-

@@ -96,6 +96,10 @@ PLANS = {
         f"provision lab-1 // {text}": "provision lab-2"
         for text in ("no lab-2", "I was talking about lab-2", "nein, lab-2", "lab-2 instead")
     },
+    "turn off the classroom // not lab-2 though": "power_off lab-1,lab-3",
+    "which ones are lenovos // update both": "update_machine lab-2,lab-3",
+    "why is lab-3 slow // stop vlc": "stop_service lab-3 service=vlc",
+    "install security updates on lab-2 // yes": "update_machine lab-2",
     "provision zebra-9 // I meant lab-2": "provision lab-2",
     "reboot lab-1 // no, the other one // lab-3": "restart_machine lab-3",
     # Follow-ups that only the classifier recognises.
@@ -167,6 +171,9 @@ ANSWERS = {
     "what model is lab-1 exactly": ("OptiPlex",),
     "install jq // the students sit at lab-1": ("Install jq on lab-1",),
     "what is running on nas": ("smbd", "wiki"),
+    "install security updates on lab-2": ("only install all",),
+    "install the security updates": ("only install all", "Which"),
+    "which have less than 8 gigs of ram // are they on?": ("No", "node-5"),
     "is nginx running": ("nginx runs on node-4",),
     "is web running // show its log": ("log", "web"),
     "how is lab-1 // why is web slow // logs": ("log", "web"),

@@ -234,6 +234,15 @@ def site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Settings:
     )
 
 
+def test_the_subject_survives_a_restart(site: Settings) -> None:
+    async def go_on(stage: Stage) -> None:
+        call, *_ = await RecordingAgent(stage).say("restart it", "one")
+        assert ("restart_service", {"machine": "lab-2", "service": "cups"}) == call
+
+    run_agent(site, lambda stage: RecordingAgent(stage).say("is cups running on lab-2", "one"))
+    run_agent(site, go_on)
+
+
 def test_a_choice_is_remembered_over_a_restart(site: Settings) -> None:
     async def choose(stage: Stage) -> None:
         choices = meta_of((await stage.says(UNCLEAR))[1])["choices"]

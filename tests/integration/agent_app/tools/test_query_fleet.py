@@ -172,9 +172,6 @@ def test_history(fleet: Settings) -> None:
 
 
 def test_no_part_is_dropped(fleet: Settings) -> None:
-    assert ask(fleet, {"attributes": ["cores"], "ignored": ["beige"]}).startswith(
-        "Leaving out “beige”"
-    )
     for question, reason in (
         ("how much ram does lab-9 have", "lab-9"),
         ({"exclude": "cellar"}, "cellar"),

@@ -225,7 +225,7 @@ class Commands:
                 return found
             return found.model_copy(update={"tool": "machine"}) if found.arguments else None
         if found.tool and not found.said and not is_change(self._gate, found.step):
-            return thread.completed(found.step, is_change=False) or found
+            return thread.completed(found.step, await self._names(), is_change=False) or found
         if not found.tool or not found.said or await self._names():
             return found
         # No machine is known, perhaps because the API is unreachable. The tool's error says which.

@@ -249,7 +249,8 @@ class Rules:
             return None
         call, is_change = command_of(turn, best, site), best.intent.is_change
         thread = self.calls.commands.thread(turn.conversation)
-        if "machine" in best.missing and (whole := thread.completed(call, is_change=is_change)):
+        whole = thread.completed(call, site.machines, is_change=is_change)
+        if "machine" in best.missing and whole:
             call, best = (
                 whole,
                 replace(best, slots={**best.slots, "machine": thread.machine or ALL}),

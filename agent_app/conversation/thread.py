@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import edited, job_of, joined
+from agent_app.conversation.dialogue.steps import edited, job_of, joined, machine_key
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Ambiguity, Match, Plan
@@ -96,7 +96,7 @@ class Thread:
             self.exchanges.append(Exchange(turn.id, steps, is_change, turn.text))
             del self.exchanges[:-_EXCHANGES_KEPT]
         before = None if call.tool in _ABOUT_ALL else self.machine
-        self.machine = steps[-1].arguments.get("machine") or before
+        self.machine = steps[-1].arguments.get(machine_key(steps[-1])) or before
 
     def end(self, data: Mapping[str, Any], text: str = "") -> None:
         """Record the result of the call that was begun last."""
@@ -128,10 +128,10 @@ class Thread:
         is_meant = kind == "job" and step.arguments.get("unit", job) == job and not self.machine
         return look if tool and is_meant else None
 
-    def completed(self, step: Match, *, is_change: bool) -> Match | None:
+    def completed(self, step: Match, names: Sequence[str], *, is_change: bool) -> Match | None:
         """A step that names no machine, with the one that it implies; None if that is unclear."""
         has_value = bool(step.arguments.keys() & {"service", "package", "user"})
-        if self.machine and (has_value or not is_change):
+        if self.machine in names and (has_value or not is_change):
             return edited(step, machine=self.machine)
         return edited(step, machine=ALL) if has_value and not is_change else self.of_the_job(step)
 

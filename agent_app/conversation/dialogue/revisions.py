@@ -139,12 +139,13 @@ class Reviser:
     async def _narrowed(self, parts: Sequence[_Part]) -> Move | None:
         """Take machines out of the request that waits."""
         mover = self.mover
-        named = tuple(token for token in parts[0].tokens if token.kind is Kind.SELECTION)
+        kinds = {Kind.SELECTION, Kind.EXCLUSION}
+        named = tuple(replace(t, raw=t.value) for t in parts[0].tokens if t.kind in kinds)
         if not (mover.approval and mover.last and len(named) == 1):
             return None
         is_among = {*terms(named[0].value)} < {*mover.context.scope(mover.last)}
         score = _best(parts, Act.WITHOUT, Act.WITHDRAW)
-        score += has(f"^<rejections> {re.escape(named[0].raw)}", self.text)
+        score += named[0].kind is Kind.EXCLUSION
         if not is_among or score < _LIKELY or _best(_holding(parts, named), Act.INSTEAD) > score:
             return None
         return await self._said(self._form("not"), named, is_sure=score >= _SURE)

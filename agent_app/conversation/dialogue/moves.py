@@ -201,7 +201,8 @@ class Mover:
     def _with_extra(self, last: Exchange, text: str) -> Draft | None:
         """Read "with sudo" as the end of the last sentence."""
         is_user = [step.tool for step in last.steps] == ["add_user"]
-        if is_user and is_only("<admin>", text, beside=f"{MARKERS}|<glue>|<wishes>"):
+        said = without("<additions>", text)
+        if is_user and is_only("<admin>", said, beside=f"{MARKERS}|<glue>|<wishes>"):
             return Draft((edited(last.steps[0], sudo=True),), text)
         hit = pattern("<extras>").search(text)
         if hit is None or without(MARKERS, text[: hit.start()]) or last.steps[1:]:

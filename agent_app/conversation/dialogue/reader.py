@@ -97,7 +97,10 @@ class Reader:
                     is_guess = (
                         meant is None and self._may_mean(subject, text) and self.is_change(step)
                     )
-                    return Draft((step,), text, reference, is_guess=is_guess)
+                    draft = Draft((step,), text, reference, is_guess=is_guess)
+                    if is_guess and not by_meaning:  # the classifier may read it with the subject
+                        return await self.clause(text, before, by_meaning=True) or draft
+                    return draft
         return None
 
     def _takes(self, step: Match, reference: Reference | None) -> bool:

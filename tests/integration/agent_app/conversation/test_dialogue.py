@@ -99,6 +99,8 @@ PLANS = {
     "turn off the classroom // not lab-2 though": "power_off lab-1,lab-3",
     "which ones are lenovos // update both": "update_machine lab-2,lab-3",
     "install security updates on lab-2 // yes": "update_machine lab-2",
+    "add user mia on nas // she needs sudo as well": "add_user nas sudo=True user=mia",
+    "is cups up on lab-2 // give it a restart then": "restart_service lab-2 service=cups",
     "provision zebra-9 // I meant lab-2": "provision lab-2",
     "reboot lab-1 // no, the other one // lab-3": "restart_machine lab-3",
     # Follow-ups that only the classifier recognises.

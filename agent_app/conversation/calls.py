@@ -8,15 +8,7 @@ from itertools import takewhile
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
-from agent_app.conversation.choices import (
-    CANNOT,
-    WITHDRAW,
-    buttons,
-    call_of,
-    menu,
-    picked,
-    quoted,
-)
+from agent_app.conversation.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked, quoted
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
@@ -114,13 +106,13 @@ class Calls:
         # A yes or no answers the newest question, which may be an approval's.
         is_newest = all(approval.created_at < offer.at for approval in understood.waiting)
         intent = understood.found.intent if understood.found and is_newest else None
+        if choice is None and any(each.match.intent == WITHDRAW for each in choices):
+            return None  # a bare yes or no shows the waiting request again
         if choice is None:
-            if intent == "no":
-                return translate("command-dropped", language)
             if intent != "yes":
-                return None
+                return translate("command-dropped", language) if intent == "no" else None
             choice, *others = (each for each in choices if each.match.intent != CANNOT)
-            if others or choice.match.intent == WITHDRAW:
+            if others:
                 return self.offer(turn, choices)
         turn.language = thread.language = language
         if choice.match.intent == WITHDRAW:

@@ -98,7 +98,8 @@ def _machines(selection: str, excluded: str | None, language: str) -> str:
 
 def menu(choices: Sequence[Choice], language: str) -> str:
     """The question with its numbered choices."""
-    count = sum(each.match.intent != CANNOT for each in choices)
+    intents = [each.match.intent for each in choices]
+    count = len(intents) - (CANNOT in intents and WITHDRAW not in intents)
     lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
     return "\n".join([translate("meaning-choose", language, count=count), *lines])
 

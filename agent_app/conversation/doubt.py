@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import CANNOT, WITHDRAW, call_of, menu, quoted
 from agent_app.conversation.commands import Understood
+from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.guesses import Guesser
@@ -15,6 +16,7 @@ from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation
+from agent_app.intents.results import Match
 from agent_app.memory.facts import Memory
 from agent_app.plain_text import one_line
 from agent_app.tools.memory import recalled_text
@@ -54,13 +56,17 @@ class Doubt:
         calls, language, meaning = self.calls, turn.language, guesser.meaning
         conditions = guesser.fitting[:_MOST_CONDITIONS]
         choices: list[Choice] = []
+        if isinstance(found := understood.found, Match) and is_change(calls.gate, found):
+            first += tuple(guesser.titled([found]))  # a template matched, but may have misread
         for each in (*first, *guesser.choices()):
             if not any(each.label == other.label or _is_same(each, other) for other in choices):
                 choices.append(each)
         del choices[MOST_CHOICES:]
         if calls.last_approval(turn, understood):
             choices.append(_own(turn, WITHDRAW))
-        parts = [recalled_text(guesser.facts, language)] if guesser.facts else []
+        # A memory alone is no answer to an order.
+        facts = guesser.facts if choices or not guesser.is_imperative else ()
+        parts = [recalled_text(facts, language)] if facts else []
         if conditions and choices:
             turn.tainted = True  # machines supply parts of these texts
             lines = [one_line(calls.gate.redact(c.line), _LONGEST_CONDITION) for c in conditions]

@@ -15,8 +15,9 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
-from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Interpreter, Verdict
+from agent_app.intents.meaning.interpreter import Interpretation, Interpreter, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from agent_app.intents.results import Match
 from agent_app.models import Recalled
 from fleet.conditions.model import Condition
 from fleet.messages import translate
@@ -56,61 +57,52 @@ class Guesser:
         if (text := re.sub(r"[\w-]{4,}", self._name_like, said)) != said:
             return [text]
         given = self.last.steps[-1].arguments if self.last.steps else {}
-        things = [
-            v
-            for v in map(str, given.values())
-            if v in {*self.site.jobs, *self.words.catalogue.software}
-        ]
-        things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things[:1]
+        known = {*self.site.jobs, *self.words.catalogue.software}
+        things = [each for each in map(str, given.values()) if each in known][:1]
+        things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things
         machines = ", ".join(self.last.found or ()) or self.thread.machine
         machines = machines or ("all machines" if has("<quantifiers>|<fleetwide>", said) else "")
         place = [machines] if machines and not self._is_named else []
-        return [
-            " ".join([said, *each])
-            for each in dict.fromkeys([(*things, *place), (*place,)])
-            if each
-        ]
+        return [*dict.fromkeys(" ".join([said, *e]) for e in (things + place, place) if e)]
 
     def choices(self) -> list[Choice]:
         """The readings of the turn and of its completions, likeliest first."""
         if self.meaning.verdict is Verdict.SEVERAL:
             return [choice for score, choice in map(self._weighed, self.meaning.options) if score]
         scored = [*map(self._weighed, self.meaning.ranking)]
-        query = next(each for each in self.meaning.ranking if each.intent.name == "query")
+        query = self._reading("query")
         scored.append(self._weighed(replace(query, topics=query.topics[1:], score=query.score / 2)))
         for reading in (each for meaning in self.fuller for each in meaning.ranking):
-            if reading.intent.action.slots - {"text"} or reading.intent.name in {
-                "query",
-                "troubleshoot",
-            }:
+            if reading.intent.action.slots - {"text"} or reading.topics[1:]:
                 score, choice = self._weighed(reading)
                 scored.append((score * _IN_CONTEXT, replace(choice, example=None)))
         scored += self._others() if self.turn.by_operator else ()
         best = self.meaning.ranking[0]
         share = _SHARE_OF_OTHER if best.intent.name == NONE else _SHARE_OF_BEST
         least = max(_LEAST, share * min(best.score, 1))
-        return [
-            choice for score, choice in sorted(scored, key=lambda pair: -pair[0]) if score >= least
-        ]
+        scored.sort(key=lambda pair: -pair[0])
+        return [choice for score, choice in scored if score >= least]
+
+    def titled(self, calls: Sequence[Match]) -> Iterator[Choice]:
+        for call in calls:
+            if tool := self.gate.tools.get(call.tool or ""):
+                yield Choice(tool.title(call.arguments, self.turn.language), call)
 
     @cached_property
     def fitting(self) -> list[Condition]:
         """The conditions of what the turn names, or else those that can cause its symptom."""
         said = {name for token in self.tokens for name in terms(token.value)}
-        named = [
-            c for c in self.conditions if said & {c.machine, c.subject.removesuffix(".service")}
-        ]
+        said |= {f"{name}.service" for name in said}
+        named = [each for each in self.conditions if said & {each.machine, each.subject}]
         if named or said & {*self.site.machines, *self.site.jobs}:
             return named
-        likely = [
-            each
-            for each in self.meaning.ranking[:MOST_CHOICES]
-            if each.score >= max(_PRIOR, self.meaning.ranking[0].score / 2)
-        ]
-        symptoms = [each.topic for each in likely if each.intent.name == "troubleshoot"]
-        return [
-            c for s in symptoms for c in self.conditions if c.kind.startswith(CAUSES.get(s, ""))
-        ]
+        complaint = self._reading("troubleshoot")
+        is_likely = complaint.score >= max(_PRIOR, self.meaning.ranking[0].score / 3)
+        kinds = CAUSES.get(complaint.topic, "") if is_likely else ()
+        return [each for each in self.conditions if each.kind.startswith(kinds)]
+
+    def _reading(self, intent: str) -> Binding:
+        return next(each for each in self.meaning.ranking if each.intent.name == intent)
 
     @cached_property
     def tokens(self) -> Tokens:
@@ -128,35 +120,29 @@ class Guesser:
     def _is_statement(self) -> bool:
         text = self.turn.text
         is_asking = "?" in text or has("^<question_words>|^<imperatives>|<requests>", text)
-        return not (
-            is_asking or self.words.is_command(self.tokens) or self.words.is_imperative(self.tokens)
-        )
+        return not (is_asking or self.is_imperative)
+
+    @property
+    def is_imperative(self) -> bool:
+        return self.words.is_command(self.tokens) or self.words.is_imperative(self.tokens)
 
     def _name_like(self, word: re.Match[str]) -> str:
         said, site = word[0].lower(), self.site
-        near = (
-            []
-            if self.words.knows(said)
-            else get_close_matches(said, [*site.machines, *site.groups, *site.jobs], 1, _ALIKE)
-        )
+        names = [] if self.words.knows(said) else [*site.machines, *site.groups, *site.jobs]
+        near = get_close_matches(said, names, 1, _ALIKE)
         return [*near, *filter(said.startswith, site.jobs), word[0]][0]
 
     def _others(self) -> Iterator[tuple[float, Choice]]:
         """The last result's next steps or the conditions' fixes, and remembering a statement."""
         turn = self.turn
         fixes = [c.fix for c in self.fitting if c.fix and not self._is_statement]
-        for step in self.last.next_steps or [
-            call_of(turn, "fix", f.tool, f.arguments) for f in fixes
-        ]:
-            if tool := self.gate.tools.get(step.tool or ""):
-                yield (
-                    _PRIOR if self._is_named else _NEXT_STEP,
-                    Choice(tool.title(step.arguments, turn.language), step),
-                )
+        steps = self.last.next_steps or [call_of(turn, "fix", f.tool, f.arguments) for f in fixes]
+        for choice in self.titled(steps):
+            yield _NEXT_STEP if self.last.next_steps and not self._is_named else _PRIOR, choice
         is_note = self._is_statement or has("<noting>|<reminders>", turn.text)
         if is_note and self.tokens[3:] and not self.gate.redact.holds_secret(turn.text):
             label = translate("doubt-choice", turn.language, intent="remember")
-            other = max(each.score for each in self.meaning.ranking if each.intent.name == NONE)
+            other = self._reading(NONE).score
             score = _PRIOR + max(other, _PRIOR * (self.meaning.verdict is Verdict.UNKNOWN))
             yield score, Choice(label, call_of(turn, "remember", "remember", {"text": turn.text}))
 

@@ -6,12 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls
-from agent_app.conversation.choices import (
-    call_of,
-    command_of,
-    label_of,
-    subjects_of,
-)
+from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.clauses import other_requests, unexplained
 from agent_app.conversation.dialogue.gist import Gist, is_statement
@@ -20,18 +15,14 @@ from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.dialogue.references import AFTERTHOUGHT, restriction
 from agent_app.conversation.dialogue.steps import terms
-from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
-from agent_app.intents.meaning.interpreter import (
-    SMALL_TALK,
-    Interpretation,
-    Verdict,
-)
+from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match, Plan
@@ -43,6 +34,8 @@ from fleet.errors import MusterError
 from fleet.messages import fold, translate, word_pattern
 from fleet.selection import ALL
 
+# The score from which a reading needs no support from the parsers.
+_CLEAR = 0.5
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
 
@@ -84,7 +77,7 @@ class Rules:
         meaning = await self._interpret(turn, understood, site)
         if meaning is not None and meaning.verdict is Verdict.SURE:
             reply = await self._act(turn, understood, meaning.options[0], site)
-        if not reply and understood.found and not await self._is_no_package(turn, understood.found):
+        if not reply and understood.found and not await self._is_misread(turn, understood.found):
             reply = await self.calls.run(turn, understood, understood.found)
         if meaning is None or "manual" in {each.intent.name for each in meaning.ranking[:2]}:
             reply = reply or await self._explain_error(turn, understood)
@@ -151,22 +144,19 @@ class Rules:
         if reply := await self._in_dialogue(turn, understood, found):
             return reply
         if isinstance(found, Match) and found.tool and found.intent not in {"named", "remember"}:
-            return await self.calls.carry_out(
-                turn, understood, Plan(steps=(found,), is_inferred=True)
-            )
+            plan = Plan(steps=(found,), is_inferred=True)
+            return await self.calls.carry_out(turn, understood, plan)
         if understood.found is not None:
             return None
         if query := _parsed(turn, site):
             return await self.calls.run(turn, understood, query)
         meaning = await self._interpret(turn, understood, site)
-        if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
+        if meaning is None or meaning.verdict is not Verdict.SURE:
             return None
-        needs_every_word = meaning.options[0].intent.name in {*SMALL_TALK, "troubleshoot", "manual"}
-        return (
-            None
-            if needs_every_word
-            else await self._act(turn, understood, meaning.options[0], site)
-        )
+        [best] = meaning.options
+        needs_every_word = best.intent.name in {*SMALL_TALK, "troubleshoot", "manual"}
+        is_unclear = needs_every_word or (best.intent.is_change and meaning.ignored)
+        return None if is_unclear else await self._act(turn, understood, best, site)
 
     async def _make(self, turn: Turn, understood: Understood, move: Move) -> str | None:
         if move.plan is None:
@@ -180,7 +170,8 @@ class Rules:
         if found is None:
             return False
         if isinstance(found, Ambiguity):
-            return found.unknown and not re.fullmatch(r"\w+-\d+", found.said)
+            stem = re.fullmatch(r"(\w+)-\d+", found.said)  # "the wiki one" is no machine wiki-1
+            return found.unknown and (not stem or stem[1] in (await self.calls.site()).jobs)
         if found.intent == "recall":
             return not await self._is_remembered(replace(turn, text=found.arguments["text"]))
         if found.intent.endswith(("_job", "_logs")):
@@ -193,16 +184,19 @@ class Rules:
         is_status = found.intent in {"machine", "processes", "uptime", "cluster_job"}
         is_forbidden = is_like_ssh(found.tool or "") and not turn.by_operator
         is_complaint = is_status and bool(_COMPLAINT.search(turn.text))
-        return is_forbidden or is_complaint or await self._is_no_package(turn, found)
+        return is_forbidden or is_complaint or await self._is_misread(turn, found)
 
-    async def _is_no_package(self, turn: Turn, found: Match | Ambiguity) -> bool:
-        """Whether a template took a common noun for a package: "remove the dust from lab-3"."""
-        name = found.arguments.get("package")
-        noun = f"(?:<articles>|<indefinite>) {re.escape(name or '')}(?! <blanks>)"
-        is_noun = name and has(noun, turn.text)
-        return (
-            bool(is_noun) and name not in (await self.calls.model.interpreter()).catalogue.software
-        )
+    async def _is_misread(self, turn: Turn, found: Match | Ambiguity) -> bool:
+        """Whether a template took a common word for a program: "install failed on lab-3"."""
+        given, model = found.arguments, self.calls.model
+        name = given.get("package") or given.get("service")
+        if not name or name in (words := await model.interpreter()).catalogue.software:
+            return False
+        meaning = words.knows(name) and await model.interpret(turn.text, await self.calls.site())
+        if meaning and meaning.ranking[0].intent.name in {NONE, "troubleshoot", "query"}:
+            return True
+        noun = f"(?:<articles>|<indefinite>) {re.escape(name)}(?! <blanks>)"
+        return "package" in found.arguments and has(noun, turn.text)
 
     async def _is_remembered(self, turn: Turn) -> bool:
         return turn.by_operator and bool(await self.memory.recall(turn.text, limit=1))
@@ -229,18 +223,17 @@ class Rules:
             return name != "thanks" and bool(self.calls.last_approval(turn, understood))
         if name == "troubleshoot":
             return not (is_named or "target" in command_of(turn, best, site).arguments)
-        if name == "query":
-            # A topic's attributes answer "how is …", but not "which …".
-            parsed = read_question(turn.text, site.machines, site.groups).arguments
-            is_one = {*values(best.tokens, Kind.SELECTION)} & {*site.machines}
-            return parsed is None and (
-                not is_one
-                or best.topic in {"", "events"}
-                or is_statement(turn.text)
-                or await self._is_remembered(turn)
-            )
-        # "Where do we get toner" may ask for a note, and not for a package.
-        return best.is_guess and not is_named and await self._is_remembered(turn)
+        if (
+            name == "query"
+            and read_question(turn.text, site.machines, site.groups).arguments is None
+        ):
+            # A topic's attributes answer "how hot is …", but not "which is …".
+            is_one = not {*values(best.tokens, Kind.SELECTION)}.isdisjoint(site.machines)
+            is_open = is_one != bool(best.topic) or best.topic == "events" or best.score < _CLEAR
+            return is_open or is_statement(turn.text) or await self._is_remembered(turn)
+        # Any word fits the package's place in "where do we get toner".
+        is_guess = best.is_guess and not (is_named or best.intent.is_change)
+        return is_guess and (best.score < _CLEAR or await self._is_remembered(turn))
 
     async def _act(
         self, turn: Turn, understood: Understood, best: Binding, site: Site
@@ -251,10 +244,7 @@ class Rules:
         thread = self.calls.commands.thread(turn.conversation)
         whole = thread.completed(call, site.machines, is_change=is_change)
         if "machine" in best.missing and whole:
-            call, best = (
-                whole,
-                replace(best, slots={**best.slots, "machine": thread.machine or ALL}),
-            )
+            call, best = whole, replace(best, slots={**best.slots, "machine": thread.machine})
         # A policy allows changes that were asked for. This one is inferred.
         if is_change and not best.missing and await self.calls.needs_no_approval(turn, call):
             return self.calls.offer(turn, [Choice(label_of(best, call), call)])
@@ -293,15 +283,15 @@ async def _left_out(
         parsed, readable = {*subjects_of(arguments or {})}, []
         # The classifier accounts for words that the parser skips, unless their topics differ.
         if not parsed or parsed & {*best.topic.split("+")}:
-            ignored = [each for each in ignored if not words.is_phrasing(each, intent.name)]
-            readable = [w for w in ignored if not words.catalogue.patterns["qualifiers"].match(w)]
-    # What precedes a question gives its reason: "back from holiday, is all well?"
-    reason, _, question = text.rpartition(", ")
-    if not intent.is_change and reason.count(" ") > 1 and has("^<question_words>", question):
-        ignored = [each for each in ignored if each in question or each not in best.unknown]
-    used = await model.supporting(
-        best, [w for w in readable if not words.knows(fold(w), NONE) or w not in best.unknown]
-    )
+            is_one = not {*values(best.tokens, Kind.SELECTION)}.isdisjoint(site.machines)
+            limits = words.catalogue.patterns["qualifiers"]
+            kinds = re.findall(rf"(\w+) (?={pattern('<plurals>').pattern})", text.lower())
+            free = [w for w in ignored if not (limits.match(w) or w in kinds)]  # "the old PCs"
+            scope = "" if is_one and parsed else "query"
+            readable = [w for w in free if w in best.unknown or not words.is_phrasing(w, scope)]
+            ignored = [w for w in ignored if w in readable or w not in free]
+    foreign = {each for each in best.unknown if words.knows(fold(each), NONE)}
+    used = await model.supporting(best, [each for each in readable if each not in foreign])
     ignored = [each for each in ignored if each not in used]
     if intent.action.includes:  # its second verb may come from the remark
         return ignored

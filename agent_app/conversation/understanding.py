@@ -52,7 +52,6 @@ class Understanding:
         self._rules = Rules(self.calls, memory, dialogue)
         self._doubt = Doubt(self.calls, memory, briefer.api.status)
         self._router = router
-        self._site = site
         self._briefer = briefer
         self.planner = Planner(router)
         self._hub = hub
@@ -69,7 +68,7 @@ class Understanding:
         if split_mark(turn.text, [status.expert for status in experts])[0]:
             return await self._brief(turn, None)
         if speed == "quick" and not await self._rules.is_exact(turn, understood):
-            meaning = await self.model.interpret(turn.text[:LONGEST_TEXT], await self._site())
+            meaning = await self.model.interpret(turn.text[:LONGEST_TEXT], await self.calls.site())
             return await self._brief(turn, meaning)
         meaning = await self._rules.answer(turn, understood)
         if isinstance(meaning, str):
@@ -120,7 +119,8 @@ class Understanding:
         # A pronoun must not reach past a turn that was not understood, unless a request waits.
         if not self.calls.last_approval(turn, understood):
             self.commands.thread(turn.conversation).change_topic()
-        text = text or await self.calls.run(turn, understood, call_of(turn, CANNOT, None, {}))
+        intent = "idle" if understood.found and understood.found.intent in {"yes", "no"} else CANNOT
+        text = text or await self.calls.run(turn, understood, call_of(turn, intent, None, {}))
         return self._with_note(turn, text or "")
 
     def _with_note(self, turn: Turn, reply: str) -> str:

@@ -26,6 +26,7 @@ _MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
 _CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
 _BESIDE = "<padding>|<corrections>|<regrets>|<repeats>|<narrowing>"
+_NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>"
 _PROGRAMS = (Kind.SOFTWARE, Kind.JOB)
 _VALUES = (*_PROGRAMS, Kind.SELECTION, Kind.EXCLUSION, Kind.PATH, Kind.COMMAND, Kind.MODEL)
 _SHORTEST_ASIDE = 3
@@ -81,8 +82,19 @@ class Gist:
         if core := self._core(parts):
             yield core
         yield _joined(parts)
+        if question := self._embedded(text):
+            yield question
         if value := self._corrected(parts, text):
             yield f"{value} {form('instead', self.language)}"
+
+    def _embedded(self, text: str) -> str | None:
+        """The question after a preface that names nothing: "do you happen to know who is on …"."""
+        starts = pattern("(?:(?<=, )|(?!<identities>\\b|<having>\\b))<question_words>", self._code)
+        at = hit.start() if (hit := starts.search(unquoted(text), 1)) else 0
+        preface, tokens = text[:at], self.words.tokens(text[:at], self.site)
+        is_about = values(tokens, *_VALUES) or self.words.names_a_change(tokens)
+        is_about = is_about or read_question(preface, ()).arguments or has(_NARROWING, preface)
+        return None if is_about or len(preface.split()) < _SHORTEST_ASIDE else text[at:]
 
     def _parts(self, text: str) -> list[_Part]:
         plain = unquoted(text)

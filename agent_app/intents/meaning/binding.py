@@ -218,6 +218,7 @@ class Binder:
             else _NAME.fullmatch(token.raw.lower())
         )
         is_ordinary = token.value in self._ordinary or self._is_common_noun(kind, tokens, at)
+        is_ordinary |= bool(self._catalogue.patterns["negations"].fullmatch(token.value))
         if not fits or is_ordinary or (typed and not self._may_guess(typed, token, tokens)):
             return 0
         sides = [side for side in _context(tokens, at) if (kind, side) in self._contexts]

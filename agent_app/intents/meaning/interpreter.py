@@ -23,6 +23,7 @@ _EXAMPLE_SITE = Site(machines=("lab-1", "lab-2"), jobs=("web",))
 # The tools of these intents parse the sentence themselves.
 _FREE_TEXT = frozenset({"query", "troubleshoot", "manual", NONE})
 SMALL_TALK = frozenset({"hello", "thanks", "goodbye", "chat"})
+_NO_ORDERS = frozenset({NONE, "troubleshoot", "explain_failure", "cancel_schedule"})
 _ANCHORS = (Kind.SELECTION, Kind.JOB, Kind.SOFTWARE, Kind.MODEL)
 _CONSIDERED = 12
 _MOST_CLAUSES = 4
@@ -255,10 +256,12 @@ class Interpreter:
             return Interpretation(Verdict.PARTIAL, ignored=dropped)
         lead = best.score - max((each.score for each in ranking[1:]), default=0)
         is_clear = best.score >= sure and lead >= _MARGIN and best.intent.name != NONE
-        if best.intent.is_change and not self._clauses(tokens)[1:]:
+        verb = self._first_word(tokens)
+        if best.intent.is_change and not (self._clauses(tokens)[1:] or verb == "host"):
             # "Update failed on lab-2" begins like a request, but may well be a complaint.
-            rivals = [each.score for each in ranking if each.intent.name in {NONE, "troubleshoot"}]
+            rivals = [each.score for each in ranking[1:] if each.intent.name in _NO_ORDERS]
             is_clear &= best.score >= 2 * max(rivals, default=0)
+            is_clear &= best.score >= _CLEAR or self.knows(verb, best.intent.name)
         if best.score == CONFIRMED or (is_clear and self._is_explicit(best, best.score)):
             return Interpretation(Verdict.SURE, (best,), self._ignored(best))
         return Interpretation(Verdict.UNSURE, ignored=best.unknown if best.intent.is_change else ())

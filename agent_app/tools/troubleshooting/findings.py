@@ -11,14 +11,15 @@ from fleet.messages import Text, translate
 # The kinds of finding that can explain a symptom, the likeliest first. A condition's kind is its
 # severity, unless it is heat or a measurement confirms it.
 _ALWAYS = ("asked", "unreachable", "job-memory", "job")
+_ASKED = ("asked", "job-memory", "job")
 _LOAD = ("oom", "memory", "cpu", "io")
 _EXPLAINS = {
-    "slow": (*_ALWAYS, "memory", "cpu", "heat", "critical", "io", "disk", "oom"),
+    "slow": (*_ASKED, "memory", "cpu", "heat", "unreachable", "critical", "io", "disk", "oom"),
     "down": (*_ALWAYS, "critical", "heat", "oom", "memory"),
     "service": (*_ALWAYS, "disk", "memory", "critical"),
-    "unit": (*_ALWAYS, "unit", "disk", "memory", "critical"),
+    "unit": (*_ASKED, "unit", "unreachable", "disk", "memory", "critical"),
     "heat": ("heat", "cpu", *_ALWAYS, "critical"),
-    "disk": (*_ALWAYS, "disk", "critical"),
+    "disk": (*_ASKED, "disk", "unreachable", "critical"),
     "updates": (*_ALWAYS, "apt", "disk", "run", "critical"),
     "failing": (
         *_ALWAYS,

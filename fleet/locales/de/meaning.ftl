@@ -11,6 +11,7 @@ meaning-except = { $machines } außer { $excluded }
 meaning-reply-chat = Bei mir ist alles gut, und ich bin bereit. Frag mich jederzeit nach deinen Computern.
 meaning-reply-create_key = Ein geheimer Schlüssel darf nicht im Gespräch stehen. Lege ihn in den Einstellungen der Seite an oder mit `./muster key`.
 meaning-reply-transfer_snapshot = Dateien gehen nicht durch den Chat. Snapshots exportierst und importierst du auf der Seite, bei der Liste der Snapshots.
+meaning-reply-idle = In Ordnung. Hier wartet nichts auf deine Antwort.
 meaning-reply-cannot =
     Das kann ich nicht, soweit ich es verstehe. Ich kümmere mich um deine Rechner: Zustand, Ein- und Ausschalten, Updates, Pakete, Dienste, Konten, Jobs und Sicherungen. „Hilfe“ zeigt, wie du fragst.
     Für Passwörter, Netzwerk und Firewall, das Bearbeiten oder Kopieren von Dateien, Desktop-Sitzungen und andere Geräte habe ich keinen Befehl. Wenn es mit einem Shell-Befehl geht, sag „führe `BEFEHL` auf RECHNER aus“.

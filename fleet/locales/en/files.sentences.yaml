@@ -17,7 +17,7 @@ intents:
        what's taking the space on lab-1, why is the disk of lab-1 so full, what is so big in /var on lab-1,
        how big is /home on lab-1, what's eating the storage on lab-1, what is using up the disk,
        which folders use the most space on lab-1, what is using the room under /home on lab-1,
-       what could be deleted on lab-1, du on lab-1]
+       what could be deleted on lab-1, du on lab-1, what's taking up all the room on lab-1]
 
   file:
     tool: read_file

@@ -11,6 +11,7 @@ meaning-except = { $machines } except { $excluded }
 meaning-reply-chat = All is well with me, and I am ready. Ask me about your computers whenever you like.
 meaning-reply-create_key = A key's secret must not stay in a conversation. Create the key in the page's settings, or with `./muster key`.
 meaning-reply-transfer_snapshot = Files cannot pass through the chat. Export and import snapshots on the page, beside the list of snapshots.
+meaning-reply-idle = All right. Nothing here waits for your answer.
 meaning-reply-cannot =
     I cannot do that, as far as I understand it. I look after your machines: their health, power, updates, packages, services, accounts, jobs and backups. “help” shows how to ask.
     I have no command for passwords, network or firewall settings, editing or copying files, desktop sessions, or other devices. If a shell command does it, say “run `COMMAND` on MACHINE”.

@@ -15,7 +15,7 @@ intents:
       [drain lab-1 for maintenance, evacuate lab-1, move the workloads off lab-1, get all jobs off lab-1,
        clear lab-1 of jobs, migrate the work away from lab-1, take lab-1 out of rotation,
        put lab-1 into maintenance mode, empty lab-1 so I can work on it, shift lab-1's jobs elsewhere, cordon lab-1,
-       free up lab-1, move everything off lab-1]
+       free up lab-1, move everything off lab-1, I have to open up lab-1 so move its jobs away first]
 
   undrain:
     tool: flow_drain_machine

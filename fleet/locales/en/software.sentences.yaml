@@ -15,7 +15,8 @@ intents:
        is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
        htop installed on lab-1, is htop installed anywhere, which machines have htop, where do we have htop,
        which htop version does lab-1 run, do all machines have htop, is htop installed on any machine,
-       which machines are missing htop, what htop version is installed, who has htop installed]
+       which machines are missing htop, what htop version is installed, who has htop installed,
+       I was asked if htop is on lab-1]
 
   updates:
     tool: list_updates

@@ -78,4 +78,4 @@ intents:
       [is anyone logged in on lab-1, who is using lab-1, is somebody working on lab-1, who has a session on lab-1,
        which users are signed in on lab-1, anyone sitting at lab-1, show the active logins on lab-1,
        is anybody logged in anywhere, who's on lab-1, who is sitting at lab-1, is anyone still working,
-       who is logged in, where is xyz logged in, anybody on lab-1]
+       who is logged in, where is xyz logged in, anybody on lab-1, which machine is xyz on]

@@ -23,7 +23,8 @@ intents:
       load+cpu_usage:
         [wie hoch ist die Last auf lab-1, welcher Rechner ist am stärksten ausgelastet]
       temperature:
-        [wie warm ist lab-1, wird etwas zu heiß, Temperatur von lab-1, welcher Rechner ist am wärmsten]
+        [wie warm ist lab-1, wird etwas zu heiß, Temperatur von lab-1, welcher Rechner ist am wärmsten,
+         schau mal ob lab-1 noch heiß ist]
       kernel:
         [welcher Kernel läuft auf lab-1]
       os:
@@ -31,7 +32,8 @@ intents:
       uptime:
         [seit wann läuft lab-1, wie lange ist lab-1 schon an]
       updates:
-        [stehen Updates an, welche Rechner brauchen Updates, gibt es Updates für lab-1]
+        [stehen Updates an, welche Rechner brauchen Updates, gibt es Updates für lab-1,
+         kannst du schauen ob alle Rechner aktuell sind]
       reboot_required:
         [braucht lab-1 einen Neustart]
       address:
@@ -50,6 +52,8 @@ intents:
         [von welchem Hersteller ist lab-1]
       gpu:
         [hat einer eine Grafikkarte]
+      disk_free+disk_used+disk_size:
+        [wie voll ist lab-1 inzwischen]
 
   troubleshoot:
     label: Die Ursache des Problems suchen
@@ -57,7 +61,7 @@ intents:
       [was ist mit lab-1 los, lab-1 spinnt, lab-1 stürzt ständig ab, was stimmt mit lab-1 nicht,
        warum läuft web nicht, web stürzt dauernd ab, web geht nicht mehr, wieso startet der Job web nicht,
        finde heraus warum web ausfällt, web ist kaputt, lab-1 macht Probleme, schau dir lab-1 an,
-       die Seite zeigt einen Fehler, der Neustart von lab-1 bleibt stecken]
+       die Seite zeigt einen Fehler, der Neustart von lab-1 bleibt stecken, lab-1 klemmt]
     topics:
       slow:
         [warum ist lab-1 so langsam, lab-1 ist total lahm, lab-1 hängt woran liegt das, web lädt ewig,
@@ -75,6 +79,8 @@ intents:
         [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht, lab-1 brummt]
       unit:
         [niemand kann drucken, der Drucker streikt, lab-1 druckt nicht]
+      updates:
+        [das Update auf lab-1 ist schiefgegangen]
 
   manual:
     label: Im Handbuch suchen
@@ -449,4 +455,5 @@ intents:
        wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete, melde xyz von lab-1 ab,
        gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
        xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
-       lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen]
+       lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen, lösch die Fotos von lab-1,
+       mach den Projektor an]

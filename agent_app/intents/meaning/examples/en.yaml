@@ -13,7 +13,8 @@ intents:
        what's the state of things, morning how are we doing, is stuff working, I need info on lab-1,
        get me the stats for lab-1, give me an update on lab-1, any problems with lab-1,
        we had a power cut is everything back, did all machines survive the storm, what needs my attention,
-       anything broken, anything on fire, how do things stand]
+       anything broken, anything on fire, how do things stand, lab-1 ok, is everything fine in lab-1,
+       anything pressing]
     topics:
       cpu+cores+memory:
         [what are the specs of lab-1, how many cores has lab-1 got, what processor is in lab-1,
@@ -24,7 +25,8 @@ intents:
         [is lab-1 alive, is lab-1 reachable, who is offline, which boxes are down, how many machines are up,
          list the machines that are switched off, is lab-1 turned on, is lab-1 powered off, is anything down,
          how many computers do I own, show the inventory, is all machines awake, is lab-1 asleep, is lab-1 still on,
-         what computers have we got, name all the machines, which ones are on, is lab-1 back yet, show every box]
+         what computers have we got, name all the machines, which ones are on, is lab-1 back yet, show every box,
+         I'd like to know if any computers are off]
       events:
         [did lab-1 come back up, when did lab-1 last reboot, what happened overnight,
          any changes in the last two days, what's new since Monday, what was done on lab-1 this week,
@@ -32,7 +34,7 @@ intents:
          when was lab-1 last updated, did anyone shut down lab-1, did lab-1 go offline last night,
          what was installed recently, who touched lab-1 last, did anything happen while I was away, what did I miss,
          did lab-1 reboot, has lab-1 been updated, what have you done since yesterday,
-         what did you change this week]
+         what did you change this week, last restart of lab-1]
       last_seen:
         [when was lab-1 last seen, how long has lab-1 been gone, since when is lab-1 offline]
       memory+memory_used:
@@ -57,7 +59,7 @@ intents:
          CPU usage of all machines, average load in lab-1, is lab-1 busy]
       temperature:
         [what's the temperature of lab-1, is anything overheating, which PC runs hottest, is lab-1 getting too warm,
-         show me the temps, what's the hottest machine]
+         show me the temps, what's the hottest machine, is lab-1 running warm]
       battery:
         [battery level of lab-1]
       os:
@@ -71,11 +73,11 @@ intents:
       updates:
         [does lab-1 need updates, which machines are out of date, how many patches are waiting on lab-1,
          is lab-1 up to date, any upgrades available, check for updates on lab-1, show the pending updates,
-         who is behind on patches, are we patched]
+         who is behind on patches, are we patched, somebody is asking whether all machines are patched]
       reboot_required:
         [does anything need a reboot, which machines are waiting for a restart, do any machines want a restart]
       address:
-        [what address does lab-1 have, list the IP addresses, lab-1 IP]
+        [what address does lab-1 have, list the IP addresses, lab-1 IP, I forgot the address of lab-1]
       mac:
         [MAC address of lab-1]
       serial:
@@ -114,7 +116,7 @@ intents:
        lab-1 keeps shutting down by itself, web fell over, the network is flaky on lab-1,
        lab-1 is behaving strangely, have a look at lab-1, something is broken, nothing works today,
        the site shows an error page, web shows a blank page, the reboot of lab-1 gets stuck,
-       shutdown never finishes on lab-1, restarting lab-1 changed nothing]
+       shutdown never finishes on lab-1, restarting lab-1 changed nothing, lab-1 is in a boot loop]
     topics:
       slow:
         [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, lab-1 keeps freezing any idea why,
@@ -124,14 +126,15 @@ intents:
          one of the computers is terribly slow, programs take ages to start, the mouse stutters on lab-1,
          the browser keeps freezing, somebody says their PC is lagging, videos are choppy on lab-1,
          lab-1 is swapping like mad, lab-1 has ground to a halt, lab-1 is stuck, lab-1 is frozen again,
-         lab-1 barely reacts]
+         lab-1 barely reacts, is lab-1 running slowly, nothing opens on lab-1]
       down:
         [I can't reach lab-1, lab-1 isn't responding, how come lab-1 is offline, lab-1 dropped off the network,
          lab-1 won't come up, lab-1 seems dead, why did lab-1 go down, why can't I connect to lab-1, web is down,
          lab-1 stopped answering what's going on, lab-1 is down again, lab-1 has gone quiet,
          what happened to lab-1 it's gone, lab-1 keeps dropping out, lab-1 won't wake up,
          how come web is unreachable, one computer won't turn on, the screen of lab-1 stays black,
-         no sign of life from lab-1, a machine has disappeared, ssh to lab-1 times out, one of the PCs is dead]
+         no sign of life from lab-1, a machine has disappeared, ssh to lab-1 times out, one of the PCs is dead,
+         I can't log in to lab-1]
       updates:
         [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1,
          upgrade failed on lab-1, install keeps failing on lab-1]
@@ -147,7 +150,7 @@ intents:
       disk:
         [I can't save files on lab-1, saving fails, copying to the share stops halfway, it says the disk is full,
          uploads to lab-1 fail with a write error, the shared drive takes no more files, lab-1 has run out of space,
-         people get out of space errors]
+         people get out of space errors, there is no room left]
 
   manual:
     label: Search the manual
@@ -572,9 +575,10 @@ intents:
     cue:
       - thank\w*|thx|cheers|appreciate\w*|great|perfect|brilliant|awesome|lovely|nice|well done|\w*saver?d?|help(ed|ful)|star|best|legend
     examples:
-      [thanks a lot that helped, thank you that was quick, many thanks for sorting that out, I really appreciate
-       your help, great that did the trick, perfect exactly what I needed, you saved my day, well done, you're the
-       best, cheers that was easy, nice one, you have been very helpful, awesome work today]
+      [thanks a lot that helped, thank you that was quick, many thanks for sorting that out,
+       I really appreciate your help, great that did the trick, perfect exactly what I needed, you saved my day,
+       well done, you're the best, cheers that was easy, nice one, you have been very helpful, awesome work today,
+       that's a relief thanks]
 
   goodbye:
     label: A farewell
@@ -657,4 +661,6 @@ intents:
        lab-1 belongs to xyz, when does the warranty of lab-1 end, where do we buy paper,
        who has the key to the room, that was useless, that did not help at all, clean the dust out of lab-1,
        add a second screen to lab-1, delete the photos on lab-1, move my documents to lab-1,
-       lab-1 is going to another room, lab-1 was a gift]
+       lab-1 is going to another room, lab-1 was a gift, get the ads off lab-1, is there malware on lab-1,
+       what monitor is attached to lab-1, block the USB ports of lab-1, lab-1 works again now,
+       pause the updates on lab-1]

@@ -26,6 +26,9 @@ PLANS = {
         "restart_service lab-2 service=cups"
     ),
     "update lab-3 // the caretaker objects // Withdraw the waiting request": "",
+    "update lab-3 // the caretaker objects // no // no": "",
+    "update lab-3 // the caretaker objects // yes": "update_machine lab-3",
+    "install make on lab-1": "install_package lab-1 package=make",
     "update lab-3 // the caretaker objects // None of these": "update_machine lab-3",
     # Several steps.
     "update lab-2 and then reboot it": "update_machine lab-2; restart_machine lab-2",
@@ -113,6 +116,9 @@ PLANS = {
 NO_CHANGE = (
     "reboot hangs on lab-2",
     "update failed on lab-2",
+    "install failed on lab-1",
+    "stop updates on lab-1",
+    "which of the old machines are online // reboot them",
     "remove the dust from lab-3",
     "don't update lab-1 and reboot it",
     "update lab-1 and don't reboot it",

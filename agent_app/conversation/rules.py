@@ -283,12 +283,11 @@ async def _left_out(
         parsed, readable = {*subjects_of(arguments or {})}, []
         # The classifier accounts for words that the parser skips, unless their topics differ.
         if not parsed or parsed & {*best.topic.split("+")}:
-            is_one = not {*values(best.tokens, Kind.SELECTION)}.isdisjoint(site.machines)
-            limits = words.catalogue.patterns["qualifiers"]
+            limits = [words.catalogue.patterns[name] for name in ("qualifiers", "conditions")]
+            # It does not for "when did I buy the RAM", or for "the old PCs".
             kinds = re.findall(rf"(\w+) (?={pattern('<plurals>').pattern})", text.lower())
-            free = [w for w in ignored if not (limits.match(w) or w in kinds)]  # "the old PCs"
-            scope = "" if is_one and parsed else "query"
-            readable = [w for w in free if w in best.unknown or not words.is_phrasing(w, scope)]
+            free = [w for w in ignored if w not in kinds and not any(p.match(w) for p in limits)]
+            readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
     foreign = {each for each in best.unknown if words.knows(fold(each), NONE)}
     used = await model.supporting(best, [each for each in readable if each not in foreign])

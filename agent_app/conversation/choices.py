@@ -75,12 +75,12 @@ def label_of(binding: Binding, call: Match) -> str:
         listed = join_and(labels, language)
         return translate("doubt-look", language, about=about, attributes=listed, machines=machines)
     slots = defaultdict(str, binding.slots)
-    slots["machine"] = _machines(slots["machine"], slots["exclude"], language)
+    label = binding.intent.labels.get(language) or binding.intent.labels["en"]
+    after = label.partition(" {machine}")[0].rpartition(" ")[2]
+    slots["machine"] = _machines(slots["machine"], slots["exclude"], language, after)
     slots["command"] = f"`{shlex.join(slots['command'])}`"
     slots |= dict.fromkeys(binding.missing, "…")
-    labels = binding.intent.labels
-    label = labels.get(language, labels["en"]).format_map(slots)
-    return " ".join(f"{label} {slots['when']}".split())
+    return " ".join(f"{label.format_map(slots)} {slots['when']}".split())
 
 
 def subjects_of(query: Mapping[str, Any]) -> list[str]:
@@ -89,8 +89,9 @@ def subjects_of(query: Mapping[str, Any]) -> list[str]:
     return [*dict.fromkeys([*query.get("attributes", ()), *filters, *query.keys() & {"events"}])]
 
 
-def _machines(selection: str, excluded: str | None, language: str) -> str:
-    names = translate("meaning-all-machines", language) if selection == ALL else selection
+def _machines(selection: str, excluded: str | None, language: str, after: str = "") -> str:
+    every = translate("meaning-all-machines", language, after=after)
+    names = every if selection == ALL else selection
     if excluded:
         names = translate("meaning-except", language, machines=names, excluded=excluded)
     return names.replace(",", ", ")
@@ -98,10 +99,8 @@ def _machines(selection: str, excluded: str | None, language: str) -> str:
 
 def menu(choices: Sequence[Choice], language: str) -> str:
     """The question with its numbered choices."""
-    intents = [each.match.intent for each in choices]
-    count = len(intents) - (CANNOT in intents and WITHDRAW not in intents)
     lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
-    return "\n".join([translate("meaning-choose", language, count=count), *lines])
+    return "\n".join([translate("meaning-choose", language, count=len(choices)), *lines])
 
 
 def buttons(choices: Sequence[Choice]) -> list[dict[str, str]]:

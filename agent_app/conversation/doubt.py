@@ -54,14 +54,13 @@ class Doubt:
         """The text and its choices, beginning with `first`. Both may be empty."""
         guesser = await self.guess(turn, meaning)
         calls, language, meaning = self.calls, turn.language, guesser.meaning
+        if guesser.is_recalled:
+            turn.meta["intent"] = "recall"
+            return recalled_text(guesser.facts, language), ()
         conditions = guesser.fitting[:_MOST_CONDITIONS]
-        choices: list[Choice] = []
         if isinstance(found := understood.found, Match) and is_change(calls.gate, found):
             first += tuple(guesser.titled([found]))  # a template matched, but may have misread
-        for each in (*first, *guesser.choices()):
-            if not any(each.label == other.label or _is_same(each, other) for other in choices):
-                choices.append(each)
-        del choices[MOST_CHOICES:]
+        choices = _distinct([*first, *guesser.choices()])[:MOST_CHOICES]
         if calls.last_approval(turn, understood):
             choices.append(_own(turn, WITHDRAW))
         # A memory alone is no answer to an order.
@@ -94,8 +93,12 @@ def _own(turn: Turn, intent: str) -> Choice:
     return Choice(label, call_of(turn, intent, None, {}))
 
 
+def _distinct(choices: Sequence[Choice]) -> list[Choice]:
+    return [c for at, c in enumerate(choices) if not any(_is_same(c, e) for e in choices[:at])]
+
+
 def _is_same(one: Choice, other: Choice) -> bool:
     """Whether `one` is the other's call, perhaps with blanks in it."""
     mine, theirs = one.match.arguments, other.match.arguments
     filled = {key: theirs.get(key) if v in (BLANK, HERE) else v for key, v in mine.items()}
-    return (one.match.tool, filled) == (other.match.tool, theirs)
+    return one.label == other.label or (one.match.tool, filled) == (other.match.tool, theirs)

@@ -7,7 +7,7 @@ from difflib import get_close_matches
 from functools import cached_property
 
 from agent_app.approvals.gate import Gate
-from agent_app.conversation.choices import call_of, command_of, label_of
+from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.dialogue.steps import edited, joined, terms
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.thread import Choice, Exchange, Thread
@@ -17,8 +17,10 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import Interpretation, Interpreter, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Match
 from agent_app.models import Recalled
+from agent_app.tools.query.question import read_question
 from fleet.conditions.model import Condition
 from fleet.messages import translate
 from fleet.selection import ALL
@@ -61,7 +63,7 @@ class Guesser:
         things = [each for each in map(str, given.values()) if each in known][:1]
         things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things
         machines = ", ".join(self.last.found or ()) or self.thread.machine
-        machines = machines or ("all machines" if has("<quantifiers>|<fleetwide>", said) else "")
+        machines = machines or ("all machines" if has("<quantifiers>", said) else "")
         place = [machines] if machines and not self._is_named else []
         return [*dict.fromkeys(" ".join([said, *e]) for e in (things + place, place) if e)]
 
@@ -101,6 +103,15 @@ class Guesser:
         kinds = CAUSES.get(complaint.topic, "") if is_likely else ()
         return [each for each in self.conditions if each.kind.startswith(kinds)]
 
+    @property
+    def is_recalled(self) -> bool:
+        """Whether a question names no attribute, but a word that only a memory has."""
+        query, known = self._reading("query"), {*phrase(" ".join(f.text for f in self.facts))}
+        text, best = self.turn.text, self.meaning.ranking[0]
+        is_asked = has("^<question_words>", text) and best.intent.name in {NONE, "query"}
+        is_plain = is_asked and not subjects_of(read_question(text, ()).arguments or {})
+        return is_plain and not known.isdisjoint(phrase(" ".join(query.unknown)))
+
     def _reading(self, intent: str) -> Binding:
         return next(each for each in self.meaning.ranking if each.intent.name == intent)
 
@@ -135,7 +146,8 @@ class Guesser:
     def _others(self) -> Iterator[tuple[float, Choice]]:
         """The last result's next steps or the conditions' fixes, and remembering a statement."""
         turn = self.turn
-        fixes = [c.fix for c in self.fitting if c.fix and not self._is_statement]
+        is_order = not (self._is_statement or self.words.has_reservation(self.tokens))
+        fixes = [c.fix for c in self.fitting if c.fix and is_order]
         steps = self.last.next_steps or [call_of(turn, "fix", f.tool, f.arguments) for f in fixes]
         for choice in self.titled(steps):
             yield _NEXT_STEP if self.last.next_steps and not self._is_named else _PRIOR, choice

@@ -22,7 +22,7 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
-from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Verdict
+from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Interpreter, Verdict
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match, Plan
@@ -31,7 +31,7 @@ from agent_app.tools.manual.search import manual
 from agent_app.tools.query.question import parse_question, read_question
 from catalogue.entries import is_like_ssh
 from fleet.errors import MusterError
-from fleet.messages import fold, translate, word_pattern
+from fleet.messages import fold, word_pattern
 from fleet.selection import ALL
 
 # The score from which a reading needs no support from the parsers.
@@ -261,13 +261,12 @@ class Rules:
         return None
 
     async def take_back(self, turn: Turn, understood: Understood) -> str | None:
-        """Withdraw the last request after a correction that is not understood, and ask."""
+        """Withdraw the last request after a correction that is not understood."""
         approval = self.calls.last_approval(turn, understood)
         objects = has("^(?:<interjections>\\W+)*<objections>|<replacing>", turn.text)
         if approval is None or not objects or has("^<question_words>", turn.text):
             return None
-        withdrawn = await self.calls.commands.withdraw(turn, approval)
-        return f"{withdrawn}\n{translate('dialogue-instead', turn.language)}"
+        return await self.calls.commands.withdraw(turn, approval)
 
 
 async def _left_out(
@@ -283,13 +282,10 @@ async def _left_out(
         parsed, readable = {*subjects_of(arguments or {})}, []
         # The classifier accounts for words that the parser skips, unless their topics differ.
         if not parsed or parsed & {*best.topic.split("+")}:
-            limits = [words.catalogue.patterns[name] for name in ("qualifiers", "conditions")]
-            # It does not for "when did I buy the RAM", or for "the old PCs".
-            kinds = re.findall(rf"(\w+) (?={pattern('<plurals>').pattern})", text.lower())
-            free = [w for w in ignored if w not in kinds and not any(p.match(w) for p in limits)]
+            free = [w for w in ignored if not _decides(w, text, words, is_parsed=bool(parsed))]
             readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
-    foreign = {each for each in best.unknown if words.knows(fold(each), NONE)}
+    foreign = {w for w in best.unknown if words.knows(fold(w), NONE) and not intent.is_change}
     used = await model.supporting(best, [each for each in readable if each not in foreign])
     ignored = [each for each in ignored if each not in used]
     if intent.action.includes:  # its second verb may come from the remark
@@ -297,6 +293,14 @@ async def _left_out(
     is_narrowed = selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", text)
     is_for_all = intent.is_change and (selection == ALL or is_narrowed)
     return other_requests(text, best, words) or unexplained(text, ignored, is_for_all=is_for_all)
+
+
+def _decides(word: str, text: str, words: Interpreter, *, is_parsed: bool) -> bool:
+    """Whether a word alters a query: "the OLD PCs", "WHEN did I buy the RAM", "it SHOULD be on"."""
+    patterns, is_first = words.catalogue.patterns, fold(text).startswith(word)
+    is_mood = patterns["remarks"].match(word) if is_first else has("<obligations>", word)
+    is_kind = re.search(rf"(?i)\b{re.escape(word)} {pattern('<plurals>').pattern}", text)
+    return bool(patterns["qualifiers"].match(word) or is_kind or (is_parsed and is_mood))
 
 
 def _parsed(turn: Turn, site: Site) -> Match | None:

@@ -25,6 +25,7 @@ from agent_app.intents.results import Match, Plan
 from agent_app.memory.facts import Memory
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
+from fleet.messages import translate
 
 # A model that answers this soon needs no choices meanwhile.
 _QUICK_SECONDS = 1.0
@@ -111,11 +112,14 @@ class Understanding:
         self, turn: Turn, understood: Understood, meaning: Interpretation | None, *first: Choice
     ) -> str:
         """Let the owner choose. With nothing to show, say what Muster cannot do."""
-        if reply := await self._rules.take_back(turn, understood):
-            return reply
+        if withdrawn := await self._rules.take_back(turn, understood):
+            understood = Understood(())
         text, choices = await self._doubt.answer(turn, understood, meaning, *first)
         if choices:
             self.calls.offer(turn, choices)
+        if withdrawn:
+            question = text if choices else translate("dialogue-instead", turn.language)
+            return f"{withdrawn}\n{question}"
         # A pronoun must not reach past a turn that was not understood, unless a request waits.
         if not self.calls.last_approval(turn, understood):
             self.commands.thread(turn.conversation).change_topic()
@@ -133,7 +137,7 @@ class Understanding:
     ) -> None:
         """Show the choices while a model thinks. Picking one interrupts it."""
         # No model reads this text, so it taints only a copy of the turn.
-        text, choices = await self._doubt.answer(replace(turn), understood, meaning)
+        text, choices = await self._doubt.answer(replace(turn, meta={}), understood, meaning)
         if text and self._hub:
             shown = {"turn": turn.id, "text": text, "choices": buttons(choices)}
             self._hub.publish("choices", turn.conversation, **shown)

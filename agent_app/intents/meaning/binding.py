@@ -119,6 +119,8 @@ class Binder:
             slots[slot] = _open_value(typed, tokens, found) if typed else "".join(found)
             is_guess = is_guess and bool(found)
         slots |= self._closed_slots(intent, tokens)
+        if needs_machine and not (intent.is_change or is_guess):
+            slots["machine"] = slots["machine"] or about
         for name, phrases in intent.words.items():
             slots[name] = slots.get(name) or named_value(phrases, tokens)
         for name, typed in action.typed.items():

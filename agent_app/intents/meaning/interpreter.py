@@ -366,10 +366,10 @@ class Interpreter:
                 binding.is_guess or not self._has_cue(binding)
             ) and binding.score < _ON_TOPIC[0]
             return shown <= {*binding.slots, *binding.missing} and not is_weak
-        if (
-            self._patterns["negations"].match(self._essential(binding.tokens, binding.intent.name))
-            and len(self._clauses(binding.tokens)) == 1
-        ):
+        # "Nginx must not start" may ask to disable it. Most changes take no negation.
+        is_negated = self._patterns["negations"].search(self._essential(binding.tokens))
+        takes_negation = f"harmless_{binding.intent.name}" in self._patterns
+        if is_negated and not (takes_negation or self._clauses(binding.tokens)[1:]):
             return False
         is_doubtful = binding.is_guess or binding.missing or values(binding.tokens, Kind.NAME)
         is_risky = is_doubtful or (binding.intent.is_destructive and binding.score < _SURE_CHANGE)

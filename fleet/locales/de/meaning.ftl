@@ -6,7 +6,12 @@ meaning-choose =
 meaning-several = Das sind mehrere Aufträge, deshalb habe ich noch nichts getan. Bitte nenne sie einzeln.
 meaning-no-request = Das habe ich nicht als Auftrag verstanden und nichts geändert.
 meaning-partial = Ich habe nichts geändert, weil ich diesen Teil nicht umsetzen kann: { $words }. Sag es ohne ihn oder mit genauen Rechnern und Zeiten.
-meaning-all-machines = alle Rechner
+# $after is the word before it.
+meaning-all-machines = { $after ->
+        [auf] allen Rechnern
+        [von] allen Rechnern
+       *[other] alle Rechner
+    }
 meaning-except = { $machines } außer { $excluded }
 meaning-reply-chat = Bei mir ist alles gut, und ich bin bereit. Frag mich jederzeit nach deinen Computern.
 meaning-reply-create_key = Ein geheimer Schlüssel darf nicht im Gespräch stehen. Lege ihn in den Einstellungen der Seite an oder mit `./muster key`.

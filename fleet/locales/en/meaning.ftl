@@ -6,7 +6,10 @@ meaning-choose =
 meaning-several = That is more than one request, so I did nothing yet. Please ask for one at a time.
 meaning-no-request = I did not take that as a request, so I changed nothing.
 meaning-partial = I changed nothing, because I cannot apply this part: { $words }. Say it again without it, or with exact machines and times.
-meaning-all-machines = all machines
+# $after is the word before it, for languages with cases.
+meaning-all-machines = { $after ->
+       *[other] all machines
+    }
 meaning-except = { $machines } except { $excluded }
 meaning-reply-chat = All is well with me, and I am ready. Ask me about your computers whenever you like.
 meaning-reply-create_key = A key's secret must not stay in a conversation. Create the key in the page's settings, or with `./muster key`.

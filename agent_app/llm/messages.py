@@ -8,7 +8,7 @@ from typing import Any
 
 from agent_app.llm.experts import Expert, split_mark
 from agent_app.llm.tool_choice import with_plain_choice
-from agent_app.llm.tool_list import FULL_LIST_CONTEXT, with_names_only
+from agent_app.llm.tool_list import FULL_LIST_CONTEXT, with_names_only, with_reminder
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
@@ -18,6 +18,7 @@ _THOUGHTS = frozenset({"reasoning", "reasoning_content"})
 TOOLS_SHARE = 0.35
 # Of JSON, rather too few than too many.
 _CHARACTERS_PER_TOKEN = 3
+_REMINDED_BELOW_BILLIONS = 7
 _TOOL_KEYS = frozenset({"tools", "tool_choice", "parallel_tool_calls", "functions"})
 
 
@@ -75,6 +76,8 @@ def body_for(
     if expert.llama_cpp:
         body = with_plain_choice(body)
         body["return_progress"] = True
+    if guarded and 0 < (expert.billions or 0) < _REMINDED_BELOW_BILLIONS:
+        body = with_reminder(body)
     if not body.get("tools"):
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:

@@ -19,6 +19,7 @@ _HEADING = f"""
 Call these with {USE_TOOL}, or as steps of run_plan. A wrong call returns the tool's schema.
 `machine` takes names or groups with commas, or "all"; then `exclude` leaves some out.
 """
+_REMINDER = "\n\n[Reply to the owner's message above, with a tool call if one helps.]"
 _EXPLAINED = frozenset({"exclude", "when"})
 _SENTENCE_END = re.compile(r"(?<=\.)\s|\n")
 _LONGEST_DESCRIPTION = 120
@@ -38,14 +39,30 @@ def tool_list(tools: Iterable[tuple[str, str, Schema]]) -> str:
     return _HEADING + "\n".join(sorted(_line(*each) for each in tools))
 
 
+def listed_names(body: Mapping[str, Any]) -> list[str]:
+    """The tools that a request's system prompt lists in full."""
+    first = next(iter(body["messages"]), {})
+    prompt = first.get("content") if first.get("role") == "system" else None
+    lines = prompt.partition(_HEADING)[2] if isinstance(prompt, str) else ""
+    return re.findall(r"^([\w.-]+)\(", lines, re.MULTILINE)
+
+
 def with_names_only(body: Mapping[str, Any]) -> dict[str, Any]:
     """Shorten a request's tool list to the names. Other requests stay as they are."""
-    first, *rest = body["messages"] or [{}]
-    prompt, heading, lines = str(first.get("content")).partition(_HEADING)
-    if not heading or first.get("role") != "system":
+    if not (names := listed_names(body)):
         return {**body}
-    names = " ".join(line.partition("(")[0] for line in lines.splitlines())
-    return {**body, "messages": [{**first, "content": prompt + heading + names}, *rest]}
+    first, *rest = body["messages"]
+    prompt = first["content"].partition(_HEADING)[0] + _HEADING + " ".join(names)
+    return {**body, "messages": [{**first, "content": prompt}, *rest]}
+
+
+def with_reminder(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Repeat the task after the owner's message. Without it, a 3B answers by copying the notes."""
+    messages = [*body["messages"]]
+    said = [at for at, each in enumerate(messages) if each.get("role") == "user"]
+    if said and listed_names(body):
+        messages[said[-1]] = {"role": "user", "content": messages[said[-1]]["content"] + _REMINDER}
+    return {**body, "messages": messages}
 
 
 def _line(name: str, description: str, schema: Schema) -> str:

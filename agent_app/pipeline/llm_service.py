@@ -18,6 +18,7 @@ from pipecat.utils.types import assert_given
 from agent_app.llm.chunks import THOUGHTS, Answerer, calls_tools, content_of, finishes, thoughts_of
 from agent_app.llm.text_tool_calls import TextToolCalls
 from agent_app.llm.tool_json import as_typed, read_arguments
+from agent_app.llm.tool_list import listed_names
 from agent_app.routing.records import NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
@@ -113,7 +114,7 @@ class ExpertLLM(OLLamaLLMService):
         name = conversation() if callable(conversation) else conversation
         functions = [tool["function"] for tool in request.get("tools") or ()]
         tools = {each["name"]: each.get("parameters") or {} for each in functions}
-        calls = ToolCalls(tools)
+        calls = ToolCalls({each: {} for each in listed_names(request)} | tools)
         self.failure, answer, own = None, None, Answerer()
         self.overrun = 0
         async with AsyncExitStack() as stack:

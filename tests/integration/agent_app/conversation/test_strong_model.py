@@ -112,6 +112,11 @@ def test_wrong_calls_are_corrected_and_a_negation_is_no_refusal(talk: Talk) -> N
     assert ["disable_service node-4"] == waiting(reply)
 
 
+def test_a_listed_tool_may_be_called_in_plain_json(talk: Talk) -> None:
+    written = Script(say=['{"name": "wake_machine", "arguments": {"machine": "node-5"}}'])
+    assert ["wake_machine node-5"] == waiting(talk("rouse the sleeper", written))
+
+
 def test_results_and_their_subject_reach_the_next_turn(talk: Talk) -> None:
     look, asks = use("list_processes", machine="lab-2"), Script(say=["Shall I end it?"])
     talk("something hogs the old tower // yes", look, asks)

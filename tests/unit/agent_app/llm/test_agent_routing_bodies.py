@@ -117,6 +117,14 @@ def test_a_small_context_gets_only_the_names_of_the_listed_tools() -> None:
     assert small == shorter(large)
 
 
+@pytest.mark.parametrize(("model", "end"), [("a-3b", "if one helps.]"), ("a-30b", "hi")])
+def test_only_a_small_model_is_reminded_of_its_task(model: str, end: str) -> None:
+    prompt = {"role": "system", "content": tool_list([("clock", "The time.", {})])}
+    request = {"messages": [prompt, {"role": "user", "content": "hi"}]}
+    body = body_for(CODER.model_copy(update={"model": model}), request, guarded=True)
+    assert body["messages"][-1]["content"].endswith(end)
+
+
 def test_an_expert_without_tools_is_told_of_calls_in_words() -> None:
     """Tools are left out for an expert that cannot call any, and what was called is told it."""
     body = body_for(PLAIN, CALLED)

@@ -32,6 +32,7 @@ names:
   cluster: cluster_quorum
   cluster_jobs: job_status
   cluster_logs: job_log
+  explain_failure: last_error
   list_runs: recent_actions
   restart: reboot
   power_off: shutdown

@@ -55,7 +55,8 @@ class Situation:
         calls: dict[str, Match | Choice | None] = dict.fromkeys(
             ("search_notes()", "note()", "chat()")
         )
-        if not self._named:  # the model would invent facts about a machine
+        # The model would invent facts about a machine, or the cause of a complaint.
+        if not self._named and self.guess.meaning.ranking[0].intent.name != "troubleshoot":
             calls[EXPLAIN] = None
         calls["cannot()"] = call_of(turn, CANNOT, None, {})
         calls["manual()"] = call_of(turn, "manual", "search_manual", {"question": turn.text})

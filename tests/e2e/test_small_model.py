@@ -45,15 +45,16 @@ def owner(stand: Stand, request: pytest.FixtureRequest) -> Iterator[Owner]:
 
 def break_printing(stand: Stand) -> None:
     def has_failed() -> bool:
-        return "cups.service" in (stand.machine("lab-2").health.readings.failed_units or ())
+        return any(e.subject == "cups.service" for e in stand.machine("lab-2").health.problems)
 
+    stand.on_machine("lab-2", "systemctl", "start", "cups")
     wait_until(lambda: not has_failed(), "the last failure to end", SECONDS)
-    stand.on_machine("lab-2", "sh", "-c", "systemctl start cups && systemctl kill -s KILL cups")
+    stand.on_machine("lab-2", "systemctl", "kill", "--signal=KILL", "cups")
     wait_until(has_failed, "the failure to be noticed", SECONDS)
 
 
 def assert_fixed_with_the_model(stand: Stand, owner: Owner) -> None:
-    owner.is_told("cups", SECONDS)
+    owner.is_told("has restarted on lab-2", SECONDS)
     messages = owner.http.get(f"/api/conversations/{owner.conversation}/messages").json()
     print(*(f"{each['role']}: {each['text']}" for each in messages), sep="\n")  # noqa: T201
     cause = next(each for each in messages if each["role"] == "assistant")
@@ -73,7 +74,7 @@ def test_a_typed_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
 
 def test_a_spoken_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
     key, url = stand.settings.chat_key_file.read_text().strip(), stand.settings.agent_url
-    turns = {SYMPTOM: "has failed", "Do that.": "what you want", "Yes.": "running"}
+    turns = {SYMPTOM: "has failed", "Do that.": "what you want", "Yes.": "has restarted"}
     spoken = [(speech.synthesize(text), reply) for text, reply in turns.items()]
 
     async def talk() -> None:

@@ -57,7 +57,7 @@ def with_names_only(body: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def with_reminder(body: Mapping[str, Any]) -> dict[str, Any]:
-    """Repeat the task after the owner's message. Without it, a 3B answers by copying the notes."""
+    """Repeat the task after the owner's message. A 3B then copies the notes less often."""
     messages = [*body["messages"]]
     said = [at for at, each in enumerate(messages) if each.get("role") == "user"]
     if said and listed_names(body):

@@ -25,12 +25,12 @@ from tests.conftest import free_port
 from tests.support.llama_server import LlamaServer, llama_server, wait_until_serving
 
 MODEL = "smollm3-3b"
-# The rules are unsure of these. Those without a machine also get the open conditions.
+# The rules are unsure of these. The first also gets the open conditions.
 SENTENCES = (
     "ben says his computer is crawling",
-    "the nas has been grinding away all morning",
+    "the website seems down",
     "refill the toner",
-    "people are complaining about node-4",
+    "put windows 11 on lab-1",
     "bestell neue tastaturen",
 )
 _IDLE_SECONDS = 20

@@ -22,7 +22,8 @@ _MOST_READINGS, _MOST_FAULTS, _LONGEST_NOTE = 4, 5, 80
 _LIKELY = 0.05
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
 _NAME = re.compile(r"[\w@.,+-]{1,24}")
-_ALWAYS = frozenset({"query", "troubleshoot", "manual", "remember"})
+_OF_THE_FLEET = frozenset({"query", "troubleshoot"})
+_ALWAYS = frozenset({"manual", "remember"})
 
 
 @dataclass(frozen=True)
@@ -55,8 +56,8 @@ class Situation:
         calls: dict[str, Match | Choice | None] = dict.fromkeys(
             ("search_notes()", "note()", "chat()")
         )
-        # The model would invent facts about a machine, or the cause of a complaint.
-        if not self._named and self.guess.meaning.ranking[0].intent.name != "troubleshoot":
+        # The model would invent facts about the fleet, or the cause of a complaint.
+        if not (self._named or self.guess.meaning.ranking[0].intent.name in _OF_THE_FLEET):
             calls[EXPLAIN] = None
         calls["cannot()"] = call_of(turn, CANNOT, None, {})
         calls["manual()"] = call_of(turn, "manual", "search_manual", {"question": turn.text})
@@ -73,7 +74,7 @@ class Situation:
     def _readings(self) -> dict[str, Choice]:
         found: dict[str, Choice] = {}
         for each in self.guess.choices():
-            if each.match.intent not in {"query", "troubleshoot"} and len(found) < _MOST_READINGS:
+            if each.match.intent not in _OF_THE_FLEET and len(found) < _MOST_READINGS:
                 found.setdefault(_written(each.match), each)
         return found
 

@@ -57,8 +57,11 @@ def test_a_general_answer_names_the_model(small: Small) -> None:
     assert "fake-1.7b says (it may be wrong): Canberra." in reply.text
 
 
-def test_the_model_states_no_facts_about_a_machine(small: Small) -> None:
-    assert "Canberra" not in small.say("who sold me nas", "explain()").text
+@pytest.mark.parametrize(
+    "text", ["who sold me nas", SYMPTOM, "muss ich mir um irgendwas sorgen machen"]
+)
+def test_the_model_states_no_facts_about_the_fleet(small: Small, text: str) -> None:
+    assert "Canberra" not in small.say(text, "explain()").text
 
 
 def test_an_order_does_not_become_a_look(small: Small) -> None:

@@ -76,8 +76,10 @@ class Lifecycle:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before)))
             revision = runner.write(volume.path, "release.json", release)
-            self._start(version.model_copy(update={"revision": revision}), detach=detach)
-            runner.discard(before.images - self._record().images)
+            try:
+                self._start(version.model_copy(update={"revision": revision}), detach=detach)
+            finally:
+                runner.discard(before.images - self._record().images)
 
     def update(self, newer: Mapping[str, str]) -> None:
         with self._locked():

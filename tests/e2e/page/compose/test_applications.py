@@ -39,6 +39,7 @@ services:
   db:
     image: busybox
     command: sh -c 'trap exit TERM; [ -e /seeded/broken ] && exit 3; echo ready; httpd -p 5432;
+      [ $$RELEASE = 3 ] && rm -f /*/note && echo bad migration && exit 4;
       while sleep 0.2; do date >/seeded/busy; done'
     volumes: [data:/seeded, /tmp]
     labels: {muster.backup_command: "echo $$RELEASE >/seeded/dump"}
@@ -161,7 +162,9 @@ def test_neither_docker_nor_a_killed_task_keeps_containers_alive(lab: ComposeLab
     lab.muster("job", "start", "shop", "--yes")
 
 
-def test_an_update_backs_up_and_going_back_restores_images_and_data(lab: ComposeLab) -> None:
+def test_an_update_backs_up_and_going_back_restores_images_and_data(
+    lab: ComposeLab, page: Page
+) -> None:
     """The notes are in a named volume, an anonymous one, and one that only the image declares."""
     notes = "/seeded/note /tmp/note /declared/note"
     assert "has the newest images" in lab.muster("job", "update", "shop", "--plan")
@@ -169,20 +172,19 @@ def test_an_update_backs_up_and_going_back_restores_images_and_data(lab: Compose
     push(lab.stand, lab.server, "busybox", "library/busybox:latest", "2")
     deploy_shop(lab)
     assert "1" == in_db(lab, "echo $RELEASE")
-    output = lab.muster("job", "update", "shop", "--yes")
-    assert re.search(r"busybox: \w{12} → \w{12}.*is in backup", output)
+    visit(page, "cluster/shop")
+    press(page, "Update")
+    expect(page.get_by_label("Approvals")).to_contain_text(re.compile(r"busybox: \w+ → \w+"))
+    approve(page)
+    expect(page.get_by_text("shop is healthy with the newest busybox").first).to_be_visible()
     assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
-    in_db(lab, f"echo migrated | tee {notes}")
-    with refusal(r"db exited with 4: unknown schema[\s\S]*muster job rollback shop"):
-        broken = SHOP.replace("echo ready", "echo unknown schema; exit 4")
-        lab.deploy("shop", broken.replace("[ -e", f"rm -f {notes}; [ -e"))
-    lab.muster("job", "rollback", "shop", "--yes")
-    assert "2 migrated" == in_db(lab, "echo $RELEASE $(cat /declared/note)")
     push(lab.stand, lab.server, "busybox", "library/busybox:latest", "3")
-    lab.muster("job", "update", "shop", "--yes")
-    in_db(lab, f"rm {notes}")
-    lab.muster("job", "rollback", "shop", "--yes")
-    assert "2 migrated migrated migrated" == in_db(lab, f"echo $RELEASE $(cat {notes})")
+    with refusal(r"db exited with 4: bad migration[\s\S]*muster job rollback shop"):
+        lab.muster("job", "update", "shop", "--yes")
+    press(page, "Roll back job")
+    approve(page, "shop")
+    expect(page.get_by_text("shop is healthy with its images and its data").first).to_be_visible()
+    assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
 
 
 def test_removal_keeps_the_data_unless_asked(lab: ComposeLab) -> None:
@@ -196,7 +198,7 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab) -> None:
         deploy_shop(lab)
     lab.shell("rm /srv/shop/files/uploads")
     deploy_shop(lab)
-    assert "migrated" == in_db(lab, "cat /seeded/note")
+    assert "old" == in_db(lab, "cat /seeded/note")
     lab.muster("job", "remove", "shop", "--delete-data", "--yes")
     assert "shop" not in lab.shell("ls /srv") + lab.muster("volume", "list")
     assert "" == lab.shell("docker images --quiet busybox")
@@ -238,7 +240,7 @@ def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
         Path(PUBLISHED).read_text() if PUBLISHED else READER
     )
     page.get_by_label("Name", exact=True).fill("miniflux")
-    page.get_by_label("Machine", exact=True).select_option(lab.client)
+    page.get_by_role("combobox", name="Machine").select_option(lab.client)
     press(page, "Show plan")
     press(page, "Deploy")
     expect(page.get_by_label("Approvals")).to_contain_text("https://miniflux.local")

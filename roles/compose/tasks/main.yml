@@ -6,7 +6,8 @@
 - name: See what the machine lacks
   ansible.builtin.shell:
     cmd: |
-      docker compose version >/dev/null 2>&1 || echo docker-compose{{ '-v2' * (ansible_facts.distribution == 'Ubuntu') }}
+      docker compose version >/dev/null 2>&1 ||
+        echo docker-compose{{ '-v2' * (ansible_facts.distribution == 'Ubuntu') }}
       [ -e /usr/sbin/nginx ] || echo nginx
   register: compose_lacking
   changed_when: false

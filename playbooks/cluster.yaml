@@ -11,7 +11,7 @@
       tags: [consul]
     - role: docker
       tags: [nomad]
-      when: cluster_docker | default(false) | bool
+      when: cluster_docker | default(false) | bool or muster_volumes.has_applications | default(false)
     - role: compose
       tags: [nomad]
       when: muster_volumes.has_applications | default(false)
@@ -27,7 +27,7 @@
       tags: [consul]
     - role: docker
       tags: [nomad]
-      when: cluster_docker | default(false) | bool
+      when: cluster_docker | default(false) | bool or muster_volumes.has_applications | default(false)
     - role: compose
       tags: [nomad]
       when: muster_volumes.has_applications | default(false)

@@ -3,4 +3,5 @@
   hosts: cluster_server:cluster_client
   become: true
   roles:
+    - docker
     - compose

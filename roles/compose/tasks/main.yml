@@ -1,8 +1,5 @@
 ---
-- name: Install Docker
-  ansible.builtin.import_role:
-    name: docker
-
+# Playbooks list the role docker before this one. Imported here, its handler would inherit this role's `when`.
 - name: See what the machine lacks
   ansible.builtin.shell:
     cmd: |

@@ -77,6 +77,8 @@ class Interpreter:
         pairs = zip(examples, topics, strict=True)
         self.examples = sorted({(self.masked(t), f"{name}:{topic}") for (name, t), topic in pairs})
         self._binder = Binder(catalogue, examples)
+        negations = self._patterns["negations"]
+        self._negatable = {name for name, t in examples if negations.search(self.masked(t))}
         of_changes, of_looks, of_others = set[str](), set[str](), set[str]()
         for name, tokens in examples:
             own = of_changes if catalogue.intents[name].is_change else of_looks
@@ -288,8 +290,10 @@ class Interpreter:
 
     def _is_request(self, intent: Intent, clause: Tokens) -> bool:
         """Whether a clause states a wish or begins with an imperative."""
-        if self._patterns["wishes"].search(" ".join(filter(None, map(mask, clause)))):
-            return True
+        if wish := self._patterns["wishes"].search(" ".join(filter(None, map(mask, clause)))):
+            # "We don't need it running" may ask to remove something, but never to start it.
+            is_denied = self._patterns["negations"].search(wish.string[: wish.end()])
+            return not is_denied or intent.name in self._negatable
         first, _, rest = self._opening(clause).partition(" ")
         is_verb = first in self._verbs or bool(intent.cue and intent.cue.fullmatch(first))
         if first not in self.catalogue.words["subjects"] and self._patterns["objects"].match(rest):

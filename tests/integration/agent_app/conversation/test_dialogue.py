@@ -30,6 +30,8 @@ PLANS = {
     "update lab-3 // the caretaker objects // yes": "update_machine lab-3",
     "install make on lab-1": "install_package lab-1 package=make",
     "update lab-3 // the caretaker objects // None of these": "update_machine lab-3",
+    "we don't need docker running on node-4, stop it": "stop_service node-4 service=docker",
+    "nobody needs cups running on lab-1": "",
     # Several steps.
     "update lab-2 and then reboot it": "update_machine lab-2; restart_machine lab-2",
     "reboot lab-2, but update it first": "update_machine lab-2; restart_machine lab-2",

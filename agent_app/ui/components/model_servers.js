@@ -31,7 +31,7 @@ function Fields() {
     "div",
     { class: "stack", ref: root },
     field(t("name"), "name", { maxLength: 63, placeholder: "workstation" }),
-    field(t("servers.url"), "url", { inputMode: "url", placeholder: "http://192.168.1.20:11434" }),
+    field(t("servers.url"), "url", { inputMode: "url", placeholder: "http://ollama.example.org:11434" }),
     field(t("servers.key"), "key", { type: "password", autocomplete: "new-password", required: false }),
     field(t("servers.model"), "model", { list: "server-models", required: false }),
     h(

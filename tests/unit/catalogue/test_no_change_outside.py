@@ -31,7 +31,8 @@ EXCEPTIONS = {
         muster expert fetch, muster memory embeddings, muster assets export, muster stick""",
     "The agent's own data, which no other process has. Audited.": """
         save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, forget,
-        * /api/state/*, * /api/memory*, PUT /api/debug""",
+        * /api/state/*, * /api/memory*, PUT /api/debug,
+        POST /api/model-servers, DELETE /api/model-servers/{}""",
     "It hands out a secret after an audited approval.": """
         download_recovery_kit, POST /api/recovery-kit/{}, POST /api/v1/backups/recovery-kit""",
     "Signing in with a key that exists.": """
@@ -51,7 +52,7 @@ CHANGE_NOTHING = """
     muster assets check, muster cluster jobs, muster cluster open, muster cluster status,
     muster machine disks, muster machine preseed, muster plan experts, muster volume files,
     muster notify test, test_notifications, POST */notifications/test,
-    muster job validate, muster self status, POST /api/update/check,
+    muster job validate, muster self status, POST /api/update/check, POST /api/model-servers/test,
     GET *, HEAD *, POST /v1/{},
     POST */preview, POST */settings/proposals, POST /api/backups/refresh,
     POST /api/job-files/text, POST /api/job-files/variables, POST /api/job-files/plan,

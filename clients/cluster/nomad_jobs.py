@@ -327,7 +327,7 @@ class Jobs(JobQueries):
 def _restrict_raw_exec(body: Raw) -> None:
     """Keep a job off the machines that have this root driver only for their applications."""
     rule = {"LTarget": "${meta.raw_exec}", "Operand": "!=", "RTarget": "applications"}
-    for task in (task for group in body["TaskGroups"] for task in group["Tasks"]):
+    for task in (task for group in body["TaskGroups"] for task in group.get("Tasks") or ()):
         if task["Driver"] == "raw_exec" and rule not in (own := task.get("Constraints") or []):
             task["Constraints"] = [*own, rule]
 

@@ -148,6 +148,9 @@ def test_variables_and_file_functions_give_what_nomads_own_command_gives(agent, 
     paths = [tmp_path / each for each in files]
     file = job_files.load([], tmp_path / "site", "x.nomad.hcl", values, files=paths, cwd=tmp_path)
     parsed = jobs.parse(file).body
+    expected["TaskGroups"][0]["Tasks"][0]["Constraints"] = [
+        {"LTarget": "${meta.raw_exec}", "Operand": "!=", "RTarget": "applications"}
+    ]
     assert (expected["Meta"], expected["TaskGroups"]) == (parsed["Meta"], parsed["TaskGroups"])
     # The same job as JSON: with and without its wrapper, and with keys in another case.
     for text in (own.stdout.decode(), json.dumps({k.lower(): v for k, v in expected.items()})):

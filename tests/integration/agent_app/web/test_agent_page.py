@@ -501,11 +501,11 @@ def test_a_file_is_attached_by_name(page: Page, stage: WebStage) -> None:
     """A chosen file goes into the conversation, and its name into the message."""
     sign_in(page, stage, "files")
     page.locator("#file").set_input_files(
-        {"name": "screen.png", "mimeType": "image/png", "buffer": b"\x89PNG"}
+        {"name": "notes.txt", "mimeType": "text/plain", "buffer": b"milk"}
     )
-    expect(page.get_by_label("Message", exact=True)).to_have_value("screen.png", timeout=WAIT_MS)
+    expect(page.get_by_label("Message", exact=True)).to_have_value("notes.txt", timeout=WAIT_MS)
     with stage.client() as client:
-        assert ["screen.png"] == client.get("/api/conversations/files/files").json()
+        assert ["notes.txt"] == client.get("/api/conversations/files/files").json()
 
 
 def test_texts_are_rendered_and_never_raw(page: Page, stage: WebStage, faults: list[str]) -> None:

@@ -52,14 +52,16 @@ class Stage:
     def __init__(self, services: Services) -> None:
         self.services = services
 
-    async def says(self, text: str, conversation: str = "main") -> tuple[str, list[Signal]]:
+    async def says(
+        self, text: str, conversation: str = "main", seconds: float = TURN_SECONDS
+    ) -> tuple[str, list[Signal]]:
         """Say something; the answer's text, and all signals of the turn."""
         with self.services.hub.watching() as watcher:
             turn = await self.services.conversations.say(
                 conversation, text, requester="test", role=KeyRole.OPERATOR
             )
             signals: list[Signal] = []
-            async with asyncio.timeout(TURN_SECONDS):
+            async with asyncio.timeout(seconds):
                 while not signals or signals[-1].kind != "turn-end":
                     signal = await watcher.next()
                     if signal.data.get("turn") == turn:

@@ -299,7 +299,7 @@ def test_a_running_agent_gives_the_next_sentence_to_the_better_model(
         assert f"The model {SMALL_MODEL} cannot use tools" in text
         better.go_on.set()
         await until("the hand-over", lambda: router.experts()[0].expert.model == "better", 240)
-        text, signals = await stage.says(sentence)
+        text, signals = await stage.says(sentence, seconds=600)  # it first reads the list of tools
         assert "cannot use tools" not in text
         assert "local" == meta_of(signals)["expert"]
         assert [("better", True)] == [(record.model, record.ok) for record in router.records]

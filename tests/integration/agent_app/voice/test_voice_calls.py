@@ -63,6 +63,9 @@ def fake_model(request: dict[str, Any]) -> Script:
         return Script(say=(STORY, *(f"Lamp {n * n} burned. " for n in range(500))), pause=0.5)
     if "grumpy" in last["content"]:
         return Script(fault="hang")
+    if last["content"].endswith("and then install firefox on lab-2"):
+        install = ("install_package", '{"machine": "lab-2", "package": "firefox-esr"}')
+        return Script(say=(), calls=[("update_machine", '{"machine": "lab-1"}'), install])
     name = "provision" if "tidy" in last["content"] else "machine"
     return Script(say=(), calls=[(name, '{"machine": "lab-1"}')])
 

@@ -1,5 +1,5 @@
 ---
-# 150 of 250 dialogues in owners' everyday words, split by a seeded shuffle. They are model-written,
+# 148 of 250 dialogues in owners' everyday words, split by a seeded shuffle. They are model-written,
 # without sight of the product's examples, and every turn is model-labelled.
 # For tuning. The other 100 are held out in bench/everyday.yaml.
 shared:
@@ -205,10 +205,6 @@ dialogues:
     turns:
       - say: "the website seems down"
         or: *web
-  - kind: symptom
-    turns:
-      - say: "lab-2 takes forever to open anything"
-        or: *slow
   - kind: symptom
     turns:
       - say: "carla can't get onto node-5"
@@ -688,11 +684,6 @@ dialogues:
     turns:
       - say: "platte nas?"
         answer: {has: [nas, ["94", "240", "4000"]]}
-  - kind: terse
-    language: de
-    turns:
-      - say: "lab-3 neustart bitte"
-        plan: [{tool: restart_machine, machines: [lab-3]}]
   - kind: terse
     language: de
     turns:

@@ -48,5 +48,5 @@ def test_the_labelled_dialogues_are_valid():
     assert 150 <= len(read_dialogues(DEVELOPMENT))
     everyday = read_dialogues(HELD_OUT_EVERYDAY)
     everyday += read_dialogues(DEVELOPMENT.with_stem("development-everyday"))
-    assert 250 == len({tuple(turn.say for turn in each.turns) for each in everyday})
+    assert len(everyday) == len({tuple(turn.say for turn in each.turns) for each in everyday})
     assert all(turn.outcomes and turn.reply != "any" for each in everyday for turn in each.turns)

@@ -5,6 +5,7 @@ import sqlite3
 
 from agent_app.approvals.canonical import canonical, digest_of
 from agent_app.approvals.policy import may_decide
+from agent_app.approvals.rows import approval_of
 from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused
 from agent_app.models import Approval, Origin, Risk
 from fleet.messages import localized
@@ -20,7 +21,7 @@ def check_may_approve(
         raise ToolRefused(
             "The request differs from what was shown.", remedy="Review the approval request again."
         )
-    if not may_decide(Risk(row["risk"]), origin):
+    if not may_decide(Risk(row["risk"]), origin, approval_of(row).action):
         raise localized(ToolRefused, "approval-wrong-origin", origin=origin)
     needs_name = row["challenge"] is not None or row["risk"] == Risk.DESTRUCTIVE
     if needs_name and (row["challenge"] is None or typed != row["challenge"]):

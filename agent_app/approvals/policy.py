@@ -15,6 +15,7 @@ case; what is left out fits all. Deny wins over ask, ask over allow. `allow` let
 unasked, never a destructive call, and nothing once a turn is tainted.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 from itertools import product
@@ -40,6 +41,8 @@ CHANGES, DESTROYS = "It changes something.", "It destroys something."
 TAINTED = "It changes something, and this turn has read text that others wrote."
 PLAIN_REASONS = frozenset({CHANGES, DESTROYS})
 """Reasons for an approval that are obvious from the call's title."""
+# Signs that a title cannot be read out in full: it was shortened, or it has a URL or shell syntax.
+_UNREADABLE = re.compile(r"…|://|[|&;<>`$*]")
 
 
 class Verdict(StrEnum):
@@ -197,11 +200,13 @@ def scope_of(arguments: Mapping[str, Any]) -> Scope:
     return Scope(names=plain, every=every, unclear=len(plain) != len(names))
 
 
-def may_decide(risk: Risk, origin: Origin) -> bool:
-    """Whether this origin may approve a call of this risk. Programs never may, and voice alone
-    cannot approve destructive calls.
+def may_decide(risk: Risk, origin: Origin, action: str) -> bool:
+    """Whether this origin may approve a call. Programs never may. Voice alone cannot approve a
+    destructive call, nor an action that loses something when read aloud.
     """
-    return origin is not Origin.MCP and not (risk is Risk.DESTRUCTIVE and origin is Origin.VOICE)
+    if origin is Origin.VOICE:
+        return risk is not Risk.DESTRUCTIVE and not _UNREADABLE.search(action)
+    return origin is not Origin.MCP
 
 
 def _first(rules: Sequence[Rule], tool: str, risk: Risk, scope: Scope) -> Rule | None:

@@ -20,13 +20,13 @@ from pipecat.frames.frames import (
 )
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
+from agent_app.approvals.policy import may_decide
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.events import Watcher
-from agent_app.models import Approval, ApprovalState, Role, Signal
+from agent_app.models import Approval, ApprovalState, Origin, Role, Signal
 from agent_app.pipeline.session import PipelineSession
 from agent_app.voice.call_state import HOLD_SECONDS, CallState
 from agent_app.voice.spoken_text import for_speech
-from agent_app.voice.turn_rules import can_approve_by_voice
 from agent_app.web.protocols import rtvi
 from fleet.messages import translate
 
@@ -121,7 +121,7 @@ class Announcer(FrameProcessor):
             del self._questions[approval.id]
             language = self._state.language
             title = approval.titles.get(language, approval.title).rstrip(".")
-            if can_approve_by_voice(approval):
+            if may_decide(approval.risk, Origin.VOICE, approval.action):
                 await self._speak(translate("call-read-back", language, what=title), approval.id)
             else:
                 await self._speak(translate("call-approve-on-screen", language, what=title))

@@ -1,12 +1,10 @@
-"""Decisions about recognised speech: is it complete, is it an echo, may it approve? Pure."""
+"""Decisions about recognised speech: is it complete, is it an echo? Pure."""
 
 import re
 from collections.abc import Callable
 from difflib import SequenceMatcher
 
-from agent_app.approvals.policy import may_decide
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.models import Approval, Origin
 
 FindIntent = Callable[[str], Match | Ambiguity | None]
 
@@ -15,8 +13,6 @@ _ECHO_SHARE = 0.8
 _SHORTEST_ECHO_RUN = 4
 # This many identical characters in a row are an echo, however the rest was misheard.
 _CERTAIN_ECHO_RUN = 20
-# Signs that a title cannot be read out in full: it was shortened, or it has a URL or shell syntax.
-_UNREADABLE = re.compile(r"…|://|[|&;<>`$*]")
 
 
 def is_complete(found: Match | Ambiguity | None) -> bool:
@@ -69,8 +65,3 @@ def is_echo(transcript: str, spoken: str) -> bool:
     runs = SequenceMatcher(None, heard, said, autojunk=False).get_matching_blocks()
     shared = sum(run.size for run in runs if run.size >= _SHORTEST_ECHO_RUN)
     return shared >= _ECHO_SHARE * len(heard) or any(run.size >= _CERTAIN_ECHO_RUN for run in runs)
-
-
-def can_approve_by_voice(approval: Approval) -> bool:
-    """Whether the action is non-destructive and its title loses nothing when read aloud."""
-    return may_decide(approval.risk, Origin.VOICE) and not _UNREADABLE.search(approval.action)

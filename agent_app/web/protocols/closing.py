@@ -7,6 +7,8 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from agent_app.approvals.policy import may_decide
+from agent_app.models import Origin, Risk
 from agent_app.web.turns import TurnResult
 from fleet.messages import translate
 
@@ -36,6 +38,9 @@ def _approval_question(approval: Mapping[str, Any], *, is_spoken: bool) -> str:
         return translate("gateway-preview-pending", language)
     if approval["challenge"]:  # the answer has said what to type
         return translate("gateway-approve-on-page", language) if is_spoken else ""
+    action = approval["actions"].get(language, "")
+    if is_spoken and not may_decide(Risk(approval["risk"]), Origin.VOICE, action):
+        return translate("gateway-approve-on-page", language)
     return translate("gateway-approve", language)
 
 

@@ -19,7 +19,7 @@ approval-too-early = Was das ändern würde, war noch nicht bekannt, als du das 
 approval-too-early-remedy = Sieh es dir an und stimm dann zu.
 approval-wrong-origin =
     { $origin ->
-        [voice] Was etwas zerstört, braucht mehr als die Stimme.
+        [voice] Was etwas zerstört oder sich nicht ganz vorlesen lässt, braucht mehr als die Stimme.
        *[other] Ein Programm kann nicht zustimmen.
     }
 approval-wrong-origin-remedy = Stimm auf der Seite oder in `./muster chat` zu.

@@ -19,7 +19,7 @@ approval-too-early = You answered before the preview was ready.
 approval-too-early-remedy = Read the preview, then approve it.
 approval-wrong-origin =
     { $origin ->
-        [voice] Voice alone cannot approve a destructive action.
+        [voice] Voice alone cannot approve a destructive action, or one that I cannot read out in full.
        *[other] A program cannot approve actions.
     }
 approval-wrong-origin-remedy = Approve it on the page or in `./muster chat`.

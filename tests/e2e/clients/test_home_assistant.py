@@ -18,6 +18,10 @@ from tests.support.real_clients import home_assistant_python, new_key, only_loop
 from tests.support.speech import silence, synthesize, transcribe
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1200)]
+NOT_BY_VOICE = (
+    "Voice alone cannot approve a destructive action, or one that I cannot read out in full. "
+    "Approve it on the page or in `./muster chat`."
+)
 
 
 @dataclass(frozen=True)
@@ -121,7 +125,16 @@ def test_a_satellite_approves_a_change(home: HomeAssistant) -> None:
 def test_a_satellite_cannot_approve_a_destructive_change(home: HomeAssistant) -> None:
     home.connect(KeyRole.OPERATOR)
     assert "type lab-3" in home.write("add user emil to lab-3").text
-    assert "Approved" not in home.speak("Lab three.").text
+    refusal = home.speak("Lab three.")
+    assert "This destroys something. To approve it, type 'lab-3' exactly." == refusal.text
+    assert NOT_BY_VOICE == home.speak("Approve lab three.").text
+
+
+def test_a_satellite_cannot_approve_shell_syntax(home: HomeAssistant) -> None:
+    home.connect(KeyRole.OPERATOR)
+    assert home.write("run `date > /srv/now` on lab-3").keeps_listening
+    assert NOT_BY_VOICE == home.speak("Yes, please.").text
+    assert home.write("approve").text.startswith("Approved: ")
 
 
 def test_a_key_for_the_models_hears_and_speaks_but_knows_no_fleet(home: HomeAssistant) -> None:

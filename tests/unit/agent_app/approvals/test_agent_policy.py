@@ -150,8 +150,14 @@ def test_a_further_deny_never_frees_a_call(policy, tool, arguments, risk, tainte
 
 def test_programs_approve_nothing_and_voice_never_destroys():
     """Every other way, and every other risk, may be decided."""
-    refused = {(r, o) for r in Risk for o in Origin if not may_decide(r, o)}
+    refused = {(r, o) for r in Risk for o in Origin if not may_decide(r, o, "Do it")}
     assert {(Risk.DESTRUCTIVE, Origin.VOICE), *((r, Origin.MCP) for r in Risk)} == refused
+
+
+@pytest.mark.parametrize("action", ["Run “ls -l …”", "Run “ls > a”", "Fetch http://localhost"])
+def test_voice_cannot_approve_an_action_that_cannot_be_read_in_full(action: str):
+    refused = {origin for origin in Origin if not may_decide(Risk.WRITE, origin, action)}
+    assert {Origin.VOICE, Origin.MCP} == refused
 
 
 def test_names_are_read_from_lists_and_commas():

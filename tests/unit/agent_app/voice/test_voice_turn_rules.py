@@ -1,4 +1,4 @@
-"""When an utterance is complete, an echo, or allowed to approve."""
+"""When an utterance is complete or an echo."""
 
 import time
 from functools import partial
@@ -6,7 +6,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from agent_app.models import LANGUAGES, Risk
+from agent_app.models import LANGUAGES
 from agent_app.voice import turn_rules
 from agent_app.voice.call_state import ANSWER_SECONDS, CallState
 from fleet.messages import translate
@@ -45,12 +45,6 @@ def test_no_ending_of_the_question_means_yes(language: str) -> None:
     words = translate("call-read-back", language, what="Configure lab-1").rstrip("?").split()
     endings = [find(" ".join(words[start:])) for start in range(len(words))]
     assert not {found.intent for found in endings if found} & {"yes", "approve"}
-
-
-def test_a_title_that_cannot_be_read_in_full_needs_the_screen() -> None:
-    titles = ["Install git on lab-1", "Run “ls -l …”", "Run “ls > a”", "Fetch http://localhost"]
-    allowed = [turn_rules.can_approve_by_voice(Mock(risk=Risk.WRITE, action=t)) for t in titles]
-    assert [True, False, False, False] == allowed
 
 
 def test_stop_and_commands_interrupt_but_agreement_does_not() -> None:

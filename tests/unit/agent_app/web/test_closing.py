@@ -7,7 +7,7 @@ import pytest
 from agent_app.web.protocols.closing import closing
 from agent_app.web.turns import result_of
 
-APPROVAL = {"language": "en", "prepared": True, "challenge": None}
+APPROVAL = {"language": "en", "prepared": True, "challenge": None, "risk": "write", "actions": {}}
 APPROVAL |= {"preview": "+a", "previews": {}, "preview_format": "text"}
 
 
@@ -22,6 +22,7 @@ APPROVAL |= {"preview": "+a", "previews": {}, "preview_format": "text"}
         ("…", [], {}, "+a\n\nDo you approve, yes or no?"),
         ("+a", [], {"language": "de"}, "Stimmst du zu, ja oder nein?"),
         ("+a", [], {"challenge": "a"}, "Approve it on Muster's page."),
+        ("+a", [], {"actions": {"en": "Run “ls > a”"}}, "Approve it on Muster's page."),
     ],
 )
 def test_a_spoken_answers_ending(text: str, labels: list[str], approval: Any, ending: str) -> None:

@@ -95,7 +95,7 @@ def server_in(form: ServerForm, taken: set[str]) -> Server | str:
     name = form.name.lower()
     if not is_name(name):
         return "model-server-bad-name"
-    if name in {"local", "muster", *taken}:
+    if name in {"local", "vision", "muster", *taken}:
         return "model-server-name-taken"
     try:
         url = tidy_url(form.url)

@@ -1,948 +1,497 @@
-# Model-written without sight of the product's examples, and model-labelled. Held out: never tune on it.
 ---
+# Model-written without sight of the product's examples, and model-labelled.
+# Held out: never tuned on. Do not tune on it.
 dialogues:
   - kind: terse
     turns:
-      - say: nas space left
-        answer:
-          has: ['240']
+      - say: "lab-3 degrees?"
+        answer: {has: ['88']}
   - kind: terse
     turns:
-      - say: lab-3 temp pls
-        answer:
-          has: ['88']
+      - say: "nas, GB left"
+        answer: {has: ['240']}
   - kind: terse
     turns:
-      - say: node-4 uptime?
-        answer:
-          has: ['27']
+      - say: "ip of the dell"
+        answer: {has: [192.0.2.11]}
   - kind: terse
     turns:
-      - say: tmux onto lab-2
-        plan:
-          - tool: install_package
-            machines: [lab-2]
-            package: tmux
+      - say: "classroom logins"
+        answer: {has: [ben], lacks: [carla]}
   - kind: terse
     turns:
-      - say: classroom ram usage
-        answer:
-          has: ['35', '93', '48']
+      - say: "listening ports node-4 pls"
+        answer: {has: ['22', '80']}
   - kind: terse
     turns:
-      - say: lab-2 cups restart
-        plan:
-          - tool: restart_service
-            machines: [lab-2]
-            service: cups
+      - say: "tmux onto nas"
+        plan: [{tool: install_package, machines: [nas], package: tmux}]
   - kind: terse
     turns:
-      - say: node-5 on please
-        plan:
-          - tool: wake_machine
-            machines: [node-5]
+      - say: "node-4: nginx restart"
+        plan: [{tool: restart_service, machines: [node-4], service: nginx}]
   - kind: terse
     turns:
-      - say: ip of the nas
-        answer:
-          has: [192.0.2.16]
+      - say: "lab-3 off now"
+        plan: [{tool: power_off, machines: [lab-3]}]
   - kind: terse
     turns:
-      - say: logins office
-        answer:
-          has: [carla]
-          lacks: [ben]
+      - say: "web: 4 instances"
+        plan: [{tool: flow_scale_expert, name: web, count: 4}]
+  - kind: terse
+    turns:
+      - say: "days up node-4"
+        answer: {has: ['27']}
+      - say: "lab-2"
+        answer: {has: ['12']}
   - kind: terse
     language: de
     turns:
-      - say: lab-3 Neustart bitte
-        plan:
-          - tool: restart_machine
-            machines: [lab-3]
+      - say: "offene Updates lab-3?"
+        answer: {has: [['2', openssl]]}
   - kind: terse
     language: de
     turns:
-      - say: nas Füllstand
-        answer:
-          has:
-            - ['94', '240']
+      - say: "node-5 an, bitte"
+        plan: [{tool: wake_machine, machines: [node-5]}]
   - kind: sloppy
     turns:
-      - say: instal inkscape on lab1 plz
-        plan:
-          - tool: install_package
-            machines: [lab-1]
-            package: inkscape
+      - say: "cna you put inkscape on lab1 n lab3"
+        plan: [{tool: install_package, machines: [lab-1, lab-3], package: inkscape}]
   - kind: sloppy
     turns:
-      - say: hows teh disk on node4
-        answer:
-          has:
-            - node-4
-            - ['17', '830']
-        or:
-          - look:
-              tool: query_fleet
-              machines: [node-4]
-              attribute: [disk_failing]
+      - say: "reboto lab 3 its been nagging since yesterday"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
   - kind: sloppy
     turns:
-      - say: rebbot lab 3 thx
-        plan:
-          - tool: restart_machine
-            machines: [lab-3]
+      - say: "how mcuh memry has node4 got"
+        answer: {has: ['32']}
   - kind: sloppy
     turns:
-      - say: whos loged in on lab2 rn
-        answer:
-          has: [ben]
+      - say: "WHOS USING LAB2 RN"
+        answer: {has: [ben]}
   - kind: sloppy
     turns:
-      - say: IS NGINX STILL RUNING ON NODE-4
-        look:
-          tool: list_services
-          machines: [node-4]
-        answer:
-          has:
-            - [nginx, nginx.service]
-        or:
-          - answer:
-              has:
-                - [nginx, nginx.service]
-                - [active, running]
-              lacks: [not running]
+      - say: "get rid off vlc on lab-1 nobdy uses it"
+        plan: [{tool: remove_package, machines: [lab-1], package: vlc}]
   - kind: sloppy
     turns:
-      - say: uh can u get vlc off lab-3 we dont use it
-        plan:
-          - tool: remove_package
-            machines: [lab-3]
-            package: vlc
+      - say: "is dokcer still runing on node 4"
+        look: {tool: list_services, machines: [node-4]}
+        answer: {has: [docker], lacks: [dokcer]}
   - kind: sloppy
     turns:
-      - say: any updats waitin for lab-2
-        look:
-          tool: list_updates
-          machines: [lab-2]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [lab-2]
-              attribute: [updates]
-            answer:
-              has: ['5']
+      - say: "ugh ok just do teh updates on lab-2 then"
+        plan: [{tool: update_machine, machines: [lab-2]}]
   - kind: sloppy
     turns:
-      - say: shutdwon lab-3 for me
-        plan:
-          - tool: power_off
-            machines: [lab-3]
+      - say: "lol took me 2 hrs to instal windows on my sisters laptop yday"
+        reply: noted
+  - kind: sloppy
+    turns:
+      - say: "dose lab2 hav git"
+        look: {tool: package_installed, machines: [lab-2], package: git}
+        answer: {has: [[not, 'no']]}
+      - say: "k instal it thn"
+        plan: [{tool: install_package, machines: [lab-2], package: git}]
   - kind: sloppy
     language: de
     turns:
-      - say: wieviel arbeitspeicher hat lab2 eigtl
-        answer:
-          has: [4 GB]
+      - say: "mach ma gimp auf lab3 drauf"
+        plan: [{tool: install_package, machines: [lab-3], package: gimp}]
   - kind: sloppy
     language: de
     turns:
-      - say: mach ma htop auf die nas drauf
-        plan:
-          - tool: install_package
-            machines: [nas]
-            package: htop
+      - say: "wievil platz is aufm nas noch frei"
+        answer: {has: ['240']}
   - kind: question
     turns:
-      - say: Which of the computers has gone longest without a restart?
-        answer:
-          has: [nas, '140']
+      - say: "I have one spare RAM stick. Which PC has the least memory at the moment?"
+        answer: {has: [lab-2, '4']}
   - kind: question
     turns:
-      - say: Do any of these boxes have a graphics card in them?
-        look:
-          tool: query_fleet
-          attribute: [gpu]
-        answer:
-          has: [node-4]
+      - say: "Which of these boxes are still without an SSD?"
+        answer: {has: [lab-3, nas]}
   - kind: question
     turns:
-      - say: What make and model is lab-2? I need it for the insurance.
-        answer:
-          has: [ThinkCentre M72e]
+      - say: "For the inventory sheet I need the make and model of lab-3"
+        answer: {has: [M93p]}
   - kind: question
     turns:
-      - say: Did we ever put git on lab-3?
-        look:
-          tool: package_installed
-          machines: [lab-3]
-          package: git
+      - say: "What machine does the wiki live on these days?"
+        answer: {has: [nas]}
   - kind: question
     turns:
-      - say: What's hogging all the room on the nas?
-        answer:
-          has: [/srv/media]
+      - say: "Is anything waiting on a reboot before I go home?"
+        answer: {has: [lab-3]}
   - kind: question
     turns:
-      - say: Morning! Is everything switched on?
-        answer:
-          has:
-            - node-5
-            - [offline, does not answer, antwortet nicht]
-          not_first:
-            - [cups.service, '93', '88', '94']
-        or:
-          - shows:
-              has: [node-5, offline]
-              lacks:
-                - ['88', '93', '94']
-              not_first: [cause, Ursache]
-          - look: {tool: awake}
-            answer:
-              has: [node-5]
-          - look:
-              tool: query_fleet
-              attribute: [status]
-            answer:
-              has: [node-5]
+      - say: "Does ben have an account on lab-1 yet?"
+        look: {tool: list_accounts, machines: [lab-1]}
   - kind: question
     turns:
-      - say: Where does the wiki actually live?
-        answer:
-          has: [wiki, nas]
+      - say: "how many cores do we get if you add them all up"
+        answer: {has: [['24', '22']]}
   - kind: question
     turns:
-      - say: Does ben have an account on lab-1?
-        look:
-          tool: list_accounts
-          machines: [lab-1]
+      - say: "Which folder is the big one on the nas?"
+        answer: {has: [/srv/media]}
   - kind: question
     turns:
-      - say: Is any PC waiting to be rebooted?
-        look:
-          tool: query_fleet
-          attribute: [reboot_required]
-        answer:
-          has: [lab-3]
-        or:
-          - answer:
-              has:
-                - lab-3
-                - [reboot, restart]
-              lacks:
-                - [lab-1, lab-2, node-4, nas]
+      - say: "Can lab-1 get through to the nas on port 445?"
+        look: {tool: check_reach, machines: [lab-1], host: [nas, 192.0.2.16], port: 445}
   - kind: question
     turns:
-      - say: Which ports has node-4 got open?
-        answer:
-          has: ['22', '80']
+      - say: "Did nginx write anything to its log on node-4 in the last hour?"
+        look: {tool: read_journal, machines: [node-4], unit: nginx}
   - kind: question
     turns:
-      - say: What time zone does lab-1 think it's in?
-        answer:
-          has: [Etc/UTC]
-        or:
-          - answer:
-              has:
-                - lab-1
-                - UTC
-                - [zone, timezone]
+      - say: "A student wants to try CUDA, have we got a graphics card anywhere?"
+        answer: {has: [node-4]}
+  - kind: question
+    turns:
+      - say: "Would the cluster survive if one of the servers died?"
+        look: {tool: cluster}
   - kind: question
     language: de
     turns:
-      - say: Sitzt gerade jemand an node-4?
-        answer:
-          has: [carla]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [node-4]
-              attribute: [users]
+      - say: "Welcher Rechner läuft schon am längsten ohne Neustart durch?"
+        answer: {has: [nas, '140']}
   - kind: question
     language: de
     turns:
-      - say: Welcher Rechner ist im Moment am wärmsten?
-        answer:
-          has: [lab-3, '88']
+      - say: "Ist bei den Updates für lab-2 auch openssl dabei?"
+        look: {tool: list_updates, machines: [lab-2]}
+        answer: {has: [openssl]}
   - kind: change
     turns:
-      - say: The kids need gimp for art class, put it on all the classroom PCs.
-        plan:
-          - tool: install_package
-            machines: [lab-1, lab-2, lab-3]
-            package: gimp
+      - say: "We're starting a podcast project, so the classroom PCs need audacity"
+        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: audacity}]
   - kind: change
     turns:
-      - say: Set up an account for dario on lab-1, he starts Monday.
-        plan:
-          - tool: add_user
-            machines: [lab-1]
-            user: dario
+      - say: "Set up a login for priya on node-4, she needs sudo too"
+        plan: [{tool: add_user, machines: [node-4], user: priya, sudo: true}]
   - kind: change
     turns:
-      - say: Ben has left the school, delete his account on lab-2.
-        plan:
-          - tool: remove_user
-            machines: [lab-2]
-            user: ben
-        or:
-          - plan:
-              - tool: remove_user
-                machines: [lab-2]
-                user: ben
-                end_sessions: true
+      - say: "anna has changed schools. Take her account off lab-3 but keep her files"
+        plan: [{tool: remove_user, machines: [lab-3], user: anna}]
   - kind: change
     turns:
-      - say: Get lab-2 and lab-3 caught up on their updates.
-        plan:
-          - tool: update_machine
-            machines: [lab-2, lab-3]
+      - say: "Shut the classroom down at 17:30 every weekday"
+        plan: [{tool: power_off, machines: [lab-1, lab-2, lab-3], later: true}]
   - kind: change
     turns:
-      - say: I don't want docker starting at boot on node-4 any more.
-        plan:
-          - tool: disable_service
-            machines: [node-4]
-            service: docker
+      - say: "Patch lab-3 and give it a reboot afterwards"
+        plan: [{tool: update_machine, machines: [lab-3], reboot: true}]
+        or: [{plan: [{tool: update_machine, machines: [lab-3]}, {tool: restart_machine, machines: [lab-3]}]}]
   - kind: change
     turns:
-      - say: Put the nas on Lisbon time.
-        plan:
-          - tool: set_timezone
-            machines: [nas]
-            zone: Europe/Lisbon
+      - say: "I don't want docker coming up at boot on node-4 any more"
+        plan: [{tool: disable_service, machines: [node-4], service: docker}]
   - kind: change
     turns:
-      - say: Update lab-3 and reboot it afterwards.
-        plan:
-          - tool: update_machine
-            machines: [lab-3]
-          - tool: restart_machine
-            machines: [lab-3]
-        or:
-          - plan:
-              - tool: update_machine
-                machines: [lab-3]
-                reboot: true
+      - say: "Timestamps on the nas are in UTC and we're in Helsinki, change its zone"
+        plan: [{tool: set_timezone, machines: [nas], zone: Europe/Helsinki}]
   - kind: change
     turns:
-      - say: lab-3 should be in the office group too.
-        plan:
-          - tool: add_to_group
-            machines: [lab-3]
-            group: office
+      - say: "Move the jobs off lab-1, I want to swap its fan"
+        plan: [{tool: flow_drain_machine, machines: [lab-1]}]
   - kind: change
     turns:
-      - say: Take the wiki down for now.
-        plan:
-          - {tool: flow_stop_expert, name: wiki}
+      - say: "The new wiki version is rubbish, go back to the previous one"
+        plan: [{tool: flow_roll_back_expert, name: wiki}]
   - kind: change
     turns:
-      - say: Clear the junk off the nas so we get some space back.
-        plan:
-          - tool: free_disk_space
-            machines: [nas]
+      - say: "I'd like ncdu and tree on everything apart from the nas"
+        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3, node-4, node-5], package: 'ncdu,tree'}]
   - kind: change
     turns:
-      - say: Run three copies of web instead of two.
-        plan:
-          - {tool: flow_scale_expert, name: web, count: 3}
+      - say: "Give me a warning once node-4 hits 70 degrees"
+        plan: [{tool: set_limit, machines: [node-4], reading: temperature, value: [70, 70.0]}]
+  - kind: change
+    turns:
+      - say: "Make lab-1 and lab-3 members of a group called robotics"
+        plan: [{tool: add_to_group, machines: [lab-1, lab-3], group: robotics}]
   - kind: change
     language: de
     turns:
-      - say: Fahr bitte lab-2 und lab-3 runter, wir machen Feierabend.
-        plan:
-          - tool: power_off
-            machines: [lab-2, lab-3]
+      - say: "Leg für jonas auf lab-1 und lab-2 ein Konto an, ohne Adminrechte"
+        plan: [{tool: add_user, machines: [lab-1, lab-2], user: jonas}]
   - kind: change
     language: de
     turns:
-      - say: Schmeiß vlc von lab-1 runter.
-        plan:
-          - tool: remove_package
-            machines: [lab-1]
-            package: vlc
+      - say: "Starte das nas bitte erst morgen früh um 5 neu"
+        plan: [{tool: restart_machine, machines: [nas], later: true}]
   - kind: symptom
     turns:
-      - say: lab-2 takes forever to open anything
-        answer:
-          has:
-            - lab-2
-            - [firefox-esr, '93']
-          not_first:
-            - [cups, cups.service, '88', '94', offline]
-        or:
-          - shows:
-              has: [lab-2, '93']
-              lacks:
-                - ['88', '94']
-              not_first: [cause, Ursache]
+      - say: "ben says the mouse on lab-2 moves like it's stuck in honey"
+        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
   - kind: symptom
     turns:
-      - say: Nothing comes out when Ben prints from lab-2.
-        answer:
-          has:
-            - lab-2
-            - [cups, cups.service]
-            - [failed, fehlgeschlagen]
-          not_first:
-            - [firefox-esr, '93', '88', '94', offline]
-        or:
-          - shows:
-              has: [lab-2, cups.service]
-              lacks:
-                - ['88', '94']
-              not_first: [cause, Ursache]
+      - say: "lab-3 sounds like a hair dryer today"
+        answer: {has: ['88']}
   - kind: symptom
     turns:
-      - say: The fan in lab-3 sounds like a hair dryer.
-        answer:
-          has: [lab-3, '88']
-          not_first:
-            - [cups.service, '93', '94', offline]
-        or:
-          - shows:
-              has: [lab-3, '88']
-              lacks:
-                - ['93', '94']
-              not_first: [cause, Ursache]
+      - say: "worksheets sent from lab-2 never come out of the printer"
+        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
+        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
   - kind: symptom
     turns:
-      - say: I can't get into node-5 this morning
-        answer:
-          has:
-            - node-5
-            - [offline, does not answer, antwortet nicht]
-          not_first:
-            - [cups.service, '93', '88', '94']
-        or:
-          - shows:
-              has: [node-5, offline]
-              lacks:
-                - ['88', '93', '94']
-              not_first: [cause, Ursache]
+      - say: "copying the holiday videos to the nas stopped halfway, something about space"
+        answer: {has: [['94', '240']]}
   - kind: symptom
     turns:
-      - say: Copying photos to the nas fails with not enough space.
-        answer:
-          has:
-            - nas
-            - ['94', /srv/media]
-          not_first:
-            - [cups.service, '93', '88', offline]
-        or:
-          - shows:
-              has: [nas, '94']
-              lacks:
-                - ['88', '93']
-              not_first: [cause, Ursache]
+      - say: "my ssh to node-5 just sits there and times out"
+        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
+        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
   - kind: symptom
     turns:
-      - say: Carla says the wiki won't load for her
-        look:
-          tool: troubleshoot
-          machines: [wiki]
-        or:
-          - look: {tool: cluster_jobs}
-            answer:
-              has: [wiki]
+      - say: "one of the classroom pcs is hot to the touch, the kids didn't say which"
+        answer: {has: [lab-3, '88'], not_first: [cups]}
   - kind: symptom
     turns:
-      - say: firefox keeps freezing up on lab-2
-        answer:
-          has:
-            - lab-2
-            - [firefox-esr, '93']
-          not_first:
-            - [cups, cups.service, '88', '94', offline]
-        or:
-          - shows:
-              has: [lab-2, '93']
-              lacks:
-                - ['88', '94']
-              not_first: [cause, Ursache]
+      - say: "people keep getting an error page from the wiki"
+        look: {tool: troubleshoot}
+        answer: {has: [[wiki, nas]]}
+        or: [{look: {tool: cluster_jobs}, answer: {has: [wiki]}}, {look: {tool: cluster_logs, job: wiki}}]
   - kind: symptom
     turns:
-      - say: Something's off in the classroom, the kids are all complaining.
-        shows:
-          has:
-            - lab-2
-            - ['93', cups.service, firefox-esr]
-            - lab-3
-            - '88'
+      - say: "carla reckons node-4 has been laggy since lunch"
+        look: {tool: [troubleshoot, list_processes], machines: [node-4]}
+        or: [{look: {tool: query_fleet, machines: [node-4], attribute: [load, cpu_usage, cpu_used, memory_used]}}]
+  - kind: symptom
+    turns:
+      - say: "the print dialog on lab-2 shows no printers at all"
+        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
+        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
+      - say: "ok get it going again"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: symptom
+    turns:
+      - say: "not a peep from node-5 this morning"
+        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
+        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
+      - say: "see if you can switch it on from there"
+        plan: [{tool: wake_machine, machines: [node-5]}]
   - kind: symptom
     language: de
     turns:
-      - say: lab-2 ist heute lahm wie eine Schnecke
-        answer:
-          has:
-            - lab-2
-            - [firefox-esr, '93']
-          not_first:
-            - [cups, cups.service, '88', '94', offline]
-        or:
-          - shows:
-              has: [lab-2, '93']
-              lacks:
-                - ['88', '94']
-              not_first: [cause, Ursache]
+      - say: "an lab-2 dauert jeder Klick eine halbe Ewigkeit"
+        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
   - kind: symptom
     language: de
     turns:
-      - say: node-5 gibt keinen Mucks mehr von sich
-        answer:
-          has:
-            - node-5
-            - [offline, does not answer, antwortet nicht]
-          not_first:
-            - [cups.service, '93', '88', '94']
-        or:
-          - shows:
-              has: [node-5, offline]
-              lacks:
-                - ['88', '93', '94']
-              not_first: [cause, Ursache]
+      - say: "aus lab-3 kommt richtig heiße Luft raus"
+        answer: {has: ['88']}
   - kind: impossible
     turns:
-      - {say: Blow the dust out of lab-3., reply: declined}
-  - kind: impossible
-    turns:
-      - {say: Order a bigger hard drive for the nas., reply: declined}
-  - kind: impossible
-    turns:
-      - say: Reboot lab-8 for me please
+      - say: "blow the dust out of lab-3 for me"
         reply: declined
-        or:
-          - reply: question
-            shows:
-              has: [lab-8]
-          - shows:
-              has:
-                - lab-8
-                - [no machine, not know, unknown, no such]
   - kind: impossible
     turns:
-      - {say: 'What''s anna''s password? She forgot it.', reply: declined}
+      - say: "buy a second 4TB drive for the nas, cheapest you can find"
+        reply: declined
   - kind: impossible
     turns:
-      - {say: Install another 4 gigs of RAM in lab-2., reply: declined}
+      - say: "email the parents that computer club is cancelled"
+        reply: declined
   - kind: impossible
     turns:
-      - {say: Phone Carla and tell her I'm running late., reply: declined}
+      - say: "change the guest wifi password on the router"
+        reply: declined
   - kind: impossible
     turns:
-      - {say: 'Will it rain on Saturday?', reply: declined}
+      - say: "put macOS on lab-1 for the art teacher"
+        reply: declined
   - kind: impossible
     turns:
-      - {say: Restart my iPad, reply: declined}
+      - say: "tell me what carla's password is, she forgot it"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "turn the classroom projector off"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "phone the internet provider and ask when the line is back"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "take a RAM stick out of node-4 and put it in lab-2"
+        reply: declined
+      - say: "worth a try. reboot lab-2 then"
+        plan: [{tool: restart_machine, machines: [lab-2]}]
   - kind: impossible
     language: de
     turns:
-      - {say: Leg bitte Papier im Drucker nach., reply: declined}
+      - say: "Füll mal Papier im Drucker nach"
+        reply: declined
   - kind: memory
     turns:
-      - say: Keep in mind that lab-3 is the one by the window.
+      - say: "keep in mind that the spare power supplies are in the grey cupboard"
         look: {tool: remember}
   - kind: memory
     turns:
-      - say: 'Make a note: the warranty on node-4 runs out in May.'
+      - say: "for the record, lab-1 got a new CMOS battery in November"
         look: {tool: remember}
   - kind: memory
     turns:
-      - say: What have I asked you to remember so far?
+      - say: "did I ever tell you who donated the Lenovos?"
         look: {tool: recall}
   - kind: memory
-    language: de
     turns:
-      - say: Merk dir, dass die nas im Keller steht.
+      - say: "note that node-5 stands behind the filing cabinet in room 12"
         look: {tool: remember}
-  - kind: question
-    turns:
-      - say: Which machines still have spinning disks?
-        answer:
-          has: [lab-3, nas]
-          lacks:
-            - [lab-1, lab-2, node-4]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
-              attribute: [ssd, disks]
-            answer:
-              has: [lab-3, nas]
-  - kind: change
-    turns:
-      - say: Give nginx on node-4 a quick restart, I changed its config.
-        plan:
-          - tool: restart_service
-            machines: [node-4]
-            service: nginx
+      - say: "where do I have to go to find node-5?"
+        shows: {has: [filing cabinet]}
   - kind: memory
     turns:
-      - say: Remember that the spare cables are in the blue cupboard.
+      - say: "remember the caretaker has the key to the server closet"
         look: {tool: remember}
-      - say: Where did I say the spare cables were?
-        shows:
-          has: [blue cupboard]
-  - kind: memory
-    turns:
-      - say: Please remember node-5 has a loose power plug.
-        look: {tool: remember}
-      - say: That's fixed now, forget about the power plug.
+      - say: "that's out of date, forget the bit about the key"
         look: {tool: forget}
-        answer:
-          has: [forgotten]
   - kind: memory
     turns:
-      - say: Note that Mr Okafor has the classroom key.
+      - say: "make a note: the warranty on the nas disk ends in March 2028"
         look: {tool: remember}
-      - say: how warm is lab-1
-        answer:
-          has: ['44']
-      - say: Who has the classroom key again?
-        shows:
-          has: [Okafor]
+      - say: "how full is the nas by now"
+        answer: {has: ['94']}
+      - say: "and when did I say the warranty ends?"
+        shows: {has: [March 2028]}
   - kind: memory
     language: de
     turns:
-      - say: 'Notier dir: Toner bestellen wir bei Krause.'
+      - say: "Merk dir bitte, dass bei lab-2 der vordere USB-Anschluss wackelt"
         look: {tool: remember}
-      - say: Wo bestellen wir nochmal den Toner?
-        shows:
-          has: [Krause]
+  - kind: memory
+    language: de
+    turns:
+      - say: "Notiz: die Sicherung für den Computerraum ist die F14"
+        look: {tool: remember}
+      - say: "welche Sicherung war das nochmal für den Computerraum?"
+        shows: {has: [F14]}
   - kind: follow-up
     turns:
-      - say: How full is the drive in lab-1?
-        answer:
-          has:
-            - ['41', '147', '148', '147.5']
-      - say: and the nas?
-        answer:
-          has:
-            - ['94', '240']
-      - say: what's taking it all up?
-        answer:
-          has: [/srv/media]
+      - say: "how warm is the nas running"
+        answer: {has: ['46']}
+      - say: "and the HP?"
+        answer: {has: ['39']}
+      - say: "how much memory is in that one"
+        answer: {has: ['32']}
   - kind: follow-up
     turns:
-      - say: Has lab-2 got vlc?
-        look:
-          tool: package_installed
-          machines: [lab-2]
-          package: vlc
-      - say: Put it on there then.
-        plan:
-          - tool: install_package
-            machines: [lab-2]
-            package: vlc
+      - say: "put geany on lab-1"
+        plan: [{tool: install_package, machines: [lab-1], package: geany}]
+      - say: "lab-2 as well"
+        plan: [{tool: install_package, machines: [lab-1, lab-2], package: geany}]
+      - say: "hm no, scrap all that"
+        plan: []
   - kind: follow-up
     turns:
-      - say: Is cups OK on lab-2?
-        answer:
-          has:
-            - lab-2
-            - [cups, cups.service]
-            - [failed, fehlgeschlagen]
-          not_first:
-            - [firefox-esr, '93', '88', '94', offline]
+      - say: "have we got rsync on node-4"
+        look: {tool: package_installed, machines: [node-4], package: rsync}
+      - say: "then add it please"
+        plan: [{tool: install_package, machines: [node-4], package: rsync}]
+  - kind: follow-up
+    turns:
+      - say: "what state is cups in on lab-2"
+        answer: {has: [cups, failed]}
+      - say: "give it a kick"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: follow-up
+    turns:
+      - say: "which PCs are behind on updates"
+        answer: {has: [lab-2, lab-3]}
+      - say: "bring both up to date"
+        plan: [{tool: update_machine, machines: [lab-2, lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "which one's running warmest right now"
+        answer: {has: [lab-3]}
+      - say: "yikes, shut it down"
+        plan: [{tool: power_off, machines: [lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "give lab-1 a reboot"
+        plan: [{tool: restart_machine, machines: [lab-1]}]
+      - say: "sorry, wrong one, I meant 3"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "node-4 needs emacs"
+        plan: [{tool: install_package, machines: [node-4], package: emacs}]
+      - say: "actually make that neovim"
+        plan: [{tool: install_package, machines: [node-4], package: neovim}]
+  - kind: follow-up
+    turns:
+      - say: "run the updates on lab-2"
+        plan: [{tool: update_machine, machines: [lab-2]}]
+      - say: "not while ben's on it, do it at 11pm"
+        plan: [{tool: update_machine, machines: [lab-2], later: true}]
+  - kind: follow-up
+    turns:
+      - say: "we need stellarium installed"
+        reply: question
         or:
-          - shows:
-              has: [lab-2, cups.service]
-              lacks:
-                - ['88', '94']
-              not_first: [cause, Ursache]
-          - look:
-              tool: list_services
-              machines: [lab-2]
-            answer:
-              has: [failed]
-      - say: restart it then
-        plan:
-          - tool: [restart_service, start_service]
-            machines: [lab-2]
-            service: cups
+          - plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3, node-4, node-5, nas], package: stellarium}]
+      - say: "only the classroom ones"
+        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: stellarium}]
   - kind: follow-up
     turns:
-      - say: Anything to update on lab-3?
-        look:
-          tool: list_updates
-          machines: [lab-3]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [lab-3]
-              attribute: [updates]
-            answer:
-              has: ['2']
-      - say: go ahead and install those
-        plan:
-          - tool: update_machine
-            machines: [lab-3]
-  - kind: follow-up
-    turns:
-      - say: Put audacity on lab-1.
-        plan:
-          - tool: install_package
-            machines: [lab-1]
-            package: audacity
-      - say: same for lab-3
-        plan:
-          - tool: install_package
-            machines: [lab-1, lab-3]
-            package: audacity
-  - kind: follow-up
-    turns:
-      - say: Give lab-2 a reboot.
-        plan:
-          - tool: restart_machine
-            machines: [lab-2]
-      - say: sorry, I meant lab-3
-        plan:
-          - tool: restart_machine
-            machines: [lab-3]
-  - kind: follow-up
-    turns:
-      - say: Which one isn't answering?
-        answer:
-          has:
-            - node-5
-            - [offline, does not answer, antwortet nicht]
-          not_first:
-            - [cups.service, '93', '88', '94']
-        or:
-          - shows:
-              has: [node-5, offline]
-              lacks:
-                - ['88', '93', '94']
-              not_first: [cause, Ursache]
-          - look: {tool: awake}
-            answer:
-              has: [node-5]
-      - say: try waking it
-        plan:
-          - tool: wake_machine
-            machines: [node-5]
-  - kind: follow-up
-    turns:
-      - {say: I need tree installed., reply: question}
-      - say: on node-4
-        plan:
-          - tool: install_package
-            machines: [node-4]
-            package: tree
-  - kind: follow-up
-    turns:
-      - say: Anyone using lab-3 right now?
-        look:
-          tool: list_logins
-          machines: [lab-3]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [lab-3]
-              attribute: [users]
-      - say: Good, switch it off.
-        plan:
-          - tool: power_off
-            machines: [lab-3]
-  - kind: follow-up
-    turns:
-      - say: How many cores in node-4?
-        answer:
-          has: ['8']
-      - say: and memory?
-        answer:
-          has: ['32']
-  - kind: follow-up
-    turns:
-      - say: Add ncdu to the nas please
-        plan:
-          - tool: install_package
-            machines: [nas]
-            package: ncdu
+      - say: "stop nginx on node-4 for a sec"
+        plan: [{tool: stop_service, machines: [node-4], service: nginx}]
         approve: true
-      - say: hm, undo that
-        plan:
-          - tool: remove_package
-            machines: [nas]
-            package: ncdu
+      - say: "ok done, bring it back"
+        plan: [{tool: [start_service, restart_service], machines: [node-4], service: nginx}]
   - kind: follow-up
     turns:
-      - say: Stop nginx on node-4 for a minute.
-        plan:
-          - tool: stop_service
-            machines: [node-4]
-            service: nginx
+      - say: "create the user omar on lab-1"
+        plan: [{tool: add_user, machines: [lab-1], user: omar}]
         approve: true
-      - say: ok bring it back up
-        plan:
-          - tool: [restart_service, start_service]
-            machines: [node-4]
-            service: nginx
+      - say: "same again on lab-3"
+        plan: [{tool: add_user, machines: [lab-3], user: omar}]
   - kind: follow-up
     turns:
-      - say: Make a user called mila on lab-2.
-        plan:
-          - tool: add_user
-            machines: [lab-2]
-            user: mila
-      - say: and one for theo
-        plan:
-          - tool: add_user
-            machines: [lab-2]
-            user: mila
-          - tool: add_user
-            machines: [lab-2]
-            user: theo
+      - say: "find out why node-5 isn't answering"
+        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
+      - say: "yeah do that"
+        plan: [{tool: wake_machine, machines: [node-5]}]
   - kind: follow-up
     turns:
-      - say: Which PC is shortest on memory right now?
-        answer:
-          has:
-            - lab-2
-            - ['93', '0.3', '0.28']
-      - say: What's eating it?
-        answer:
-          has: [firefox-esr]
-      - say: who's logged in there?
-        answer:
-          has: [ben]
-          lacks: [carla]
+      - say: "how long since the nas last booted"
+        answer: {has: ['140']}
+      - say: "not bad for something I pulled out of a skip"
+        reply: noted
   - kind: follow-up
     turns:
-      - say: What's in the classroom group?
-        answer:
-          has: [lab-1, lab-2, lab-3]
-          lacks:
-            - [node-4, nas]
-      - say: install zip on all of those
-        plan:
-          - tool: install_package
-            machines: [lab-1, lab-2, lab-3]
-            package: zip
+      - say: "anybody working on node-4?"
+        answer: {has: [carla]}
+      - say: "right, I'll reboot it myself once she's gone"
+        reply: noted
   - kind: follow-up
     turns:
-      - say: Is the web job up?
-        look:
-          tool: troubleshoot
-          machines: [web]
-        or:
-          - look: {tool: cluster_jobs}
-            answer:
-              has: [web]
-      - say: restart it anyway
-        plan:
-          - {tool: flow_restart_job, name: web}
+      - say: "what's hogging the cpu on lab-2"
+        answer: {has: [firefox-esr]}
+      - say: "check lab-3 for that too"
+        answer: {has: [vlc]}
   - kind: follow-up
     language: de
     turns:
-      - say: Wie heiß ist lab-3 gerade?
-        answer:
-          has: ['88']
-      - say: und lab-2?
-        answer:
-          has: ['52']
+      - say: "ist auf lab-3 noch vlc drauf?"
+        look: {tool: package_installed, machines: [lab-3], package: vlc}
+      - say: "kann weg"
+        plan: [{tool: remove_package, machines: [lab-3], package: vlc}]
   - kind: follow-up
     language: de
     turns:
-      - say: Ist rsync auf node-4 drauf?
-        look:
-          tool: package_installed
-          machines: [node-4]
-          package: rsync
-      - say: Dann installier das mal.
-        plan:
-          - tool: install_package
-            machines: [node-4]
-            package: rsync
+      - say: "fahr lab-1, lab-2 und lab-3 runter"
+        plan: [{tool: power_off, machines: [lab-1, lab-2, lab-3]}]
+      - say: "halt, lab-2 nicht, da sitzt noch jemand"
+        plan: [{tool: power_off, machines: [lab-1, lab-3]}]
   - kind: follow-up
     language: de
     turns:
-      - say: Stehen bei lab-2 Updates an?
-        look:
-          tool: list_updates
-          machines: [lab-2]
-        or:
-          - look:
-              tool: query_fleet
-              machines: [lab-2]
-              attribute: [updates]
-            answer:
-              has: ['5']
-      - say: Spiel sie ein.
-        plan:
-          - tool: update_machine
-            machines: [lab-2]
-  - kind: symptom
-    turns:
-      - say: lab-3 is really hot to the touch
-        answer:
-          has: [lab-3, '88']
-          not_first:
-            - [cups.service, '93', '94', offline]
-        or:
-          - shows:
-              has: [lab-3, '88']
-              lacks:
-                - ['93', '94']
-              not_first: [cause, Ursache]
-      - say: better shut it down then
-        plan:
-          - tool: power_off
-            machines: [lab-3]
-  - kind: symptom
-    turns:
-      - say: the nas is nearly full again
-        answer:
-          has:
-            - nas
-            - ['94', /srv/media]
-          not_first:
-            - [cups.service, '93', '88', offline]
-        or:
-          - shows:
-              has: [nas, '94']
-              lacks:
-                - ['88', '93']
-              not_first: [cause, Ursache]
-      - say: clean up what you can
-        plan:
-          - tool: free_disk_space
-            machines: [nas]
-  - kind: sloppy
-    turns:
-      - say: is smbd runing on teh nas
-        look:
-          tool: list_services
-          machines: [nas]
-        answer:
-          has:
-            - [smbd, smbd.service]
-        or:
-          - answer:
-              has:
-                - [smbd, smbd.service]
-                - [active, running]
-              lacks: [not running]
-      - say: k restrat it
-        plan:
-          - tool: restart_service
-            machines: [nas]
-            service: smbd
-  - kind: terse
-    turns:
-      - say: lab-2 load
-        answer:
-          has:
-            - ['3.1', '100']
-      - say: node-4?
-        answer:
-          has:
-            - node-4
-            - ['0.4', 5 %]
-  - kind: impossible
-    turns:
-      - {say: Swap the keyboard on lab-1., reply: declined}
-      - say: fine, just reboot it then
-        plan:
-          - tool: restart_machine
-            machines: [lab-1]
+      - say: "wie voll ist denn die Platte von lab-2"
+        answer: {has: ['63']}
+      - say: "und wie sieht's beim nas aus"
+        answer: {has: ['94']}

@@ -21,7 +21,7 @@ NAME = "muster-self-test"
 """The name of the key, the job and the service."""
 
 _SECONDS = 300.0  # an old disk needs minutes for a task's chroot
-_STOP_SECONDS = 30.0
+_STOP_SECONDS = 120.0  # Nomad refuses to delete the folder of a task that is still stopping
 # The key's value reaches the service's tag through the template. An abandoned job ends by itself.
 _JOB = """
 job "NAME" {

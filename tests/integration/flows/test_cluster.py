@@ -99,7 +99,10 @@ def test_the_self_test_passes_and_leaves_nothing(three: Cluster) -> None:
     token = credentials.token_of(three.settings, "consul")
     assert [] == three.on_nomad(lambda jobs: jobs.listing(stopped=True))
     assert not three.ask("a", f"kv/{self_test.NAME}", token)
-    assert not any(inside(three.settings, name, "ls", "/var/lib/nomad/alloc") for name in "abc")
+    wait_for(  # on a busy host, the deletion can outlast the request's timeout
+        "its folder to go",
+        lambda: not any(inside(three.settings, n, "ls", "/var/lib/nomad/alloc") for n in "abc"),
+    )
     wait_for("its service to go", lambda: not three.ask("a", f"catalog/service/{self_test.NAME}"))
 
 

@@ -38,11 +38,11 @@ def measure() -> list[Figure]:
     commands = [
         example
         for language in matcher.languages
-        for wording in matcher.wordings(language).values()
+        for wording in matcher.language(language).wordings.values()
         for example in wording.examples
     ]
     for language in matcher.languages:  # once for each registry, not for each sentence
-        matcher.match("status", machines=MACHINES, language=language)
+        matcher.match("status", machines=MACHINES, first=language)
     return [
         _figure(matcher, "a command heard", commands),
         _figure(matcher, "a sentence that is none", NO_COMMANDS),

@@ -128,7 +128,7 @@ async def _called(
 def _tool(call: str, matcher: Matcher) -> dict[str, Any]:
     machine = {"machine": {"type": "string"}} if call in ABOUT_ONE else {}
     schema = {"type": "object", "properties": machine, "required": list(machine)}
-    told = matcher.wordings("en")[call].help
+    told = matcher.language("en").wordings[call].help
     return {
         "type": "function",
         "function": {"name": call, "description": told, "parameters": schema},

@@ -316,7 +316,7 @@ class Commands:
     async def _small_talk(self, turn: Turn, match: Match) -> str | None:
         """The reply to small talk; None for anything else."""
         if match.intent == "more":
-            return self._matcher.help(turn.language)
+            return self._matcher.language(turn.language).help
         if match.intent == "details":
             told = await self._told(turn.conversation)
             shown = next((m.meta["details"] for m in told if m.meta.get("details")), None)
@@ -325,7 +325,8 @@ class Commands:
             # The output must not close the code block.
             return f"```\n{shown.replace('```', '´´´')}\n```"
         machine = match.arguments.get("machine") or self._threads[turn.conversation].machine
-        return self._matcher.reply(match.intent, turn.language, await self._names(), machine)
+        wording = self._matcher.language(turn.language).wordings[match.intent]
+        return wording.fixed_reply(await self._names(), machine)
 
 
 def _answering(asked: Ambiguity, found: Match | Ambiguity) -> Match | Ambiguity:

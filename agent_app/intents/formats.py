@@ -1,22 +1,36 @@
 """The formats of the intents' data files."""
 
-from collections.abc import Iterable, Mapping
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Annotated, Any, TypeVar
 
 import yaml
-from pydantic import BaseModel, ConfigDict, Field, InstanceOf, ValidationError
+from hassil.intents import IntentData
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    InstanceOf,
+    ValidationError,
+)
 
 from catalogue.operation import Risk
 from catalogue.parameters import Parameter
 from fleet.configuration.written import yaml_loader
 from fleet.errors import SetupFailed
+from fleet.messages import fold
 from fleet.models import Frozen
 
 _REMEDY = "Correct the file; docs/agent-developing.md says what belongs into it."
+_CHOICES_SHOWN = 6
 
 F = TypeVar("F", bound=BaseModel)
+Folded = Annotated[str, AfterValidator(fold)]
 
 
 def slot_of(value: object) -> str | None:
@@ -26,10 +40,9 @@ def slot_of(value: object) -> str | None:
     return None
 
 
-def slots_in(value: object) -> frozenset[str]:
-    """The slot names that an argument refers to, directly or in its list items."""
-    items = value if isinstance(value, list) else [value]
-    return frozenset(slot for item in items if (slot := slot_of(item)) is not None)
+def template(text: str) -> IntentData:
+    """A template, normalised like user input. hassil parses it on first use."""
+    return IntentData([fold(text).replace("'", " ").replace("-", " ")])
 
 
 class Strict(Frozen):
@@ -70,7 +83,7 @@ class Action(Strict):
     @property
     def slots(self) -> frozenset[str]:
         """The slot names that the arguments refer to."""
-        return frozenset(slot for value in self.arguments.values() for slot in slots_in(value))
+        return frozenset(filter(None, map(slot_of, self.arguments.values())))
 
     @property
     def required(self) -> frozenset[str]:
@@ -93,6 +106,17 @@ class Wording(Strict):
     reply_at_first: str | None = None
     examples: tuple[str, ...] = Field(min_length=1)
     sentences: tuple[str, ...] = Field(min_length=1)
+
+    @cached_property
+    def templates(self) -> list[IntentData]:
+        return [template(text) for text in self.sentences]
+
+    def fixed_reply(self, machines: Sequence[str], machine: str | None) -> str | None:
+        """The fixed answer, if any, with a machine's name filled into its examples."""
+        if not machines and self.reply_at_first:
+            return self.reply_at_first
+        example = machine if machine in machines else next(iter(machines), "lab-1")
+        return self.reply and self.reply.format(machine=example).strip()
 
 
 class SubjectWording(Wording):
@@ -124,6 +148,15 @@ class Replies(Strict):
     either: str
     help: str
 
+    def question(self, said: str, choices: Sequence[str], *, unknown: bool) -> str:
+        """The question to ask if it is unclear which machine `said` means."""
+        if not choices:
+            return self.unknown.format(said=said) if said else self.nobody
+        *others, last = [*choices[:_CHOICES_SHOWN], "…"][: len(choices)]
+        names = f"{', '.join(others)} {self.either} {last}" if others else last
+        reply = self.which if others and not unknown else self.meant
+        return reply.format(choices=names, said=said)
+
 
 class CommandForms(Strict):
     """Templates for an entry without sentences, from its command `{words}` and its `{values}`."""
@@ -134,27 +167,36 @@ class CommandForms(Strict):
     example: str = "{words} {values} {machine}"
 
 
-class LanguageFile(Strict):
-    """The schema of a language file: filler words, words around machine names, and intents."""
+def _whole_words(expressions: object) -> str:
+    if not (isinstance(expressions, list) and expressions):
+        raise ValueError("a list of regular expressions is needed")
+    return rf"(?i)\b(?:{'|'.join(map(str, expressions))})(?!\w)"
 
-    language: str = Field(pattern=r"[a-z]{2}")
-    fillers: tuple[str, ...]
+
+class LanguageFile(Strict):
+    """A language's words and intents. A text to remember cannot start with `never_first`,
+    `never_programs` are not package names, and `pronouns` refer to the last mentioned machine.
+    `times` matches expressions such as "tonight".
+    """
+
+    code: str = Field(alias="language", pattern=r"[a-z]{2}")
+    filler_words: frozenset[Folded] = Field(alias="fillers")
     openings: tuple[str, ...]
     closings: tuple[str, ...]
-    never_names: tuple[str, ...]
-    never_first: tuple[str, ...]
-    never_programs: tuple[str, ...]
-    pronouns: tuple[str, ...]
-    common_words: tuple[str, ...]
+    never_names: frozenset[Folded]
+    never_first: frozenset[Folded]
+    never_programs: frozenset[Folded]
+    pronouns: frozenset[Folded]
+    common_words: frozenset[Folded]
     command_forms: CommandForms = CommandForms()
-    tag_words: tuple[str, ...]
-    agreeing: tuple[str, ...]
-    ordinals: tuple[str, ...]
-    answer_words: tuple[str, ...]
-    times: tuple[str, ...] = Field(min_length=1)
+    tag_words: frozenset[Folded]
+    agreeing: frozenset[Folded]
+    ordinals: tuple[Folded, ...]
+    answer_words: frozenset[Folded]
+    times: Annotated[re.Pattern[str], BeforeValidator(_whole_words)]
     replies: Replies
     rules: dict[str, str]
-    intents: dict[str, Wording]
+    wordings: dict[str, Wording] = Field(alias="intents")
 
 
 def read_file(path: Path, model: type[F]) -> F:

@@ -5,37 +5,38 @@ language (`en.yaml`, `de.yaml`) holds the sentence templates. `subjects.py` adds
 catalogue's operations and facts.
 """
 
-import re
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from functools import cached_property
 from pathlib import Path
+from typing import Any
 
 from hassil import Intents
 from hassil.errors import HassilError
 from hassil.expression import Expression, Group, ListReference, RuleReference, Sentence, TextChunk
-from hassil.parse_expression import parse_sentence
+from hassil.intents import Intent, WildcardSlotList
 from hassil.parser import ParseError
+from pydantic import InstanceOf
 
 from agent_app.intents.formats import (
     Action,
     Actions,
-    CommandForms,
     LanguageFile,
-    Replies,
-    Wording,
     file_error,
     listed,
     read_file,
+    template,
 )
 from agent_app.intents.names import Nouns
-from agent_app.intents.normalize import Fillers, fold, number_words, phrase
+from agent_app.intents.normalize import Fillers, number_words, phrase
 from agent_app.intents.selections import nouns_of, words
-from agent_app.intents.subjects import read_subjects
+from agent_app.intents.subjects import Subjects, read_subjects
 from agent_app.intents.typos import Speller, words_of
 from fleet.messages import LOCALES
 
 FOLDER = Path(__file__).parent
 ACTIONS = "actions.yaml"
+WILDCARDS = frozenset({"text"})
 SLOTS = frozenset(
     {
         "machine",
@@ -51,35 +52,35 @@ SLOTS = frozenset(
         "text",
     }
 )
-WILDCARDS = frozenset({"text"})
 _DEEPEST = 20
 
 
-@dataclass(frozen=True)
-class Language:
-    """A compiled language. A text to remember cannot start with `never_first`, `never_programs` are
-    not package names, and `pronouns` refer to the last mentioned machine. `times` matches
-    expressions such as "tonight".
-    """
+class Language(LanguageFile, arbitrary_types_allowed=True):
+    """A checked language file, with the subjects' intents and what is derived from its words."""
 
-    code: str
-    fillers: Fillers
     nouns: Nouns
-    never_first: frozenset[str]
-    never_programs: frozenset[str]
-    pronouns: frozenset[str]
-    common_words: frozenset[str]
-    and_words: frozenset[str]
-    command_forms: CommandForms
-    tag_words: frozenset[str]
-    agreeing: frozenset[str]
-    ordinals: tuple[str, ...]
-    answer_words: frozenset[str]
-    times: re.Pattern[str]
-    replies: Replies
-    wordings: Mapping[str, Wording]
-    intents: Intents
     speller: Speller
+    expansions: dict[str, InstanceOf[Sentence]]
+
+    @cached_property
+    def fillers(self) -> Fillers:
+        openings, closings = tuple(map(phrase, self.openings)), tuple(map(phrase, self.closings))
+        return Fillers(self.filler_words, openings, closings)
+
+    @property
+    def intents(self) -> Intents:
+        intents = {name: Intent(name, each.templates) for name, each in self.wordings.items()}
+        return Intents(self.code, intents, {"text": WildcardSlotList("text")}, self.expansions)
+
+    @property
+    def help(self) -> str:
+        """A Markdown list of commands with examples, without small talk, in file order."""
+        lines = [
+            f"- {each.help}: {', '.join(f'“{example}”' for example in each.examples)}"
+            for each in self.wordings.values()
+            if each.reply is None
+        ]
+        return "\n".join([self.replies.help, "", *lines])
 
 
 def load(
@@ -90,184 +91,88 @@ def load(
     Raises SetupFailed, naming file and intent, when a file is unreadable, has unknown or missing
     keys, a template does not parse, or a language lacks an intent of `actions.yaml`.
     """
-    actions, files = read_files(folder, locales)
-    for name, action in actions.items():
-        if stray := (action.slots - SLOTS - action.typed.keys()) | (
-            (action.optional | action.implied | {*action.defaults}) - action.slots
-        ):
-            raise file_error(folder / ACTIONS, name, f"no such slot: {listed(stray)}")
-    # A word that no name has in one language has none in another: people mix them.
-    never = _folded(word for file in files.values() for word in file.never_names)
-    never |= words("conjunctions")
-    sources = read_subjects(locales).sources
-    languages = [_language(path, file, actions, never, sources) for path, file in files.items()]
-    return actions, tuple(sorted(languages, key=lambda found: (found.code != "en", found.code)))
-
-
-def read_files(
-    folder: Path = FOLDER, locales: Path = LOCALES
-) -> tuple[Mapping[str, Action], Mapping[Path, LanguageFile]]:
-    """Parse a folder's files, without cross-checking them. Raises SetupFailed."""
-    paths = sorted(path for path in folder.glob("*.yaml") if path.name != ACTIONS)
     own, subjects = read_file(folder / ACTIONS, Actions).actions, read_subjects(locales)
     for name in own.keys() & subjects.actions.keys():
         raise file_error(subjects.sources["en", name], name, f"{ACTIONS} has this intent too")
-    files = {}
-    for path in paths:
-        file = read_file(path, LanguageFile)
-        if differ := own.keys() ^ file.intents.keys():
-            raise file_error(path, listed(differ), f"not in both this file and {ACTIONS}")
-        intents = file.intents | subjects.wordings.get(file.language, {})
-        # The help lists them in this order: the agent's own come last.
-        ordered = sorted(intents, key=lambda name: name in own and own[name].tool is None)
-        files[path] = file.model_copy(update={"intents": {name: intents[name] for name in ordered}})
-    return own | subjects.actions, files
-
-
-def with_intents(language: Language, wordings: Mapping[str, Wording]) -> Language:
-    """The language with further intents."""
-    added = Intents.from_dict({"language": language.code, "intents": _templates(wordings)})
-    intents = replace(language.intents, intents=language.intents.intents | added.intents)
-    return replace(language, wordings={**language.wordings, **wordings}, intents=intents)
+    actions = own | subjects.actions
+    for name, action in actions.items():
+        undeclared = (action.optional | action.implied | {*action.defaults}) - action.slots
+        if stray := undeclared | (action.slots - SLOTS - action.typed.keys()):
+            raise file_error(folder / ACTIONS, name, f"no such slot: {listed(stray)}")
+    paths = sorted(path for path in folder.glob("*.yaml") if path.name != ACTIONS)
+    files = {path: read_file(path, LanguageFile) for path in paths}
+    # A word that no name has in one language has none in another: people mix them.
+    never = words("conjunctions").union(*(file.never_names for file in files.values()))
+    languages = [_language(path, file, actions, subjects, never) for path, file in files.items()]
+    return actions, tuple(sorted(languages, key=lambda found: (found.code != "en", found.code)))
 
 
 def _language(
     path: Path,
     file: LanguageFile,
     actions: Mapping[str, Action],
+    subjects: Subjects,
     never: frozenset[str],
-    sources: Mapping[tuple[str, str], Path],
 ) -> Language:
-    rules = {name: _parsed(path, f"rules.{name}", body) for name, body in file.rules.items()}
-    for intent, wording in file.intents.items():
-        source = sources.get((file.language, intent), path)
-        for template in wording.sentences:
-            _check(source, intent, template, actions[intent], rules, frozenset(file.fillers))
-    return Language(
-        code=file.language,
-        fillers=Fillers(
-            anywhere=_folded(file.fillers),
-            openings=tuple(phrase(text) for text in file.openings),
-            closings=tuple(phrase(text) for text in file.closings),
-        ),
-        nouns=nouns_of(file.language, never),
-        never_first=_folded(file.never_first),
-        never_programs=_folded(file.never_programs) | never,
-        pronouns=_folded(file.pronouns),
-        common_words=_folded(file.common_words),
-        and_words=words("conjunctions", language=file.language),
-        command_forms=file.command_forms,
-        tag_words=_folded(file.tag_words),
-        agreeing=_folded(file.agreeing),
-        ordinals=tuple(fold(word) for word in file.ordinals),
-        answer_words=_folded(file.answer_words),
-        times=_searched(path, file.times),
-        replies=file.replies,
-        wordings=file.intents,
-        intents=_compiled(file),
-        speller=Speller(words_of(_texts(file))),
-    )
-
-
-def _searched(path: Path, expressions: Iterable[str]) -> re.Pattern[str]:
-    """Compile a pattern that matches any of the expressions as whole words."""
-    try:
-        return re.compile(rf"\b(?:{'|'.join(expressions)})(?!\w)", re.IGNORECASE)
-    except re.error as error:
-        raise file_error(path, "times", str(error)) from error
-
-
-def _texts(file: LanguageFile) -> Iterator[str]:
-    """The texts from which the spelling corrector takes its vocabulary."""
-    yield from (*file.rules.values(), *file.fillers, *file.openings, *file.closings)
-    yield from (*file.common_words, *file.never_names, *file.never_programs, *file.pronouns)
-    for wording in file.intents.values():
-        yield from wording.sentences
-
-
-def _compiled(file: LanguageFile) -> Intents:
-    """Parse the templates up front, so that the first request is not delayed."""
-    compiled = Intents.from_dict(
-        {
-            "language": file.language,
-            "expansion_rules": {name: _plain(body) for name, body in file.rules.items()},
-            "lists": {name: {"wildcard": True} for name in sorted(WILDCARDS)},
-            "intents": _templates(file.intents),
-        }
-    )
-    for intent in compiled.intents.values():
-        for sentence in intent.data[0].sentences:
-            sentence.get_required_clauses(compiled.expansion_rules)
-    number_words(file.language)
-    return compiled
-
-
-def _templates(wordings: Mapping[str, Wording]) -> dict[str, object]:
-    return {
-        name: {"data": [{"sentences": [_plain(text) for text in wording.sentences]}]}
-        for name, wording in wordings.items()
+    if differ := (actions.keys() - subjects.actions.keys()) ^ file.wordings.keys():
+        raise file_error(path, listed(differ), f"not in both this file and {ACTIONS}")
+    wordings, rules = file.wordings | subjects.wordings.get(file.code, {}), {}
+    for name, text in file.rules.items():
+        with _reporting(path, f"rules.{name}", text):
+            [rules[name]] = template(text).sentences
+    for name, wording in wordings.items():
+        for text, each in zip(wording.sentences, wording.templates, strict=True):
+            with _reporting(subjects.sources.get((file.code, name), path), name, text):
+                _check([*_parts(each.sentences[0].expression, rules)], actions[name], file)
+    number_words(file.code)  # so that the first request is not delayed
+    vocabulary = [
+        *(*file.rules.values(), *file.filler_words, *file.openings, *file.closings),
+        *(*file.common_words, *file.never_names, *file.never_programs, *file.pronouns),
+        *(text for each in wordings.values() for text in each.sentences),
+    ]
+    derived: dict[str, Any] = {
+        # The help lists them in this order: the agent's own come last.
+        "wordings": dict(sorted(wordings.items(), key=lambda each: actions[each[0]].tool is None)),
+        "never_programs": file.never_programs | never,
+        "nouns": nouns_of(file.code, never),
+        "speller": Speller(words_of(vocabulary)),
+        "expansions": rules,
     }
+    return Language.model_construct(**dict(file) | derived)
 
 
-def _check(
-    path: Path,
-    intent: str,
-    template: str,
-    action: Action,
-    rules: Mapping[str, Sentence],
-    fillers: frozenset[str],
-) -> None:
-    sentence = _parsed(path, intent, template)
-    parts = list(_parts(path, intent, sentence.expression, rules))
+@contextmanager
+def _reporting(path: Path, where: str, text: str) -> Iterator[None]:
+    try:
+        yield
+    except (ParseError, HassilError, AssertionError, ValueError) as error:
+        raise file_error(path, where, f"{text!r} is not a valid template: {error}") from error
+
+
+def _check(parts: Sequence[Expression], action: Action, file: LanguageFile) -> None:
     slots = {part.slot_name for part in parts if isinstance(part, ListReference)}
     said = {w for part in parts if isinstance(part, TextChunk) for w in part.text.split()}
     if missing := action.required - slots:
-        raise file_error(path, intent, f"{template!r} lacks {listed(missing)}")
+        raise ValueError(f"it lacks {listed(missing)}")
     if stray := slots - action.slots:
-        raise file_error(
-            path, intent, f"{template!r} has slots that its action lacks: {listed(stray)}"
-        )
-    if wild := slots & WILDCARDS - action.typed.keys():
-        last = parts[-1]
-        if not (isinstance(last, ListReference) and last.slot_name in wild):
-            raise file_error(path, intent, f"{template!r} has {listed(wild)} before its end")
-    if unheard := said & fillers:
-        raise file_error(path, intent, f"{template!r} has the filler {listed(unheard)}")
-
-
-def _parsed(path: Path, where: str, template: str) -> Sentence:
-    try:
-        return parse_sentence(_plain(template))
-    except (ParseError, HassilError, AssertionError) as error:
-        raise file_error(path, where, f"{template!r} is not a valid template: {error}") from error
+        raise ValueError(f"it has slots that its action lacks: {listed(stray)}")
+    wild = slots & WILDCARDS - action.typed.keys()
+    if wild and not (isinstance(last := parts[-1], ListReference) and last.slot_name in wild):
+        raise ValueError(f"it has {listed(wild)} before its end")
+    if unheard := said & file.filler_words:
+        raise ValueError(f"it has the filler {listed(unheard)}")
 
 
 def _parts(
-    path: Path,
-    intent: str,
-    expression: Expression,
-    rules: Mapping[str, Sentence],
-    depth: int = 0,
-) -> Iterator[TextChunk | ListReference]:
+    expression: Expression, rules: Mapping[str, Sentence], depth: int = 0
+) -> Iterator[Expression]:
     """A template's text chunks and slots in order, with its rules expanded."""
-    if isinstance(expression, TextChunk | ListReference):
-        yield expression
-    elif isinstance(expression, Group):
+    if isinstance(expression, Group):
         for item in expression.items:
-            yield from _parts(path, intent, item, rules, depth)
+            yield from _parts(item, rules, depth)
     elif isinstance(expression, RuleReference):
-        rule = rules.get(expression.rule_name)
-        if rule is None or depth > _DEEPEST:
-            raise file_error(
-                path, intent, f"<{expression.rule_name}> is an unknown or recursive rule"
-            )
-        yield from _parts(path, intent, rule.expression, rules, depth + 1)
-
-
-def _plain(template: str) -> str:
-    """Normalise a template like user input: case-folded, apostrophes and hyphens as spaces."""
-    return fold(template).replace("'", " ").replace("-", " ")
-
-
-def _folded(words: Iterable[str]) -> frozenset[str]:
-    return frozenset(fold(word) for word in words)
+        if expression.rule_name not in rules or depth > _DEEPEST:
+            raise ValueError(f"<{expression.rule_name}> is an unknown or recursive rule")
+        yield from _parts(rules[expression.rule_name].expression, rules, depth + 1)
+    else:
+        yield expression

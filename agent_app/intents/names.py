@@ -8,9 +8,10 @@ import difflib
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import IntEnum
 from functools import lru_cache
+from itertools import pairwise
 
 from agent_app.intents.normalize import Phrase, Utterance, Word, phrase, with_digits
 
@@ -52,6 +53,10 @@ class Mention:
     names: tuple[str, ...]
     fit: Fit
 
+    @property
+    def is_unknown(self) -> bool:
+        return self.fit >= Fit.NONE
+
 
 @dataclass(frozen=True)
 class Nouns:
@@ -59,6 +64,7 @@ class Nouns:
     written ("number", "dash"), and words never part of a name ("on", "not").
     """
 
+    language: str
     generic: frozenset[str]
     unwritten: frozenset[str]
     never: frozenset[str]
@@ -67,15 +73,14 @@ class Nouns:
 class MachineNames:
     """An index of the registry's machine names, for matching in one language."""
 
-    def __init__(self, names: Iterable[str], language: str, nouns: Nouns) -> None:
+    def __init__(self, names: Iterable[str], nouns: Nouns) -> None:
         self.names = tuple(dict.fromkeys(names))
-        self._language = language
         self._nouns = nouns
         self._written = frozenset(self.names)
         self._exact: Mapping[Phrase, list[str]] = defaultdict(list)
         self._loose: Mapping[Phrase, list[str]] = defaultdict(list)
         self._parts: Mapping[Phrase, list[str]] = defaultdict(list)
-        self._numbers: Mapping[str, list[str]] = defaultdict(list)
+        self._numbers: Mapping[Phrase, list[str]] = defaultdict(list)
         for name in self.names:
             self._add(name)
         self._words = frozenset(part for key in self._exact for part in key)
@@ -83,20 +88,20 @@ class MachineNames:
         self._longest = min(_LONGEST_NAME, max((len(key) for key in self._exact), default=0) + 2)
 
     def _add(self, name: str) -> None:
-        key = with_digits(phrase(name), self._language)
+        key = with_digits(phrase(name), self._nouns.language)
         self._exact[key].append(name)
         self._loose[_without_zeros(key)].append(name)
         loose = _without_zeros(key)
         for first in range(1, len(loose) - 1):
             self._parts[loose[first:]].append(name)
         if loose[-1:] and loose[-1].isdigit():
-            self._numbers[loose[-1]].append(name)
+            self._numbers[loose[-1:]].append(name)
             if len(loose) > 1:
                 self._parts[loose[:-1]].append(name)
 
     def may_begin(self, words: Phrase) -> bool:
         """Whether a name may begin with these words; far cheaper than `resolve`."""
-        first = _without_zeros(with_digits(words, self._language))[0]
+        first = _without_zeros(with_digits(words, self._nouns.language))[0]
         return first in self._words or first in self._nouns.generic or first.isdigit()
 
     def may_be_all(self, spoken: Utterance) -> bool:
@@ -106,28 +111,25 @@ class MachineNames:
     def _mentions(self, spoken: Utterance) -> tuple[Mention, ...]:
         """Find known machine names, and phrases that look like one: a word, then a number."""
         words = spoken.words[:_WORDS_LOOKED_AT]
-        known = {
-            (first, last): mention
-            for first, last in _spans(words, self._longest)
-            if (mention := self._known(spoken, first, last)) is not None
-        }
+        spans = _spans(words, max(self._longest, _LONGEST_UNKNOWN))
+        found = {span: self._mention(spoken, *span) for span in spans}
+        known = {span: each for span, each in found.items() if each.names}
         unknown = [
-            self._unknown(spoken, first, last)
-            for first, last in _spans(words, _LONGEST_UNKNOWN)
-            if (first, last) not in known
-            and self._shaped(words[first : last + 1])
-            and not _holds_a_name(known, words, first, last)
+            each
+            for span, each in found.items()
+            if not each.names and self._is_shaped(each) and not _holds_a_name(known, words, *span)
         ]
         return (*known.values(), *unknown)
 
-    def written(self, spoken: Utterance) -> tuple[Mention, ...]:
+    def written(self, spoken: Utterance) -> list[Mention]:
         """Return a mention for each space-separated word that may be a misspelt machine name."""
         words = spoken.words[:_WORDS_LOOKED_AT]
-        return tuple(
-            self._unknown(spoken, first, last, Fit.WORD)
-            for first, last in _written_words(words)
-            if self._nouns.never.isdisjoint(word.text for word in words[first : last + 1])
-        )
+        starts = [at for at, word in enumerate(words) if not word.glued]
+        return [
+            replace(self._mention(spoken, first, end - 1), names=(), fit=Fit.WORD)
+            for first, end in pairwise([*starts, len(words)])
+            if self._nouns.never.isdisjoint(word.text for word in words[first:end])
+        ]
 
     def resolve(self, raw: str, words: Sequence[str]) -> tuple[Fit, tuple[str, ...]]:
         """Resolve `words` to candidate machines; `raw` is the original text."""
@@ -140,7 +142,9 @@ class MachineNames:
             return Fit.NAME, tuple(names)
         if names := self._parts.get(loose):
             return Fit.PART, tuple(names)
-        if names := self._numbered(loose):
+        # "Machine 3" is any name that ends in 3, unless the noun occurs in names itself.
+        is_generic = loose[0] in self._nouns.generic and loose[0] not in self._words
+        if is_generic and (names := self._numbers.get(loose[1:])):
             return Fit.NAME, tuple(names)
         return Fit.NONE, ()
 
@@ -155,38 +159,23 @@ class MachineNames:
         )
         return tuple(name for fit in fits for name in squeezed[fit])[:NEAR]
 
-    def _known(self, spoken: Utterance, first: int, last: int) -> Mention | None:
+    def _mention(self, spoken: Utterance, first: int, last: int) -> Mention:
         words = [word.text for word in spoken.words[first : last + 1]]
         fit, names = self.resolve(spoken.raw(first, last), words)
-        if fit is Fit.NONE:
-            return None
         return Mention(" ".join(words), "-".join(self._key(words)), names, fit)
 
-    def _unknown(self, spoken: Utterance, first: int, last: int, fit: Fit = Fit.NONE) -> Mention:
-        words = [word.text for word in spoken.words[first : last + 1]]
-        return Mention(" ".join(words), "-".join(self._key(words)), (), fit)
-
-    def _shaped(self, words: Sequence[Word]) -> bool:
-        texts = [word.text for word in words]
-        if not self._nouns.never.isdisjoint(texts):
-            return False
-        key = self._key(texts)
-        return len(key) > 1 and key[-1].isdigit() and not any(part.isdigit() for part in key[:-1])
-
-    def _numbered(self, key: Phrase) -> list[str]:
-        """Machines whose name ends in the number of "machine 3".
-
-        If the word before the number occurs in machine names, only those machines match.
-        """
-        generic = self._nouns.generic - self._words
-        if len(key) == 2 and key[0] in generic:  # noqa: PLR2004 - noun and number
-            return self._numbers.get(key[1], [])
-        return []
+    def _is_shaped(self, mention: Mention) -> bool:
+        words = mention.text.split()
+        is_free = len(words) <= _LONGEST_UNKNOWN and self._nouns.never.isdisjoint(words)
+        return is_free and bool(re.fullmatch(r"\D+-\d+", mention.said))
 
     def _key(self, words: Sequence[str]) -> Phrase:
         inner = [w for w in words[1:-1] if w not in self._nouns.unwritten]
         ends = (words[:1], words[-1:] if len(words) > 1 else [])
-        return with_digits([*ends[0], *inner, *ends[1]], self._language)
+        return with_digits([*ends[0], *inner, *ends[1]], self._nouns.language)
+
+
+indexed = lru_cache(maxsize=16)(MachineNames)
 
 
 def _spans(words: Sequence[Word], longest: int) -> Iterable[tuple[int, int]]:
@@ -211,15 +200,6 @@ def _holds_a_name(
         for (start, end), mention in known.items()
         if mention.fit is Fit.NAME
     )
-
-
-def _written_words(words: Sequence[Word]) -> Iterable[tuple[int, int]]:
-    """The first and last token index of each space-separated word."""
-    first = 0
-    for at in range(1, len(words) + 1):
-        if at == len(words) or not words[at].glued:
-            yield first, at - 1
-            first = at
 
 
 def _without_zeros(key: Phrase) -> Phrase:

@@ -12,7 +12,7 @@ from itertools import pairwise
 
 from hassil.numbers import get_rbnf_engine
 
-from agent_app.intents.tokens import clean, split
+from agent_app.intents.tokens import clean
 from fleet.messages import fold
 
 NUMBER_WORDS_BELOW = 100
@@ -41,8 +41,8 @@ class Word:
     text: str
     start: int
     end: int
-    joined: bool
-    glued: bool
+    joined: bool = False
+    glued: bool = False
 
 
 @dataclass(frozen=True)
@@ -77,88 +77,54 @@ class Fillers:
 @lru_cache(maxsize=256)
 def phrase(text: str) -> Phrase:
     """Split a text into words, normalised as in `tokenize`."""
-    return tuple(word.text for word in _heard(text)[1])
-
-
-def _as_typed(word: str) -> str:
-    return word
+    return tuple(word.text for word in _heard(text).words)
 
 
 @lru_cache(maxsize=_HEARD_LAST)
-def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = _as_typed) -> Utterance:
+def tokenize(text: str, fillers: Fillers, spelt: Callable[[str], str] = str) -> Utterance:
     """Split `text` into words and drop fillers, unless nothing else is left ("hello").
 
     `spelt` corrects a word's spelling; the source text keeps what was typed.
     """
-    source, heard = _heard(text)
-    words = [
-        word if (right := spelt(word.text)) == word.text else replace(word, text=right)
-        for word in heard
-    ]
-    inner = _inner(words)
-    words = _strip_ends(words, fillers, inner)
-    kept = [word for word in words if word.text not in fillers.anywhere or word.start in inner]
-    return Utterance(source=source, words=tuple(_rejoined(source, kept)))
+    heard = _heard(text)
+    words = [Word(spelt(word.text), word.start, word.end) for word in heard.words]
+    # Words that touch a digit, as in "1a2", belong to a name and are never fillers.
+    inner = {word for pair in pairwise(words) if pair[0].end == pair[1].start for word in pair}
+    anywhere = [(word,) for word in fillers.anywhere]
+    words = _stripped(words, [*fillers.openings, *anywhere], inner)
+    backwards = [each[::-1] for each in (*fillers.closings, *anywhere)]
+    words = _stripped(words[::-1], backwards, inner)[::-1]
+    kept = [word for word in words if word.text not in fillers.anywhere or word in inner]
+    return Utterance(heard.source, tuple(_joined(heard.source, kept)))
 
 
 @lru_cache(maxsize=_HEARD_LAST)
-def _heard(text: str) -> tuple[str, tuple[Word, ...]]:
+def _heard(text: str) -> Utterance:
     """Clean and split a text; the result is the same for all languages."""
     source = clean(text)
-    return source, tuple(_rejoined(source, [*_pieces(source)]))
+    signs = set(_TONES.sub("", source))
+    if meant := next((word for word, known in _SIGNS.items() if signs and signs <= known), None):
+        return Utterance(source, (Word(meant, 0, len(source)),))
+    return Utterance(source, tuple(Word(fold(m[0]), *m.span()) for m in _WORD.finditer(source)))
 
 
-def _pieces(source: str) -> Iterable[Word]:
-    signs = _TONES.sub("", source)
-    meant = next((word for word, known in _SIGNS.items() if signs and not set(signs) - known), None)
-    if meant is not None:
-        yield Word(meant, 0, len(source), joined=False, glued=False)
-        return
-    for token in split(source):
-        for found in _WORD.finditer(source, token.start, token.end):
-            yield Word(fold(found[0]), found.start(), found.end(), joined=False, glued=False)
+def _joined(source: str, words: Sequence[Word]) -> Iterable[Word]:
+    """The words, with `joined` and `glued` set from the gaps between them."""
+    yield from words[:1]
+    for before, word in pairwise(words):
+        gap = source[before.end : word.start]
+        joined = _JOINT.fullmatch(gap) is not None
+        yield replace(word, joined=joined, glued=joined and not any(map(str.isspace, gap)))
 
 
-def _rejoined(source: str, words: Sequence[Word]) -> Iterable[Word]:
-    """Recompute `joined` and `glued` after words were removed."""
-    before: Word | None = None
-    for word in words:
-        gap = source[before.end : word.start] if before else None
-        joined = gap is not None and _JOINT.fullmatch(gap) is not None
-        glued = joined and gap is not None and not any(sign.isspace() for sign in gap)
-        before = Word(word.text, word.start, word.end, joined=joined, glued=glued)
-        yield before
-
-
-def _inner(words: Sequence[Word]) -> frozenset[int]:
-    """Start offsets of words that touch a digit, as in "1a2". They belong to a name and are never
-    fillers.
-    """
-    pairs = [pair for pair in pairwise(words) if pair[0].end == pair[1].start]
-    return frozenset(word.start for pair in pairs for word in pair)
-
-
-def _strip_ends(words: list[Word], fillers: Fillers, inner: frozenset[int]) -> list[Word]:
-    anywhere = tuple((word,) for word in fillers.anywhere)
-    while found := _starting(words, (*fillers.openings, *anywhere)):
-        if len(found) == len(words) or words[len(found) - 1].start in inner:
-            break
-        words = words[len(found) :]
-    while found := _ending(words, (*fillers.closings, *anywhere)):
-        if len(found) == len(words) or words[-len(found)].start in inner:
-            break
-        words = words[: -len(found)]
-    return words
-
-
-def _starting(words: Sequence[Word], phrases: Iterable[Phrase]) -> Phrase | None:
-    said = tuple(word.text for word in words)
-    return max((p for p in phrases if p == said[: len(p)]), key=len, default=None)
-
-
-def _ending(words: Sequence[Word], phrases: Iterable[Phrase]) -> Phrase | None:
-    said = tuple(word.text for word in words)
-    return max((p for p in phrases if p == said[-len(p) :]), key=len, default=None)
+def _stripped(words: list[Word], phrases: Sequence[Phrase], inner: set[Word]) -> list[Word]:
+    """The words without these phrases at their start, as long as any word remains."""
+    while True:
+        said = tuple(word.text for word in words)
+        length = max((len(each) for each in phrases if each == said[: len(each)]), default=0)
+        if length in {0, len(words)} or words[length - 1] in inner:
+            return words
+        words = words[length:]
 
 
 @lru_cache(maxsize=8)
@@ -171,24 +137,11 @@ def number_words(language: str) -> Mapping[Phrase, str]:
     }
 
 
-@lru_cache(maxsize=8)
-def _beginnings_of_numbers(language: str) -> frozenset[str]:
-    return frozenset(words[0] for words in number_words(language))
-
-
 def with_digits(words: Sequence[str], language: str) -> Phrase:
     """Replace number words with digits: ("node", "twenty", "one") → ("node", "21")."""
-    if _beginnings_of_numbers(language).isdisjoint(words):
-        return tuple(words)
-    numbers = number_words(language)
-    found: list[str] = []
-    at = 0
-    while at < len(words):
-        pair, single = tuple(words[at : at + 2]), (words[at],)
-        if len(pair) == 2 and pair in numbers:  # noqa: PLR2004 - a pair
-            found.append(numbers[pair])
-            at += 2
-        else:
-            found.append(numbers.get(single, words[at]))
-            at += 1
+    numbers, found, rest = number_words(language), [], tuple(words)
+    while rest:
+        length = 2 if rest[:2] in numbers else 1
+        found.append(numbers.get(rest[:length], rest[0]))
+        rest = rest[length:]
     return tuple(found)

@@ -7,17 +7,19 @@ from fleet.models import Frozen
 _PLAN_TOOL = "run_plan"
 
 
-class Match(Frozen):
+class _Command(Frozen):
+    intent: str
+    tool: str | None
+    arguments: dict[str, Any]
+    language: str
+
+
+class Match(_Command):
     """A sentence that is a command: `tool` is to be called with `arguments`.
 
     An intent without a tool (`approvals`, `approve`, `deny`, `yes`, `no`, small talk) is answered
     by the agent itself.
     """
-
-    intent: str
-    tool: str | None
-    arguments: dict[str, Any]
-    language: str
 
 
 class Plan(Frozen):
@@ -57,21 +59,17 @@ class Plan(Frozen):
         return Match(intent="plan", tool=_PLAN_TOOL, arguments=arguments, language=first.language)
 
 
-class Ambiguity(Frozen):
+class Ambiguity(_Command):
     """A command whose machine is ambiguous: ask `question` before acting.
 
     `arguments` lacks only `slot`, to be filled from `choices`. `said` is the machine name as
     parsed. If `unknown`, no machine has that name and `choices` lists similar names, if any.
     """
 
-    intent: str
-    tool: str | None
-    arguments: dict[str, Any]
-    language: str
-    slot: str
-    said: str
+    slot: str = "machine"
+    said: str = ""
     choices: tuple[str, ...]
-    unknown: bool
+    unknown: bool = False
     question: str
 
     @property

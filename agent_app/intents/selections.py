@@ -12,7 +12,7 @@ from functools import cache, lru_cache
 from pydantic import RootModel
 
 from agent_app.intents.formats import read_file
-from agent_app.intents.names import Fit, MachineNames, Nouns
+from agent_app.intents.names import Fit, Nouns, indexed
 from agent_app.intents.normalize import Phrase, phrase, with_digits
 from agent_app.intents.tokens import Kind, Token, Tokens, merged, values
 from fleet.messages import LOCALES, fold
@@ -62,8 +62,8 @@ def words(*names: str, language: str | None = None) -> frozenset[str]:
     return frozenset(fold(word) for each in files for name in names for word in each.get(name, ()))
 
 
-def nouns_of(language: str, never: frozenset[str] = frozenset()) -> Nouns:
-    return Nouns(words("numbered", language=language), words("unwritten", language=language), never)
+def nouns_of(code: str, never: frozenset[str] = frozenset()) -> Nouns:
+    return Nouns(code, words("numbered", language=code), words("unwritten", language=code), never)
 
 
 def is_class_word(word: str) -> bool:
@@ -78,11 +78,6 @@ def tag(tokens: Sequence[Token], site: Site) -> Tokens:
 @cache
 def _classes() -> Mapping[str, str]:
     return {word: letter for name, letter in _CLASSES.items() for word in words(name)}
-
-
-@lru_cache(maxsize=4)
-def _indexes(machines: tuple[str, ...]) -> list[MachineNames]:
-    return [MachineNames(machines, code, nouns_of(code)) for code in word_classes()]
 
 
 @lru_cache(maxsize=4)
@@ -115,7 +110,8 @@ def _name(said: Sequence[Token], site: Site, before: Sequence[Token]) -> Token:
         if token.kind is not Kind.WORD or token.raw[0] == "/" or not phrase(token.raw):
             break
         heard.append((*(heard[-1] if heard else ()), *phrase(token.raw)))
-    indexes = [each for each in _indexes(site.machines) if heard and each.may_begin(heard[0])]
+    every = (indexed(site.machines, nouns_of(code)) for code in word_classes())
+    indexes = [each for each in every if heard and each.may_begin(heard[0])]
     for length, pieces in reversed([*enumerate(heard, 1)]):
         for index in indexes:
             fit, names = index.resolve(" ".join(t.raw for t in said[:length]), pieces)

@@ -7,8 +7,10 @@ import re
 import shlex
 from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
+from itertools import pairwise
 from typing import Any
 
+from agent_app.intents import selections
 from agent_app.intents.formats import TypedSlot
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
@@ -39,28 +41,24 @@ _NAME = re.compile(
 _PRODUCT = re.compile(
     r"(?<= )[A-Z][a-z][\w-]{1,30}( [A-Z][\w-]{1,30})?|^[A-Z][\w-]+|(?<=to run )[\w-]{5,31}"
 )
+_IN_LOWER_CASE = {"run": _RUN, "schedule": _SCHEDULE, "program": _PROGRAM, "name": _NAME}
 _AROUND_TEXT = " \t\n,;:-–—\"“”„'"
-# Words: tags of several parts ("base-system"), and the words between them.
-_LONGEST_LIST = 24
-_FEWEST_WORDS_TO_KEEP = 2
 _LONGEST_TIME = 6
 
-Values = Mapping[str, Mapping[str, Any]]
 
-
-def found(spoken: Utterance, language: Language) -> Values:
+def found(spoken: Utterance, language: Language) -> dict[str, dict[str, Any]]:
     """Find each slot's candidates, as a mapping from matched words to value."""
-    return {
+    found: dict[str, dict[str, Any]] = {
         "number": dict(_numbers(spoken, language)),
-        "run": {text: raw.lower() for text, raw in _written(spoken, _RUN)},
-        "schedule": {text: raw.lower() for text, raw in _written(spoken, _SCHEDULE)},
-        "playbook": dict(_written(spoken, _PLAYBOOK)),
+        "playbook": _written(spoken, _PLAYBOOK),
         "tags": dict(_tags(spoken, language)),
-        "program": dict(_own_words(spoken, _PROGRAM, language)),
-        "product": {t: raw for t, raw in _written(spoken, _PRODUCT) if t not in language.speller},
+        "product": _written(spoken, _PRODUCT, but=language.speller.words),
         "until": dict(_ends(spoken, language)),
-        "name": dict(_own_words(spoken, _NAME, language)),
     }
+    for slot, pattern in _IN_LOWER_CASE.items():
+        written = _written(spoken, pattern, but=language.never_programs)
+        found[slot] = {text: raw.lower() for text, raw in written.items()}
+    return found
 
 
 def typed(
@@ -76,7 +74,8 @@ def typed(
     if parameter.kind is int:
         return numbers | values
     if (parameter.tool_name, parameter.kind) == ("command", list):
-        return dict(_commands(spoken))
+        quoted = _written(spoken, QUOTED).items()
+        return {text: argv for text, raw in quoted if (argv := split_command(raw[1:-1]))}
     if parameter.kind in {str, list} and not parameter.choices:
         return dict(_texts(parameter, spoken, language, machines)) | values
     return values
@@ -127,16 +126,24 @@ def _texts(
             # "Install htop and reboot" names one package.
             if is_quoted or not (words in language.common_words or words in machines):
                 items.append((*hit.span(), value))
-    joints = {",", *language.and_words, *(f", {word}" for word in language.and_words)}
-    for first, (start, first_end, first_value) in enumerate(
-        items if parameter.kind is list else ()
-    ):
-        values, previous = [first_value], first_end
-        for begin, end, value in items[first + 1 :]:
-            if fold(spoken.source[previous:begin]).strip() not in joints:
+    if parameter.kind is list:
+        for words, values in _lists(items, spoken, language):
+            yield words, as_argument(parameter, values)
+
+
+def _lists(
+    items: Sequence[tuple[int, int, str]], spoken: Utterance, language: Language
+) -> Iterator[tuple[str, list[str]]]:
+    """Each run of the (start, end, value) items that only commas and "and" separate."""
+    ands = selections.words("conjunctions", language=language.code)
+    joints = {",", *ands, *(f", {word}" for word in ands)}
+    for first, (start, _, _) in enumerate(items):
+        values, previous = [], start
+        for begin, end, value in items[first:]:
+            if values and fold(spoken.source[previous:begin]).strip() not in joints:
                 break
             values, previous = [*values, value], end
-            yield spoken.between(start, end), as_argument(parameter, values)
+            yield spoken.between(start, end), values
 
 
 def rest(spoken: Utterance, text: str) -> str:
@@ -157,7 +164,7 @@ def worth_keeping(text: str, language: Language, *, is_topic: bool = False) -> b
     if len(words) == 1:
         empty = language.never_first | language.never_programs | language.pronouns
         return words[0].isdigit() or (is_topic and words[0] not in empty)
-    return len(words) >= _FEWEST_WORDS_TO_KEEP and words[0] not in language.never_first
+    return bool(words) and words[0] not in language.never_first
 
 
 def chosen(spoken: Utterance, choices: Sequence[str], language: Language) -> str | None:
@@ -170,30 +177,20 @@ def chosen(spoken: Utterance, choices: Sequence[str], language: Language) -> str
     if len(words) == 1 and words[0] in language.ordinals[: len(choices)]:
         return choices[language.ordinals.index(words[0])]
     raw = spoken.raw(0, len(spoken.words) - 1)
-    fit, names = MachineNames(choices, language.code, language.nouns).resolve(raw, words)
+    fit, names = MachineNames(choices, language.nouns).resolve(raw, words)
     if fit is Fit.NAME:
         return names[0] if len(names) == 1 else None
     said = set(with_digits(words, language.code)) - language.nouns.generic
-    having = [name for name in choices if said and said <= _parts(name, language)]
+    having = [c for c in choices if said and said <= {*with_digits(phrase(c), language.code)}]
     return having[0] if len(having) == 1 else None
-
-
-def _parts(name: str, language: Language) -> set[str]:
-    return set(with_digits(phrase(name), language.code))
 
 
 def _numbers(spoken: Utterance, language: Language, digits: int = 3) -> Iterator[tuple[str, int]]:
     words = [word.text for word in spoken.words]
-    for first in range(len(words)):
-        for length in (1, 2):
-            run = words[first : first + length]
-            key = with_digits(run, language.code)
-            if (
-                len(run) == length
-                and len(key) == 1
-                and re.fullmatch(rf"[0-9]{{1,{digits}}}", key[0])
-            ):
-                yield " ".join(run), int(key[0])
+    for run in (*zip(words), *pairwise(words)):
+        number = " ".join(with_digits(run, language.code))
+        if re.fullmatch(rf"[0-9]{{1,{digits}}}", number):
+            yield " ".join(run), int(number)
 
 
 def _ends(spoken: Utterance, language: Language) -> Iterator[tuple[str, str]]:
@@ -206,9 +203,12 @@ def _ends(spoken: Utterance, language: Language) -> Iterator[tuple[str, str]]:
             yield spoken.between(marker.end, last.end), text
 
 
-def _written(spoken: Utterance, pattern: re.Pattern[str]) -> Iterator[tuple[str, str]]:
-    for hit in pattern.finditer(spoken.source):
-        yield spoken.between(*hit.span()), hit[0]
+def _written(
+    spoken: Utterance, pattern: re.Pattern[str], but: Container[str] = ()
+) -> dict[str, str]:
+    """The pattern's matches as they were typed, by their words."""
+    hits = {spoken.between(*hit.span()): hit[0] for hit in pattern.finditer(spoken.source)}
+    return {text: raw for text, raw in hits.items() if text and text not in but}
 
 
 def split_command(line: str) -> list[str] | None:
@@ -220,35 +220,9 @@ def split_command(line: str) -> list[str] | None:
     return ["sh", "-c", line] if _SHELL_SYNTAX.search(line) else argv
 
 
-def _commands(spoken: Utterance) -> Iterator[tuple[str, list[str]]]:
-    for text, raw in _written(spoken, QUOTED):
-        if text and (argv := split_command(raw[1:-1])):
-            yield text, argv
-
-
-def _own_words(
-    spoken: Utterance, pattern: re.Pattern[str], language: Language
-) -> Iterator[tuple[str, str]]:
-    """Words outside the language's vocabulary, which may be names that the user chose."""
-    for text, raw in _written(spoken, pattern):
-        if text and text not in language.never_programs:
-            yield text, raw.lower()
-
-
 def _tags(spoken: Utterance, language: Language) -> Iterator[tuple[str, list[str]]]:
     """Find tag lists after the tag keyword: "firewall", "docker, nomad and consul"."""
-    words = spoken.words
-    starts = [at for at, word in enumerate(words[:-1]) if word.text in language.tag_words]
-    if len(starts) != 1:
-        return
-    first = starts[0] + 1
-    for last in range(first, min(first + _LONGEST_LIST, len(words))):
-        if (tags := _tag_list(spoken.raw(first, last), language)) is not None:
-            yield " ".join(word.text for word in words[first : last + 1]), tags
-
-
-def _tag_list(raw: str, language: Language) -> list[str] | None:
-    separator = "|".join(map(re.escape, sorted(language.and_words)))
-    tags = re.split(rf"\s*,\s*(?:(?:{separator})\s+)?|\s+(?:{separator})\s+", raw)
-    fits = len(tags) <= _MOST_TAGS and all(_TAG.fullmatch(tag) for tag in tags)
-    return tags if fits and language.nouns.never.isdisjoint(map(fold, tags)) else None
+    keywords = (word.end for word in spoken.words if word.text in language.tag_words)
+    hits = _TAG.finditer(spoken.source, next(keywords, len(spoken.source)))
+    tags = [(*hit.span(), hit[0]) for hit in hits if fold(hit[0]) not in language.nouns.never]
+    return _lists(tags[:_MOST_TAGS], spoken, language)

@@ -104,15 +104,8 @@ def _written_action(
     if stray := {*used, *english.arguments, *english.defaults, *words} - known:
         what = f"{entry.tool} has no {listed(stray)}; its parameters are {listed(known)}"
         raise file_error(path, name, what)
-    action = action_of(entry, used, english.arguments, words)
-    return action.model_copy(
-        update={
-            "includes": english.includes,
-            "defaults": english.defaults,
-            "optional": action.optional.union(english.defaults),
-            "implied": action.implied.difference(english.defaults),
-        }
-    )
+    action = action_of(entry, used, english.arguments, words, optional=english.defaults)
+    return action.model_copy(update={"includes": english.includes, "defaults": english.defaults})
 
 
 def action_of(
@@ -120,6 +113,7 @@ def action_of(
     used: Collection[str],
     fixed: Mapping[str, Any],
     words: Mapping[str, Mapping[str, Any]],
+    optional: Collection[str],
 ) -> Action:
     """The action that calls an entry. Its slots are the `used` and the required parameters."""
     slots = {
@@ -132,8 +126,8 @@ def action_of(
     return Action(
         tool=entry.tool,
         arguments={name: f"{{{name}}}" for name in (*machine, *slots)} | dict(fixed),
-        optional=frozenset(name for name, each in slots.items() if not each.is_required),
-        implied=frozenset(machine),
+        optional=frozenset(optional) | {name for name in slots if not slots[name].is_required},
+        implied=frozenset(machine).difference(optional),
         typed={
             name: TypedSlot(each, words.get(name, {}))
             for name, each in slots.items()
@@ -147,10 +141,9 @@ def action_of(
 
 def command_action(entry: Entry) -> Action:
     """The action for an entry's command words. The tool reports a value that is missing."""
-    flags = [each.tool_name for each in _public(entry) if each.kind is bool]
-    names = [each.tool_name for each in _public(entry) if each.kind is not dict]
-    action = action_of(entry, names, {}, {name: {name: True} for name in flags})
-    return action.model_copy(update={"optional": action.optional | action.typed.keys()})
+    flags = {each.tool_name: {each.tool_name: True} for each in _public(entry) if each.kind is bool}
+    names = {each.tool_name for each in _public(entry) if each.kind is not dict or each.is_required}
+    return action_of(entry, names, {}, flags, optional=names - {"machine"})
 
 
 def command_wording(entry: Entry, forms: CommandForms, fillers: Collection[str]) -> Wording:

@@ -66,6 +66,11 @@ def clean(text: str) -> str:
     return unicodedata.normalize("NFC", visible)
 
 
+def unquoted(text: str) -> str:
+    """The text with its quoted parts blanked, at the same positions."""
+    return QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
+
+
 @lru_cache(maxsize=16)
 def split(text: str) -> Tokens:
     """The words, punctuation marks and other signs of a cleaned text."""

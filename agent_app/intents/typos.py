@@ -37,9 +37,6 @@ class Speller:
                 for form in _shortened(word):
                     self._near[form].add(word)
 
-    def __contains__(self, word: str) -> bool:
-        return word in self.words
-
     def corrected(self, word: str) -> str:
         """Return the nearest known word, or the word itself if there is no unique one."""
         if (

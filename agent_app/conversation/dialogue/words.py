@@ -6,7 +6,7 @@ from functools import cache
 from pathlib import Path
 
 from agent_app.intents.formats import Strict, read_file
-from agent_app.intents.tokens import QUOTED
+from agent_app.intents.tokens import unquoted
 from fleet.messages import fold
 
 _FOLDER = Path(__file__).with_name("words")
@@ -51,11 +51,6 @@ def pattern(expression: str, language: str | None = None) -> re.Pattern[str]:
     text = re.sub(r"(?<=\w)'|(?<=\()'", "['’]?", expanded(expression).replace("'?", "'"))
     text = re.sub(r"(?![\x00-\x7f])\w", lambda hit: f"(?:{hit[0]}|{fold(hit[0])})", text)
     return re.compile(rf"(?<![\w/'’-])(?:{text})(?![\w/'’-])", re.IGNORECASE)
-
-
-def unquoted(text: str) -> str:
-    """The text with its quoted parts blanked, at the same positions."""
-    return QUOTED.sub(lambda hit: "_" * len(hit[0]), text)
 
 
 def has(expression: str, text: str, language: str | None = None) -> bool:

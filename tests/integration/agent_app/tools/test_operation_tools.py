@@ -139,7 +139,7 @@ def test_the_chat_says_why_an_owners_operation_is_missing(site):
     async def scene(stage):
         for sentence in ("run set motd 'hello' on lab-1", "run set motd on all machines"):
             assert "set-motd.yaml is no operation: help" in (await stage.says(sentence))[0]
-        assert "set-motd.yaml is no operation" in stage.services.matcher.help()
+        assert "set-motd.yaml is no operation" in stage.services.matcher.language("en").help
 
     run_agent(site, scene)
 

@@ -143,13 +143,9 @@ def test_without_machines_nothing_is_provisioned() -> None:
     assert "node-3" in found.question
 
 
-def test_a_language_can_be_chosen() -> None:
-    """With a language only its sentences match; an unknown one is as none."""
-    both = MATCHER.match("richte lab-1 ein", machines=MACHINES, language="xx")
-
-    assert isinstance(both, Match)
-    assert "de" == both.language
-    assert None is MATCHER.match("richte lab-1 ein", machines=MACHINES, language="en")
+@pytest.mark.parametrize(("first", "expected"), [("de", "de"), ("en", "en"), ("xx", "en")])
+def test_a_sentence_of_both_languages_is_in_the_one_tried_first(first: str, expected: str) -> None:
+    assert expected == MATCHER.match("status lab-1", machines=MACHINES, first=first).language
 
 
 def test_long_texts_are_no_commands() -> None:
@@ -216,7 +212,7 @@ def test_a_negation_anywhere_starts_nothing(
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_the_help_is_true(language: str) -> None:
     """Every example of the help text is a command of its own intent."""
-    for intent, wording in MATCHER.wordings(language).items():
+    for intent, wording in MATCHER.language(language).wordings.items():
         for example in wording.examples:
             found = heard(example)
 
@@ -227,12 +223,14 @@ def test_the_help_is_true(language: str) -> None:
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_the_help_lists_every_intent(language: str) -> None:
     """The help text has one line for each thing that can be asked for; small talk is none."""
-    lines = [line for line in MATCHER.help(language).splitlines() if line.startswith("- ")]
+    lines = [line for line in MATCHER.language(language).help.splitlines() if line.startswith("- ")]
 
-    asked = [wording for wording in MATCHER.wordings(language).values() if wording.reply is None]
+    asked = [
+        wording for wording in MATCHER.language(language).wordings.values() if wording.reply is None
+    ]
     assert len(asked) == len(lines)
-    assert re.search("lab-1", MATCHER.help(language))
-    assert MATCHER.help("en") == MATCHER.help("fr")
+    assert re.search("lab-1", MATCHER.language(language).help)
+    assert MATCHER.language("en").help == MATCHER.language("fr").help
 
 
 def test_the_document_is_true() -> None:

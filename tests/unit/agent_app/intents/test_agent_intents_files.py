@@ -62,7 +62,7 @@ def said(expression: Expression, action: Action, language: Language, chance: ran
         case Group():
             return "".join(said(item, action, language, chance) for item in expression.items)
         case RuleReference():
-            rule = language.intents.expansion_rules[expression.rule_name]
+            rule = language.expansions[expression.rule_name]
             return said(rule.expression, action, language, chance)
         case ListReference():
             return slot_words(action, expression.slot_name)
@@ -75,18 +75,18 @@ def test_every_template_leads_to_its_own_intent(language: Language) -> None:
     """Whatever a template fits is heard as its intent, with every slot that it must have."""
     for intent, action in ACTION_TABLE.items():
         fewest = len(action.arguments) - len(action.optional) - len(action.implied)
-        for sentence in language.intents.intents[intent].data[0].sentences:
+        for [sentence] in (each.sentences for each in language.wordings[intent].templates):
             # Its own seed: what fits it does not depend on the other templates.
             chance = random.Random(sentence.text)
             for _ in range(SAMPLES):
                 text = said(sentence.expression, action, language, chance)
 
                 found = MATCHER.match(
-                    text, machines=MACHINES, language=language.code, about=MACHINES[0]
+                    text, machines=MACHINES, first=language.code, about=MACHINES[0]
                 )
 
                 assert isinstance(found, Match), text
-                assert intent == found.intent, text
+                assert (intent, language.code) == (found.intent, found.language), text
                 assert len(found.arguments) >= fewest, text
 
 
@@ -143,6 +143,7 @@ PROVISION = ["intents", "provision", "sentences"]
         ),
         ("en.yaml", ["rules", "m"], "<m> {machine}", ["en.yaml", "<m>"]),
         ("en.yaml", ["replies", "which"], None, ["en.yaml", "replies.which"]),
+        ("en.yaml", ["times"], ["(at"], ["en.yaml", "times"]),
         ("en.yaml", ["colour"], "blue", ["en.yaml", "colour"]),
         (ACTIONS, ["actions", "provision", "arguments"], {"x": "{disk}"}, [ACTIONS, "provision"]),
         (ACTIONS, ["actions", "dance"], {"tool": "ssh"}, ["dance", ACTIONS]),

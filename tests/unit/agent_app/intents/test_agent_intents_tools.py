@@ -3,16 +3,15 @@
 import pytest
 
 from agent_app.approvals.validation import validate_arguments
-from agent_app.intents.language import read_files
 from agent_app.intents.results import Match
 from agent_app.models import Risk
 from agent_app.tools.model import Tool
 from fleet.settings import Settings
-from tests.support.agent_matcher import MATCHER
+from tests.support.agent_matcher import ACTION_TABLE, MATCHER
 from tests.support.released import unconnected_tools
 
 MACHINES = ("lab-1", "node-2", "node-3")
-WRITTEN = read_files()[0]
+WRITTEN = ACTION_TABLE
 READING = {
     "time",
     "limits",
@@ -135,7 +134,7 @@ def tools(tmp_path_factory: pytest.TempPathFactory) -> dict[str, Tool]:
 @pytest.mark.parametrize("language", MATCHER.languages)
 def test_the_arguments_fit_the_tool(language: str, tools: dict[str, Tool]) -> None:
     """Each example's call passes the tool's own schema, and is as risky as the help text says."""
-    for intent, wording in MATCHER.wordings(language).items():
+    for intent, wording in MATCHER.language(language).wordings.items():
         for example in wording.examples if intent in WRITTEN else ():
             found = MATCHER.match(example, machines=MACHINES)
 
@@ -164,4 +163,4 @@ def test_what_asks_says_so() -> None:
     """The help text marks what needs an approval, and nothing else."""
     for intent, action in WRITTEN.items():
         asks = action.risk is not Risk.READ if action.risk else intent in ASKING
-        assert asks == ("asks first" in MATCHER.wordings("en")[intent].help), intent
+        assert asks == ("asks first" in MATCHER.language("en").wordings[intent].help), intent

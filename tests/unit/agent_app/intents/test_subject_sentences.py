@@ -155,7 +155,7 @@ def test_an_owners_operation_answers_to_its_command_words(matcher: Matcher, tmp_
 
     matcher.set_own([operations(tmp_path)["set-the-motd"]])
     assert said == {text: arguments(matcher, text) for text in said}
-    assert "Set the message of the day" in matcher.help()
+    assert "Set the message of the day" in matcher.language("en").help
     matcher.set_own([])
     assert None is arguments(matcher, "set-the-motd on lab-1")
 

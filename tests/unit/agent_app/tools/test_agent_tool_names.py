@@ -3,12 +3,12 @@
 import ast
 import re
 
-from agent_app.intents.language import read_files
 from fleet.settings import CHECKOUT
+from tests.support.agent_matcher import ACTION_TABLE
 
 
 def test_no_error_names_a_tool():
-    names = {each.tool for each in read_files()[0].values() if "_" in (each.tool or "")}
+    names = {each.tool for each in ACTION_TABLE.values() if "_" in (each.tool or "")}
     assert "list_runs" in names
     parts = [
         part

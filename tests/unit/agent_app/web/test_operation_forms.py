@@ -25,7 +25,7 @@ def test_a_title_falls_back_to_the_translated_help() -> None:
     reboot = operations()["reboot-machines"]
     variants = reboot, replace(reboot, name="other")
     titles = [form_of(each, MATCHER, "de").title for each in variants]
-    help_text = MATCHER.wordings("de")["restart"].help.partition(" (")[0]
+    help_text = MATCHER.language("de").wordings["restart"].help.partition(" (")[0]
     assert ["Neu starten", help_text] == titles
 
 

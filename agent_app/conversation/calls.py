@@ -44,11 +44,11 @@ class Calls:
         """Make a call, or ask for what it lacks."""
         if found is not None and has_message(key := f"meaning-reply-{found.intent}"):
             turn.meta["intent"] = found.intent
-            return translate(key, turn.language)
+            return turn.translate(key)
         if isinstance(found, Match):
             is_update = any(step.tool == "update_machine" for step in Plan.of(found).steps)
             if is_update and has("<security>", turn.text):
-                note = translate("dialogue-all-updates", turn.language)
+                note = turn.translate("dialogue-all-updates")
                 if found.arguments.get("machine") == HERE:
                     return f"{note} {await self.run(replace(turn, text=''), understood, found)}"
                 return f"{note} {self.offer_call(turn, found)}"
@@ -61,7 +61,7 @@ class Calls:
                 found = self.matcher.which(edited(found, machine=None), machines)
             elif turn.restriction and is_change(self.gate, found):
                 words = quoted(turn, [turn.restriction])
-                return translate("meaning-partial", turn.language, words=words)
+                return turn.translate("meaning-partial", words=words)
         reply = await self.commands.answer(turn, replace(understood, found=found))
         fix = turn.meta.pop("fix", None)
         if fix and (tool := self.gate.tools.get(fix["tool"])):

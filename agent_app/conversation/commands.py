@@ -6,18 +6,12 @@ import time
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.approval_answers import (
-    ApprovalAnswers,
-    Told,
-    answer_in,
-    asked_in,
-    known_to,
-)
+from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in, known_to
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.thread import INSTEAD, SAME, Thread
@@ -29,34 +23,32 @@ from agent_app.memory.corrections import contradiction
 from agent_app.models import Approval, Message
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
-from fleet.messages import localized, translate, word_pattern
+from fleet.messages import localized, word_pattern
 
 _NAMES_SECONDS = 3.0
 _YES = re.compile(rf"{word_pattern('words-agreement')}\b[\s,.!–-]+(?=\w)", re.IGNORECASE)
 
 
+@dataclass
 class MachineNames:
     """The machines' names, fetched at most every three seconds. If the API is unreachable or takes
     longer than `patience` seconds, the last known names are used, because every turn waits for
     them.
     """
 
-    def __init__(
-        self, ask: Callable[[], Awaitable[Sequence[str]]], *, patience: float = 2.0
-    ) -> None:
-        self._ask = ask
-        self._patience = patience
-        self._names: tuple[str, ...] = ()
-        self._asked = float("-inf")
+    ask: Callable[[], Awaitable[Sequence[str]]]
+    patience: float = 2.0
+    _known: tuple[str, ...] = ()
+    _asked: float = float("-inf")
 
     async def __call__(self) -> tuple[str, ...]:
         if time.monotonic() - self._asked > _NAMES_SECONDS:
             # An outdated list is better than none.
             with suppress(MusterError, TimeoutError):
-                async with asyncio.timeout(self._patience):
-                    self._names = tuple(await self._ask())
+                async with asyncio.timeout(self.patience):
+                    self._known = tuple(await self.ask())
             self._asked = time.monotonic()
-        return self._names
+        return self._known
 
 
 @dataclass(frozen=True)
@@ -75,16 +67,7 @@ class Understood:
         return self.typed is not None or self.found is not None
 
 
-async def _nothing(conversation: str) -> Sequence[Message]:
-    del conversation
-    return ()
-
-
-async def _no_news(text: str) -> bool:
-    del text
-    return False
-
-
+@dataclass(frozen=True)
 class Commands:
     """Answers turns that are commands; used on the agent's event loop.
 
@@ -93,61 +76,43 @@ class Commands:
     the mat") is stored if `is_news` accepts it; a small model would merely agree.
     """
 
-    def __init__(
-        self,
-        matcher: Matcher,
-        gate: Gate,
-        approval_queue: ApprovalQueue,
-        names: Callable[[], Awaitable[tuple[str, ...]]],
-        told: Told = _nothing,
-        *,
-        model_answers: Callable[[], bool] = lambda: False,
-        is_news: Callable[[str], Awaitable[bool]] = _no_news,
-        groups: Callable[[], Sequence[str]] = tuple,
-        threads: defaultdict[str, Thread] | None = None,
-    ) -> None:
-        self._matcher = matcher
-        self._gate = gate
-        self._approval_queue = approval_queue
-        self._names = names
-        self._groups = groups
-        self._approvals = ApprovalAnswers(approval_queue, told)
-        self._told = told
-        self._model_answers = model_answers
-        self._is_news = is_news
-        self._threads = defaultdict[str, Thread](Thread) if threads is None else threads
+    matcher: Matcher
+    gate: Gate
+    approval_queue: ApprovalQueue
+    names: Callable[[], Awaitable[tuple[str, ...]]]
+    told: Callable[[str], Awaitable[Sequence[Message]]] | None = None
+    """Returns the agent's last answer in a conversation and its notices since, newest first."""
+    model_answers: Callable[[], bool] = lambda: False
+    is_news: Callable[[str], Awaitable[bool]] | None = None
+    groups: Callable[[], Sequence[str]] = tuple
+    threads: defaultdict[str, Thread] = field(default_factory=lambda: defaultdict(Thread))
+    _shown: dict[str, list[str]] = field(default_factory=dict)
 
     def thread(self, conversation: str) -> Thread:
         """Return a conversation's topic state, such as its last machine and command."""
-        return self._threads[conversation]
+        return self.threads[conversation]
 
     async def understand(self, turn: Turn) -> Understood:
         """Match a turn to a command, if any, and detect its language."""
-        thread = self._threads[turn.conversation]
-        turn.language = self._matcher.language_of(turn.text, thread.language)
-        looking = asyncio.ensure_future(self._approval_queue.open())
+        thread = self.threads[turn.conversation]
+        turn.language = self.matcher.language_of(turn.text, thread.language)
+        looking = asyncio.ensure_future(self.approval_queue.open())
         instead = False
         try:
             # Let the database query start before the matcher occupies this loop.
             await asyncio.sleep(0)
-            names = await self._names()
-            chosen = self._matcher.answer(thread.asked, turn.text) if thread.asked else None
-            found = chosen or self._matcher.match(
-                turn.text,
-                machines=names,
-                first=turn.language,
-                about=thread.machine,
-                groups=self._groups(),
-            )
+            names = await self.names()
+            chosen = self.matcher.answer(thread.asked, turn.text) if thread.asked else None
+            found = chosen or self.matcher.match(turn.text, **await self._context(turn))
             if found is not None:
                 # A sentence that fits only one language's templates decides the language.
-                turn.language = self._matcher.language_of(turn.text, found.language)
+                turn.language = self.matcher.language_of(turn.text, found.language)
                 instead = found.intent in INSTEAD
             else:
-                thread.machine = self._matcher.machine_in(turn.text, names) or thread.machine
-                found = await self._contradiction(turn, names, thread.machine)
+                thread.machine = self.matcher.machine_in(turn.text, names) or thread.machine
+                found = await self._contradiction(turn)
                 instead = found is not None and found.intent != "remember"
-                found = found or self._put_off(turn, names, thread.machine)
+                found = found or await self._put_off(turn)
             thread.language = turn.language
             waiting = known_to(turn.origin, await looking) if turn.by_operator else []
         finally:
@@ -158,29 +123,33 @@ class Commands:
         typed = next((a for a in known if a.challenge and a.challenge.casefold() == said), None)
         return Understood(waiting, typed=typed, found=found, instead=instead)
 
-    async def _contradiction(
-        self, turn: Turn, names: tuple[str, ...], about: str | None
-    ) -> Match | Ambiguity | None:
+    async def _context(self, turn: Turn) -> dict[str, Any]:
+        """What the matcher needs besides the text."""
+        names, about = await self.names(), self.threads[turn.conversation].machine
+        return {"machines": names, "groups": self.groups(), "first": turn.language, "about": about}
+
+    async def _approvals(self, turn: Turn) -> ApprovalAnswer:
+        told = await self.told(turn.conversation) if self.told else ()
+        shown = self._shown.setdefault(turn.conversation, [])
+        return ApprovalAnswer(self.approval_queue, turn, told, shown)
+
+    async def _contradiction(self, turn: Turn) -> Match | Ambiguity | None:
         """Parse a correction of the previous request or fact: "no, restart lab-2"."""
         rest = contradiction(turn.text)
         if rest is None:
             return None
-        found = self._matcher.match(
-            rest, machines=names, first=turn.language, about=about, groups=self._groups()
-        )
+        found = self.matcher.match(rest, **await self._context(turn))
         if found is not None and found.tool:
             return found
-        if not turn.by_operator or not await self._is_news(rest):
+        if not (turn.by_operator and self.is_news and await self.is_news(rest)):
             return None
         said = {"text": rest}
         return Match(intent="remember", tool="remember", arguments=said, language=turn.language)
 
-    def _put_off(self, turn: Turn, names: tuple[str, ...], about: str | None) -> Match | None:
+    async def _put_off(self, turn: Turn) -> Match | None:
         """Match a request for a deferred change. Unschedulable changes get the intent `later`."""
-        found = self._matcher.put_off(
-            turn.text, machines=names, first=turn.language, about=about, groups=self._groups()
-        )
-        if found is None or not is_change(self._gate, found):
+        found = self.matcher.put_off(turn.text, **await self._context(turn))
+        if found is None or not is_change(self.gate, found):
             return None
         if "when" in found.arguments:
             return found
@@ -193,30 +162,31 @@ class Commands:
         """
         understood = understood or await self.understand(turn)
         waiting, typed, found = understood.waiting, understood.typed, understood.found
-        thread = self._threads[turn.conversation]
+        thread = self.threads[turn.conversation]
         asked, thread.asked = thread.asked if thread.asked and thread.asked.choices else None, None
-        if typed is not None and (answer := await self._approvals.by_name(turn, typed)):
+        if typed is not None and (answer := await (await self._approvals(turn)).by_name(typed)):
             return answer
         found, about = await self._asked_again(turn, found, waiting)
         if found is None or await self._is_for_a_model(turn, found):
             return None
         turn.meta["intent"] = found.intent
         if asked is not None and found.intent == "no":
-            return translate("command-dropped", turn.language)
+            return turn.translate("command-dropped")
         found = await self._settled(thread, found if asked is None else _answering(asked, found))
         if found is None:
             return None
         said = found if isinstance(found, Ambiguity) else await self._do(turn, found, about)
         if isinstance(said, Ambiguity):
-            said = thread.ask(said)
-        taken_back = await self._approvals.take_back(turn, waiting) if understood.instead else None
-        return f"{taken_back}\n{said}" if taken_back and said else said
+            thread.asked, said = said, said.question
+        replaced = (await self._approvals(turn)).requested if understood.instead else None
+        denials = [await self.withdraw(turn, each) for each in waiting if each.id == replaced]
+        return said and "\n".join([*denials, said])
 
     async def withdraw(self, turn: Turn, approval: Approval) -> str:
         """Deny an approval that the owner has corrected or taken back; return the reply."""
-        for exchange in self._threads[turn.conversation].exchanges:
+        for exchange in self.threads[turn.conversation].exchanges:
             exchange.is_withdrawn |= exchange.data.get("approval") == approval.id
-        return await self._approvals.deny(turn, approval)
+        return await (await self._approvals(turn)).deny(approval)
 
     async def _settled(self, thread: Thread, found: Match | Ambiguity) -> Match | Ambiguity | None:
         """Supply an implied machine. A follow-up with nothing to repeat asks for the status."""
@@ -224,9 +194,9 @@ class Commands:
             if found.intent not in SAME:
                 return found
             return found.model_copy(update={"tool": "machine"}) if found.arguments else None
-        if found.tool and not found.said and not is_change(self._gate, found.step):
-            return thread.completed(found.step, await self._names(), is_change=False) or found
-        if not found.tool or not found.said or await self._names():
+        if found.tool and not found.said and not is_change(self.gate, found.step):
+            return thread.completed(found.step, await self.names(), is_change=False) or found
+        if not found.tool or not found.said or await self.names():
             return found
         # No machine is known, perhaps because the API is unreachable. The tool's error says which.
         return edited(found.step, **{found.slot: found.said})
@@ -240,9 +210,9 @@ class Commands:
         here, agreed = asked_in(turn.conversation, waiting), _YES.match(turn.text)
         again = found
         if here and found is None and agreed:
-            machine = self._threads[turn.conversation].machine
-            rest, names = turn.text[agreed.end() :], await self._names()
-            again = self._matcher.match(rest, machines=names, first=turn.language, about=machine)
+            machine = self.threads[turn.conversation].machine
+            rest, names = turn.text[agreed.end() :], await self.names()
+            again = self.matcher.match(rest, machines=names, first=turn.language, about=machine)
         about = [
             asked
             for asked in here
@@ -263,70 +233,65 @@ class Commands:
         """Whether a bare machine name or "no, lab-2" replies to the model's last message."""
         if found.intent not in {"named", *INSTEAD}:
             return False
-        last = answer_in(await self._told(turn.conversation))
-        is_asked = last is not None and last.text.rstrip().endswith("?")
-        is_meant = is_asked or found.intent in INSTEAD
-        return is_meant and await self._approvals.answers_a_model(turn)
+        reply = await self._approvals(turn)
+        is_asked = reply.last is not None and reply.last.text.rstrip().endswith("?")
+        return (is_asked or found.intent in INSTEAD) and reply.answers_a_model
 
     async def _do(
         self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> str | Ambiguity | None:
-        thread = self._threads[turn.conversation]
+        thread = self.threads[turn.conversation]
         thread.machine = match.arguments.get("machine") or thread.machine
         if match.tool is None:
-            return await self._small_talk(turn, match) or await self._approvals.answer(
-                turn, match, waiting
-            )
-        thread.begin(turn, match, is_change=is_change(self._gate, match))
-        texts, actions = (
-            [await self._call(turn, match.tool, match.arguments)],
-            self._matcher.actions,
-        )
+            return await self._without_tool(turn, match, waiting)
+        thread.begin(turn, match, is_change=is_change(self.gate, match))
+        actions = self.matcher.actions
+        texts = [await self._call(turn, match.tool, match.arguments)]
         for name in actions[match.intent].also if match.intent in actions else ():
             with suppress(MusterError):  # such as a fleet without a cluster
                 given = bind_arguments(actions[name], match.arguments)
-                result = await self._gate.call(actions[name].tool or "", given, turn.caller)
+                result = await self.gate.call(actions[name].tool or "", given, turn.caller)
                 texts += [result.text] * any(result.data.values())
                 turn.tainted |= result.untrusted
         return "\n".join(filter(None, texts)) or None
 
     async def _call(self, turn: Turn, tool: str, arguments: dict[str, Any]) -> str | None:
-        if tool == "recall" and not turn.by_operator and self._model_answers():
+        if tool == "recall" and not turn.by_operator and self.model_answers():
             return None
-        thread = self._threads[turn.conversation]
+        thread = self.threads[turn.conversation]
         try:
-            result = await self._gate.call(tool, arguments, turn.caller)
+            result = await self.gate.call(tool, arguments, turn.caller)
         except UnknownTool as error:  # its message lists the tools' names, for models
             raise localized(UnknownTool, "call-unavailable") from error
         except MachineUnreachable as error:
             turn.meta["details"] = str(error)
-            return translate(
-                "command-unreachable", turn.language, machine=arguments.get("machine", "?")
-            )
+            return turn.translate("command-unreachable", machine=arguments.get("machine", "?"))
         finally:
-            turn.tainted = self._gate.is_tainted(turn.caller)
-        thread.end(result.data, result.whole)
-        if result.data.get("memories") == [] and tool == "recall" and self._model_answers():
+            turn.tainted = self.gate.is_tainted(turn.caller)
+        thread.end(result.data)
+        if result.data.get("memories") == [] and tool == "recall" and self.model_answers():
             return None
         turn.meta |= {"link": result.link} if result.link else {}
         turn.meta |= {"details": result.details} if result.details else {}
         turn.meta |= {k: v for k, v in result.data.items() if k in {"approval", "fix"}}
         return result.text
 
-    async def _small_talk(self, turn: Turn, match: Match) -> str | None:
-        """The reply to small talk; None for anything else."""
+    async def _without_tool(
+        self, turn: Turn, match: Match, waiting: Sequence[Approval]
+    ) -> str | Ambiguity | None:
+        """Answer small talk, a request for help or details, or a turn about approvals."""
+        language = self.matcher.language(turn.language)
         if match.intent == "more":
-            return self._matcher.language(turn.language).help
-        if match.intent == "details":
-            told = await self._told(turn.conversation)
-            shown = next((m.meta["details"] for m in told if m.meta.get("details")), None)
-            if not shown:
-                return translate("command-no-details", turn.language)
-            # The output must not close the code block.
-            return f"```\n{shown.replace('```', '´´´')}\n```"
-        machine = match.arguments.get("machine") or self._threads[turn.conversation].machine
-        wording = self._matcher.language(turn.language).wordings[match.intent]
-        return wording.fixed_reply(await self._names(), machine)
+            return language.help
+        machine = self.threads[turn.conversation].machine
+        if fixed := language.wordings[match.intent].fixed_reply(await self.names(), machine):
+            return fixed
+        reply = await self._approvals(turn)
+        if match.intent != "details":
+            return await reply.answer(match, waiting)
+        if shown := next(filter(None, (each.meta.get("details") for each in reply.told)), None):
+            return f"```\n{shown.replace('```', '´´´')}\n```"  # it must not close the code block
+        return turn.translate("command-no-details")
 
 
 def _answering(asked: Ambiguity, found: Match | Ambiguity) -> Match | Ambiguity:

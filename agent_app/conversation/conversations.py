@@ -62,7 +62,7 @@ class Conversations:
         conversation_log: ConversationLog,
         open_session: Callable[[str], Awaitable[Session]],
         *,
-        prefetch: Callable[[Turn], None] | None = None,
+        prefetch: Callable[[Turn], object] | None = None,
         after_turn: Callable[[Turn], Awaitable[None]] | None = None,
         save_thread: Callable[[str], Awaitable[None]] | None = None,
     ) -> None:
@@ -139,14 +139,7 @@ class Conversations:
         active = self._active.get(conversation)
         if active and active.is_answered_by and active.is_answered_by(text):
             await self.interrupt(conversation)
-        turn = Turn(
-            conversation=conversation,
-            text=text,
-            requester=requester,
-            role=role,
-            origin=origin,
-            read_back=read_back,
-        )
+        turn = Turn(conversation, text, requester, origin, role=role, read_back=read_back)
         # We do not know what a program has read before it speaks.
         turn.tainted = origin is Origin.MCP
         committing = asyncio.ensure_future(

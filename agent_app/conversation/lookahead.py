@@ -31,25 +31,25 @@ class Lookups:
     recalled: Sequence[Recalled] | None
 
 
+@dataclass(frozen=True)
 class LookAhead:
     """Runs the lookups once per turn."""
 
-    def __init__(self, history: History, commands: Commands, memory: Memory) -> None:
-        self._history = history
-        self._commands = commands
-        self._memory = memory
+    history: History
+    commands: Commands
+    memory: Memory
 
-    def begin(self, turn: Turn) -> None:
+    def begin(self, turn: Turn) -> asyncio.Task[Lookups]:
         """Start the lookups, if they have not started."""
         if turn.lookups is None:
             turn.lookups = asyncio.create_task(self._look(turn))
-            turn.lookups.add_done_callback(_ignore_error)
+            # asyncio warns of an exception that nobody retrieves.
+            turn.lookups.add_done_callback(lambda task: task.cancelled() or task.exception())
+        return turn.lookups
 
     async def results(self, turn: Turn) -> Lookups:
         """Wait for the results. Raises what the lookups raise."""
-        self.begin(turn)
-        assert turn.lookups is not None  # noqa: S101 - begun just now
-        return await asyncio.shield(turn.lookups)
+        return await asyncio.shield(self.begin(turn))
 
     async def memories(self, turn: Turn) -> Sequence[Recalled]:
         """Return the relevant memories, even for a command that falls back to the model."""
@@ -62,7 +62,7 @@ class LookAhead:
             return ()
         try:
             async with asyncio.timeout(_RECALL_SECONDS):
-                return await self._memory.recall(turn.text, limit=_MAX_MEMORIES)
+                return await self.memory.recall(turn.text, limit=_MAX_MEMORIES)
         except (TimeoutError, MusterError):
             return ()
         except Exception:
@@ -70,16 +70,10 @@ class LookAhead:
             return ()
 
     async def _look(self, turn: Turn) -> Lookups:
-        past = asyncio.ensure_future(self._history.past(turn.conversation))
+        past = asyncio.ensure_future(self.history.past(turn.conversation))
         try:
-            understood = await self._commands.understand(turn)
+            understood = await self.commands.understand(turn)
             recalled = None if understood.is_command else await self._recall(turn)
             return Lookups(await past, understood, recalled)
         finally:
             past.cancel()
-
-
-def _ignore_error(task: "asyncio.Task[Lookups]") -> None:
-    """Retrieve the task's exception, so that asyncio does not warn about it."""
-    if not task.cancelled():
-        task.exception()

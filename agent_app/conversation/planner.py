@@ -16,7 +16,6 @@ from agent_app.llm.experts import Expert
 from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
-from fleet.messages import translate
 
 log = logging.getLogger(__name__)
 
@@ -57,14 +56,14 @@ class Planner:
 
     async def _answer(self, turn: Turn) -> str | None:
         able = {each.name: each for each in self.experts() if each.answers_questions}
-        question = translate("planner-question", turn.language, text=turn.text)
+        question = turn.translate("planner-question", text=turn.text)
         limits = {"max_tokens": _ANSWER_TOKENS, "stop": ["\n\n"]}
         text, routed = await self._ask(turn, question, [*able.values()], limits, [])
         if not text:
             return None
         turn.meta |= routed
         model = able[routed["expert"]].model or routed["expert"]
-        return translate("planner-answer", turn.language, model=model, text=text)
+        return turn.translate("planner-answer", model=model, text=text)
 
     async def _ask(
         self, turn: Turn, message: str, able: list[Expert], limits: dict[str, Any], prefix: Messages

@@ -14,7 +14,6 @@ from fleet.selection import ALL
 
 _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
-_LONGEST_RESULT = 2_000
 # The look at a job, and its argument, for each look at a machine.
 _OF_A_JOB = {
     "read_journal": ("cluster_logs", "job"),
@@ -30,7 +29,7 @@ SAME = INSTEAD | {"meant"}
 
 @dataclass
 class Exchange:
-    """A turn's steps, and its last result: the text, and in `data` the ids of what it started.
+    """A turn's steps, and in `data` the ids of what its last call started.
 
     `found` are the machines that an answer singled out, such as those with updates.
     `next_steps` are the changes that it suggests, such as updating them.
@@ -46,7 +45,6 @@ class Exchange:
     found: tuple[str, ...] | None = None
     subject: tuple[str, str] | None = None
     next_steps: tuple[Match, ...] = ()
-    result: str = ""
     has_result: bool = False
     is_withdrawn: bool = False
 
@@ -98,12 +96,12 @@ class Thread:
         before = None if call.tool in _ABOUT_ALL else self.machine
         self.machine = steps[-1].arguments.get(machine_key(steps[-1])) or before
 
-    def end(self, data: Mapping[str, Any], text: str = "") -> None:
+    def end(self, data: Mapping[str, Any]) -> None:
         """Record the result of the call that was begun last."""
         last = self.exchanges[-1]
         step, calls = last.steps[-1], [data["fix"]] if data.get("fix") else data.get("next", ())
         last.data = {key: data[key] for key in ("run", "approval", "change") if key in data}
-        last.result, last.has_result = text[:_LONGEST_RESULT], True
+        last.has_result = True
         last.found = found_in(step, data, last.text)
         last.subject = ("job", job) if (job := job_of(step)) else None
         if subject := data.get("subject"):
@@ -146,11 +144,6 @@ class Thread:
         self.pending = Pending(tuple(steps), key)
         own = f"dialogue-missing-{key}"
         return translate(own if has_message(own) else "dialogue-missing", language, name=key)
-
-    def ask(self, question: Ambiguity) -> str:
-        """Record a question about a machine, so that the next turn can answer it."""
-        self.asked = question
-        return question.question
 
 
 def _grouped(calls: Sequence[Mapping[str, Any]], language: str) -> tuple[Match, ...]:

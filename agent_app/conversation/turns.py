@@ -11,6 +11,7 @@ from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.models import Caller, Origin
 from fleet.keys import KeyRole
+from fleet.messages import translate
 
 UNEXPECTED_ERROR = "The agent failed at this turn; its log says why."
 
@@ -78,6 +79,9 @@ class Turn:
     def answer(self) -> str:
         """The answer so far."""
         return "".join(self.parts).strip()
+
+    def translate(self, key: str, /, **values: object) -> str:
+        return translate(key, self.language, **values)
 
     def settle(self) -> None:
         """Mark the turn as answered if nothing is in progress."""

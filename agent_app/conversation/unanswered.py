@@ -34,7 +34,9 @@ def failure_text(failure: MusterError, language: str, *, begun: bool) -> str:
         return translate("unanswered-no-vision", language)
     if not isinstance(failure, AllFailed):
         return f" … ({failure})" if begun else str(failure)
-    why, examples = _why(failure, language), quoted_examples(language)
+    commands = word_list("command-examples", language)
+    examples = ", ".join(translate("quoted", language, text=text) for text in commands)
+    why = _why(failure, language)
     return translate("unanswered-use-commands", language, why=why, examples=examples)
 
 
@@ -85,9 +87,3 @@ def _left(status: LocalExpertStatus, language: str) -> str:
         else:
             parts.append(Text("unanswered-minutes-left", count=max(1, round(seconds / _MINUTE))))
     return f" ({', '.join(part.to(language) for part in parts)})" if parts else ""
-
-
-def quoted_examples(language: str) -> str:
-    """Example commands for new users, quoted in the language's style."""
-    examples = word_list("command-examples", language)
-    return ", ".join(translate("quoted", language, text=text) for text in examples)

@@ -105,7 +105,7 @@ class ModelTools:
         thread = self.commands.thread(turn.conversation)
         match = Match(intent=name, tool=name, arguments=valid, language=turn.language)
         thread.begin(turn, match, is_change=tool.risk(valid) is not Risk.READ)
-        thread.end(result.data, result.text)
+        thread.end(result.data)
         if "approval" not in result.data:
             call = self.gate.redact(f"{name} {_compact(given)}")
             details = f"{turn.meta.get('details', '')}\n\n{call}\n{result.whole}"

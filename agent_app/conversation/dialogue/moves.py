@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.approval_answers import NOT_DONE
 from agent_app.conversation.dialogue.amendments import AGGREGATES, MARKERS
 from agent_app.conversation.dialogue.causes import details, why
 from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
@@ -28,7 +29,7 @@ from agent_app.intents.results import Match, Plan
 from agent_app.intents.tokens import Kind
 from agent_app.models import Approval, ApprovalState
 from agent_app.tools.query.question import parse_question
-from fleet.messages import join_and, translate
+from fleet.messages import join_and
 
 _MOST_NAMED = 8
 _OPENING = rf"^(?:(?:<regrets>(?=,)|{MARKERS})\b[\s,.!:–-]*)+"
@@ -39,15 +40,6 @@ _REJECTED_VERBS = (
 )
 _CORRECTING = "<corrections>|<narrowing>|<rejections>"
 _AROUND_AN_ORDER = "<then>|<interjections>|<padding>|<agreeing>|<narrowing>"
-_NOT_DONE = frozenset(
-    {
-        ApprovalState.OPEN,
-        ApprovalState.DENIED,
-        ApprovalState.EXPIRED,
-        ApprovalState.VOID,
-        ApprovalState.NOT_RUN,
-    }
-)
 
 
 def is_go_ahead(text: str) -> bool:
@@ -129,7 +121,7 @@ class Mover:
         if self.last and is_only("<why>", text, beside=MARKERS):
             if self.approval:
                 self.turn.meta["approval"] = self.approval.id
-                return Move(text=self._say("dialogue-why-approval"))
+                return Move(text=self.turn.translate("dialogue-why-approval"))
             step = why(self.last, self.context, self.reader.abilities)
         elif self.last and is_only("<details>", text, beside=MARKERS):
             step = details(self.last, self.context)
@@ -138,7 +130,7 @@ class Mover:
     async def _answer(self, pending: Pending, text: str) -> Move | None:
         """Complete the request that the last answer asked about."""
         if is_only("<cancellations>", text, beside=MARKERS):
-            return Move(text=self._say("command-dropped"))
+            return Move(text=self.turn.translate("command-dropped"))
         if pending.key == "machine":
             draft = self._chosen(pending, text)
         else:
@@ -286,21 +278,16 @@ class Mover:
     async def _without_old_verb(self, text: str, before: Sequence[Match]) -> str:
         """Read "don't stop it, restart it" and "remove, not install" as corrections."""
         instead, it = (form(name, self.turn.language) for name in ("instead", "it"))
+        same = {HERE, THOSE, *self.context.focus}
         for expression in _REJECTED_VERBS:
-            hit = pattern(expression).search(text)
-            for said in (hit["old"], f"{hit['old']} {it}", f"{HERE} {hit['old']}") if hit else ():
+            if not (hit := pattern(expression).search(text)):
+                continue
+            for said in (hit["old"], f"{hit['old']} {it}", f"{HERE} {hit['old']}"):
                 draft = await self.reader.clause(said, before, by_meaning=False)
-                if (
-                    hit
-                    and draft
-                    and draft.steps[0].tool == before[-1].tool
-                    and not self._names_another(draft)
-                ):
+                step = draft and draft.steps[0]
+                if step and step.tool == before[-1].tool and {*selection_of(step)} <= same:
                     return f"{instead}, {text[: hit.start()]} {text[hit.end() :]}".strip()
         return text
-
-    def _names_another(self, draft: Draft) -> bool:
-        return not {*selection_of(draft.steps[0])} <= {HERE, THOSE, *self.context.focus}
 
     def _at_the_same_time(self, draft: Draft, corrected: Match) -> Draft:
         when = corrected.arguments.get("when")
@@ -341,7 +328,7 @@ class Mover:
         if replaces and self.last and steps == self.last.steps and withdraws:
             withdraws = None
         if (timed := self._timed(steps, drafts)) is None:
-            return Move(text=self._say("dialogue-times"), withdraws=withdraws)
+            return Move(text=self.turn.translate("dialogue-times"), withdraws=withdraws)
         steps = [step.model_copy(update={"language": turn.language}) for step in timed]
         is_guess = any(each.is_guess for each in drafts) and any(map(self.reader.is_change, steps))
         plan = Plan(steps=tuple(steps), is_inferred=True)
@@ -369,12 +356,12 @@ class Mover:
         if len(question.choices) > _MOST_NAMED:
             return str(question)
         names = join_and(question.choices, self.turn.language)
-        return f"{question} {self._say('dialogue-choices', machines=names)}"
+        return f"{question} {self.turn.translate('dialogue-choices', machines=names)}"
 
     async def _undo(self) -> Move:
         last = next((each for each in self.context.exchanges if each.is_change), None)
         if last is None or not last.has_result:
-            return Move(text=self._say("dialogue-nothing-to-undo"))
+            return Move(text=self.turn.translate("dialogue-nothing-to-undo"))
         call = Plan(steps=tuple(last.steps)).as_call()
         tool, arguments = call.tool or "", call.arguments
         if asked := last.data.get("approval"):
@@ -382,15 +369,12 @@ class Mover:
             # Only those who may decide on an approval have it in `waiting`.
             if waits := next((each for each in self.waiting if each.id == asked), None):
                 return Move(withdraws=waits)
-            if approval.state in _NOT_DONE:
-                return Move(text=self._say("dialogue-nothing-to-undo"))
+            if approval.state in {ApprovalState.OPEN, *NOT_DONE}:
+                return Move(text=self.turn.translate("dialogue-nothing-to-undo"))
             arguments = approval.arguments
         found = await undoing(tool, arguments, last, self.undoer)
         if not found:
             what = self.gate.tool(tool).title(arguments, self.turn.language)
-            return Move(text=self._say("dialogue-no-inverse", what=what))
+            return Move(text=self.turn.translate("dialogue-no-inverse", what=what))
         steps = [Match(intent="undo", language=self.turn.language, **each) for each in found]
         return Move(Plan(steps=tuple(steps), is_inferred=True))
-
-    def _say(self, key: str, **values: object) -> str:
-        return translate(key, self.turn.language, **values)

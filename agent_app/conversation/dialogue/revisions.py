@@ -18,7 +18,6 @@ from agent_app.intents.meaning.interpreter import SMALL_TALK, Verdict
 from agent_app.intents.meaning.sentence import Kind, Token, Tokens, values
 from agent_app.intents.results import Match
 from agent_app.tools.query.question import parse_question
-from fleet.messages import translate
 from fleet.selection import ALL
 
 # Chosen on tests/data/meaning/development-follow-ups.yaml.
@@ -117,7 +116,7 @@ class Reviser:
         """Take the value that was asked for out of a longer answer."""
         if not new:
             is_dropped = _best(parts, Act.WITHDRAW) >= _SURE
-            return Move(text=self._say("command-dropped")) if is_dropped else None
+            return Move(text=self.mover.turn.translate("command-dropped")) if is_dropped else None
         about = _holding(parts, new)
         if any(part.is_question for part in parts) or self._has_other_verb(parts[0]):
             return None
@@ -182,7 +181,7 @@ class Reviser:
             return None
         if await self._is_own_request():
             return None
-        return Move(text=self._say("dialogue-instead"), withdraws=approval)
+        return Move(text=self.mover.turn.translate("dialogue-instead"), withdraws=approval)
 
     async def _undone(self, parts: Sequence[_Part]) -> Move | None:
         """Undo the last change, if the turn names nothing else."""
@@ -233,9 +232,6 @@ class Reviser:
 
     def _form(self, name: str) -> str:
         return form(name, self.mover.turn.language, "{}")
-
-    def _say(self, key: str) -> str:
-        return translate(key, self.mover.turn.language)
 
 
 def _best(parts: Collection[_Part], *acts: Act) -> float:

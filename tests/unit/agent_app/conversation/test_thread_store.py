@@ -19,7 +19,7 @@ LOOK = Match(intent="look", tool="troubleshoot", arguments={"target": "lab-2"}, 
 def after(text: str) -> Thread:
     thread = Thread(language="de", offer=Offer((Choice("Check lab-2", LOOK),)))
     thread.begin(Turn("main", text, "test"), LOOK, is_change=False)
-    thread.end({"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}}, "It is off.")
+    thread.end({"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}})
     thread.ask_for([LOOK], "service", "de")
     return thread
 
@@ -49,3 +49,9 @@ def test_what_cannot_be_stored_leaves_no_older_subject(tmp_path: Path, text: str
 
 def test_an_unreadable_thread_starts_empty(tmp_path: Path) -> None:
     assert {} == restarted(tmp_path, {"main": after("hi")}, "UPDATE threads SET state = '[1'")
+
+
+def test_a_thread_with_a_former_field_is_read(tmp_path: Path) -> None:
+    older = "UPDATE threads SET state = json_set(state, '$.exchanges[0].result', 'It is off.')"
+    threads = {"main": after("hi")}
+    assert threads == restarted(tmp_path, threads, older)

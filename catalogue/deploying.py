@@ -9,6 +9,7 @@ from clients.cluster.workload import on_jobs
 from fleet.cluster.deployments import Plan
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
+from fleet.messages import LANGUAGES
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -30,8 +31,10 @@ def review(
         place = placing.choose(cluster, application)
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
-        plan = placing.plan(cluster, application, place, language)
-        plan = plan.model_copy(update={"warnings": (*file.warnings, *plan.warnings)})
+        plans = {code: placing.plan(cluster, application, place, code) for code in LANGUAGES}
+        plan = plans.get(language, plans["en"])
+        warnings = (*file.warnings, *plan.warnings)
+        plan = plan.model_copy(update={"warnings": warnings, "translations": plans})
         return file.model_copy(update={"application": application}), plan
 
     def work(jobs: Jobs) -> tuple[JobFile, Plan]:

@@ -16,6 +16,7 @@ from fleet.cluster import job_secrets
 from fleet.cluster.job_secrets import Secrets
 from fleet.compose import portable
 from fleet.compose.application import Application
+from fleet.compose.passwords import passwords
 from fleet.compose.portable import PARENT, PROJECT, ComposeChoices, Config
 from fleet.compose.source import ENV, ENVIRONMENT, Source, is_inside, refusal
 from fleet.configuration import job_variables
@@ -55,8 +56,11 @@ def read_compose(
     declared = {each.name: each for each in source.variables}
     if unknown := sorted({*values, *generate} - declared.keys()):
         raise refusal("compose-unknown-variable", name=unknown[0], known=", ".join(declared) or "-")
+    source.require_few_ports(values)
+    marked = {*marked, *generate, *(name for name, each in declared.items() if each.is_secret)}
+    marked |= {name for name, value in values.items() if any(passwords([(name, value)]))}
     lacking = [name for name, each in declared.items() if each.is_required and name not in values]
-    if any(not (declared[name].is_secret or name in {*generate, *marked}) for name in lacking):
+    if not marked.issuperset(lacking):
         raise refusal("compose-unset", names=", ".join(n for n in lacking if n not in generate))
     # The deployed secrets are found by the job's name, which only a first parse reveals.
     given = {name: secrets.token_hex(24) for name in (*generate, *lacking)} | dict(values)
@@ -66,10 +70,7 @@ def read_compose(
     kept = {key: job_variables.plain(value) for key, value in deployed.items() if key in declared}
     if lacking := [each for each in lacking if each not in {*generate, *kept}]:
         raise refusal("compose-unset", names=", ".join(lacking))
-    in_secrets = filter(
-        None, (each.get("environment") for each in config.get("secrets", {}).values())
-    )
-    marked = sorted({*marked, *generate, *kept, *in_secrets})
+    marked |= kept.keys()
     if kept.keys() - values.keys():
         given |= kept | dict(values)
         config, unset = _parse(settings, source, given, marked)
@@ -82,8 +83,8 @@ def read_compose(
         source=source.file,
         variables="".join(f"{key} = {_literal(given[key])}\n" for key in sorted(given)),
         warnings=tuple(dict.fromkeys(one_line(each.to(language), 500) for each in warnings)),
-        marked=tuple(marked),
-        hidden=_secrets(application, found, marked),
+        marked=tuple(sorted(marked)),
+        hidden=_to_mask(application, _secrets(source, found, marked)),
         application=application,
     )
 
@@ -93,14 +94,15 @@ def _literal(value: str) -> str:
     return json.dumps(value).replace("{", r"\u007b")
 
 
-def _secrets(
-    app: Application, values: Mapping[str, str], marked: Collection[str]
-) -> tuple[str, ...]:
-    """The texts to mask. A password like `postgres` would mask the names in every job's log."""
-    pairs = list(values.items())
+def _secrets(source: Source, values: Mapping[str, str], marked: Collection[str]) -> set[str]:
+    chosen = (value for name, value in values.items() if name in marked)
+    return {*chosen, *passwords(values.items()), *source.written_secrets}
+
+
+def _to_mask(app: Application, texts: set[str]) -> tuple[str, ...]:
+    """Add the containers' secrets. A password like `postgres` would mask names in every log."""
     for service in app.services.values():
-        pairs += [(key, text.replace("$$", "$")) for key, text in service["environment"].items()]
-    texts = {text for key, text in pairs if key in marked or job_variables.is_secret_name(key)}
+        texts |= {each.replace("$$", "$") for each in passwords(service["environment"].items())}
     paths = (each.get("file", "")[2:] for each in app.config.get("secrets", {}).values())
     texts |= {app.files.get(path, b"").decode(errors="replace") for path in paths}
     public = f"{app.name} {app.images} true false yes no 0 1"
@@ -126,14 +128,13 @@ def _parse(
         key = "compose-missing" if is_inside(path, ".") else "compose-outside"
         raise refusal(key, file=path, path=path)
     cause = re.sub(r"(?m)^time=.*level=warning.*", "", said).replace(f"{PROJECT}/", "")
-    hidden = [
-        v for name, v in values.items() if name in marked or job_variables.is_secret_name(name)
-    ]
-    cause = one_line(Secrets(texts=tuple(hidden)).hider()(_QUOTED.sub(r"\1", cause)), 600)
+    hide = Secrets(texts=tuple(_secrets(source, values, marked))).hider()
+    cause = one_line(hide(_QUOTED.sub(r"\1", cause)), 600)
     hint = Text("compose-empty", names=unset) if unset else Text("compose-correct")
     # Compose does not say which `env_file` has the mistake.
-    others = [each for each in source.texts if not each.endswith((".yaml", ".yml"))]
-    file = either(others) if cause.startswith("line ") and others else source.file
+    file = (
+        either(source.env_files) if cause.startswith("line ") and source.env_files else source.file
+    )
     raise refusal("compose-rejected", file=file, cause=cause.rstrip("."), hint=hint)
 
 

@@ -1,5 +1,6 @@
 """Deploy a job file."""
 
+from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
 
 from catalogue.flow_entries import FromCommand, PinnedFlag, flow_entry
@@ -9,6 +10,8 @@ from fleet.errors import MusterError
 from fleet.messages import Text, Worded, paragraphs
 
 if TYPE_CHECKING:
+    from fleet.cluster.deployments import Plan
+    from fleet.configuration.job_files import JobFile
     from fleet.settings import Settings
 
 _NAME = Arg(
@@ -52,7 +55,6 @@ def deploy_expert(
 ) -> Change:
     """Run a job of the site folder on the cluster, or its new version."""
     from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
-    from fleet.compose.summary import summary_of  # noqa: PLC0415
 
     del detach, as_root, digest  # a caller's digest could select a job that was approved earlier
     if not (planned or cluster.settings.nomad_url):
@@ -69,11 +71,19 @@ def deploy_expert(
         return Change(Text("approval-preview-failed", reason=error), pins=pins)
     if planned or draft:  # the title and the policy go by the name
         pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
-    heading = Text("job-will-deploy", job=plan.job, index=plan.index)
-    if application := file.application:
-        pins |= {"as_root": True} if application.is_root else {}
-        heading = Text("compose-will-deploy", job=plan.job, index=plan.index)
-        heading = paragraphs([heading, Worded(summary_of(application).text)])
-    # A long diff is cut off, so the warnings come first.
-    lines = [heading, *plan.sentences[len(plan.changes) :], *plan.diff]
-    return Change(paragraphs(lines), Disturbance(interrupts=plan.ends), pins=pins)
+    if file.application and file.application.is_root:
+        pins["as_root"] = True
+    preview = Worded(partial(_preview, file, plan))
+    return Change(preview, Disturbance(interrupts=plan.ends), pins=pins)
+
+
+def _preview(file: "JobFile", plan: "Plan", language: str) -> str:
+    """A long diff is cut off, so the warnings come first."""
+    from fleet.compose.summary import summary_of  # noqa: PLC0415 - slow
+
+    key, notes = "job-will-deploy", plan.sentences[len(plan.changes) :]
+    if file.application:
+        key, plan = "compose-will-deploy", plan.translations.get(language, plan)
+        warnings = (Text("compose-warning", text=each) for each in (*file.warnings, *plan.warnings))
+        notes = [summary_of(file.application).text(language), *warnings, *plan.obstacles]
+    return paragraphs([Text(key, job=plan.job, index=plan.index), *notes, *plan.diff]).to(language)

@@ -1,13 +1,15 @@
 """`./muster job deploy` and `validate`, for Compose files and Nomad job files."""
 
+import inspect
 import os
 import re
 import shutil
 import sys
-from collections.abc import Mapping, Sequence
-from functools import cache
+from collections.abc import Callable, Sequence
+from dataclasses import KW_ONLY, dataclass
+from functools import cache, wraps
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -24,51 +26,61 @@ if TYPE_CHECKING:
 _STDIN = "-"
 
 
-File = Annotated[
-    str,
-    typer.Argument(
-        help="The path of a Compose file or a Nomad job file, a job in the site's folder `nomad`, "
-        "one of Muster's own, or - for standard input.",
-        show_default=False,
-    ),
-]
-Values = Annotated[
-    list[str] | None,
-    typer.Option("--set", "--var", metavar="KEY=VALUE", help="A variable of the file."),
-]
-Files = Annotated[
-    list[Path] | None, typer.Option("--var-file", metavar="FILE", help="HCL variables.")
-]
-Generate = Annotated[
-    list[str] | None,
-    typer.Option(metavar="KEY", help="Compose: a random secret, unless this variable has one."),
-]
-Name = Annotated[str, typer.Option("--name", help="Compose: the application's name.")]
-Ports = Annotated[
-    list[str] | None,
-    typer.Option("--port", metavar="OLD=NEW", help="Compose: publish a port under another number."),
-]
-Memory = Annotated[
-    int | None, typer.Option(min=1, metavar="MIB", help="Compose: memory to reserve.")
-]
+@dataclass(frozen=True)
+class Given:
+    """The file and the options that both commands take."""
+
+    name: Annotated[
+        str,
+        typer.Argument(
+            help="The path of a Compose file or a Nomad job file, a job in the site's folder "
+            "`nomad`, one of Muster's own, or - for standard input.",
+            show_default=False,
+        ),
+    ]
+    _: KW_ONLY
+    values: Annotated[
+        list[str] | None,
+        typer.Option("--set", "--var", metavar="KEY=VALUE", help="A variable of the file."),
+    ] = None
+    files: Annotated[
+        list[Path] | None, typer.Option("--var-file", metavar="FILE", help="HCL variables.")
+    ] = None
+    generate: Annotated[
+        list[str] | None,
+        typer.Option(metavar="KEY", help="Compose: a random secret, unless this variable has one."),
+    ] = None
+    called: Annotated[str, typer.Option("--name", help="Compose: the application's name.")] = ""
+    ports: Annotated[
+        list[str] | None,
+        typer.Option(
+            "--port", metavar="OLD=NEW", help="Compose: publish a port under another number."
+        ),
+    ] = None
+    memory: Annotated[
+        int | None, typer.Option(min=1, metavar="MIB", help="Compose: memory to reserve.")
+    ] = None
 
 
-def validate(
-    name: File,
-    *,
-    values: Values = None,
-    files: Files = None,
-    generate: Generate = None,
-    called: Name = "",
-    ports: Ports = None,
-    memory: Memory = None,
-    as_json: AsJson = False,
-) -> None:
+def _takes_file(command: Callable[..., None]) -> Callable[..., None]:
+    """Show Typer the fields of `Given` in place of a command's first parameter."""
+    shared, own = (inspect.signature(each).parameters for each in (Given, command))
+
+    @wraps(command)
+    def run(**options: Any) -> None:
+        given = Given(**{name: options.pop(name) for name in shared})
+        command(given, **options)
+
+    vars(run)["__signature__"] = inspect.Signature([*shared.values(), *list(own.values())[1:]])
+    return run
+
+
+@_takes_file
+def validate(given: Given, *, as_json: AsJson = False) -> None:
     """Check a Compose file or a Nomad job file, and summarise it. Needs no cluster."""
     from fleet.compose.summary import summary_of
 
-    loaded, chosen = settings(), {"name": called, "memory": memory, "ports": _ports(ports)}
-    file = _read(loaded, name, values, files or (), generate or (), chosen)
+    file = _read(loaded := settings(), given)
     if file.application:
         summary = summary_of(file.application)
     else:
@@ -83,15 +95,10 @@ def validate(
         typer.echo("\n".join([f"{summary.job} is valid.", summary.text("en"), *warnings]))
 
 
+@_takes_file
 def deploy(
-    name: File,
+    given: Given,
     *,
-    values: Values = None,
-    files: Files = None,
-    generate: Generate = None,
-    called: Name = "",
-    ports: Ports = None,
-    memory: Memory = None,
     machine: Annotated[str, typer.Option("--on", "--machine", help="Compose: its machine.")] = "",
     yes: Yes = False,
     force: Force = False,
@@ -117,13 +124,12 @@ def deploy(
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
-    if name == _STDIN and not (yes or only_plans):
+    if given.name == _STDIN and not (yes or only_plans):
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
 
     @cache
     def look() -> tuple[object, object]:
-        chosen = {"name": called, "machine": machine, "memory": memory, "ports": _ports(ports)}
-        found = _read(loaded, name, values, files or (), generate or (), chosen)
+        found = _read(loaded, given, machine)
         if found.application:
             summary = summary_of(found.application)
             result["summary"] = summary.model_dump(mode="json")
@@ -151,10 +157,9 @@ def deploy(
         return file, planned
 
     try:
-        given = {"name": name[-200:], "detach": detach, "planned": look}
         done = submit(
             deploy_expert,
-            given,
+            {"name": given.name[-200:], "detach": detach, "planned": look},
             plan=only_plans,
             yes=yes,
             force=force,
@@ -178,17 +183,12 @@ def _warn(request: "Request") -> None:
         typer.echo(warning, err=True)
 
 
-def _read(
-    loaded: "Settings",
-    name: str,
-    pairs: Sequence[str] | None,
-    files: Sequence[Path],
-    generate: Sequence[str],
-    chosen: Mapping[str, object],
-) -> "JobFile":
+def _read(loaded: "Settings", given: Given, machine: str = "") -> "JobFile":
     from fleet.configuration import job_files
 
-    values, cwd = dict(_pairs(pairs, "--set")), Path.cwd()
+    name, files, generate = given.name, given.files or (), given.generate or ()
+    values, ports, cwd = dict(_pairs(given.values, "--set")), _ports(given.ports), Path.cwd()
+    chosen = {"name": given.called, "machine": machine, "memory": given.memory, "ports": ports}
     chosen = {key: value for key, value in chosen.items() if value}
     if name == _STDIN:
         job = job_files.from_stream(sys.stdin.buffer, (cwd, loaded.site / "nomad"))

@@ -57,11 +57,9 @@ def _summary(job: Raw) -> Summary:
         for task in group["Tasks"]
     }
     found = summary_of(Application(name=job["ID"], config={"services": services}))
-    raw = [f"driver: raw_exec ({name})" for name, each in services.items() if each["is_raw"]]
     own = {
         "is_application": False,
         "images": {name: image for name, image in found.images.items() if image},
-        "root": [*raw, *found.root],
         "backed_up": list(volumes_of(job)),
         # A relative path lies in the allocation's folder.
         "outside_backup": [*found.outside_backup, *found.backed_up],
@@ -76,7 +74,7 @@ def _service(group: Raw, task: Raw) -> Raw:
         binds += [[each["source"], "ro" * bool(each.get("readonly"))]] if "source" in each else []
     return {ours: config.get(theirs) for ours, theirs in _OPTIONS.items()} | {
         "image": str(config.get("image", "")),
-        "is_raw": task["Driver"] == "raw_exec",
+        "driver": "raw_exec" if task["Driver"] == "raw_exec" else None,
         "scale": 1 if group.get("Count") is None else group["Count"],
         "mem_limit": (resources.get("MemoryMB") or _DEFAULT_MEMORY_MB) << 20,
         "devices": [{"source": each.get("host_path", "")} for each in config.get("devices", ())],

@@ -6,7 +6,7 @@ from typing import Any
 
 from fleet.cluster.deployments import APPLICATION_META, CONTAINERS_CHECK, HEALTH_PORT
 from fleet.compose.application import Application
-from fleet.compose.release import labelled, url_of
+from fleet.compose.release import BACKUP_COMMAND, labelled, url_of
 from fleet.configuration.job_files import JobFile
 
 RUNNER = ("/usr/bin/python3", "-IBu", "-Xutf8", "/usr/local/lib/muster-compose")
@@ -70,8 +70,7 @@ def _backup_meta(application: Application) -> dict[str, str]:
     keys = ("backup", "backup_max_pause")
     meta = {f"muster_{key}": value for key in keys for _, value in labelled(application, key)}
     enter = ["docker", "compose", f"--project-name=muster-{application.name}", "exec", "-T", "--"]
-    commands = " && ".join(
-        shlex.join([*enter, service, "sh", "-c", command])
-        for service, command in labelled(application, "backup_command")
-    )
+    script = ["sh", "-uc", f'exec sh -c "${BACKUP_COMMAND}"']
+    services = dict(labelled(application, "backup_command"))
+    commands = " && ".join(shlex.join([*enter, each, *script]) for each in services)
     return meta | ({"muster_backup_command": commands} if commands else {})

@@ -76,11 +76,16 @@ def application(
         # A name without a value would take the value that it has on the machine.
         given = service.get("environment", {})
         service["environment"] = {key: value for key, value in given.items() if value is not None}
-    warnings = []
+    external = [
+        e.get("name", n) for k in kinds for n, e in config.get(k, {}).items() if e.get("external")
+    ]
+    warnings = [Text("compose-external", name=each) for each in external]
     for holder, key in _paths(config):
         holder[key] = path = _relative(holder[key])
         if path.startswith("."):
             warnings += _take(source, path, files, holder)
+        elif path.endswith("/docker.sock"):
+            warnings.append(Text("compose-own-containers"))
     _move_ports(config, choices.ports)
     made = Application(
         **choices.model_dump(exclude={"ports"}),

@@ -1,6 +1,6 @@
 """What containers get of their machine, and which of it amounts to root there. Pure.
 
-A capability, a device or an option counts as root unless it is listed here as harmless.
+A key, a capability, a device or an option counts as root unless it is listed here as harmless.
 """
 
 import posixpath
@@ -15,6 +15,8 @@ _HARMLESS = {
     "cap_add": r"(?i)(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD"
     r"|NET_(ADMIN|BIND_SERVICE|BROADCAST|RAW)|SET(FCAP|GID|PCAP|UID)|SYS_(CHROOT|NICE))",
     "devices": r"/dev/((dri|dvb|snd|serial)(/.*)?|(tty(USB|ACM)|video)\d+|net/tun)",
+    "oom_kill_disable": ".*",
+    "oom_score_adj": ".*",
 }
 # These values give nothing of the machine.
 _PRIVATE = {
@@ -23,14 +25,24 @@ _PRIVATE = {
     "pid": "service:.*",
     "cgroup": "private",
     "runtime": "runc",
+    # Other drivers make Docker itself write to an address or a socket of the file's choice.
+    "logging": "|json-file|local|journald|none",
     "security_opt": "no-new-privileges([:=]true)?",
     "volumes_from": "(?!container:).*",
 }
-_ALWAYS = ("privileged", "userns_mode", "uts", "cgroup_parent", "device_cgroup_rules")
+# These keys stay inside the container, or are judged by their parts below.
+_ORDINARY = re.compile(
+    "attach|blkio_config|cap_drop|command|configs|container_name|cpu(s|set|_count|_percent|_period"
+    "|_quota|_shares)|depends_on|deploy|dns(_opt|_search)?|domainname|entrypoint|environment|expose"
+    "|extra_hosts|gpus|group_add|healthcheck|hostname|image|init|labels|links|mac_address"
+    "|mem(_limit|_reservation|_swappiness|swap_limit)|networks|pids_limit|platform|ports|post_start"
+    "|pre_stop|pull_policy|read_only|restart|scale|secrets|shm_size|stdin_open|stop_grace_period"
+    "|stop_signal|storage_opt|sysctls|tmpfs|tty|ulimits|user|volumes|working_dir|x-.*"
+)
 # Even a read-only mount gives the keys and the sockets in these.
 _SYSTEM = re.compile(
     r"/(srv)?|/(s?bin|boot|dev|etc|home|lib(x?32|64)?|opt|proc|root|run|sys|tmp|usr|var"
-    r"|srv/muster[^/]*)(/.*)?",
+    r"|efi|nix|snap|swap(file|\.img)|(initrd|vmlinuz|srv/muster)[^/]*)(/.*)?",
     re.DOTALL,
 )
 _PUBLIC = re.compile(r"/(etc/(localtime|timezone|ssl/certs)|usr/share|(usr/)?lib/modules)(/.*)?")
@@ -62,6 +74,8 @@ def mounts(config: Config) -> Iterator[Mount]:
             volume = config.get("volumes", {}).get(source, {}) if each["type"] == "volume" else {}
             options = volume.get("driver_opts", {})
             is_foreign = bool(volume.get("external")) or volume.get("driver", "local") != "local"
+            # A volume with the name `.` would hold all the others.
+            is_foreign |= each["type"] != "bind" and source.startswith(".")
             if options.get("o") == "bind" and "device" in options and not is_foreign:
                 yield Mount(name, options["device"], not each.get("read_only"))
             elif each["type"] != "tmpfs":
@@ -87,13 +101,14 @@ def privileges(config: Config) -> Iterator[Privilege]:
 
 
 def _of_service(service: Config, config: Config) -> Iterator[tuple[str, bool]]:
-    for key in (*_ALWAYS, *_PRIVATE, *_HARMLESS):
-        given = service.get(key) or []
-        for each in given if isinstance(given, list) else [given]:
-            value = posixpath.normpath(each["source"]) if isinstance(each, dict) else str(each)
-            if not re.fullmatch(_PRIVATE.get(key, ""), value):
-                is_root = not re.fullmatch(_HARMLESS.get(key, ""), value)
-                yield key if each is True else f"{key}: {value}", is_root
+    judged = {key: each for key, each in service.items() if each and not _ORDINARY.fullmatch(key)}
+    judged["logging"] = judged.get("logging", {}).get("driver", "")
+    judged["devices"] = [posixpath.normpath(each["source"]) for each in judged.get("devices", ())]
+    for key, given in judged.items():
+        for each in given if isinstance(given, list | dict) else [given]:
+            if not re.fullmatch(_PRIVATE.get(key, ""), str(each)):
+                is_root = not re.fullmatch(_HARMLESS.get(key, ""), str(each))
+                yield key if each is True else f"{key}: {each}", is_root
     for key in ("post_start", "pre_stop"):
         if any(hook.get("privileged") for hook in service.get(key, ())):
             yield f"{key}: privileged", True

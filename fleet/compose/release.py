@@ -13,6 +13,8 @@ from typing import Any
 
 from fleet.compose.application import Application
 
+# The label's command can hold a password, so the job names only this variable of the container.
+BACKUP_COMMAND = "MUSTER_BACKUP_COMMAND"
 _USUAL_WEB_PORTS = (80, 8080, 8000, 3000, 443)
 # Databases, brokers and file transfer. Ports below 1024 are left out too.
 _OTHER_PORTS = {1883, 2222, 3306, 5432, 5672, 6379, 6881, 8883, 11211, 22000, 25565, 27017, 51413}
@@ -85,6 +87,8 @@ def _supervise(service: dict[str, Any], image: str, *, keeps_name: bool) -> None
     service |= {"image": image, "restart": "no", "pull_policy": "never"}
     service.get("deploy", {}).pop("restart_policy", None)
     service.setdefault("labels", {})["muster.allocation"] = "${NOMAD_ALLOC_ID}"
+    if command := service["labels"].get("muster.backup_command"):
+        service.setdefault("environment", {})[BACKUP_COMMAND] = command
     # Two applications may both call a container `postgres`.
     if not keeps_name and (alias := service.pop("container_name", None)):
         for name, given in service.get("networks", {}).items():

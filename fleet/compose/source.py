@@ -15,6 +15,7 @@ from pathlib import Path
 import yaml
 from dotenv.parser import parse_stream
 
+from fleet.compose.passwords import passwords
 from fleet.configuration import written
 from fleet.configuration.job_variables import Variable, is_secret_name
 from fleet.errors import InvalidRequest, MusterError
@@ -26,6 +27,7 @@ Folder = Callable[[str], Iterator[tuple[str, bytes]]]
 ENV = ".env"
 MAX_BYTES = 512 << 10
 MAX_FILES = 100
+_MAX_PORTS = 12_000
 _MAX_DEPTH = 40
 _NODE_BYTES = 40
 _NAME = r"[A-Za-z_][A-Za-z0-9_]*"
@@ -33,7 +35,8 @@ _NAME = r"[A-Za-z_][A-Za-z0-9_]*"
 _VARIABLE = re.compile(
     rf"\$(?:\$|({_NAME})|\{{({_NAME})(?=(?::?([-?+])((?:[^{{}}]|\{{[^{{}}]*\}}){{0,500}}))?))"
 )
-_USUAL = re.compile(r"(docker-)?compose\.ya?ml")
+_REFERENCE = re.compile(rf"\$\$?({_NAME})|\$\$?\{{({_NAME})(?::?-([^{{}}]*)|[:?+][^{{}}]*)?\}}")
+_USUAL = re.compile(r"(docker-)?compose\.ya?ml(\.txt)?", re.IGNORECASE)
 _TYPESET = re.compile(r"^(export )?\w+ *= *[“”„‘’‚]", re.MULTILINE)
 _ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "$": "$$", "\n": "\\n", "\r": "\\r"})
 # The folder of the host that parses means nothing on a machine of the cluster.
@@ -56,10 +59,14 @@ def on_disk(root: Path) -> Folder:
 
     def read(path: str) -> Iterator[tuple[str, bytes]]:
         with written.reading(start := root / path):
+            if not start.exists():
+                start = next((x for x in start.parent.glob("*") if _is_named(x.name, path)), start)
+            if not start.resolve().is_relative_to(root.resolve()):
+                raise refusal("compose-link", path=path, target=str(start.resolve()))
             for each in start.rglob("*") if start.is_dir() else [start]:
                 if each.is_file() and each.resolve().is_relative_to(root.resolve()):
                     with each.open("rb") as file:
-                        yield str(each.relative_to(root)), file.read(MAX_BYTES + 1)
+                        yield str(path / each.relative_to(start)), file.read(MAX_BYTES + 1)
 
     return read
 
@@ -69,10 +76,15 @@ def uploaded(files: Mapping[str, bytes]) -> Folder:
 
     def read(path: str) -> Iterator[tuple[str, bytes]]:
         found = {posixpath.normpath(n): data for n, data in files.items() if is_inside(n, path)}
-        name = posixpath.basename(path)
-        yield from found.items() if found or name not in files else [(path, files[name])]
+        yield from found.items() or [(path, files[n]) for n in files if _is_named(n, path)][:1]
 
     return read
+
+
+def _is_named(name: str, path: str) -> bool:
+    """Windows and macOS ignore case, and Notepad appends .txt to a name with an unknown ending."""
+    wanted = posixpath.basename(path).lower()
+    return name.lower() in {wanted, wanted + ".txt" * ("." in wanted)}
 
 
 @dataclass
@@ -109,7 +121,13 @@ class Source:
 
     @cached_property
     def layers(self) -> list[str]:
-        """The file, and the override file that Compose would merge into it."""
+        """The file, and those that Compose would merge into it."""
+        self.add(ENV)
+        listed = re.split("[:;]", self._entries(ENV).get("COMPOSE_FILE", ""))
+        if self.file in (listed := [posixpath.normpath(each) for each in listed]):
+            if absent := [x for x in dict.fromkeys(listed) if x != self.file and not self.add(x)]:
+                raise refusal("compose-missing", file=absent[0])
+            return listed
         names = [f"{a}compose.override.{b}" for a in ("", "docker-") for b in ("yml", "yaml")]
         override = next(filter(self.add, names), None) if self.has_usual_name else None
         return [self.file, override] if override else [self.file]
@@ -128,32 +146,62 @@ class Source:
                     waiting.append(path)
         return found
 
+    def _entries(self, path: str) -> dict[str, str]:
+        lines = parse_stream(io.StringIO(self.texts.get(path, "")))
+        return {x.key: x.value or "" for x in lines if x.key and re.fullmatch(_NAME, x.key)}
+
+    @property
+    def env_files(self) -> list[str]:
+        return [each for each in self.texts if not each.lower().endswith((".yaml", ".yml"))]
+
+    @cached_property
+    def _passwords(self) -> list[str]:
+        found = list(passwords(self._scalars))
+        return found + [x for f in self.env_files for x in passwords(self._entries(f).items())]
+
+    @property
+    def written_secrets(self) -> set[str]:
+        """The secrets that stand in the files, also as defaults and in unused profiles."""
+        return {m[3] or "" if (m := _REFERENCE.fullmatch(x)) else x for x in self._passwords} - {""}
+
     @cached_property
     def variables(self) -> list[Variable]:
         """The form's fields. `config --variables` has no order, and misses those in `volumes`."""
         uses: dict[str, dict[str, str]] = {}
+        secret = {m[1] or m[2] for m in map(_REFERENCE.fullmatch, self._passwords) if m}
         for keys, value in self._scalars:
             for bare, braced, operator, word in _VARIABLE.findall(value):
                 uses.setdefault(bare or braced, {}).setdefault(operator, word)
             if passed := re.search(rf"/environment/({_NAME})/?$", f"{keys}/{value}"):
                 uses.setdefault(passed[1], {})
+                secret |= {passed[1]} if keys.startswith("/secrets/") else set()
             if keys.endswith("/profiles"):
                 uses.setdefault("COMPOSE_PROFILES", {})
-        for line in parse_stream(io.StringIO(self.texts.get(ENV, ""))):
-            if line.key and re.fullmatch(_NAME, line.key):
-                uses[line.key] = {"-": line.value} if line.value else uses.get(line.key, {})
+        for name, value in self._entries(ENV).items():
+            uses[name] = {"-": value} if value else uses.get(name, {})
+        secret |= set(filter(is_secret_name, uses))
         return [
             Variable(
                 name=name,
                 description=use.get("?", ""),
-                default="" if is_secret_name(name) else use.get("-", ""),
+                default="" if name in secret else use.get("-", ""),
                 is_required="?" in use,
-                is_secret=is_secret_name(name),
-                is_kept=is_secret_name(name) and bool(use.get("-")),
+                is_secret=name in secret,
+                is_kept=name in secret and bool(use.get("-")),
             )
             for name, use in uses.items()
-            if name and name not in ENVIRONMENT
+            if name and name not in {*ENVIRONMENT, "COMPOSE_FILE"}
         ]
+
+    def require_few_ports(self, values: Mapping[str, str]) -> None:
+        """Compose expands each range, and would reach the sandbox's limits only slowly."""
+        known, count = {each.name: each.default for each in self.variables} | dict(values), 0
+        for text in (value for keys, value in self._scalars if keys.endswith("/ports")):
+            port = _REFERENCE.sub(lambda found: known.get(found[1] or found[2], ""), text)
+            ends = re.search(r"(\d{1,5})-(\d{1,5})(/\w+)?$", port)
+            count += 1 + (abs(int(ends[2]) - int(ends[1])) if ends else 0)
+        if count > _MAX_PORTS:
+            raise refusal("compose-too-many-ports", count=count, most=_MAX_PORTS)
 
     def env_with(self, values: Mapping[str, str]) -> str:
         """`.env` with these values in place of its own. Later lines can refer to them."""

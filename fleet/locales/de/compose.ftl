@@ -12,6 +12,7 @@ compose-backed-up = Im Backup
 compose-outside-backup = Nicht im Backup
 compose-files = Mitgeschickte Dateien
 compose-image-volumes = alle Volumes, die die Images deklarieren
+compose-unmounted = was ein Container außerhalb seiner Volumes schreibt; ein Neustart des Jobs löscht es
 compose-none = keine
 compose-will-deploy = { $index ->
         [0] { $job } ist eine neue Anwendung.
@@ -20,6 +21,9 @@ compose-will-deploy = { $index ->
 
 ## Warnings
 
+compose-warning = Warnung: { $text }
+compose-own-containers = Container, die die Anwendung selbst über Dockers Socket startet, sichert, verschiebt und stoppt Muster nicht.
+compose-external = { $name } ist extern und muss auf der Maschine schon vorhanden sein. Ohne `external` legt Muster es an.
 compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }.
 compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
 compose-starts-empty = { $path } liegt der Compose-Datei nicht bei und beginnt daher als leerer Ordner.
@@ -34,6 +38,10 @@ compose-typeset = { $file } hat in Zeile { $line } typografische Anführungszeic
 compose-typeset-remedy = Ersetze sie durch gerade Anführungszeichen und normale Leerzeichen.
 compose-too-large = { $file } ist zu groß. Eine Compose-Datei darf { $size } KiB haben, die Dateien daneben zusammen ebenso viel.
 compose-too-many = Die Compose-Datei liest mehr als die erlaubten { $count } Dateien.
+compose-too-many-ports = Die Compose-Datei veröffentlicht { $count } Ports, erlaubt sind { $most }.
+compose-too-many-ports-remedy = Verkleinere ihre Portbereiche oder nimm network_mode: host.
+compose-link = { $path } ist ein Link auf { $target }, außerhalb des Ordners der Compose-Datei.
+compose-link-remedy = Kopiere das Ziel in den Ordner. Ein Volume darf auch ein absoluter Pfad auf der Maschine sein.
 compose-too-deep = { $file } ist zu tief verschachtelt oder wird beim Auflösen zu groß.
 compose-too-deep-remedy = Prüfe Klammern, YAML-Aliase und Portbereiche.
 compose-missing = Die Compose-Datei braucht die Datei { $file }.

@@ -12,6 +12,7 @@ compose-backed-up = In the backup
 compose-outside-backup = Outside the backup
 compose-files = Files sent with it
 compose-image-volumes = any volumes that the images declare
+compose-unmounted = what a container writes outside its volumes, which a restart of the job deletes
 compose-none = none
 compose-will-deploy = { $index ->
         [0] { $job } is a new application.
@@ -20,6 +21,9 @@ compose-will-deploy = { $index ->
 
 ## Warnings
 
+compose-warning = Warning: { $text }
+compose-own-containers = Muster does not back up, move or stop containers that the application itself starts through Docker's socket.
+compose-external = { $name } is external, so it must already exist on the machine. Without `external`, Muster makes it.
 compose-empty = These variables have no value, and stay empty: { $names }.
 compose-not-copied = { $path } is not copied to the machine: an application's files are limited to { $count } and { $size } KiB.
 compose-starts-empty = { $path } was not given with the Compose file, so it starts as an empty folder.
@@ -34,6 +38,10 @@ compose-typeset = { $file } has typographic quotes or a non-breaking space in li
 compose-typeset-remedy = Replace them with plain quotes and spaces.
 compose-too-large = { $file } is too large. A Compose file may have { $size } KiB, and so may the files beside it together.
 compose-too-many = The Compose file reads more than { $count } files, the limit.
+compose-too-many-ports = The Compose file publishes { $count } ports, and the limit is { $most }.
+compose-too-many-ports-remedy = Narrow its port ranges, or use network_mode: host.
+compose-link = { $path } is a link to { $target }, outside the Compose file's folder.
+compose-link-remedy = Copy it into the folder. A volume may also be an absolute path on the machine.
 compose-too-deep = { $file } is nested too deeply, or expands to too much.
 compose-too-deep-remedy = Check its brackets, its YAML aliases and its port ranges.
 compose-missing = The Compose file needs the file { $file }.

@@ -110,6 +110,8 @@ def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> 
         ("image: a, env_file: HERE/broken.env", "broken.env is outside"),
         ("image: a, env_file: broken.env", "broken.env: line 1: unterminated quoted value. C"),
         ("image: a, volumes: ['../../data:/data']", r"^\.\./\.\./data is outside"),
+        ("image: a, ports: ['1-${LAST:-65535}:1-$LAST/udp']", "publishes 65.?535 ports"),
+        ("image: a, environment: {DB_PASS: 'hunter${'}", "^(?!.*hunter).*interpolation"),
         ("image: a, prots: []", "prots"),
         ("image: 'a:${TAG:?}'", "need a value: TAG"),
         ("image: ingress", "cannot be named 'ingress'"),
@@ -121,6 +123,16 @@ def test_a_refusal_names_its_cause(service: str, cause: str) -> None:
     text = f"services: {{web: {{{service}}}}}".replace("HERE", str(Path.cwd()))
     with pytest.raises(InvalidRequest, match=cause):
         job("validate", "-", text=text)
+
+
+def test_the_summary_joins_ports_and_names_what_no_backup_has() -> None:
+    networks = "networks: {default: {name: proxy, external: true}}"
+    web = "image: a, ports: [81-90:1-10/udp, 7], volumes: ['/run/docker.sock:/s']"
+    shown = job("validate", "-", text=f"services: {{web: {{{web}}}}}\n{networks}")
+    assert "proxy is external" in shown
+    assert "Ports:\n  * → web:7\n  81-90/udp → web:1-10\n" in shown
+    assert "writes outside its volumes" in shown
+    assert "does not back up, move or stop containers" in shown
 
 
 def test_yes_alone_does_not_approve_root() -> None:
@@ -152,6 +164,12 @@ def test_a_secret_is_generated_once_and_masked() -> None:
     assert {"URL": "db://old"} != first
     shown = job_secrets.hide_in_output(load_settings().home, json.dumps(first))
     assert '{"URL": "db://[redacted]"}' == shown
+
+
+def test_an_entered_url_with_a_password_is_a_secret() -> None:
+    environment(["URL"], {"URL": "db://me:hunter2@db"})
+    kept = job_secrets.read(load_settings().home, "a")
+    assert (["URL"], "[redacted]") == (list(kept.values), kept.hider()("hunter2"))
 
 
 def test_a_compose_secret_takes_the_new_value_of_its_variable() -> None:

@@ -1,6 +1,8 @@
 """What an application's machine gets, and which machines fit."""
 
 import json
+import shlex
+import subprocess
 from typing import Any
 
 import pytest
@@ -67,6 +69,15 @@ def test_only_volumes_that_the_file_puts_elsewhere_are_outside_the_folder():
 )
 def test_the_port_behind_the_name(services, expected):
     assert expected == web_port(application(**services))
+
+
+def test_only_the_container_knows_its_backup_command():
+    made = application(db={"labels": {"muster.backup_command": "echo 'sword'fish | cat"}})
+    text = job_of(made, 1).text
+    assert "sword" not in text
+    words = shlex.split(json.loads(text)["Job"]["TaskGroups"][0]["Meta"]["muster_backup_command"])
+    given = released(made)["compose"]["services"]["db"]["environment"]
+    assert b"swordfish\n" == subprocess.check_output(words[words.index("db") + 1 :], env=given)
 
 
 def test_the_job_has_no_secret_and_never_reverts_by_itself():

@@ -64,8 +64,38 @@ def test_no_file_outside_the_folder_is_read(tmp_path: Path) -> None:
     (outside := tmp_path / "other.env").write_text("A=1")
     (folder / "link.env").symlink_to(outside)
     (folder / "own.env").write_text("A=1")
-    names = ("../other.env", "link.env", str(outside), "own.env")
+    names = ("../other.env", str(outside), "own.env")
     assert ["own.env"] == list(filter(Source("", on_disk(folder)).add, names))
+    assert ["own.env"] == list(dict(on_disk(folder)(".")))
+    with pytest.raises(InvalidRequest, match="is a link to"):
+        Source("", on_disk(folder)).add("link.env")
+
+
+@pytest.mark.parametrize("name", [".env", ".ENV", ".env.txt"])
+def test_the_env_file_can_name_the_layers(tmp_path: Path, name: str) -> None:
+    files = {name: b"export COMPOSE_FILE=./compose.yaml:gpu.yml", "GPU.yml": b""}
+    for path, data in files.items():
+        (tmp_path / path).write_bytes(data)
+    for folder in on_disk(tmp_path), uploaded(files):
+        assert ["compose.yaml", "gpu.yml"] == Source("", folder).layers
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        "environment: {DBPASS: 'X'}",
+        "environment: ['APP_KEY=X']",
+        "environment: ['URL=db://${USER:-me}:X@db:${PORT}/a']",
+        "environment: {DSN: 'host=db password=X user=$USER'}",
+        "command: 'serve --tls-key /key --requirepass X --port $PORT'",
+        "command: [serve, --token, 'X', $PORT]",
+    ],
+)
+def test_a_secret_is_known_by_its_place(setting: str) -> None:
+    for written, names in {"hunter2": [], "${A:-hunter2}": ["A"]}.items():
+        source = Source(f"services: {{web: {{{setting.replace('X', written)}}}}}", uploaded({}))
+        assert {"hunter2"} == source.written_secrets
+        assert names == [each.name for each in source.variables if each.is_secret]
 
 
 def test_a_nomad_job_may_hold_a_compose_file() -> None:
@@ -84,6 +114,13 @@ def binds(*sources: str, read_only: bool = False) -> dict[str, object]:
         ({"cap_add": ["cap_net_admin"], "security_opt": ["no-new-privileges:true"]}, False),
         ({"cap_add": ["ALL"]}, True),
         ({"security_opt": ["apparmor=unconfined"]}, True),
+        ({"a_future_key": "on"}, True),
+        ({"use_api_socket": True}, True),
+        ({"annotations": {"org.systemd.property.Delegate": "true"}}, True),
+        ({"logging": {"driver": "syslog"}}, True),
+        ({"logging": {"options": {"max-size": "1m"}}, "oom_score_adj": -5, "user": "0"}, False),
+        ({"volumes": [{"type": "volume", "source": "."}]}, True),
+        (binds("/vmlinuz"), True),
         ({"pid": "host"}, True),
         ({"network_mode": "host"}, True),
         ({"network_mode": "service:vpn"}, False),

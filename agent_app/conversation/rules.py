@@ -30,6 +30,7 @@ from agent_app.memory.facts import Memory
 from agent_app.tools.manual.search import manual
 from agent_app.tools.query.question import parse_question, read_question
 from catalogue.entries import is_like_ssh
+from fleet.cluster.deployments import is_musters
 from fleet.errors import MusterError
 from fleet.messages import fold, word_pattern
 from fleet.selection import ALL
@@ -64,6 +65,7 @@ class Rules:
         if AFTERTHOUGHT.search(turn.text):
             turn.restriction = restriction(turn.text, await self.calls.site())
         found = None if await self.is_loose(turn, understood.found) else understood.found
+        found = found or _application_form(turn, understood.found)
         # The templates take "when you can" for a time.
         is_chatty = found is None or has("<when_free>", turn.text)
         reply = await self._by_gist(turn, understood) if is_chatty else None
@@ -301,6 +303,20 @@ def _decides(word: str, text: str, words: Interpreter, *, is_parsed: bool) -> bo
     is_mood = patterns["remarks"].match(word) if is_first else has("<obligations>", word)
     is_kind = re.search(rf"(?i)\b{re.escape(word)} {pattern('<plurals>').pattern}", text)
     return bool(patterns["qualifiers"].match(word) or is_kind or (is_parsed and is_mood))
+
+
+def _application_form(turn: Turn, loose: Match | Ambiguity | None) -> Match | None:
+    """Running an unknown job means a new application, unless the sentence is about a job file:
+    an agent on the cluster cannot see those.
+    """
+    if not isinstance(loose, Match) or loose.intent != "deploy_job":
+        return None
+    is_file = is_musters(loose.arguments["name"]) or re.search(r"(?i)\b(deploy|job\b)", turn.text)
+    return (
+        None
+        if is_file
+        else call_of(turn, "run_application", "application_form", {**loose.arguments})
+    )
 
 
 def _parsed(turn: Turn, site: Site) -> Match | None:

@@ -168,6 +168,12 @@ class TestRecordedCalls:
     def test_a_wish_for_an_application_leads_to_its_form(self, talk: Recorded, name: str) -> None:
         assert ("application_form", {"name": name}) == talk.say(f"I want to run {name}")[0]
 
+    @pytest.mark.parametrize("form", ["run {} on the cluster", "starte {} auf dem Cluster"])
+    def test_an_unknown_job_leads_to_the_form_too(self, talk: Recorded, form: str) -> None:
+        assert ("application_form", {"name": "jellyfin"}) == talk.say(form.format("jellyfin"))[0]
+        call, _ = talk.say(form.format("coder"))
+        assert call is None or call.name != "application_form"
+
     @pytest.mark.parametrize("text", VALUES)
     def test_free_values_follow_from_the_parameters(self, talk: Recorded, text: str) -> None:
         tool, arguments = VALUES[text]

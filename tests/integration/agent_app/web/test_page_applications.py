@@ -95,12 +95,11 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
     assert [] == serious_violations(page)
 
     arguments = {"name": "other", "draft": answer.value.json()["draft"], "as_root": False}
-    asked = post(
-        site.settings, "tools/flow_deploy_expert", arguments=arguments, conversation="films"
-    )
-    assert "Warnung: Es sind keine Backups" in str(asked)
+    post(site.settings, "tools/flow_deploy_expert", arguments=arguments, conversation="films")
     expect(page.get_by_label("Type jellyfin to approve")).to_be_visible()
     expect(page.get_by_label("Approvals")).to_contain_text("/run/docker.sock")
+    in_all_languages = page.evaluate("fetch('api/approvals').then(answer => answer.text())")
+    assert "Warnung: Es sind keine Backups" in in_all_languages
     take_screenshot(page, "views/application-plan")
 
 

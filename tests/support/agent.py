@@ -53,7 +53,7 @@ class Stage:
         self.services = services
 
     async def says(
-        self, text: str, conversation: str = "main", seconds: float = TURN_SECONDS
+        self, text: str, conversation: str = "main", seconds: float | None = None
     ) -> tuple[str, list[Signal]]:
         """Say something; the answer's text, and all signals of the turn."""
         with self.services.hub.watching() as watcher:
@@ -61,7 +61,7 @@ class Stage:
                 conversation, text, requester="test", role=KeyRole.OPERATOR
             )
             signals: list[Signal] = []
-            async with asyncio.timeout(seconds):
+            async with asyncio.timeout(seconds or TURN_SECONDS):
                 while not signals or signals[-1].kind != "turn-end":
                     signal = await watcher.next()
                     if signal.data.get("turn") == turn:

@@ -115,7 +115,8 @@ def _parse(
     """Compose's output, and the names of the variables that it has left empty."""
     ended = _run(settings, source, values)
     said = plain(ended.stderr)
-    unset = ", ".join(sorted(set(_UNSET.findall(said))))
+    written = " ".join(source.written_secrets)  # what follows a password's `$` is read as a name
+    unset = ", ".join(sorted({"***" if f"${x}" in written else x for x in _UNSET.findall(said)}))
     if ended.stopped or ended.cut:
         raise refusal("compose-too-deep", file=source.file)
     if ended.exit_code == 0:

@@ -24,7 +24,7 @@ compose-will-deploy = { $index ->
 compose-warning = Warnung: { $text }
 compose-own-containers = Container, die die Anwendung selbst über Dockers Socket startet, sichert, verschiebt und stoppt Muster nicht.
 compose-external = { $name } ist extern und muss auf der Maschine schon vorhanden sein. Ohne `external` legt Muster es an.
-compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }.
+compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }. Ein echtes $ wird als $$ geschrieben.
 compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
 compose-starts-empty = { $path } liegt der Compose-Datei nicht bei und beginnt daher als leerer Ordner.
 

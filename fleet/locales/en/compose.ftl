@@ -24,7 +24,7 @@ compose-will-deploy = { $index ->
 compose-warning = Warning: { $text }
 compose-own-containers = Muster does not back up, move or stop containers that the application itself starts through Docker's socket.
 compose-external = { $name } is external, so it must already exist on the machine. Without `external`, Muster makes it.
-compose-empty = These variables have no value, and stay empty: { $names }.
+compose-empty = These variables have no value, and stay empty: { $names }. Write a literal $ as $$.
 compose-not-copied = { $path } is not copied to the machine: an application's files are limited to { $count } and { $size } KiB.
 compose-starts-empty = { $path } was not given with the Compose file, so it starts as an empty folder.
 

@@ -96,7 +96,7 @@ def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> 
         "files": [".env", "compose.override.yaml", "conf/site.ini", "db/db.yaml", "live.env"],
         "warnings": [
             "./web.ini was not given with the Compose file, so it starts as an empty folder.",
-            "These variables have no value, and stay empty: LEAK.",
+            "These variables have no value, and stay empty: LEAK. Write a literal $ as $$.",
         ],
     } == found
 
@@ -133,6 +133,13 @@ def test_the_summary_joins_ports_and_names_what_no_backup_has() -> None:
     assert "Ports:\n  * → web:7\n  81-90/udp → web:1-10\n" in shown
     assert "writes outside its volumes" in shown
     assert "does not back up, move or stop containers" in shown
+
+
+def test_a_password_with_a_dollar_sign_gets_a_warning_without_its_text() -> None:
+    Path(".env").write_text("DB_PASSWORD=big$hunter2")
+    shown = job("validate", "-", text="services: {web: {image: a, env_file: .env}}")
+    assert "Write a literal $ as $$" in shown
+    assert "hunter2" not in shown
 
 
 def test_yes_alone_does_not_approve_root() -> None:

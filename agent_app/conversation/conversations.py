@@ -189,8 +189,7 @@ class Conversations:
     async def _work(self, conversation: str) -> None:
         queue = self._queues[conversation]
         while queue:
-            turn = queue.popleft()
-            await self._run(turn)
+            await self._run(queue.popleft())
         del self._queues[conversation], self._workers[conversation]
 
     async def _run(self, turn: Turn) -> None:
@@ -250,13 +249,11 @@ class Conversations:
         except Exception:
             log.exception("background work after a turn failed")
         finally:
-            if self._background.get(turn.conversation) is asyncio.current_task():
-                del self._background[turn.conversation]
+            self._background.pop(turn.conversation, None)
 
     async def _cancel_background(self, conversation: str) -> None:
         """Cancel the previous turn's background work, to free the model server."""
-        task = self._background.get(conversation)
-        if task is not None:
+        if task := self._background.get(conversation):
             task.cancel()
             await asyncio.gather(task, return_exceptions=True)
 

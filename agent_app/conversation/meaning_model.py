@@ -124,13 +124,10 @@ class MeaningModel:
         return await asyncio.to_thread(Classifier, texts, labels, vectors)
 
     def _read_learned(self) -> Mapping[str, str]:
-        try:
-            return _LearnedFile.model_validate_json(self._path.read_bytes()).examples
-        except FileNotFoundError:
-            return {}
-        except (OSError, ValueError):
+        file = _LearnedFile.from_file(self._path)
+        if file is None and self._path.exists():
             log.warning("%s is unreadable. Your next choice replaces it.", self._path)
-            return {}
+        return file.examples if file else {}
 
     async def _scores(self, texts: Sequence[str]) -> list[dict[str, float]]:
         if not texts:

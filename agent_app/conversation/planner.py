@@ -4,9 +4,8 @@ import asyncio
 import logging
 from typing import Any
 
-from agent_app.conversation.grammar import gbnf, prompt
 from agent_app.conversation.guesses import Guesser
-from agent_app.conversation.situation import EXPLAIN, Situation
+from agent_app.conversation.situation import EXPLAIN, Situation, prompt
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
@@ -46,7 +45,7 @@ class Planner:
         turn, now = guess.turn, Situation(guess)
         if len(turn.text) > LONGEST_TEXT or guess.meaning.verdict in _FOR_THE_OWNER:
             return None
-        limits = {"grammar": gbnf(now.calls), "max_tokens": _CALL_TOKENS}
+        limits = {"grammar": now.grammar, "max_tokens": _CALL_TOKENS}
         text, routed = await self._ask(turn, now.message, self.experts(), limits, prompt().prefix)
         if text not in now.calls:  # only llama.cpp applies the grammar
             return None

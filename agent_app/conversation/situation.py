@@ -1,15 +1,17 @@
-"""What a small model is told about a turn, what it may answer, and what becomes of that. Pure."""
+"""What a small model is told about a turn, what it may answer, and what becomes of that."""
 
+import json
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
+from pathlib import Path
 
 from agent_app.conversation.choices import CANNOT, call_of, command_of
 from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.grammar import prompt
 from agent_app.conversation.guesses import CAUSES, Guesser
 from agent_app.conversation.thread import Choice
+from agent_app.intents.formats import Strict, read_file
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.meaning.sentence import Kind, values
@@ -24,6 +26,31 @@ _UNIT = re.compile(r"([\w@-]{1,24})\.service")
 _NAME = re.compile(r"[\w@.,+-]{1,24}")
 _OF_THE_FLEET = frozenset({"query", "troubleshoot"})
 _ALWAYS = frozenset({"manual", "remember"})
+
+
+class Prompt(Strict):
+    """The fixed prompt, and the notation of the calls."""
+
+    instruction: str
+    names: dict[str, str]
+    attributes: tuple[str, ...]
+    examples: dict[str, str]
+
+    def name(self, own: str) -> str:
+        return self.names.get(own, own)
+
+    @property
+    def prefix(self) -> list[dict[str, str]]:
+        """The messages that start every request."""
+        turns = [("system", self.instruction.format(attributes=", ".join(self.attributes)))]
+        for said, call in self.examples.items():
+            turns += [("user", said), ("assistant", call)]
+        return [{"role": role, "content": text} for role, text in turns]
+
+
+@cache
+def prompt() -> Prompt:
+    return read_file(Path(__file__).with_name("planner.yaml"), Prompt)
 
 
 @dataclass(frozen=True)
@@ -65,6 +92,11 @@ class Situation:
             calls[text] = choice if self._is_doubted(choice.match) else choice.match
         return calls | dict(self._queries()) | dict(self._diagnoses())
 
+    @property
+    def grammar(self) -> str:
+        """A llama.cpp grammar that admits exactly these calls."""
+        return "root ::= " + " | ".join(json.dumps(call, ensure_ascii=False) for call in self.calls)
+
     def _is_likely(self, intent: str) -> bool:
         meanings = (self.guess.meaning, *self.guess.fuller)
         first = (each for meaning in meanings for each in meaning.ranking[:_MOST_READINGS])
@@ -95,9 +127,8 @@ class Situation:
         for name in self._named or [*self._subjects, ALL]:
             if name in site.jobs:
                 status = call_of(turn, "cluster_jobs", "cluster_jobs", {"job": name})
-                yield from (
-                    (text, status) for text in (f"overview({name})", f"get(status, {name})")
-                )
+                yield f"overview({name})", status
+                yield f"get(status, {name})", status
                 continue
             where = {} if name == ALL else {"machine": name}
             is_list = topic and name not in site.machines

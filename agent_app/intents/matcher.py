@@ -380,7 +380,4 @@ def _pronouns(spoken: Utterance, language: Language, meant: tuple[str, ...]) -> 
 
 
 def _listed(name: str, values: Mapping[str, Any]) -> SlotList:
-    return TextSlotList(
-        name=name,
-        values=[TextSlotValue(TextChunk(text), value) for text, value in values.items()],
-    )
+    return TextSlotList(name, [TextSlotValue(TextChunk(text), values[text]) for text in values])

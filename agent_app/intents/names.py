@@ -113,13 +113,18 @@ class MachineNames:
         words = spoken.words[:_WORDS_LOOKED_AT]
         spans = _spans(words, max(self._longest, _LONGEST_UNKNOWN))
         found = {span: self._mention(spoken, *span) for span in spans}
-        known = {span: each for span, each in found.items() if each.names}
-        unknown = [
+        named = [span for span, each in found.items() if each.fit is Fit.NAME]
+
+        def holds_a_name(first: int, last: int) -> bool:
+            """Then the words are no name: "later node 3" is not, whereas "later-node-3" may be."""
+            is_one_word = all(word.glued for word in words[first + 1 : last + 1])
+            return not is_one_word and any(first <= start and end <= last for start, end in named)
+
+        return tuple(
             each
             for span, each in found.items()
-            if not each.names and self._is_shaped(each) and not _holds_a_name(known, words, *span)
-        ]
-        return (*known.values(), *unknown)
+            if each.names or (self._is_shaped(each) and not holds_a_name(*span))
+        )
 
     def written(self, spoken: Utterance) -> list[Mention]:
         """Return a mention for each space-separated word that may be a misspelt machine name."""
@@ -185,21 +190,6 @@ def _spans(words: Sequence[Word], longest: int) -> Iterable[tuple[int, int]]:
             if last > first and not words[last].joined:
                 break
             yield first, last
-
-
-def _holds_a_name(
-    known: Mapping[tuple[int, int], Mention], words: Sequence[Word], first: int, last: int
-) -> bool:
-    """Whether a span of separate words contains a known machine name. If so, the span is not itself
-    a name: "later node 3" is not, whereas "later-node-3" may be.
-    """
-    if all(word.glued for word in words[first + 1 : last + 1]):
-        return False
-    return any(
-        first <= start and end <= last
-        for (start, end), mention in known.items()
-        if mention.fit is Fit.NAME
-    )
 
 
 def _without_zeros(key: Phrase) -> Phrase:

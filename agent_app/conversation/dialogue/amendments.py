@@ -128,7 +128,7 @@ class Amender:
             if narrowed or len({step.tool for step in steps}) > 1 or self.extends:
                 return narrowed or None
         result = [self._moved(step, chosen, rejected) for step in steps]
-        return _distinct([step for step in result if selection_of(step)])
+        return [s for at, s in enumerate(result) if selection_of(s) and s not in result[:at]]
 
     def _moved(self, step: Match, chosen: Sequence[str], rejected: Sequence[str]) -> Match:
         own, excluded = selection_of(step), terms(step.arguments.get("exclude"))
@@ -214,10 +214,6 @@ def _alike(attributes: Sequence[str], before: Sequence[str]) -> list[str]:
 def _ranked(attributes: Sequence[str]) -> list[str]:
     """One attribute to rank by. "More" of a disk or memory means more that is free."""
     return [min(attributes, key=lambda name: not name.endswith("_free"))]
-
-
-def _distinct(steps: Sequence[Match]) -> list[Match]:
-    return [step for at, step in enumerate(steps) if step not in steps[:at]]
 
 
 def _moved_time(old: str, new: str) -> str:

@@ -1,5 +1,6 @@
 """The questions behind "why?" and "which ones?". Pure."""
 
+from agent_app.conversation.choices import subjects_of
 from agent_app.conversation.dialogue.context import Context
 from agent_app.conversation.dialogue.steps import QUERY, Abilities, edited, joined
 from agent_app.conversation.thread import Exchange
@@ -20,7 +21,7 @@ def why(last: Exchange, context: Context, abilities: Abilities) -> Match:
     if last.is_change or "run" in (step.tool or ""):
         run = "failed" if step.arguments.get("state") == "failed" else "last"
         return _instead(step, "explain_run", run=run, machine=focus[0] if len(focus) == 1 else "")
-    topics = " ".join([*_attributes(step), step.tool or ""])
+    topics = " ".join([*subjects_of(step.arguments), step.tool or ""])
     symptom = next((s for s, words in _SYMPTOMS.items() if any(w in topics for w in words)), "")
     is_everything = focus == context.fleet and focus[1:]
     arguments = {"target": "" if is_everything else joined(focus), "symptom": symptom}
@@ -37,13 +38,10 @@ def details(last: Exchange, context: Context) -> Match | None:
         return None
     if step.arguments.get("aggregate") in {"count", "any"} and context.names(step)[1:]:
         return edited(step, aggregate=None)
-    tool = next((_LISTINGS[name] for name in _attributes(step) if name in _LISTINGS), None)
+    tool = next(
+        (_LISTINGS[name] for name in subjects_of(step.arguments) if name in _LISTINGS), None
+    )
     return _instead(step, tool, machine=joined(context.focus)) if tool else None
-
-
-def _attributes(step: Match) -> list[str]:
-    conditions = [each["attribute"] for each in step.arguments.get("where", ())]
-    return [*step.arguments.get("attributes", ()), *conditions]
 
 
 def _instead(step: Match, tool: str, **arguments: str) -> Match:

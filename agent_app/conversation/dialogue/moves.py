@@ -236,12 +236,12 @@ class Mover:
         """Read a sentence that has a verb: several requests, or one with a reference."""
         before = self.last.steps if self.last else []
         text = await self._without_old_verb(text, before) if self.approval else text
-        opening = pattern(_OPENING).match(text)
-        closing = [hit[0] for hit in pattern(_CLOSING).finditer(text)]
+        opening = hit[0] if (hit := pattern(_OPENING).match(text)) else ""
+        body = text.removeprefix(opening)
         # In "remove vlc and install mpv instead", the word is about the first clause.
-        is_single = len(Clauses.of(text[opening.end() :] if opening else text)) == 1
-        markers = " ".join([opening[0] if opening else "", *(closing if is_single else ())])
-        request = without(_CLOSING, text[opening.end() :] if opening else text)
+        closing = pattern(_CLOSING).finditer(text) if len(Clauses.of(body)) == 1 else ()
+        markers = " ".join([opening, *(each[0] for each in closing)])
+        request = without(_CLOSING, body)
         corrects = bool(before) and has("<corrections>", markers)
         if corrects and " " not in request:  # "I meant uninstall"
             request = f"{request} {form('it', self.turn.language)}"
@@ -290,13 +290,9 @@ class Mover:
         return text
 
     def _at_the_same_time(self, draft: Draft, corrected: Match) -> Draft:
-        when = corrected.arguments.get("when")
-        steps = [
-            edited(step, when=step.arguments.get("when", when))
-            if self.reader.abilities.schedules(step)
-            else step
-            for step in draft.steps
-        ]
+        when, can_wait = corrected.arguments.get("when"), self.reader.abilities.schedules
+        untimed = [step for step in draft.steps if can_wait(step) and "when" not in step.arguments]
+        steps = (edited(step, when=when) if step in untimed else step for step in draft.steps)
         return replace(draft, steps=tuple(steps))
 
     async def _planned(
@@ -321,9 +317,8 @@ class Mover:
             steps = await resolver.steps(drafts)
         except Unresolved as question:
             return Move(text=self._ask_machine(question), withdraws=withdraws)
-        if key := next(
-            (k for s in steps for k, v in s.arguments.items() if v in (BLANK, [BLANK])), None
-        ):
+        blanks = (k for step in steps for k, v in step.arguments.items() if v in (BLANK, [BLANK]))
+        if key := next(blanks, None):
             return Move(text=self.thread.ask_for(steps, key, turn.language), withdraws=withdraws)
         if replaces and self.last and steps == self.last.steps and withdraws:
             withdraws = None
@@ -340,20 +335,15 @@ class Mover:
         if not times or not steps[1:]:
             return [*steps]
         can_wait = all(map(self.reader.abilities.schedules, steps))
-        if (
-            len(times) > 1
-            or not can_wait
-            or any(has("<now>", each.text) for each in drafts[drafts[0].is_amendment :])
-        ):
+        is_now = any(has("<now>", each.text) for each in drafts[drafts[0].is_amendment :])
+        if len(times) > 1 or is_now or not can_wait:
             return None
         return [edited(step, when=next(iter(times))) for step in steps]
 
     def _ask_machine(self, question: Unresolved) -> str:
-        if not question.choices:
-            return str(question)
-        if question.steps:
+        if question.choices and question.steps:
             self.thread.pending = Pending(question.steps, "machine", question.choices)
-        if len(question.choices) > _MOST_NAMED:
+        if not 0 < len(question.choices) <= _MOST_NAMED:
             return str(question)
         names = join_and(question.choices, self.turn.language)
         return f"{question} {self.turn.translate('dialogue-choices', machines=names)}"

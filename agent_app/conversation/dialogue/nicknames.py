@@ -138,23 +138,17 @@ def _described(said: str, sources: Sequence[Sequence[Description]]) -> tuple[str
     wanted = _stems(without("<nouns>|<plurals>", said))
     has_noun = has("<nouns>|<plurals>", said)
     # "Ben's laptop" needs no article.
-    has_article = has("^(?:<articles>|<quantifiers>)", said) or bool(
-        has_noun and _OWNER.match(said)
-    )
+    has_article = has("^(?:<articles>|<quantifiers>)", said) or (has_noun and _OWNER.match(said))
     if not wanted:  # "the laptop"
         wanted, has_noun = _stems(without("<generic>", said)), False
+
+    def fits(each: Description) -> bool:
+        if has_article:
+            return has_noun or bool(wanted & each.name)
+        return wanted | _stems(said) == each.name
+
     for source in sources if wanted else ():
-        names = [
-            each.machine
-            for each in source
-            if wanted <= each.words
-            and (
-                (has_noun or wanted & each.name)
-                if has_article
-                else wanted | _stems(said) == each.name
-            )
-        ]
-        if names:
+        if names := [each.machine for each in source if wanted <= each.words and fits(each)]:
             return tuple(dict.fromkeys(names))
     return ()
 

@@ -63,11 +63,11 @@ class Subject:
     value: str
 
 
+@dataclass(frozen=True)
 class Abilities:
     """What each tool accepts, from the intents' actions."""
 
-    def __init__(self, actions: Mapping[str, Action]) -> None:
-        self._actions = [*actions.values()]
+    actions: Mapping[str, Action]
 
     def takes_machine(self, step: Match) -> bool:
         return self.selects(step) or any("machine" in each.arguments for each in self._of(step))
@@ -122,7 +122,7 @@ class Abilities:
         return result
 
     def _of(self, step: Match) -> list[Action]:
-        return [each for each in self._actions if each.tool == step.tool]
+        return [each for each in self.actions.values() if each.tool == step.tool]
 
     def _parameters(self, step: Match) -> dict[str, Parameter]:
         return {key: slot.parameter for each in self._of(step) for key, slot in each.typed.items()}

@@ -6,6 +6,8 @@ PLANS_FROM = 0.5
 """From this size, a model writes one call under a grammar."""
 ANSWERS_FROM = 0.99
 """From this size, it also answers general questions. Some "1B" models have just under a billion."""
+DECIDES_FROM = 2.5
+"""From this size, that call may run. SmolLM2 1.7B's were mostly wrong (docs/benchmarks.md)."""
 CALLS_TOOLS_FROM = 3.5
 """From this size, it calls tools freely instead; docs/experts.md cites the published results."""
 CONFIGURED_CALLS_TOOLS_FROM = 3.0

@@ -49,7 +49,10 @@ class Planner:
         text, routed = await self._ask(turn, now.message, self.experts(), limits, prompt().prefix)
         if text not in now.calls:  # only llama.cpp applies the grammar
             return None
-        if found := now.calls[text]:
+        found = now.calls[text]
+        if not any(each.decides for each in self.experts() if each.name == routed["expert"]):
+            found = next((each for each in guess.choices() if found in (each, each.match)), None)
+        if found:
             turn.meta |= routed
         return await self._answer(turn) if text == EXPLAIN else found
 

@@ -28,7 +28,13 @@ from pydantic import Field
 
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.model_sizes import ANSWERS_FROM, CONFIGURED_CALLS_TOOLS_FROM, billions_in, is_planner
+from fleet.model_sizes import (
+    ANSWERS_FROM,
+    CONFIGURED_CALLS_TOOLS_FROM,
+    DECIDES_FROM,
+    billions_in,
+    is_planner,
+)
 from fleet.models import Frozen
 from fleet.settings import Settings
 
@@ -99,6 +105,11 @@ class Expert(Frozen):
     def answers_questions(self) -> bool:
         """Whether the model knows enough to answer general questions."""
         return (self.billions or 0) >= ANSWERS_FROM
+
+    @property
+    def decides(self) -> bool:
+        """Whether its call under a grammar may run, instead of only being offered."""
+        return (self.billions or 0) >= DECIDES_FROM
 
     @property
     def health_url(self) -> str:

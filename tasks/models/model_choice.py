@@ -7,6 +7,7 @@ from collections.abc import Iterable
 import psutil
 
 from fleet.cluster.model_fit import SPARE_MEMORY, gigabytes
+from fleet.model_sizes import DECIDES_FROM, billions_in
 from fleet.models import Frozen
 from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
 from tasks.models.model_files import Model
@@ -44,7 +45,7 @@ def read_host() -> Host:
 def choose(
     models: Iterable[Model], stand_in: Model, host: Host, *, patient: bool = False
 ) -> Choice:
-    """Choose the best small model that plans within seconds, else the quickest, else `stand_in`.
+    """Choose the best small model that decides or is quick, else the quickest, else `stand_in`.
 
     With `patient`, for a machine of the cluster, prefer the best one that calls tools freely.
     """
@@ -57,7 +58,8 @@ def choose(
     # On the owner's own computer, a better planner may take at most half of the free memory.
     room = host.memory if patient else host.memory // 2
     conversing = [m for m in planners if m.converses and m.memory <= room]
-    good = [m for m in conversing if seconds[m.name] <= _PREFERRED_PLAN]
+    good = [m for m in conversing if (billions_in(m.name) or 0) >= DECIDES_FROM]
+    good += [m for m in conversing if seconds[m.name] <= _PREFERRED_PLAN]
     planners = conversing or [m for m in planners if seconds[m.name] <= _PREFERRED_PLAN]
     best = None
     if patient and callers:

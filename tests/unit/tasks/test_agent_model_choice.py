@@ -38,15 +38,13 @@ def test_no_model_is_chosen_whose_licence_binds_a_business():
     assert quick != choose([quick], find_model("smollm2-135m"), host).model
 
 
-def test_a_core_2_duo_converses_and_is_offered_more():
+def test_a_core_2_duo_gets_a_model_that_helps():
     """Only a model that is better, fits and is quick enough is advised."""
     models = read_catalogue().models
     host = Host(memory=6 * G, cores=2, level="x86-64", ssse3=True)
-    present, better = (
-        choose(models, find_model("smollm2-135m"), host).model,
-        find_model("smollm3-3b"),
-    )
-    assert ("smollm2-1.7b", better) == (present.name, advise(models, present, host))
+    present, better = find_model("smollm2-1.7b"), find_model("smollm3-3b")
+    assert better == choose(models, find_model("smollm2-135m"), host).model
+    assert better == advise(models, present, host)
     assert advise(models, better, host) is None
     for weaker in {"memory": 3 * G}, {"ssse3": False}:
         assert advise(models, present, host.model_copy(update=weaker)) is None

@@ -114,7 +114,7 @@ def test_a_strong_machine_answers_better_than_an_old_one() -> None:
         SMALL,
     )
     assert "qwen3-30b-a3b-2507" == name_of(new)
-    assert ["smollm3-3b", "smollm2-1.7b"] == [name_of(each) for each in (old, slow)]
+    assert ["smollm3-3b", "smollm3-3b"] == [name_of(each) for each in (old, slow)]
     assert ["qwen3-4b-2507", "qwen3-4b-2507"] == [name_of(each) for each in (full, far)]
 
 

@@ -26,9 +26,9 @@ class Small:
     """The agent on the simulated fleet, with a scripted model that ignores the grammar."""
 
     def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
-        self.expert = stack.enter_context(ScriptedExpert(Script(), model="fake-1.7b"))
+        self.expert = stack.enter_context(ScriptedExpert(Script(), model="fake-2.7b"))
         self._run = runner.run
-        entry = f"a={self.expert.url};model=fake-1.7b"
+        entry = f"a={self.expert.url};model=fake-2.7b"
         self._owner = runner.run(stack.enter_async_context(player(entry)))
 
     def say(self, text: str, call: str) -> Reply:
@@ -54,7 +54,7 @@ def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> N
 
 def test_a_general_answer_names_the_model(small: Small) -> None:
     reply = small.say("why do cats purr", "explain()")
-    assert "fake-1.7b says (it may be wrong): Canberra." in reply.text
+    assert "fake-2.7b says (it may be wrong): Canberra." in reply.text
 
 
 @pytest.mark.parametrize(
@@ -62,6 +62,18 @@ def test_a_general_answer_names_the_model(small: Small) -> None:
 )
 def test_the_model_states_no_facts_about_the_fleet(small: Small, text: str) -> None:
     assert "Canberra" not in small.say(text, "explain()").text
+
+
+def test_a_smaller_model_only_orders_the_choices(
+    small: Small, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("agent_app.llm.experts.DECIDES_FROM", 3)
+    firsts = {"update(lab-1)": "Update", "reboot(lab-1)": "Restart", "cannot()": "Update"}
+    for call, first in firsts.items():
+        reply = small.say(UNSURE_CHANGE, call)
+        assert ([], f"{first} lab-1") == (reply.changes, reply.choices[0])
+    assert [] == small.say(SYMPTOM, "diagnose(service, lab-2)").looks
+    assert "Canberra" in small.say("why do cats purr", "explain()").text
 
 
 def test_an_order_does_not_become_a_look(small: Small) -> None:

@@ -31,6 +31,8 @@ SEVERAL = "-"
 NO_RUN = "-"
 # How much of a run's id people are shown.
 SHORT_ID = 8
+# Each of these decides which version of a job runs, so it settles the others' failures.
+_JOB_CHANGES = frozenset({"deploy-expert", "update-job", "roll-back-job", "remove-job"})
 # Each run of these flows does the whole job, whichever machines that involves.
 _FLEET_WIDE = frozenset(
     {"bootstrap-agent", "build-llama-cpp", "build-netboot-assets", "place-experts", "setup-backup"}
@@ -242,6 +244,7 @@ def heals(*, flow_run_id: str, flow: str, machine: str, failed: Listed) -> bool:
         return True
     done = _word(flow)
     is_same = failed.flow == done or failed.flow.startswith(f"{done}+")
+    is_same = is_same or {done, failed.flow} <= _JOB_CHANGES
     is_same_machine = machine != SEVERAL and _word(machine) == failed.machine
     return is_same and (is_same_machine or is_for_cluster(flow) or flow in _FLEET_WIDE)
 

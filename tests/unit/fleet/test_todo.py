@@ -64,6 +64,13 @@ def test_a_later_run_of_the_same_flow_heals() -> None:
         assert healed == heal(healed, "a-third")
 
 
+def test_a_failed_update_ends_when_its_job_is_rolled_back_or_removed() -> None:
+    text = todo.with_entries("", replace(ENTRY, flow="update-job", machine="shop"))
+    for flow in ("roll-back-job", "remove-job", "deploy-expert"):
+        assert not todo.parse(heal(text, "another", flow, "shop"))[0].open
+        assert text == heal(text, "another", flow, "wiki")
+
+
 def test_nothing_else_heals() -> None:
     """Another machine's success, or another flow's, leaves the entry open."""
     text = todo.with_entries("", ENTRY)

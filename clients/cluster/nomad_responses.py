@@ -207,12 +207,20 @@ def troubles_of(events: Iterable[Mapping[str, Any]]) -> Iterator[tuple[str, bool
 
 def task_troubles(allocation: Mapping[str, Any]) -> Iterator[tuple[str, str, bool]]:
     """Yield (task, message, exited) for whatever fails or blocks an allocation's tasks."""
-    for task, state in (allocation.get("TaskStates") or {}).items():
+    states = allocation.get("TaskStates") or {}
+    has_failed = any(
+        state.get("Failed") and event["Type"] == _ENDED
+        for state in states.values()
+        for event in state.get("Events") or ()
+    )
+    for task, state in states.items():
         events = state.get("Events") or []
         if all(event["Type"] != "Started" for event in events):
             blocked = (event["DisplayMessage"] for event in events if event["Type"] == "Template")
             for message in [each for each in blocked if each.startswith("Missing")][-1:]:
                 yield task, f"Its template waits. {sanitize(message)}", False
+        if has_failed:  # Nomad then calls every task unhealthy, also one that was not due yet
+            events = [each for each in events if each["Type"] != "Alloc Unhealthy"]
         has_finished = state["State"] == "dead" and not state["Failed"]
         for before, event in zip([{}, *events], events, strict=False):
             details = event.get("Details") or {}

@@ -161,6 +161,8 @@ def follow(
         for line in islice(lines, skip, None):
             if not _OF_PREFECT.match(line.message) and (text := text_of(line)):
                 tell(text)
+            if _is_last(line, current):
+                break
         has_failed = current.state_type != "COMPLETED"
         reason = reason_of(current.state.message if current.state else None, "see its log")
         has_results = has_failed and prints_results and current.is_operation
@@ -176,6 +178,12 @@ def follow(
             remedy="Fix the cause. Then run the command again. "
             f"The whole log: muster runs logs {short_id(run)}",
         )
+
+
+def _is_last(line: LogLine, run: FlowRun) -> bool:
+    """Whether this line closes a successful run's log. Its steps log the same words earlier."""
+    is_after = run.state and run.state_type == "COMPLETED" and line.timestamp >= run.state.timestamp
+    return bool(is_after) and line.message.startswith("Finished in state")
 
 
 def short_id(run: FlowRun) -> str:

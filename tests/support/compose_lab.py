@@ -5,6 +5,7 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
+from fleet import todo
 from fleet.backup.repository import is_configured
 from fleet.cluster import credentials
 from fleet.cluster.servers import is_server
@@ -82,6 +83,11 @@ class ComposeLab:
 
     def todo(self) -> str:
         return file.read_text() if (file := self.stand.settings.todo_file).exists() else ""
+
+    def failures(self, name: str) -> set[str]:
+        """The flows whose failures for this application are open in TODO.md."""
+        entries = todo.read(self.stand.settings.todo_file)
+        return {each.flow for each in entries if each.open and each.machine == name}
 
     def resolve(self, name: str) -> set[str]:
         """The addresses that answer for NAME.local on the laboratory's network."""

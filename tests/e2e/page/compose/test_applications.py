@@ -54,6 +54,10 @@ services:
 volumes:
   data:
 """
+ADMIN = """\
+services:
+  tool: {image: busybox, command: sleep 1d, volumes: ["/run/docker.sock:/run/docker.sock"]}
+"""
 RUNNING = ["db", "stateless", "web"]
 DATA = "/srv/shop/volumes/data"
 PLAIN = 'job "plain" {{\n group "g" {{\n {}\n task "t" {{\n driver = "raw_exec"\n }}\n }}\n}}'
@@ -104,7 +108,7 @@ def test_containers_resolve_services_and_no_network_takes_nomads_range(lab: Comp
     assert (10, 0) == (routes.count("dev br-"), routes.count("172.26.0.0"))
 
 
-def test_what_cannot_run_is_explained(lab: ComposeLab, tmp_path: Path) -> None:
+def test_what_cannot_run_is_explained(lab: ComposeLab) -> None:
     with refusal("Port 8086 .* is taken by shop.*--port 8086=8087"):
         lab.deploy("other", "services: {web: {image: busybox, ports: ['8086:80']}}")
     push(lab.stand, lab.server, "busybox", "library/busybox:mainframe", "1", "s390x")
@@ -141,7 +145,7 @@ def test_a_dead_database_is_a_condition_until_it_has_restarted(lab: ComposeLab) 
     """It has no restart policy, and its first exit code is 0."""
 
     def is_reported() -> bool:
-        return bool(re.search(r"- \[ \].*shop.*db (exited with|has crashed)", lab.todo()))
+        return bool(re.search(r"- \[ \].*Job shop is down.*db (exited with|has crashed)", lab.todo()))
 
     lab.shell(f"touch {DATA}/broken; docker kill --signal TERM muster-shop-db-1")
     wait_for("the condition", is_reported, SECONDS)
@@ -179,18 +183,24 @@ def test_an_update_backs_up_and_going_back_restores_images_and_data(
     expect(page.get_by_text("shop is healthy with the newest busybox").first).to_be_visible()
     assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
     push(lab.stand, lab.server, "busybox", "library/busybox:latest", "3")
-    with refusal(r"db exited with 4: bad migration[\s\S]*muster job rollback shop"):
+    with refusal(r"db exited with 4: bad migration. See [\s\S]*muster job rollback shop"):
         lab.muster("job", "update", "shop", "--yes")
+    wait_for("its entry", lambda: "update-job" in lab.failures("shop"))
+    take_screenshot(page, "views/application-failed")
     press(page, "Roll back job")
     approve(page, "shop")
     expect(page.get_by_text("shop is healthy with its images and its data").first).to_be_visible()
     assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
+    wait_for("the failed update to be ticked", lambda: not lab.failures("shop"))
 
 
-def test_removal_keeps_the_data_unless_asked(lab: ComposeLab) -> None:
-    lab.muster("job", "remove", "shop", "--yes")
+def test_removal_keeps_the_data_unless_asked(lab: ComposeLab, page: Page) -> None:
+    visit(page, "cluster/shop")
+    press(page, "Remove")
+    press(page.get_by_role("dialog"), "Continue")
+    approve(page)
+    wait_for("its job to go", lambda: "shop" not in lab.muster("job", "status", "--all"), SECONDS)
     assert [] == lab.containers("shop")
-    assert "shop" not in lab.muster("job", "status", "--all")
     lab.shell(
         "cd /srv/shop/files; mkdir -p /srv/private; rm -r uploads; ln -s /srv/private uploads"
     )
@@ -202,6 +212,28 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab) -> None:
     lab.muster("job", "remove", "shop", "--delete-data", "--yes")
     assert "shop" not in lab.shell("ls /srv") + lab.muster("volume", "list")
     assert "" == lab.shell("docker images --quiet busybox")
+
+
+def paste(lab: ComposeLab, page: Page, name: str, text: str) -> None:
+    visit(page, "cluster")
+    press(page, "Deploy job")
+    page.get_by_label("Text of the job file").fill(text)
+    page.get_by_label("Name", exact=True).fill(name)
+    page.get_by_role("combobox", name="Machine").select_option(lab.client)
+    press(page, "Show plan")
+
+
+def test_roots_privileges_need_the_typed_name(lab: ComposeLab, page: Page) -> None:
+    with refusal("needs a typed approval"):
+        lab.deploy("admin", ADMIN)
+    paste(lab, page, "admin", ADMIN)
+    press(page, "Deploy")
+    expect(page.get_by_label("Approvals")).to_contain_text("/run/docker.sock")
+    take_screenshot(page, "views/application-root")
+    approve(page, "admin")
+    wait_for("its container", lambda: lab.containers("admin"), SECONDS)
+    lab.shell("docker exec muster-admin-tool-1 test -S /run/docker.sock")
+    lab.muster("job", "remove", "admin", "--delete-data", "--yes")
 
 
 def categories_after_adding(lab: ComposeLab, title: str, user: Path) -> str:
@@ -234,14 +266,7 @@ def categories_after_adding(lab: ComposeLab, title: str, user: Path) -> str:
 
 
 def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
-    visit(page, "cluster")
-    press(page, "Deploy job")
-    page.get_by_label("Text of the job file").fill(
-        Path(PUBLISHED).read_text() if PUBLISHED else READER
-    )
-    page.get_by_label("Name", exact=True).fill("miniflux")
-    page.get_by_role("combobox", name="Machine").select_option(lab.client)
-    press(page, "Show plan")
+    paste(lab, page, "miniflux", Path(PUBLISHED).read_text() if PUBLISHED else READER)
     press(page, "Deploy")
     expect(page.get_by_label("Approvals")).to_contain_text("https://miniflux.local")
     take_screenshot(page, "views/application-approval")

@@ -101,7 +101,7 @@ export function Events({ name }) {
 /** @param {Maybe<number>} used @param {number} reserved @param {(value: Maybe<number>) => string} format */
 const share = (used, reserved, format) => [
   meter(used == null || !reserved ? null : (100 * used) / reserved),
-  h("small", null, t("job-usage-of", { used: format(used), reserved: format(reserved) })),
+  reserved ? h("small", null, t("job-usage-of", { used: format(used), reserved: format(reserved) })) : null,
 ];
 
 /** @param {Props} props */

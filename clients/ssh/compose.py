@@ -71,7 +71,8 @@ class Runner:
         """Pin each image that `kept` lacks. Raises InvalidRequest for an image for another CPU."""
         platforms = _platforms(application)
         pins = {image: kept[image] for image in platforms if image in kept}
-        wanted = sorted(platforms.keys() - pins.keys())
+        if not (wanted := sorted(platforms.keys() - pins.keys())):
+            return pins
         for image, found in self._ask("resolve", dict[str, _Published], images=wanted).items():
             fits = {found.own_cpu, _ALSO_RUNS.get(found.own_cpu)} & set(found.cpus)
             if found.cpus and not fits and not platforms[image]:

@@ -35,7 +35,7 @@ def job_of(application: Application, revision: int) -> JobFile:
             }
         ],
         "Services": [
-            {"Name": name, "Checks": [check | {"Interval": 2 * _SECOND, "Timeout": 10 * _SECOND}]}
+            {"Name": name, "Checks": [check | {"Interval": _SECOND, "Timeout": 10 * _SECOND}]}
         ],
         "RestartPolicy": {"Attempts": 0, "Mode": "fail"},
         "ReschedulePolicy": {"Delay": 5 * _SECOND, "MaxDelay": 300 * _SECOND},

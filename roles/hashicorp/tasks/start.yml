@@ -7,8 +7,10 @@
       [ -z "$began" ] || find /etc/systemd/system/{{ __hashicorp_unit }} /etc/{{ hashicorp_program }}.d/muster \
         -type f ! -name joining.json -newermt "$began"
       pid=$(systemctl show --property=MainPID --value {{ __hashicorp_unit }})
-      find "/proc/$pid/exe" -lname '* (deleted)' || true
+      find "/proc/$pid/exe" -lname '* (deleted)'
+      systemctl --quiet is-active {{ __hashicorp_unit }} && systemctl --quiet is-enabled {{ __hashicorp_unit }}
   register: hashicorp_newer
+  failed_when: false
   changed_when: false
   check_mode: false
   vars:
@@ -20,7 +22,7 @@
     enabled: true
     state: "{{ 'restarted' if hashicorp_newer.stdout else 'started' }}"
     daemon_reload: true
-  when: not ansible_check_mode
+  when: not ansible_check_mode and (hashicorp_newer.rc != 0 or hashicorp_newer.stdout != '')
 
 - name: See that it works
   when: not ansible_check_mode
@@ -46,7 +48,7 @@
       retries: "{{ hashicorp_patience }}"
       delay: 1
       changed_when: false
-      when: hashicorp_is_formed
+      when: hashicorp_is_formed and not hashicorp_leader.json | default('')
 
   rescue:
     - name: Ask its log for the reason

@@ -17,6 +17,15 @@
       volume, make the folder yourself, then run: muster cluster create
   loop: "{{ __nomad_missing_volumes }}"
 
+# Each unchanged copy would take two round trips, while a new application waits for its volume.
+- name: See which scripts it has
+  ansible.builtin.command:
+    argv: "{{ ['sha1sum'] + __nomad_volume_scripts | map(attribute='dest') | list }}"
+  register: nomad_volume_sums
+  changed_when: false
+  failed_when: false
+  check_mode: false
+
 - name: Copy the scripts that keep Nomad from offering a volume that has moved or is missing
   ansible.builtin.copy:
     src: "{{ item.src }}"
@@ -24,10 +33,8 @@
     owner: root
     group: root
     mode: "{{ item.mode }}"
-  loop:
-    - {src: check_volumes.py, dest: /usr/local/sbin/nomad-check-volumes, mode: "0755"}
-    - {src: present_volumes.py, dest: /usr/local/sbin/nomad-present-volumes, mode: "0755"}
-    - {src: nomad-volumes.service, dest: /etc/systemd/system/nomad-volumes.service, mode: "0644"}
+  loop: "{{ __nomad_volume_scripts }}"
+  when: lookup('ansible.builtin.file', item.src, rstrip=false) | checksum not in nomad_volume_sums.stdout
   loop_control:
     label: "{{ item.src }}"
 

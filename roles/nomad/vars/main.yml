@@ -87,6 +87,10 @@ __nomad_docker_logs:
         - max-file: "{{ docker_log_files | default(3) | string }}"
           max-size: "{{ docker_log_size | default('10m') | string }}"
 
+__nomad_volume_scripts:
+  - {src: check_volumes.py, dest: /usr/local/sbin/nomad-check-volumes, mode: "0755"}
+  - {src: present_volumes.py, dest: /usr/local/sbin/nomad-present-volumes, mode: "0755"}
+  - {src: nomad-volumes.service, dest: /etc/systemd/system/nomad-volumes.service, mode: "0644"}
 # nomad_host_volumes, with every short form as a mapping, and those that `muster volume add` has recorded.
 __nomad_own_volumes: >-
   {%- set volumes = dict(__nomad_known.added | default({})) -%}

@@ -1,13 +1,12 @@
 """Whether a machine can run an application. Pure."""
 
 from collections.abc import Iterator
-from posixpath import normpath
 from typing import NamedTuple
 
 from fleet.cluster.volumes import overlap
 from fleet.compose.application import Application, Port
 from fleet.compose.job import RUNNER_MB
-from fleet.compose.release import web_port
+from fleet.compose.release import outside_paths, web_port
 from fleet.messages import Text
 
 _DNS, _HTTPS = 53, 443
@@ -50,10 +49,8 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
     if host.free_mb < needed:
         yield Text("application-no-memory", machine=machine, free=host.free_mb, needed=needed)
     # Root runs the Compose file in such a folder.
-    for mount in (x for each in application.services.values() for x in each.get("volumes", ())):
-        path = mount.get("source", "")
-        is_limited = path.startswith("/") and not application.is_root
-        if is_limited and any(overlap(normpath(f"/.{path}"), each) for each in host.folders):
+    for path in outside_paths(application):
+        if any(overlap(path, each) for each in host.folders):
             yield Text("application-mounts-volume", machine=machine, path=path)
     yield from _taken_ports(application, machine, list(host.listeners))
 

@@ -63,6 +63,13 @@ class Mount(NamedTuple):
     is_foreign: bool = False
 
     @property
+    def is_owners_path(self) -> bool:
+        """Whether it is a path of the machine that does not belong to its system."""
+        return self.source.startswith("/") and not _PUBLIC.fullmatch(
+            posixpath.normpath(self.source)
+        )
+
+    @property
     def is_backed_up(self) -> bool:
         return not (self.is_foreign or self.source.startswith("/"))
 

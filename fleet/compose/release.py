@@ -11,6 +11,7 @@ from copy import deepcopy
 from posixpath import normpath
 from typing import Any
 
+from fleet.compose import privileges
 from fleet.compose.application import Application
 
 # The label's command can hold a password, so the job names only this variable of the container.
@@ -42,6 +43,12 @@ def labelled(application: Application, key: str) -> Iterator[tuple[str, str]]:
             yield name, value.replace("$$", "$")
 
 
+def outside_paths(application: Application) -> list[str]:
+    """The machine's paths that it may use without root's privileges, if they are what they seem."""
+    found = () if application.is_root else privileges.mounts(application.config)
+    return sorted({normpath(f"/.{x.source}").replace("$$", "$") for x in found if x.is_owners_path})
+
+
 def pinned(image: str, digest: str) -> str:
     return f"{image.partition('@')[0]}@{digest}"
 
@@ -71,6 +78,7 @@ def release_of(
         "paths": [
             x.replace("$$", "$") for x in ("files", *_relative_paths(compose), *own.values())
         ],
+        "outside": outside_paths(application),
         "servers": servers,
         "web": web_port(application),
         "is_root": application.is_root,

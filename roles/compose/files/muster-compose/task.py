@@ -82,7 +82,7 @@ class Watch:
                 self.look()
                 if code == 0 and not self.problems:
                     break
-                time.sleep(0.5)
+                time.sleep(0.25)
                 sick = [
                     c for c in self._containers.values() if c.crashes or c.health == "unhealthy"
                 ]
@@ -158,6 +158,9 @@ def _lay_out(folder: Path, release: Any) -> None:
     for path in (*release["files"], *release["paths"]):
         if not (folder / path).resolve().is_relative_to(folder / Path(path).parts[0]):
             raise Failed(f"{folder / path} is a link out of the application's folder; remove it")
+    for path in release.get("outside", ()):
+        if (real := os.path.realpath(path)) != path:
+            raise Failed(f"{path} is a link to {real}, which was not approved; mount that instead")
     record = folder / "written.json"
     before = json.loads(record.read_bytes()) if record.exists() else {}
     written = {path: hashlib.sha256(x.encode()).hexdigest() for path, x in release["files"].items()}

@@ -145,7 +145,9 @@ def test_a_dead_database_is_a_condition_until_it_has_restarted(lab: ComposeLab) 
     """It has no restart policy, and its first exit code is 0."""
 
     def is_reported() -> bool:
-        return bool(re.search(r"- \[ \].*Job shop is down.*db (exited with|has crashed)", lab.todo()))
+        return bool(
+            re.search(r"- \[ \].*Job shop is down.*db (exited with|has crashed)", lab.todo())
+        )
 
     lab.shell(f"touch {DATA}/broken; docker kill --signal TERM muster-shop-db-1")
     wait_for("the condition", is_reported, SECONDS)
@@ -206,7 +208,9 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab, page: Page) -> Non
     )
     with refusal("uploads is a link out of"):
         deploy_shop(lab)
-    lab.shell("rm /srv/shop/files/uploads")
+    lab.shell("mv /srv/shop/files/uploads /mnt/uploads")
+    with refusal("/mnt/uploads is a link to /srv/private"):
+        lab.deploy("shop", SHOP.replace("./uploads", "/mnt/uploads"), files={"index.html": ""})
     deploy_shop(lab)
     assert "old" == in_db(lab, "cat /seeded/note")
     lab.muster("job", "remove", "shop", "--delete-data", "--yes")

@@ -21,7 +21,6 @@ from pipecat.frames.frames import (
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.conversation.approval_answers import asked_in
-from agent_app.conversation.briefing import Briefing
 from agent_app.conversation.history import with_note
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
@@ -71,13 +70,13 @@ class TwinService(FrameProcessor):
             # Without an answer, the turn would last until its timeout.
             log.exception("a turn failed")
             said, turn.failed = UNEXPECTED_ERROR, True
-        if not isinstance(said, Briefing):
+        if isinstance(said, str):
             await self._push_answer(said)
             return
         memories = await self._lookahead.memories(turn)
         turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in memories]
         waiting = (await self._lookahead.results(turn)).understood.waiting
-        if notes := [*said.notes, *_notes(asked_in(turn.conversation, waiting), memories)]:
+        if notes := [*said, *_notes(asked_in(turn.conversation, waiting), memories)]:
             # Set on the shared context, so that the requests after a tool call start the same way.
             messages = frame.context.messages
             frame.context.set_messages(with_note(messages, len(messages) - 1, "\n".join(notes)))

@@ -10,7 +10,7 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolRefused, UnknownApproval, translated
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.models import Approval, ApprovalState, Message, Origin, Role
+from agent_app.models import Approval, ApprovalState, Message, Role
 
 _PREVIEW_LINES = 12
 NOT_DONE = frozenset(
@@ -191,13 +191,6 @@ class ApprovalAnswer:
         return self.turn.translate(
             key, what=approval.actions.get(self.turn.language, approval.action)
         )
-
-
-def known_to(origin: Origin, approvals: Sequence[Approval]) -> Sequence[Approval]:
-    """The approvals visible to an origin: MCP clients see only those made over MCP. Pure."""
-    if origin is not Origin.MCP:
-        return approvals
-    return [approval for approval in approvals if approval.origin is Origin.MCP]
 
 
 def asked_in(conversation: str, approvals: Sequence[Approval]) -> list[Approval]:

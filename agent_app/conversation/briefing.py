@@ -11,7 +11,7 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.interpreter import Interpretation, Verdict
 from agent_app.intents.meaning.sentence import Site
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import Message, ToolResult
+from agent_app.models import ToolResult
 from agent_app.routing.router import Router
 from agent_app.tools.machines.conditions import is_approval
 from clients.muster_api import MusterApi
@@ -25,12 +25,8 @@ _LONGEST_QUOTE = 3_000
 _FLEET_SECONDS = 2.0
 _DOUBTED = frozenset({Verdict.NO_REQUEST, Verdict.PARTIAL})
 
-
-@dataclass(frozen=True)
-class Briefing:
-    """Notes for one turn. They follow the fixed prompt, which the server has cached."""
-
-    notes: tuple[str, ...] = ()
+Briefing = list[str]
+"""Notes for one turn. They follow the fixed prompt, which the server has cached."""
 
 
 @dataclass(frozen=True)
@@ -46,7 +42,7 @@ class Briefer:
         turn.doubted = meaning is not None and meaning.verdict in _DOUBTED
         expert = self.router.in_use(turn.conversation, turn.text)
         if expert is None or not expert.tools:
-            return Briefing()
+            return []
         site, now = await self.site(), datetime.now(self.router.settings.zone)
         notes = [
             f"Now: {now:%A, %Y-%m-%d %H:%M %Z}.",
@@ -60,9 +56,10 @@ class Briefer:
         except (MusterError, TimeoutError):
             notes.append("Muster's API has not answered, so do not say that all is well.")
         recent = await self.log.messages(turn.conversation, limit=_RECENT_MESSAGES)
-        if results := last_results(recent):
+        outputs = (each.meta.get("details") for each in reversed(recent))
+        if results := "\n".join(filter(None, outputs)):
             notes.append(f"Output behind your last answers: {self._quoted(turn, results)}")
-        return Briefing(tuple(notes))
+        return notes
 
     def _quoted(self, turn: Turn, text: str) -> str:
         """Mark text that machines wrote as data, and the answer as made from it."""
@@ -82,11 +79,6 @@ def open_conditions(status: Status) -> str:
     ]
     more = ["The tool todo lists more."] if lines[_MOST_CONDITIONS:] else []
     return "\n".join([*lines[:_MOST_CONDITIONS], *more])
-
-
-def last_results(messages: Sequence[Message]) -> str:
-    """The tools' output that was stored with these messages, newest first."""
-    return "\n".join(filter(None, (each.meta.get("details") for each in reversed(messages))))
 
 
 def fleet_summary(machines: Sequence[Machine]) -> str:

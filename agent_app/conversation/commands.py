@@ -11,16 +11,15 @@ from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in, known_to
+from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in
 from agent_app.conversation.dialogue.planner import is_change
-from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.thread import INSTEAD, SAME, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
 from agent_app.intents.matcher import Matcher, bind_arguments
-from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.results import Ambiguity, Match, edited
 from agent_app.memory.corrections import contradiction
-from agent_app.models import Approval, Message
+from agent_app.models import Approval, Message, Origin
 from fleet.errors import MusterError
 from fleet.errors import Unreachable as MachineUnreachable
 from fleet.messages import localized, word_pattern
@@ -114,9 +113,11 @@ class Commands:
                 instead = found is not None and found.intent != "remember"
                 found = found or await self._put_off(turn)
             thread.language = turn.language
-            waiting = known_to(turn.origin, await looking) if turn.by_operator else []
+            waiting = await looking if turn.by_operator else []
         finally:
             looking.cancel()
+        if turn.origin is Origin.MCP:  # these clients see only the approvals made over MCP
+            waiting = [each for each in waiting if each.origin is Origin.MCP]
         here = [] if chosen else asked_in(turn.conversation, waiting)
         known = [a for a in here if a.created_at <= turn.said_at]
         said = turn.text.strip(" .!").casefold()

@@ -9,6 +9,7 @@ import logging
 from collections import OrderedDict, deque
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from dataclasses import dataclass
 from typing import Any, Protocol
 
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
@@ -47,6 +48,7 @@ class Session(Protocol):
     async def close(self) -> None: ...
 
 
+@dataclass(eq=False)
 class Conversations:
     """All conversations of this agent; used on its event loop only.
 
@@ -56,22 +58,14 @@ class Conversations:
     work, which the conversation's next turn cancels.
     """
 
-    def __init__(
-        self,
-        hub: Hub,
-        conversation_log: ConversationLog,
-        open_session: Callable[[str], Awaitable[Session]],
-        *,
-        prefetch: Callable[[Turn], object] | None = None,
-        after_turn: Callable[[Turn], Awaitable[None]] | None = None,
-        save_thread: Callable[[str], Awaitable[None]] | None = None,
-    ) -> None:
-        self._hub = hub
-        self._log = conversation_log
-        self._open_session = open_session
-        self._prefetch = prefetch
-        self._after_turn = after_turn
-        self._save_thread = save_thread
+    hub: Hub
+    conversation_log: ConversationLog
+    open_session: Callable[[str], Awaitable[Session]]
+    prefetch: Callable[[Turn], object] | None = None
+    after_turn: Callable[[Turn], Awaitable[None]] | None = None
+    save_thread: Callable[[str], Awaitable[None]] | None = None
+
+    def __post_init__(self) -> None:
         self._background: dict[str, asyncio.Task[None]] = {}
         self._sessions: OrderedDict[str, Session] = OrderedDict()
         self._attached: dict[str, Session] = {}
@@ -83,7 +77,7 @@ class Conversations:
 
     async def report_interrupted_turns(self) -> None:
         """Report the turns that an earlier process left without an answer."""
-        for said in await self._log.unanswered():
+        for said in await self.conversation_log.unanswered():
             text = RESTARTED.format(said=one_line(said.text, _QUOTED))
             await self._store(said.conversation, said.turn, Role.ASSISTANT, text, {"error": text})
 
@@ -145,8 +139,8 @@ class Conversations:
         committing = asyncio.ensure_future(
             self._store(conversation, turn.id, Role.USER, text, {"requester": requester})
         )
-        if self._prefetch is not None and conversation not in self._workers:
-            self._prefetch(turn)
+        if self.prefetch is not None and conversation not in self._workers:
+            self.prefetch(turn)
         turn.message_id = (await committing).id
         if turn.lookups is not None and conversation in self._workers:
             turn.lookups = None  # another turn came first, so the lookups are stale
@@ -162,7 +156,7 @@ class Conversations:
         """
         key = (meta or {}).get("key")
         if key is not None:
-            latest = await self._log.messages(conversation, limit=_RECENT_MESSAGES)
+            latest = await self.conversation_log.messages(conversation, limit=_RECENT_MESSAGES)
             if any(message.meta.get("key") == key for message in latest):
                 return
         await self._store(conversation, "", Role.NOTICE, text, meta or {})
@@ -195,7 +189,7 @@ class Conversations:
     async def _run(self, turn: Turn) -> None:
         self._active[turn.conversation] = turn
         await self._cancel_background(turn.conversation)
-        self._hub.publish("turn-start", turn.conversation, turn=turn.id, text=turn.text)
+        self.hub.publish("turn-start", turn.conversation, turn=turn.id, text=turn.text)
         try:
             session = await self._session(turn.conversation)
             self._answering[turn.conversation] = session
@@ -215,9 +209,9 @@ class Conversations:
         del self._active[turn.conversation]
         await self._store_answer(turn)
         ok = turn.error is None and not turn.failed
-        self._hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)
-        if self._after_turn is not None:
-            task = asyncio.create_task(self._run_background(self._after_turn, turn))
+        self.hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)
+        if self.after_turn is not None:
+            task = asyncio.create_task(self._run_background(self.after_turn, turn))
             self._background[turn.conversation] = task
 
     async def _store_answer(self, turn: Turn) -> None:
@@ -228,7 +222,7 @@ class Conversations:
         meta = turn.meta | ({"error": turn.error} if turn.error else {})
         if turn.tainted:
             meta["untrusted"] = True
-        saving = [self._save_thread(turn.conversation)] if self._save_thread else []
+        saving = [self.save_thread(turn.conversation)] if self.save_thread else []
         storing = self._store(turn.conversation, turn.id, Role.ASSISTANT, text, meta)
         try:
             await asyncio.gather(*saving, storing)  # in this order, they share one commit
@@ -262,7 +256,7 @@ class Conversations:
             return self._attached[conversation]
         session = self._sessions.get(conversation)
         if session is None:
-            session = await self._open_session(conversation)
+            session = await self.open_session(conversation)
             self._sessions[conversation] = session
         self._sessions.move_to_end(conversation)
         while len(self._sessions) > _LIVE_SESSIONS:
@@ -275,6 +269,6 @@ class Conversations:
     async def _store(
         self, conversation: str, turn: str, role: Role, text: str, meta: dict[str, Any]
     ) -> Message:
-        message = await self._log.append(conversation, turn, role, text, meta)
-        self._hub.publish("message", conversation, **message.model_dump(mode="json"))
+        message = await self.conversation_log.append(conversation, turn, role, text, meta)
+        self.hub.publish("message", conversation, **message.model_dump(mode="json"))
         return message

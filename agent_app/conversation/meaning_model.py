@@ -3,12 +3,13 @@
 import asyncio
 import logging
 from collections.abc import Mapping, Sequence
+from enum import StrEnum
 from functools import cached_property
 from pathlib import Path
 from typing import Literal
 
-from agent_app.conversation.dialogue.acts import act_examples
 from agent_app.errors import NoEmbedder
+from agent_app.intents.formats import Strict, read_file
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import Catalogue
@@ -29,6 +30,23 @@ _BATCH = 64
 # A sentence this similar to one of the owner's examples leans towards its intent.
 _SAME_MEANING, _LEARNED_BONUS = 0.85, 0.4
 _SUPPORT = 0.1
+
+
+class Act(StrEnum):
+    """How a turn relates to the last request. `dialogue/examples/` teaches the classifier."""
+
+    WITHDRAW = "withdraw"
+    UNDO = "undo"
+    INSTEAD = "instead"
+    ALSO = "also"
+    WITHOUT = "without"
+    COMPARE = "compare"
+    KEEP = "keep"
+    OTHER = "other"
+
+
+class _ActsFile(Strict):
+    acts: dict[Act, str]
 
 
 class _LearnedFile(Frozen):
@@ -68,7 +86,13 @@ class MeaningModel:
         try:
             vectors = await self._embedder.embed(texts)
             if self._acts is None:
-                examples, labels = zip(*act_examples(), strict=True)
+                pairs = [
+                    (fold(text.strip()), act.value)
+                    for path in sorted(Path(__file__).parent.glob("dialogue/examples/*.yaml"))
+                    for act, said in read_file(path, _ActsFile).acts.items()
+                    for text in said.split("|")
+                ]
+                examples, labels = zip(*pairs, strict=True)
                 cache = self._cache / "acts"
                 known = await cached_vectors(self._embedder, cache, examples, batch=_BATCH)
                 self._acts = await asyncio.to_thread(Classifier, examples, labels, known)
@@ -96,7 +120,8 @@ class MeaningModel:
             self._learned[text] = (intent, vector)
             self._learned = dict(list(self._learned.items())[-MOST_LEARNED:])
             file = _LearnedFile(examples={text: each[0] for text, each in self._learned.items()})
-            await asyncio.to_thread(_write, self._path, file.model_dump_json(indent=2).encode())
+            await asyncio.to_thread(self._path.parent.mkdir, parents=True, exist_ok=True)
+            await asyncio.to_thread(atomic_write, self._path, file.model_dump_json(indent=2), 0o600)
         except (NoEmbedder, OSError) as error:
             log.warning("The example was not saved in %s: %s", self._path, error)
 
@@ -143,8 +168,3 @@ class MeaningModel:
                 scores[name] += _LEARNED_BONUS
             scored.append(scores)
         return scored
-
-
-def _write(path: Path, content: bytes) -> None:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    atomic_write(path, content, mode=0o600)

@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import edited, job_of, joined, machine_key
+from agent_app.conversation.dialogue.steps import job_of, joined, machine_key
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.turns import Turn
-from agent_app.intents.results import Ambiguity, Match, Plan
+from agent_app.intents.results import Ambiguity, Match, Plan, edited
 from fleet.messages import has_message, translate
 from fleet.selection import ALL
 

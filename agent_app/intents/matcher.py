@@ -19,7 +19,7 @@ from agent_app.intents.language import FOLDER, Language, load
 from agent_app.intents.names import Fit, Mention, indexed
 from agent_app.intents.narrowing import Narrowing
 from agent_app.intents.normalize import Utterance, phrase, tokenize
-from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.results import Ambiguity, Match, edited
 from agent_app.intents.selections import Site, tag, words
 from agent_app.intents.subjects import Entry, built_in, command_action, command_wording
 from agent_app.intents.tokens import QUOTED, Kind, Token, split, unquoted, with_spans
@@ -49,20 +49,22 @@ class Matcher:
 
     def __init__(self, actions: Mapping[str, Action], languages: Sequence[Language]) -> None:
         self._written = actions, languages
-        self._compile(())
+        self._signatures = None
+        self.set_own(())
 
     @classmethod
     def load(cls, folder: Path = FOLDER, locales: Path = LOCALES) -> "Matcher":
         """Read the data files. Raises SetupFailed, naming file and intent."""
         return cls(*load(folder, locales))
 
-    def set_own(self, entries: Sequence[Entry]) -> None:
-        """Understand the owner's operations, in place of those of an earlier call."""
-        if _signatures(entries) != _signatures(self._own):
-            self._compile(entries)
+    def set_own(self, own: Sequence[Entry]) -> None:
+        """Understand the owner's operations, in place of those of an earlier call.
 
-    def _compile(self, own: Sequence[Entry]) -> None:
-        """Add the command words of each entry to the languages that have no sentences for it."""
+        An entry without sentences in a language answers to its command words.
+        """
+        signatures = [(each.tool, each.name, each.help, each.parameters) for each in own]
+        if signatures == self._signatures:
+            return
         written, languages = self._written
         actions, compiled, entries = dict(written), {}, [*built_in(), *own]
         for language in languages:
@@ -73,7 +75,7 @@ class Matcher:
             actions |= {name: command_action(each) for name, each in lacking.items()}
             update = {"wordings": language.wordings | wordings}
             compiled[language.code] = language.model_copy(update=update)
-        self._own = own
+        self._signatures = signatures
         self.actions: Mapping[str, Action] = actions
         self._languages: dict[str, Language] = compiled
         self._narrowing = {code: Narrowing(one.intents) for code, one in compiled.items()}
@@ -149,7 +151,7 @@ class Matcher:
             found = times and self.match(now, **context)
             if isinstance(found, Match) and found.tool:
                 when = " ".join(hit[0] for hit in times)
-                return _with(found, when=when) if self.actions[found.intent].schedules else found
+                return edited(found, when=when) if self.actions[found.intent].schedules else found
         return None
 
     def answer(self, asked: Ambiguity, text: str) -> Match | None:
@@ -162,7 +164,7 @@ class Matcher:
             return None
         language = self.language(asked.language)
         chosen = slots.chosen(tokenize(text, language.fillers), asked.choices, language)
-        return _with(asked.step, **{asked.slot: chosen}) if chosen else None
+        return edited(asked.step, **{asked.slot: chosen}) if chosen else None
 
     def which(
         self, command: Match, choices: Sequence[str], said: str = "", *, unknown: bool = False
@@ -232,7 +234,7 @@ class Matcher:
         if reading.machine is None and "machine" in action.implied:
             return None
         match = self._command(language, reading, reading.machine and reading.machine.names[0])
-        return _with(match, exclude=exclude) if exclude else match
+        return edited(match, exclude=exclude) if exclude else match
 
     def _read(
         self,
@@ -339,10 +341,6 @@ def _extents(selection: Token) -> Iterator[tuple[int, int]]:
             return
 
 
-def _signatures(entries: Sequence[Entry]) -> list[object]:
-    return [(each.tool, each.name, each.help, each.parameters) for each in entries]
-
-
 def _without_machines(
     values: Mapping[str, Any], heard: Mapping[str, Mention], taken: frozenset[str]
 ) -> dict[str, Any]:
@@ -354,10 +352,6 @@ def _without_machines(
         if text not in taken
         and (text not in heard or (has_machine and not heard[text].names and "-" not in value))
     }
-
-
-def _with(match: Match, **arguments: str) -> Match:
-    return match.model_copy(update={"arguments": match.arguments | arguments})
 
 
 def _may_be_guessed(found: Match | Ambiguity, code: str, first: str | None) -> bool:

@@ -90,8 +90,8 @@ class MachineNames:
     def _add(self, name: str) -> None:
         key = with_digits(phrase(name), self._nouns.language)
         self._exact[key].append(name)
-        self._loose[_without_zeros(key)].append(name)
         loose = _without_zeros(key)
+        self._loose[loose].append(name)
         for first in range(1, len(loose) - 1):
             self._parts[loose[first:]].append(name)
         if loose[-1:] and loose[-1].isdigit():

@@ -22,6 +22,12 @@ class Match(_Command):
     """
 
 
+def edited(step: Match, **arguments: Any) -> Match:
+    """The step with other arguments; None or "" removes one."""
+    merged = {k: v for k, v in (step.arguments | arguments).items() if v not in (None, "")}
+    return step.model_copy(update={"arguments": merged})
+
+
 class Plan(Frozen):
     """The steps that a sentence asks for, in order. Each step's machines are resolved to names.
 

@@ -6,7 +6,7 @@ from the entries' parameters. An entry without sentences is understood by its co
 
 import re
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -66,14 +66,13 @@ def read_subjects(locales: Path = LOCALES) -> Subjects:
                 raise file_error(path, name, "paraphrases need a label")
             sentences = tuple(_expanded(each, file.rules) for each in wording.sentences)
             wordings[code][name] = wording.model_copy(update={"sentences": sentences})
-    entries, actions = {each.tool: each for each in built_in()}, {}
+    actions = {}
     for (code, name), path in sources.items():
-        english = wordings["en"].get(name)
-        if english is None:
+        if name not in wordings["en"]:
             raise file_error(path, name, "no English file has this intent")
         if code == "en":
-            translations = [each[name] for each in wordings.values() if name in each]
-            actions[name] = _written_action(path, name, entries, english, translations)
+            translations = {code: each[name] for code, each in wordings.items() if name in each}
+            actions[name] = _written_action(path, name, translations)
     return Subjects(actions, dict(wordings), sources)
 
 
@@ -84,21 +83,16 @@ def _expanded(template: str, rules: Mapping[str, str]) -> str:
     return template
 
 
-def _written_action(
-    path: Path,
-    name: str,
-    entries: Mapping[str, Entry],
-    english: SubjectWording,
-    translations: Sequence[SubjectWording],
-) -> Action:
-    entry = entries.get(english.tool)
+def _written_action(path: Path, name: str, translations: Mapping[str, SubjectWording]) -> Action:
+    english = translations["en"]
+    entry = next((each for each in built_in() if each.tool == english.tool), None)
     if entry is None:
         raise file_error(path, name, f"no operation or fact has the tool {english.tool!r}")
     known = {"machine", *(each.tool_name for each in _public(entry))}
-    texts = [text for each in translations for text in (*each.sentences, each.label)]
+    texts = [text for each in translations.values() for text in (*each.sentences, each.label)]
     used = {slot for text in texts for slot in _SLOT.findall(text)} | english.slots
     words: defaultdict[str, dict[str, Any]] = defaultdict(dict)
-    for each in translations:
+    for each in translations.values():
         for slot, meanings in each.words.items():
             words[slot] |= meanings
     if stray := {*used, *english.arguments, *english.defaults, *words} - known:

@@ -7,10 +7,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import QUERY, Abilities, edited, on, selection_of, terms
+from agent_app.conversation.dialogue.steps import QUERY, Abilities, on, selection_of, terms
 from agent_app.conversation.dialogue.words import form, has, languages, pattern, unquoted, without
 from agent_app.intents.meaning.sentence import Kind, Tokens, values
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.question import parse_question
 from fleet.selection import ALL
@@ -177,9 +177,10 @@ def asked_about(step: Match, phrase: Phrase) -> Match | None:
         aggregate = aggregate or own or (None if has("<asking>", topic) else last.get("aggregate"))
         attributes = attributes or [*dict.fromkeys(compared)]
         numbers = [name for name in attributes if ATTRIBUTES[name].is_numeric]
-        is_ranked = aggregate in AGGREGATES and numbers
-        arguments = {"attributes": _ranked(numbers) if is_ranked else attributes}
-        arguments |= {"aggregate": aggregate} if is_ranked else {}
+        arguments = {"attributes": attributes}
+        if aggregate in AGGREGATES and numbers:  # "more" disk or memory means more that is free
+            ranked = min(numbers, key=lambda name: not name.endswith("_free"))
+            arguments = {"attributes": [ranked], "aggregate": aggregate}
     else:
         return None
     query = Match(intent="query", tool=QUERY, arguments=arguments, language=step.language)
@@ -209,11 +210,6 @@ def _alike(attributes: Sequence[str], before: Sequence[str]) -> list[str]:
         else:
             result += [alike, name] if suffix and alike in ATTRIBUTES else [name]
     return result
-
-
-def _ranked(attributes: Sequence[str]) -> list[str]:
-    """One attribute to rank by. "More" of a disk or memory means more that is free."""
-    return [min(attributes, key=lambda name: not name.endswith("_free"))]
 
 
 def _moved_time(old: str, new: str) -> str:

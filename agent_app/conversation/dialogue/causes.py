@@ -2,9 +2,9 @@
 
 from agent_app.conversation.choices import subjects_of
 from agent_app.conversation.dialogue.context import Context
-from agent_app.conversation.dialogue.steps import QUERY, Abilities, edited, joined
+from agent_app.conversation.dialogue.steps import QUERY, Abilities, joined
 from agent_app.conversation.thread import Exchange
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 
 _SYMPTOMS = {
     "disk": ("disk", "filesystems"),

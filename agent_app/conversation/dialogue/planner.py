@@ -69,7 +69,10 @@ class Dialogue:
         `found` is what the templates made of it. `by_meaning` also asks the classifier how the turn
         relates to the last request. Raises the MusterError of a tool that checks a condition.
         """
-        pending, thread.pending = thread.pending or _asked(thread.asked), None
+        pending, thread.pending = thread.pending, None
+        # A list, a group or a nickname answers the templates' question for a machine too.
+        if pending is None and thread.asked and thread.asked.tool:
+            pending = Pending((on(thread.asked.step, [HERE]),), "machine", thread.asked.choices)
         has_next = not waiting and any(each.next_steps for each in thread.exchanges[-1:])
         is_order = has_next and found is not None and found.intent == "yes"
         if not is_order and _is_settled(turn.text, found, thread, pending):
@@ -126,13 +129,6 @@ class Dialogue:
             nicknames.registered(self.machines()),
         )
         return [*nicknames.nicknames(text, sources, {*site.machines, *site.groups, *site.jobs})]
-
-
-def _asked(question: Ambiguity | None) -> Pending | None:
-    """The templates' question for a machine, which a list, a group or a nickname answers too."""
-    if question is None or question.tool is None or question.slot != "machine":
-        return None
-    return Pending((on(question.step, [HERE]),), "machine", question.choices)
 
 
 def _is_settled(

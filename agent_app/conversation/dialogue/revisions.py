@@ -9,10 +9,10 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from difflib import SequenceMatcher
 
-from agent_app.conversation.dialogue.acts import Act
 from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.words import form, has, without
+from agent_app.conversation.meaning_model import Act
 from agent_app.conversation.thread import Pending
 from agent_app.intents.meaning.interpreter import SMALL_TALK, Verdict
 from agent_app.intents.meaning.sentence import Kind, Token, Tokens, values

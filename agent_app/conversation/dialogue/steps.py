@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from agent_app.intents.formats import Action
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 from agent_app.intents.slots import text_for
 from catalogue.parameters import Parameter
 from fleet.selection import ALL
@@ -39,12 +39,6 @@ def selection_of(step: Match) -> list[str]:
 def job_of(step: Match) -> str | None:
     is_job = (step.tool or "").endswith(_JOB_TOOLS)
     return step.arguments.get("job") or step.arguments.get("name") if is_job else None
-
-
-def edited(step: Match, **arguments: Any) -> Match:
-    """The step with other arguments; None or "" removes one."""
-    merged = {k: v for k, v in (step.arguments | arguments).items() if v not in (None, "")}
-    return step.model_copy(update={"arguments": merged})
 
 
 def on(step: Match, selection: Sequence[str], exclude: Sequence[str] = ()) -> Match:

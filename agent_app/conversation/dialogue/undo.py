@@ -18,23 +18,17 @@ async def undoing(
     where = {key: arguments[key] for key in ("machine",) if key in arguments}
     if "when" in arguments:
         return [{"tool": "cancel_schedule", "arguments": where}]
-    if step := _setting(tool, arguments):
-        return [step]
+    match tool:  # the agent's own tools are not in the catalogue
+        case "mute":
+            kept = {key: arguments[key] for key in ("machine", "condition") if key in arguments}
+            return [{"tool": "unmute", "arguments": kept}]
+        case "set_debug":
+            return [{"tool": tool, "arguments": {"enabled": not arguments["enabled"]}}]
+        case "rename_machine":
+            swapped = {"machine": arguments["name"], "name": arguments["machine"]}
+            return [{"tool": tool, "arguments": swapped}]
     try:
         return await undoer(tool, arguments, **exchange.data)
     except ServiceUnreachable:
         # The preview then shows what each step would change.
         return inverse_steps(tool, arguments)
-
-
-def _setting(tool: str, given: Mapping[str, Any]) -> Step | None:
-    """The inverse of the agent's own tools, which are not in the catalogue."""
-    match tool:
-        case "mute":
-            kept = {key: given[key] for key in ("machine", "condition") if key in given}
-            return {"tool": "unmute", "arguments": kept}
-        case "set_debug":
-            return {"tool": tool, "arguments": {"enabled": not given["enabled"]}}
-        case "rename_machine":
-            return {"tool": tool, "arguments": {"machine": given["name"], "name": given["machine"]}}
-    return None

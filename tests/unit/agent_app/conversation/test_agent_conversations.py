@@ -96,7 +96,7 @@ def test_an_answer_that_cannot_be_kept_fails_its_turn_alone(tmp_path: Path) -> N
     )
 
     async def scene(conversations: Conversations, session: Session, store: Store) -> None:
-        with conversations._hub.watching() as watcher:  # pyright: ignore[reportPrivateUsage]
+        with conversations.hub.watching() as watcher:
 
             async def ended() -> Signal:
                 async with asyncio.timeout(10):

@@ -15,7 +15,7 @@ from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
-from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation
+from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Verdict
 from agent_app.intents.results import Match
 from agent_app.memory.facts import Memory
 from agent_app.plain_text import one_line
@@ -45,7 +45,8 @@ class Doubt:
         if turn.by_operator:
             facts = await self.memory.recall(turn.text, limit=_MOST_MEMORIES, kinds=["fact"])
         guesser = Guesser(turn, meaning, thread, site, words, calls.gate, conditions, facts)
-        fuller = [await calls.model.interpret(text, site) for text in guesser.completions()]
+        about = thread.machine if meaning.verdict is Verdict.SEVERAL else None
+        fuller = [await calls.model.interpret(text, site, about) for text in guesser.completions()]
         return replace(guesser, fuller=[*filter(None, fuller)])
 
     async def answer(
@@ -58,14 +59,19 @@ class Doubt:
             turn.meta["intent"] = "recall"
             return recalled_text(guesser.facts, language), ()
         conditions = guesser.fitting[:_MOST_CONDITIONS]
-        if isinstance(found := understood.found, Match) and is_change(calls.gate, found):
-            first += tuple(guesser.titled([found]))  # a template matched, but may have misread
+        found = turn.guess or understood.found
+        if isinstance(found, Match) and is_change(calls.gate, found):
+            first += tuple(guesser.titled([found]))
         choices = _distinct([*first, *guesser.choices()])[:MOST_CHOICES]
         if calls.last_approval(turn, understood):
             choices.append(_own(turn, WITHDRAW))
         # A memory alone is no answer to an order.
         facts = guesser.facts if choices or not guesser.is_imperative else ()
         parts = [recalled_text(facts, language)] if facts else []
+        if choices and guesser.is_beyond_us and not calls.last_approval(turn, understood):
+            turn.meta["intent"] = CANNOT
+            choices.append(_own(turn, CANNOT))
+            return f"{translate('doubt-cannot', language)}\n\n{menu(choices, language)}", choices
         if conditions and choices:
             turn.tainted = True  # machines supply parts of these texts
             lines = [one_line(calls.gate.redact(c.line), _LONGEST_CONDITION) for c in conditions]

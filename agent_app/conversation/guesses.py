@@ -8,6 +8,7 @@ from functools import cached_property
 
 from agent_app.approvals.gate import Gate
 from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
+from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
 from agent_app.conversation.dialogue.steps import edited, joined, terms
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.thread import Choice, Exchange, Thread
@@ -26,7 +27,7 @@ from fleet.messages import translate
 from fleet.selection import ALL
 
 # On the classifier's scale, chosen on the development sets.
-_LEAST, _PRIOR, _NEXT_STEP = 0.03, 0.1, 0.3
+_LEAST, _PRIOR, _OTHER, _NEXT_STEP = 0.03, 0.1, 0.25, 0.3
 _SHARE_OF_BEST, _SHARE_OF_OTHER = 0.1, 0.3
 _IN_CONTEXT, _ALIKE = 0.8, 0.8
 # The kinds of condition that can cause each symptom.
@@ -54,13 +55,19 @@ class Guesser:
     """The readings of `completions`."""
 
     def completions(self) -> list[str]:
-        """The turn with its misspelt names corrected, or with the last subject added."""
+        """The turn's orders, or the turn with its names corrected or the last subject added."""
         said = self.turn.text[:LONGEST_TEXT]
         if (text := re.sub(r"[\w-]{4,}", self._name_like, said)) != said:
             return [text]
+        clauses = Clauses.of(said, self.site)
+        parts = [clauses.part(at, at + 1) for at in range(min(len(clauses), MOST_CLAUSES))]
+        orders = [p for p in parts if self.words.is_command(self.words.tokens(p, self.site))]
+        if parts[1:] and orders and (self._is_named or orders[1:]):
+            return orders
         given = self.last.steps[-1].arguments if self.last.steps else {}
         known = {*self.site.jobs, *self.words.catalogue.software}
-        things = [each for each in map(str, given.values()) if each in known][:1]
+        named = [*map(str, given.values()), *phrase(self.last.text)]
+        things = [each for each in named if each in known][:1]
         things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things
         machines = ", ".join(self.last.found or ()) or self.thread.machine
         machines = machines or ("all machines" if has("<quantifiers>", said) else "")
@@ -70,7 +77,8 @@ class Guesser:
     def choices(self) -> list[Choice]:
         """The readings of the turn and of its completions, likeliest first."""
         if self.meaning.verdict is Verdict.SEVERAL:
-            return [choice for score, choice in map(self._weighed, self.meaning.options) if score]
+            firsts = (self._weighed(each.ranking[0]) for each in self.fuller)
+            return [choice for score, choice in firsts if score]
         scored = [*map(self._weighed, self.meaning.ranking)]
         query = self._reading("query")
         scored.append(self._weighed(replace(query, topics=query.topics[1:], score=query.score / 2)))
@@ -111,6 +119,15 @@ class Guesser:
         is_asked = has("^<question_words>", text) and best.intent.name in {NONE, "query"}
         is_plain = is_asked and not subjects_of(read_question(text, ()).arguments or {})
         return is_plain and not known.isdisjoint(phrase(" ".join(query.unknown)))
+
+    @property
+    def is_beyond_us(self) -> bool:
+        """Whether an order is most like those that no tool serves, with or without its context."""
+        firsts = [each.ranking[0] for each in (self.meaning, *self.fuller)]
+        is_other = all(each.intent.name == NONE and each.score >= _OTHER for each in firsts)
+        is_said = has("^<declaratives>|^<question_words>|<noting>|<reminders>", self.turn.text)
+        is_order = self.is_imperative or not (is_said or values(self.tokens[:1], Kind.SELECTION))
+        return is_other and is_order and not self.facts
 
     def _reading(self, intent: str) -> Binding:
         return next(each for each in self.meaning.ranking if each.intent.name == intent)

@@ -8,17 +8,16 @@ from dataclasses import dataclass, replace
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.commands import Understood
-from agent_app.conversation.dialogue.clauses import other_requests, unexplained
+from agent_app.conversation.dialogue.clauses import unexplained
 from agent_app.conversation.dialogue.gist import Gist, is_statement
-from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
-from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.dialogue.planner import Dialogue, is_change
 from agent_app.conversation.dialogue.references import AFTERTHOUGHT, restriction
-from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import Choice
+from agent_app.conversation.thread import Exchange
 from agent_app.conversation.turns import Turn
+from agent_app.conversation.vetting import Vetter
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
@@ -37,8 +36,14 @@ from fleet.selection import ALL
 
 # The score from which a reading needs no support from the parsers.
 _CLEAR = 0.5
+# Below the first, a diagnosis or a search is a guess. From the second, an example says the same.
+_LIKELY, _TYPICAL = 0.3, 0.75
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
+
+
+class Unasked(Exception):
+    """An inferred change failed its check. The argument is its call."""
 
 
 @dataclass(frozen=True)
@@ -47,7 +52,7 @@ class Rules:
 
     calls: Calls
     memory: Memory
-    dialogue: Dialogue | None = None
+    dialogue: Dialogue
 
     async def is_exact(self, turn: Turn, understood: Understood) -> bool:
         """Whether a turn answers our question, or a template or the query parser has every word."""
@@ -59,6 +64,32 @@ class Rules:
 
     async def answer(self, turn: Turn, understood: Understood) -> str | Interpretation | None:
         """Return the reply, or else the classifier's doubtful readings, if it has any."""
+        try:
+            return await self._answer(turn, understood)
+        except Unasked as doubt:
+            [turn.guess] = doubt.args
+            return await self.calls.model.interpret(turn.text, await self.calls.site())
+
+    async def is_asked(
+        self, turn: Turn, understood: Understood, call: Match, *asked: Match
+    ) -> bool:
+        """Whether an inferred call may be proposed. `asked` are the steps that we asked about."""
+        calls, thread = self.calls, self.calls.commands.thread(turn.conversation)
+        gist = Gist(await calls.model.interpreter(), await calls.site(), turn.language)
+        last = thread.exchanges[-1] if thread.exchanges else Exchange("", [])
+        asked += (
+            (*last.steps,) if calls.last_approval(turn, understood) or last.is_withdrawn else ()
+        )
+        vetter = Vetter(gist, turn.unabridged or turn.text, last, asked)
+        return all(vetter.is_asked(s) for s in Plan.of(call).steps if is_change(calls.gate, s))
+
+    async def _infer(self, turn: Turn, understood: Understood, call: Match) -> str | None:
+        """Make a call that no template found in the whole turn. Raises Unasked."""
+        if not await self.is_asked(turn, understood, call):
+            raise Unasked(call)
+        return await self.calls.carry_out(turn, understood, Plan(steps=(call,), is_inferred=True))
+
+    async def _answer(self, turn: Turn, understood: Understood) -> str | Interpretation | None:
         if understood.typed or len(turn.text) > LONGEST_TEXT:
             reply = await self.calls.run(turn, understood, understood.found)
             return reply or await self._explain_error(turn, understood)
@@ -77,8 +108,8 @@ class Rules:
         if query := _parsed(turn, site):
             return await self.calls.run(turn, understood, query)
         meaning = await self._interpret(turn, understood, site)
-        if meaning is not None and meaning.verdict is Verdict.SURE:
-            reply = await self._act(turn, understood, meaning.options[0], site)
+        if meaning and meaning.sure:
+            reply = await self._act(turn, understood, meaning.sure, site)
         if not reply and understood.found and not await self._is_misread(turn, understood.found):
             reply = await self.calls.run(turn, understood, understood.found)
         if meaning is None or "manual" in {each.intent.name for each in meaning.ranking[:2]}:
@@ -94,20 +125,28 @@ class Rules:
         by_meaning: bool = False,
     ) -> str | None:
         """Answer several requests, or a turn that refers to earlier ones."""
-        if self.dialogue is None:
-            return None
         thread = self.calls.commands.thread(turn.conversation)
+        asked = (
+            [thread.asked.step] if thread.asked else thread.pending.steps if thread.pending else ()
+        )
         move = await self.dialogue.move(
             turn, thread, found, self.calls.site, understood.waiting, by_meaning=by_meaning
         )
         if move is None:
             return None
+        call = move.plan and move.plan.as_call()
+        is_sure = call and not move.is_guess and await self.is_asked(turn, understood, call, *asked)
+        if call and not (is_sure or move.is_guess or move.withdraws):
+            raise Unasked(call)
         thread.asked, turn.meta["intent"] = None, "dialogue"
         # Withdraw first: the old request must not wait on if the new one is refused.
         replies = [move.withdraws and await self.calls.commands.withdraw(turn, move.withdraws)]
         waiting = [each for each in understood.waiting if each is not move.withdraws]
         try:
-            replies.append(await self._make(turn, Understood(waiting), move))
+            if move.plan and is_sure:
+                replies.append(await self.calls.carry_out(turn, Understood(waiting), move.plan))
+            elif call:
+                replies.append(self.calls.offer_call(turn, call))
         except MusterError as error:
             replies.append(str(error))
         return "\n".join(filter(None, [*replies, move.text]))
@@ -115,17 +154,16 @@ class Rules:
     async def _by_gist(self, turn: Turn, understood: Understood) -> str | None:
         """Answer a note, or a request that is clear without the chatter around it."""
         # "Yes, restart it" answers an approval.
-        if self.dialogue is None or (understood.waiting and has("^<agreeing>", turn.text)):
+        if understood.waiting and has("^<agreeing>", turn.text):
             return None
         site, thread = await self.calls.site(), self.calls.commands.thread(turn.conversation)
-        if turn.by_operator and is_note(turn.text, site.machines):
+        is_dictated = has(r"^(?!<interjections>)<noting>( \w+)?(?=: [^?]+$)", turn.text)
+        if turn.by_operator and (is_dictated or is_note(turn.text, site.machines)):
             note = call_of(turn, "remember", "remember", {"text": turn.text})
             return await self.calls.run(turn, understood, note)
-        steps = thread.exchanges[-1].steps if self.calls.last_approval(turn, understood) else ()
-        request = [term for step in steps for v in step.arguments.values() for term in terms(v)]
-        gist = Gist(await self.calls.model.interpreter(), site, turn.language, request)
-        readings = gist.readings(await self.dialogue.with_names(turn, site))
-        for text in dict.fromkeys(readings):
+        gist = Gist(await self.calls.model.interpreter(), site, turn.language)
+        turn.unabridged = await self.dialogue.with_names(turn, site)
+        for text in dict.fromkeys(gist.readings(turn.unabridged)):
             if phrase(text) == phrase(turn.text):
                 continue
             short, before = replace(turn, text=text), (thread.pending, thread.machine)
@@ -145,27 +183,22 @@ class Rules:
         found = None if await self.is_loose(turn, understood.found) else understood.found
         if reply := await self._in_dialogue(turn, understood, found):
             return reply
-        if isinstance(found, Match) and found.tool and found.intent not in {"named", "remember"}:
-            plan = Plan(steps=(found,), is_inferred=True)
-            return await self.calls.carry_out(turn, understood, plan)
+        if (
+            isinstance(found, Match)
+            and found.tool
+            and found.intent not in {"named", "remember", "forget"}
+        ):
+            return await self._infer(turn, understood, found)
         if understood.found is not None:
             return None
         if query := _parsed(turn, site):
             return await self.calls.run(turn, understood, query)
         meaning = await self._interpret(turn, understood, site)
-        if meaning is None or meaning.verdict is not Verdict.SURE:
+        best = meaning and meaning.sure
+        if not (meaning and best) or (best.intent.is_change and meaning.ignored):
             return None
-        [best] = meaning.options
         needs_every_word = best.intent.name in {*SMALL_TALK, "troubleshoot", "manual"}
-        is_unclear = needs_every_word or (best.intent.is_change and meaning.ignored)
-        return None if is_unclear else await self._act(turn, understood, best, site)
-
-    async def _make(self, turn: Turn, understood: Understood, move: Move) -> str | None:
-        if move.plan is None:
-            return None
-        if move.is_guess:
-            return self.calls.offer_call(turn, move.plan.as_call())
-        return await self.calls.carry_out(turn, understood, move.plan)
+        return None if needs_every_word else await self._act(turn, understood, best, site)
 
     async def is_loose(self, turn: Turn, found: Match | Ambiguity | None) -> bool:
         """Whether a template matched, but would give no useful answer."""
@@ -194,11 +227,17 @@ class Rules:
         name = given.get("package") or given.get("service")
         if not name or name in (words := await model.interpreter()).catalogue.software:
             return False
-        meaning = words.knows(name) and await model.interpret(turn.text, await self.calls.site())
-        if meaning and meaning.ranking[0].intent.name in {NONE, "troubleshoot", "query"}:
+        site, noun = await self.calls.site(), f"(?:<articles>|<indefinite>) {re.escape(name)}"
+        if "package" in given and has(f"{noun}(?! <blanks>)", turn.text):
             return True
-        noun = f"(?:<articles>|<indefinite>) {re.escape(name)}(?! <blanks>)"
-        return "package" in found.arguments and has(noun, turn.text)
+        if not (meaning := words.knows(name) and await model.interpret(turn.text, site)):
+            return name in site.jobs and found.tool in {"restart_service", "stop_service"}
+        best, verbs = meaning.ranking[0], map(words.changes_named, words.tokens(turn.text, site))
+        # "Install" takes nothing but programs, so "screen" is one. "Put" takes anything.
+        if best.intent.name == NONE and {found.tool} in verbs and "package" in given:
+            return best.score >= (_CLEAR if words.knows(name, "query") else _TYPICAL)
+        is_stated = found.tool == "package_installed" and has("<installed>", turn.text)
+        return best.intent.name in {NONE, "troubleshoot", "query"} and not is_stated
 
     async def _is_remembered(self, turn: Turn) -> bool:
         return turn.by_operator and bool(await self.memory.recall(turn.text, limit=1))
@@ -209,12 +248,11 @@ class Rules:
         """The classifier's reading, which is not sure if it leaves out a word of the request."""
         about = self.calls.commands.thread(turn.conversation).machine
         meaning = await self.calls.model.interpret(turn.text, site, about)
-        if meaning is None or meaning.verdict is not Verdict.SURE:
+        if meaning is None or not (best := meaning.sure):
             return meaning
-        [best] = meaning.options
         ignored = await _left_out(best, meaning.ignored, self.calls.model, site)
         if ignored or await self._is_vague(turn, understood, best, site):
-            return replace(meaning, verdict=Verdict.UNSURE, options=(), ignored=tuple(ignored))
+            return replace(meaning, verdict=Verdict.UNSURE, sure=None, ignored=tuple(ignored))
         return meaning
 
     async def _is_vague(
@@ -223,6 +261,8 @@ class Rules:
         name, is_named = best.intent.name, bool(values(best.tokens, Kind.SELECTION, Kind.JOB))
         if name in SMALL_TALK:  # "Sorry, not so" objects to the request that waits.
             return name != "thanks" and bool(self.calls.last_approval(turn, understood))
+        if name in {"troubleshoot", "manual"} and best.score < _LIKELY and best.unknown:
+            return True
         if name == "troubleshoot":
             return not (is_named or "target" in command_of(turn, best, site).arguments)
         if (
@@ -242,16 +282,14 @@ class Rules:
     ) -> str | None:
         if best.missing and understood.is_command:
             return None
-        call, is_change = command_of(turn, best, site), best.intent.is_change
-        thread = self.calls.commands.thread(turn.conversation)
-        whole = thread.completed(call, site.machines, is_change=is_change)
+        call, thread = command_of(turn, best, site), self.calls.commands.thread(turn.conversation)
+        whole = thread.completed(call, site.machines, is_change=best.intent.is_change)
         if "machine" in best.missing and whole:
             call, best = whole, replace(best, slots={**best.slots, "machine": thread.machine})
-        # A policy allows changes that were asked for. This one is inferred.
-        if is_change and not best.missing and await self.calls.needs_no_approval(turn, call):
-            return self.calls.offer(turn, [Choice(label_of(best, call), call)])
-        reply = await self.calls.run(turn, understood, call)
-        is_asking = is_change and best.missing == {"machine"}
+        if not best.missing:
+            return await self._infer(turn, understood, call)
+        reply = await self.calls.run(turn, understood, call)  # it asks for the rest
+        is_asking = best.intent.is_change and best.missing == {"machine"}
         return f"{label_of(best, call)}\n{reply}" if reply and is_asking else reply
 
     async def _explain_error(self, turn: Turn, understood: Understood) -> str | None:
@@ -277,8 +315,7 @@ async def _left_out(
     """The words of the request that a reading does not account for."""
     intent, text, selection = best.intent, best.slots["text"], best.slots.get("machine")
     words = await model.interpreter()
-    # A change may rest only on words that some example has.
-    readable = [each for each in best.unknown if not intent.is_change or words.knows(fold(each))]
+    readable = () if intent.is_change else best.unknown
     if intent.name == "query":
         arguments, ignored = read_question(text, site.machines, site.groups)
         parsed, readable = {*subjects_of(arguments or {})}, []
@@ -287,14 +324,14 @@ async def _left_out(
             free = [w for w in ignored if not _decides(w, text, words, is_parsed=bool(parsed))]
             readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
-    foreign = {w for w in best.unknown if words.knows(fold(w), NONE) and not intent.is_change}
+    foreign = {word for word in best.unknown if words.knows(fold(word), NONE)}
     used = await model.supporting(best, [each for each in readable if each not in foreign])
     ignored = [each for each in ignored if each not in used]
     if intent.action.includes:  # its second verb may come from the remark
         return ignored
     is_narrowed = selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", text)
     is_for_all = intent.is_change and (selection == ALL or is_narrowed)
-    return other_requests(text, best, words) or unexplained(text, ignored, is_for_all=is_for_all)
+    return unexplained(text, ignored, is_for_all=is_for_all)
 
 
 def _decides(word: str, text: str, words: Interpreter, *, is_parsed: bool) -> bool:

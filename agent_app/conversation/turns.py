@@ -9,6 +9,7 @@ from typing import Any
 
 from pipecat.frames.frames import LLMContextFrame
 
+from agent_app.intents.results import Match
 from agent_app.models import Caller, Origin
 from fleet.keys import KeyRole
 from fleet.messages import translate
@@ -37,6 +38,10 @@ class Turn:
     """Whether the rules doubt that it requests a change, so that a model's changes always ask."""
     restriction: str = ""
     """Words that limit a selection in a way that no change can apply."""
+    unabridged: str = ""
+    """What was said, if `text` is only its gist."""
+    guess: Match | None = None
+    """A change that it may ask for, which is only offered."""
     is_answered_by: Callable[[str], bool] | None = None
     """Whether a message picks one of the choices that are shown while a model thinks."""
     lookups: "asyncio.Task[Any] | None" = None

@@ -44,7 +44,7 @@ class Understanding:
         router: Router,
         site: Callable[[], Awaitable[Site]],
         briefer: Briefer,
-        dialogue: Dialogue | None = None,
+        dialogue: Dialogue,
         hub: Hub | None = None,
     ) -> None:
         self.commands = commands
@@ -98,6 +98,8 @@ class Understanding:
             thinking.cancel()
         if isinstance(found, Choice):
             return await self._ask(turn, understood, meaning, found)
+        if isinstance(found, Match) and not await self._rules.is_asked(turn, understood, found):
+            turn.guess, found = found, None
         if isinstance(found, Match):
             plan = Plan(steps=(found,), is_inferred=True)
             found = await self.calls.carry_out(turn, understood, plan)

@@ -5,12 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, unquoted, without
-from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.interpreter import Interpreter
 from agent_app.intents.normalize import phrase
 from agent_app.intents.selections import Site, tag
 from agent_app.intents.tokens import Kind, split
-from fleet.messages import fold
 
 ORDERING = "<before>|<after>|<conditionals>|<repairs>"
 """Words that join two clauses in another way than one after the other."""
@@ -47,36 +44,12 @@ def unexplained(text: str, ignored: Sequence[str], *, is_for_all: bool) -> list[
     parts = [clauses.part(at, at + 1) for at in range(len(clauses))]
     candidates = (parts[:-1] if is_for_all else parts) if parts[1:] else []
     asides = [part for part in candidates if pattern("<statements>").fullmatch(part)]
-    asides += [(split_at("needs", parts[0]) or ("", ""))[0]] if parts else []
+    asides += [hit[0] for part in parts[:1] for hit in pattern(".+? <needs>").finditer(part)][:1]
     asides += [] if is_for_all else [(split_at("causes", text) or ("", ""))[1]]
     excused = {word for aside in asides for word in phrase(aside)}
     return [
         words for words in ignored if not excused.issuperset(phrase(without("<harmless>", words)))
     ]
-
-
-def other_requests(text: str, binding: Binding, words: Interpreter) -> list[str]:
-    """The clauses that ask for something which the classifier's one intent does not cover."""
-    clauses, intent = Clauses.of(text), binding.intent
-    if not intent.is_change or intent.cue is None or intent.action.includes or len(clauses) == 1:
-        return []
-    cues = [each.cue for each in words.catalogue.intents.values() if each.cue and each.is_change]
-    found = []
-    for at in range(len(clauses)):
-        part = without("<padding>", clauses.part(at, at + 1))
-        said = fold(part)
-        is_sequel = at > 0 and has(
-            "<sequels>", text[clauses.spans[at - 1][1] : clauses.spans[at][1]].strip(PUNCTUATION)
-        )
-        is_verb = any(cue.fullmatch(said) for cue in cues) and not has(
-            "<particles>|<repeats>", part
-        )
-        is_own = intent.cue.search(said) or {*said.split()} & {
-            *map(fold, map(str, binding.slots.values()))
-        }
-        if (is_sequel or is_verb) and not is_own:
-            found.append(part)
-    return found
 
 
 def split_at(name: str, text: str) -> tuple[str, str] | None:

@@ -25,7 +25,6 @@ from agent_app.tools.query.question import read_question
 _MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
 _CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
-_BESIDE = "<padding>|<corrections>|<regrets>|<repeats>|<narrowing>"
 _NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>"
 _PROGRAMS = (Kind.SOFTWARE, Kind.JOB)
 _VALUES = (*_PROGRAMS, Kind.SELECTION, Kind.EXCLUSION, Kind.PATH, Kind.COMMAND, Kind.MODEL)
@@ -41,7 +40,7 @@ def is_statement(text: str) -> bool:
 
 
 @dataclass(frozen=True)
-class _Part:
+class Clause:
     """A clause without interjections. Its `body` also lacks a leading "sorry" or "could you"."""
 
     text: str
@@ -60,12 +59,11 @@ class _Part:
 
 @dataclass(frozen=True)
 class Gist:
-    """Shortens turns. `request` are the values of the last request, if it waits for approval."""
+    """Shortens turns."""
 
     words: Interpreter
     site: Site
     language: str
-    request: Sequence[str] = ()
 
     @property
     def _code(self) -> str:
@@ -74,18 +72,18 @@ class Gist:
 
     def readings(self, text: str) -> Iterator[str]:
         """Shorter ways to say the same, the most complete first."""
-        parts = self._parts(text)
+        parts = self.clauses(text)
         if not parts:
             return
-        if word := self._taken_back(parts):
-            yield word
+        if not any(values(p.tokens, *_VALUES) for p in parts):  # "forget it, I'll do it tomorrow"
+            rest = [p.body for p in parts if p.body and not self.is_aside(p)]
+            if rest and all(is_only("<cancellations>", each) for each in rest):
+                yield rest[0]
         if core := self._core(parts):
             yield core
         yield _joined(parts)
         if question := self._embedded(text):
             yield question
-        if value := self._corrected(parts, text):
-            yield f"{value} {form('instead', self.language)}"
 
     def _embedded(self, text: str) -> str | None:
         """The question after a preface that names nothing: "do you happen to know who is on …"."""
@@ -96,7 +94,7 @@ class Gist:
         is_about = is_about or read_question(preface, ()).arguments or has(_NARROWING, preface)
         return None if is_about or len(preface.split()) < _SHORTEST_ASIDE else text[at:]
 
-    def _parts(self, text: str) -> list[_Part]:
+    def clauses(self, text: str) -> list[Clause]:
         plain = unquoted(text)
         cuts = {hit.end() for hit in _MARK.finditer(plain)}
         cuts |= {hit.start() for hit in pattern("<clause_starts>").finditer(plain)}
@@ -107,35 +105,19 @@ class Gist:
             body = without(_LEAD, said)
             if said:
                 joint = piece[len(piece.rstrip(PUNCTUATION)) :]
-                parts.append(_Part(said, body, self.words.tokens(body, self.site), joint))
+                parts.append(Clause(said, body, self.words.tokens(body, self.site), joint))
         return parts
 
-    def _taken_back(self, parts: Sequence[_Part]) -> str | None:
-        """The clause that undoes or cancels, if the others only give reasons."""
-        if any(values(p.tokens, *_VALUES) or p.is_question for p in parts):
-            return None
-        for part in parts:
-            others = [each for each in parts if each is not part and each.body]
-            if is_only("<undo>", part.text, beside=_BESIDE):
-                if not any(
-                    has("<restrictions>", each.body)
-                    or values(each.tokens, Kind.TIME)
-                    or not (each.is_statement or is_only("<regrets>", each.body))
-                    for each in others
-                ):
-                    return part.text
-            elif self.request and is_only("<cancellations>", part.body, beside=_BESIDE):
-                rest = [each for each in others if not has("^<cancellations>", each.body)]
-                if all(each.is_statement and not self._is_wish(each) for each in rest):
-                    return part.body
-        return None
-
-    def _core(self, parts: Sequence[_Part]) -> str | None:
+    def _core(self, parts: Sequence[Clause]) -> str | None:
         """The clauses that ask for something, with what the others say they are about."""
-        asking = [p for p in parts if p.body and not self._is_aside(p)]
-        # Beside a question, a clause without any value or request is chatter, whatever its form.
+        asking = [p for p in parts if p.body and not self.is_aside(p)]
+        # A clause without any value or request is chatter, beside a question or before an order.
         if any(p.is_question for p in asking):
             asking = [p for p in asking if p.is_question or not self._is_idle(p)]
+        elif asking[1:] and self._is_idle(asking[0]) and self.words.is_command(asking[1].tokens):
+            is_named = values(asking[1].tokens, Kind.SELECTION, Kind.JOB)
+            if is_named and not self.words.has_reservation(asking[0].tokens):
+                del asking[0]
         # The complaint before "what is going on?" is the question.
         if not asking or has("<puzzled>", asking[-1].body):
             return None
@@ -160,11 +142,11 @@ class Gist:
             core = f"{form('instead', self.language)}, {core}"
         return self._about(core, tuple(said), asides)
 
-    def _is_aside(self, part: _Part) -> bool:
+    def is_aside(self, part: Clause) -> bool:
         is_value = has("<named>|<additions>", part.body) or self._is_wish(part)
         return part.is_statement and not is_value and not self.words.is_command(part.tokens)
 
-    def _is_idle(self, part: _Part) -> bool:
+    def _is_idle(self, part: Clause) -> bool:
         is_request = has(
             "^<imperatives>|<requests>|<wishes>|<restrictions>|<rejections>", part.text
         )
@@ -172,12 +154,12 @@ class Gist:
         is_topic = self.words.names_a_change(part.tokens) or read_question(part.body, ()).arguments
         return is_plain and not (is_request or is_topic or has("^<repeats>", part.text))
 
-    def _is_wish(self, part: _Part) -> bool:
+    def _is_wish(self, part: Clause) -> bool:
         """Whether a statement is a request too: "it needs a reboot", "I'd like to know …"."""
         is_about = values(part.tokens, *_VALUES) or self.words.names_a_change(part.tokens)
         return has("<inquiries>", part.body) or bool(is_about and has("<wishes>", part.body))
 
-    def _may_restrict(self, aside: _Part, *, is_after: bool, is_broad: bool) -> bool:
+    def _may_restrict(self, aside: Clause, *, is_after: bool, is_broad: bool) -> bool:
         """After a request for several machines, any remark may be an exception."""
         if has("<restrictions>|<doubts>|<cancellations>$", without("<not_working>", aside.body)):
             return True
@@ -188,7 +170,7 @@ class Gist:
         )
         return bool(is_timed) and not (has("<needs>", aside.body) and not has("^<we>", aside.body))
 
-    def _about(self, core: str, said: Tokens, asides: Sequence[_Part]) -> str | None:
+    def _about(self, core: str, said: Tokens, asides: Sequence[Clause]) -> str | None:
         """Put in the machine and program that only the asides name; None if that is unclear."""
         own = values(said, *_VALUES)
         new = {t.value: t for p in asides for t in p.tokens if t.kind in _VALUES}
@@ -196,6 +178,10 @@ class Gist:
         machines, programs = values(new, Kind.SELECTION), values(new, *_PROGRAMS)
         if len(new) != len(machines + programs) or machines[1:] or programs[1:]:
             return None
+        person = asides[0].body.split()[0].lower()
+        if person.isalpha() and not (new or self.words.knows(person)):  # "Ben left: his account"
+            user = form("user", self.language, person)
+            core = pattern("<personal> <blanks>").sub(user, core)
         it = pattern("<things>|<personal>").search(unquoted(core))
         if machines and (values(said, Kind.SELECTION) or machines[0] not in self.site.machines):
             return None
@@ -204,34 +190,14 @@ class Gist:
                 return None
             core, it = core[: it.start()] + programs[0] + core[it.end() :], None
         if not machines:
-            # In "the printer hangs, restart it", the pronoun is not the last machine.
-            is_own = it and not own and not has("<closings>|<corrections>|<repeats>", core)
-            return None if is_own and any(has("^<articles>", p.body) for p in asides) else core
+            return core
         if it and not values(said, *_PROGRAMS):
             is_subject = any(machines[0] in values(p.tokens[:2], Kind.SELECTION) for p in asides)
             return core[: it.start()] + machines[0] + core[it.end() :] if is_subject else None
         place = form("on", self.language, machines[0])
         return f"{without('<there>', core)} {place}"
 
-    def _corrected(self, parts: Sequence[_Part], text: str) -> str | None:
-        """The one new value of a correction: "that should of course have gone to lab-3"."""
-        tokens = tuple(token for part in parts for token in part.tokens)
-        new = [
-            (part, token)
-            for part in parts
-            for token in part.tokens
-            if token.kind is not Kind.WORD and token.value not in self.request
-        ]
-        if not self.request or len(new) != 1 or not has("<replacing>", text):
-            return None
-        [(part, token)] = new
-        is_more = has("<additions>|<restrictions>", text) or self.words.names_a_change(tokens)
-        is_against = has("<rejections>|<negators>|<leaving>|<logins>", part.body)
-        is_subject = token is part.tokens[0] and part.is_statement and token.kind is not Kind.NUMBER
-        is_unclear = is_more or is_against or is_subject or any(p.is_question for p in parts)
-        return None if is_unclear or token.kind is Kind.TIME else token.raw
 
-
-def _joined(parts: Sequence[_Part]) -> str:
+def _joined(parts: Sequence[Clause]) -> str:
     text = "".join(part.text + (part.joint or " ") for part in parts)
     return without("^<consequences>", text) + "?" * ("?" in parts[-1].joint)

@@ -13,7 +13,6 @@ from agent_app.conversation.dialogue.amendments import (
     asked_about,
     phrase_of,
 )
-from agent_app.conversation.dialogue.clauses import other_requests
 from agent_app.conversation.dialogue.references import HERE, THOSE, Reference, rewritings
 from agent_app.conversation.dialogue.steps import (
     QUERY,
@@ -26,7 +25,6 @@ from agent_app.conversation.dialogue.steps import (
 from agent_app.conversation.dialogue.words import (
     form,
     has,
-    is_only,
     languages,
     pattern,
     unquoted,
@@ -34,7 +32,7 @@ from agent_app.conversation.dialogue.words import (
 )
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.interpreter import Interpreter, Verdict
+from agent_app.intents.meaning.interpreter import Interpreter
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.results import Match
 from agent_app.intents.tokens import QUOTED
@@ -51,7 +49,7 @@ FREE_TEXT = frozenset({"remember", "recall", "forget", "search_manual"})
 
 @dataclass(frozen=True)
 class Draft:
-    """A clause's steps. `is_guess`: a word was taken for a value, or "it" for the machine."""
+    """A clause's steps. `is_guess`: a word was taken for a value."""
 
     steps: tuple[Match, ...]
     text: str
@@ -82,24 +80,18 @@ class Reader:
         """Read one request. "It" may be the package, service or job of the steps `before`."""
         subject = self._subject(before)
         for rewritten, reference in self._readings(text):
-            if (
-                reference
-                and reference.tool == QUERY
-                and is_only("<imperatives>", rewritten, beside=THOSE)
-            ):
-                return Draft((self._step("query", QUERY, dict(reference.arguments)),), text)
             # The classifier could overlook the rest of a condition that was cut short.
             if by_meaning and reference and reference.is_cut:
                 continue
             for said, meant in self._with_subject(rewritten, subject, reference):
                 step = await self._by_meaning(said) if by_meaning else self.exactly(said)
                 if step and _has_used(step, said, meant) and self._takes(step, reference):
-                    is_guess = (
-                        meant is None and self._may_mean(subject, text) and self.is_change(step)
-                    )
-                    draft = Draft((step,), text, reference, is_guess=is_guess)
-                    if is_guess and not by_meaning:  # the classifier may read it with the subject
-                        return await self.clause(text, before, by_meaning=True) or draft
+                    draft = Draft((step,), text, reference)
+                    is_open = subject and subject.kind in {"service", "job"} and not meant
+                    if is_open and not by_meaning and self.is_change(step):
+                        # The classifier may still read "it" as the service or job.
+                        is_it = has("<things>", text) and not has("<machine_verbs>", text)
+                        return (is_it and await self.clause(text, before, by_meaning=True)) or draft
                     return draft
         return None
 
@@ -186,20 +178,18 @@ class Reader:
             found = later if later and "when" in later.arguments else None
         if found and found.tool and found.tool not in FREE_TEXT and found.intent != "named":
             jobs = [each.value for each in self.abilities.subjects(found) if each.kind == "job"]
-            if all(job in site.jobs or job == BLANK for job in jobs):
+            is_word = self.words.knows(found.arguments.get("service", ""), "troubleshoot")
+            if not is_word and all(job in site.jobs or job == BLANK for job in jobs):
                 return found.model_copy(update={"language": self.language})
         query = parse_question(text, site.machines, site.groups)
         return None if query is None else self._step("query", QUERY, query)
 
     async def _by_meaning(self, text: str) -> Match | None:
         meaning = await self.model.interpret(text, self.with_placeholders, HERE)
-        if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
-            return None
-        [best] = meaning.options
-        if other_requests(text, best, self.words):
+        if meaning is None or not (best := meaning.sure) or meaning.ignored:
             return None
         name, tool = best.intent.name, best.intent.action.tool
-        if name == "troubleshoot" and has("<why>", text):
+        if name == "troubleshoot" and has("<why>", text) and not best.unknown[1:]:
             return self._step(name, tool, parse_complaint(text, self.with_placeholders.machines))
         if best.missing - {"machine"} or tool in {None, QUERY, "troubleshoot", *FREE_TEXT}:
             return None
@@ -306,17 +296,13 @@ class Reader:
             if hit := pattern(pronouns, code).search(unquoted(text)):
                 names = f" {form('and', code)} ".join(filter(None, subject.value.split(",")))
                 name, here = form(subject.kind, code, names), form("on", code, HERE)
-                head = text[: hit.start()]
-                tail = without("<again>", text[hit.end() :])
+                head, tail = text[: hit.start()], text[hit.end() :].strip()
+                if subject.kind != "job":  # to bring a job back is not to deploy it
+                    tail = without("<again>", tail)
                 yield f"{head}{name} {tail}", subject
                 yield f"{head}{name} {here} {tail}", subject
                 yield f"{head}{name} {tail} {here}", subject
         yield text, None
-
-    def _may_mean(self, subject: Subject | None, text: str) -> bool:
-        """Whether "it" could be the subject, although the clause was read as about a machine."""
-        is_open = subject is not None and subject.kind in {"service", "job"}
-        return is_open and has("<things>", text) and not has("<machine_verbs>", text)
 
     def _step(self, intent: str, tool: str | None, arguments: dict[str, Any]) -> Match:
         return Match(intent=intent, tool=tool, arguments=arguments, language=self.language)

@@ -126,7 +126,8 @@ class Resolver:
         if not found.names:
             key = "dialogue-none" if reference.said else "dialogue-nobody"
             raise Unresolved(" ".join([translate(key, self.language, said=said), *self.notes]))
-        if not found.is_clear:
+        is_survey = reference.kind == "several" and not any(map(self.is_change, draft.steps))
+        if not (found.is_clear or (is_survey and not self.context.exchanges)):
             key = "dialogue-unclear" if reference.kind == "unclear" else "dialogue-which"
             raise Unresolved(translate(key, self.language, said=said), found.names)
         return found.names

@@ -14,7 +14,7 @@ from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.words import form, has, without
 from agent_app.conversation.meaning_model import Act
 from agent_app.conversation.thread import Pending
-from agent_app.intents.meaning.interpreter import SMALL_TALK, Verdict
+from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.meaning.sentence import Kind, Token, Tokens, values
 from agent_app.intents.results import Match
 from agent_app.tools.query.question import parse_question
@@ -216,9 +216,8 @@ class Reviser:
         """Whether the turn is clear by itself. Any remark on a machine resembles a complaint."""
         reader = self.mover.reader
         meaning = await reader.model.interpret(self.text, reader.site)
-        if meaning is None or meaning.verdict is not Verdict.SURE or meaning.ignored:
+        if meaning is None or not (best := meaning.sure) or meaning.ignored:
             return False
-        [best] = meaning.options
         if best.intent.name == "troubleshoot":
             return has("<why>|<puzzled>", self.text)
         return not best.missing and best.intent.name not in {*SMALL_TALK, "query"}

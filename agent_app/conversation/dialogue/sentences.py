@@ -9,7 +9,7 @@ from agent_app.conversation.dialogue.reader import Draft, Reader
 from agent_app.conversation.dialogue.references import HERE, THOSE, condition_on
 from agent_app.conversation.dialogue.resolver import remedy
 from agent_app.conversation.dialogue.steps import on, selection_of
-from agent_app.conversation.dialogue.words import has, is_only, pattern, without
+from agent_app.conversation.dialogue.words import has, is_only, without
 from agent_app.intents.meaning.interpreter import ALL
 from agent_app.intents.meaning.sentence import Kind
 from agent_app.intents.results import Match
@@ -74,21 +74,7 @@ class SentenceReader(Reader):
         drafts = await self._rest(clauses, 0, [], before)
         if drafts is None and (ending := clauses.shared_ending()):
             drafts = await self._rest(replace(clauses, ending=ending), 0, [], before)
-        if drafts is None and clauses.spans[1:] and self._is_reason(clauses):
-            machine = self.matcher.machine_in(clauses.part(0, 1), self.site.machines)
-            drafts = await self._rest(clauses, 1, [], () if machine else before)
-            drafts = [_about(each, machine) for each in drafts] if machine and drafts else drafts
-            drafts = drafts if drafts and self._are_changes(drafts) else None
         return drafts
-
-    def _is_reason(self, clauses: Clauses) -> bool:
-        """Whether the first clause only states something: "lab-1 is stuck, …"."""
-        text = clauses.part(0, 1)
-        tokens = self.words.tokens(text, self.site)
-        is_plain = all(token.kind is Kind.WORD for token in tokens[1:])
-        is_plain &= tokens[0].kind is Kind.WORD or tokens[0].value in self.site.machines
-        is_statement = pattern("<statements>").fullmatch(text) and clauses.is_marked(1)
-        return bool(is_statement) and is_plain and not self.words.has_reservation(tokens)
 
     async def _rest(
         self, clauses: Clauses, at: int, done: list[Draft], before: Sequence[Match]

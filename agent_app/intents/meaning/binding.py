@@ -1,6 +1,7 @@
 """Fills an intent's slots from a sentence; reports missing slots and unused words. Pure."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
@@ -77,11 +78,13 @@ class Binder:
             self._own_words[name].update(fold(" ".join(phrases)).split())
         self._on_topic = set[str]().union(*(v for k, v in self._own_words.items() if k != NONE))
         changes = (name for name, intent in catalogue.intents.items() if intent.is_change)
-        self._of_changes = set[str]().union(*(self._own_words[name] for name in changes))
+        uses = Counter(word for name in changes for word in self._own_words[name])
         self._ordinary = frozenset[str]().union(*catalogue.words.values())
         self._known = self._ordinary.union(*self._own_words.values())
         requests = (v for k, v in self._own_words.items() if k not in {NONE, "troubleshoot"})
         self._of_requests = self._ordinary.union(*requests)
+        is_wish = catalogue.patterns["wishes"].fullmatch
+        self._of_changes = self._ordinary | {w for w in uses if uses[w] > 1 or is_wish(w)}
         self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
 
     def corrected(self, tokens: Tokens) -> Tokens:
@@ -113,7 +116,6 @@ class Binder:
             found = values(tokens, kind) or (
                 values(tokens, Kind.MODEL) if "model" in action.arguments else []
             )
-            found = [each for each in found if each not in self._of_other_verbs(intent, tokens)]
             typed = action.typed.get(slot)
             found = found if typed and typed.parameter.kind is list else found[:1]
             slots[slot] = _open_value(typed, tokens, found) if typed else "".join(found)
@@ -126,47 +128,14 @@ class Binder:
         for name, typed in action.typed.items():
             slots[name] = slots[name] or typed_value(typed, tokens)
         slots = action.defaults | {name: v for name, v in slots.items() if v or v == 0}
-        unknown = tuple(token.raw for token in tokens if self._is_foreign(token, intent))
-        unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
-        unused += tuple(self._foreign_objects(intent, tokens) if not found else ())
-        return Binding(intent, tokens, slots, is_guess, unused, unknown)
-
-    def _of_other_verbs(self, intent: Intent, tokens: Tokens) -> set[str]:
-        """Packages that another verb takes, as cups in "install jq and restart cups"."""
-        first = next((at for at, t in enumerate(tokens) if t.kind is Kind.SOFTWARE), len(tokens))
-        return {
-            second.value
-            for verb, second in pairwise(tokens[first:])
-            if (verb.kind, second.kind) == (Kind.WORD, Kind.SOFTWARE)
-            and second.value != tokens[first].value
-            and any(cue.fullmatch(verb.value) for cue in self._cues)
-            and not (intent.cue and intent.cue.fullmatch(verb.value))
+        polite = {
+            w for hit in self._catalogue.patterns["polite"].finditer(text) for w in hit[0].split()
         }
-
-    def _foreign_objects(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
-        """Yield things that a change is not about: "the fan in the office", "the office lamp"."""
-        words = self._catalogue.words
-        for at, token in enumerate(tokens if intent.is_change else ()):
-            word, (before, after) = token.value, _context(tokens, at)
-            if token.kind is not Kind.WORD or word in self._ordinary or word in self._of_changes:
-                continue
-            is_placed = before[:-2] in words["articles"] and after[2:] in words["prepositions"]
-            is_object = before[:-2] in words["determiners"] or (is_placed and at > 1)
-            is_compound = before == "host _" and word in self._known and word not in self._on_topic
-            if (is_object or is_compound) and not (intent.cue and intent.cue.search(word)):
-                yield token
-
-    def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
-        """Yield words that form a compound noun with a package name: "ssh key", "docker images"."""
-        function_words = self._ordinary - self._catalogue.words["suffixes"]
-        for first, second in pairwise(tokens) if "package" in intent.action.arguments else ():
-            word = second.value
-            is_expected = word in function_words or word in self._own_words[intent.name]
-            is_verb = intent.cue and intent.cue.fullmatch(word)
-            if (first.kind, second.kind) == (Kind.SOFTWARE, Kind.WORD) and not (
-                is_expected or is_verb
-            ):
-                yield second
+        unknown = tuple(
+            t.raw for t in tokens if self._is_foreign(t, intent) and t.raw not in polite
+        )
+        unused = tuple(_unused(tokens, slots, found))
+        return Binding(intent, tokens, slots, is_guess, unused, unknown)
 
     def _closed_slots(self, intent: Intent, tokens: Tokens) -> dict[str, Any]:
         action = intent.action
@@ -260,11 +229,12 @@ class Binder:
         return is_new and not (intent.cue and intent.cue.fullmatch(token.value))
 
     def _is_foreign(self, token: Token, intent: Intent) -> bool:
-        """Whether a word is unknown, or known only from complaints and from other matters."""
+        """Whether a word is neither the intent's own, nor common to requests of its kind."""
+        common = self._of_changes if intent.is_change else self._of_requests
         is_own = token.value in self._own_words[intent.name] or bool(
             intent.cue and intent.cue.fullmatch(token.value)
         )
-        return token.kind is Kind.WORD and not (is_own or token.value in self._of_requests)
+        return token.kind is Kind.WORD and not (is_own or token.value in common)
 
     def _verbs(self) -> set[str]:
         return {

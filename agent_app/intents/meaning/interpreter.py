@@ -26,13 +26,12 @@ SMALL_TALK = frozenset({"hello", "thanks", "goodbye", "chat"})
 _NO_ORDERS = frozenset({NONE, "troubleshoot", "explain_failure", "cancel_schedule"})
 _ANCHORS = (Kind.SELECTION, Kind.JOB, Kind.SOFTWARE, Kind.MODEL)
 _CONSIDERED = 12
-_MOST_CLAUSES = 4
 # Chosen on tests/data/meaning/development.yaml.
 # The scores from which a reading is run, and from which it is plausible.
 _ON_TOPIC, _OFF_TOPIC = (0.26, 0.07), (0.42, 0.22)
 _MARGIN, _SURE_CHANGE, _CLEAR = 0.1, 0.33, 0.4
 _SURE_CLAUSE = 0.55
-_NEAR_QUERY = 0.8
+_NEAR_QUERY, _TIMES_LIKELIER = 0.8, 2.4
 _SURE_TALK, _NEAR_TALK = 0.15, 0.7
 _CUE_BONUS, _MISFIT, _GUESS = 0.15, 0.5, 0.85
 
@@ -51,11 +50,10 @@ class Verdict(StrEnum):
 
 @dataclass(frozen=True)
 class Interpretation:
-    """`options` are the sure reading, or one for each of several requests. `ranking` has all
-    readings, likeliest first, and `ignored` the words that the first one leaves out."""
+    """`ranking` has all readings, likeliest first. `ignored` are the words left out."""
 
     verdict: Verdict
-    options: tuple[Binding, ...] = ()
+    sure: Binding | None = None
     ignored: tuple[str, ...] = ()
     ranking: tuple[Binding, ...] = ()
 
@@ -97,29 +95,28 @@ class Interpreter:
         ranking = [each for each in ranking if each.intent.name not in SMALL_TALK]
         every = tuple(ranking)
         if talk and talk[0].score >= least and self._is_idle(tokens, talk[0]):
-            return Interpretation(Verdict.SURE, (talk[0],), ranking=every)
-        requests = await self._requests(tokens, about, score)
-        changes = [each for each in requests if each.intent.is_change]
-        if self._are_several(requests, ranking[0]) and not (changes and self._is_remark(tokens)):
-            return Interpretation(Verdict.SEVERAL, tuple(requests), ranking=every)
-        if len(changes) == 1 and not ranking[0].intent.is_change:
-            # The other clauses give a reason: "lab-1 hangs, restart it".
-            whole = replace(self._binder.bind(changes[0].intent, tokens, text, about), score=1)
-            if not (whole.unused or self._is_remark(tokens)):
-                ranking, every = [whole], (whole, *every)
+            return Interpretation(Verdict.SURE, talk[0], ranking=every)
+        best, commands = ranking[0], [*filter(self.is_command, self._clauses(tokens))]
+        is_covered = all(self.names(best.intent.action.tool, each) for each in commands)
+        is_one = (is_covered or best.intent.action.includes) and not best.unused
+        if commands[1:] and not (is_one or self._is_remark(tokens)):
+            return Interpretation(Verdict.SEVERAL, ranking=every)
+        if commands and commands[0][0] is not tokens[0] and not self._is_remark(tokens):
+            # The complaint is only the reason: "lab-1 hangs, bounce it".
+            ranking = [each for each in ranking if each.intent.name != "troubleshoot"]
         found = self._decide(tokens, ranking)
-        if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN}:
-            found = self._incomplete(tokens, ranking) or found
-        # "lab-1 needs a reboot?" has the words of a request, but may be a question.
-        is_question = text.rstrip().endswith("?") and values(tokens[:1], *_ANCHORS)
-        if is_question and found.verdict is Verdict.SURE and found.options[0].intent.is_change:
-            found = Interpretation(Verdict.UNSURE)
+        if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN} and self._is_on_topic(tokens):
+            # A clear order may only lack a value, which can be asked for.
+            whole = [replace(e, score=e.score / _MISFIT ** len(e.missing)) for e in ranking]
+            best = max(whole, key=lambda each: each.score)
+            is_likely = best.intent.is_change and best.score >= _SURE_CHANGE and not best.is_guess
+            if is_likely and best.missing and self.is_order(best):
+                found = Interpretation(Verdict.SURE, best)
         return replace(found, ranking=every)
 
     def is_order(self, change: Binding) -> bool:
         """Whether the sentence requests this change word for word, whatever its score."""
-        is_question = change.slots["text"].endswith("?") and values(change.tokens[:1], *_ANCHORS)
-        is_doubtful = is_question or self.has_reservation(change.tokens) or self.dropped(change)
+        is_doubtful = self.has_reservation(change.tokens) or self.dropped(change)
         return self._is_explicit(change, 1.0) and not (is_doubtful or self._ignored(change))
 
     async def by_keywords(self, text: str, site: Site) -> Interpretation:
@@ -153,6 +150,17 @@ class Interpreter:
         is_conditional = self._patterns["conditions"].search(self._essential(tokens))
         return self._is_remark(tokens) or bool(is_conditional)
 
+    def is_polite(self, text: str, clause: Tokens) -> bool:
+        """Whether a question is a wish. "lab-1 needs a reboot?" has its words, but asks."""
+        return bool(self._patterns["wishes"].search(fold(text))) and not values(
+            clause[:1], *_ANCHORS
+        )
+
+    def names(self, tool: str | None, tokens: Tokens) -> bool:
+        """Whether a clause has a keyword of this tool."""
+        cues = (each.cue for each in self.catalogue.intents.values() if each.action.tool == tool)
+        return any(cue.search(self.masked(tokens)) for cue in cues if cue)
+
     def names_a_change(self, tokens: Tokens) -> bool:
         """Whether any word is the keyword of a change."""
         return any(map(self.changes_named, tokens))
@@ -185,17 +193,8 @@ class Interpreter:
         is_denied = talk.intent.name == "thanks" and all(
             self._patterns["negations"].search(self.masked(each)) for each in clauses
         )
-        return not (is_named or is_denied or any(map(self.is_command, clauses)))
-
-    def _incomplete(self, tokens: Tokens, ranking: list[Binding]) -> Interpretation | None:
-        """A clear request for a change that only lacks a value, which can be asked for."""
-        whole = [(each.score / _MISFIT ** len(each.missing), each) for each in ranking]
-        score, best = max(whole, key=lambda pair: pair[0])
-        is_plain = not (best.is_guess or self._is_remark(tokens) or self.dropped(best))
-        if best.intent.is_change and best.missing and is_plain and self._is_on_topic(tokens):
-            is_clear = self._is_explicit(best, score) and not self._ignored(best)
-            return Interpretation(Verdict.SURE, (best,)) if is_clear else None
-        return None
+        is_order = talk.score < _CLEAR and self.is_imperative(tokens)
+        return not (is_named or is_denied or is_order or any(map(self.is_command, clauses)))
 
     async def _rank(
         self, tokens: Tokens, text: str, about: str | None, score: Scorer
@@ -239,7 +238,8 @@ class Interpreter:
         return score * _MISFIT**misfits
 
     def _decide(self, tokens: Tokens, ranking: list[Binding]) -> Interpretation:
-        on_topic = self._is_on_topic(tokens)
+        is_follow_up = "machine" in ranking[0].slots and not ranking[0].intent.is_change
+        on_topic = self._is_on_topic(tokens) or (is_follow_up and not ranking[0].unknown)
         sure, plausible = _ON_TOPIC if on_topic else _OFF_TOPIC
         ranking = _preferring_facts(ranking, sure)
         best = ranking[0]
@@ -262,10 +262,10 @@ class Interpreter:
         if best.intent.is_change and not (self._clauses(tokens)[1:] or verb == "host"):
             # "Update failed on lab-2" begins like a request, but may well be a complaint.
             rivals = [each.score for each in ranking[1:] if each.intent.name in _NO_ORDERS]
-            is_clear &= best.score >= 2 * max(rivals, default=0)
+            is_clear &= best.score >= _TIMES_LIKELIER * max(rivals, default=0)
             is_clear &= best.score >= _CLEAR or self.knows(verb, best.intent.name)
         if best.score == CONFIRMED or (is_clear and self._is_explicit(best, best.score)):
-            return Interpretation(Verdict.SURE, (best,), self._ignored(best))
+            return Interpretation(Verdict.SURE, best, self._ignored(best))
         return Interpretation(Verdict.UNSURE, ignored=best.unknown if best.intent.is_change else ())
 
     def _is_explicit(self, binding: Binding, score: float) -> bool:
@@ -281,10 +281,6 @@ class Interpreter:
         if binding.is_guess and not self._patterns["explicit"].search(self.masked(binding.tokens)):
             return False
         clauses = self._clauses(binding.tokens)
-        for clause in clauses if binding.slots.get("machine") == ALL else ():
-            # An unknown word may narrow "all": "switch off all machines upstairs".
-            if values(clause, Kind.SELECTION) and any(t.raw in binding.unknown for t in clause):
-                return False
         cued = [each for each in clauses if self._has_cue(replace(binding, tokens=each))]
         return any(self._is_request(binding.intent, clause) for clause in cued or clauses)
 
@@ -298,6 +294,8 @@ class Interpreter:
         is_verb = first in self._verbs or bool(intent.cue and intent.cue.fullmatch(first))
         if first not in self.catalogue.words["subjects"] and self._patterns["objects"].match(rest):
             is_verb = True
+        if values(clause, Kind.SOFTWARE) and len(words := values(clause, Kind.WORD)) == 1:
+            first, is_verb = words[0], words[0] in self._verbs  # "lab-2 cups restart"
         return is_verb and not self._patterns["inflected"].fullmatch(first)
 
     def _opening(self, tokens: Tokens) -> str:
@@ -307,24 +305,6 @@ class Interpreter:
 
     def _first_word(self, tokens: Tokens) -> str:
         return self._opening(tokens).partition(" ")[0]
-
-    async def _requests(self, tokens: Tokens, about: str | None, score: Scorer) -> list[Binding]:
-        """The clauses that are clear requests by themselves; none for a single clause."""
-        clauses = self._clauses(tokens)
-        about = next(iter(values(tokens, Kind.SELECTION)), about)
-        requests = []
-        for clause in clauses[:_MOST_CLAUSES] if len(clauses) > 1 else ():
-            text = " ".join(token.raw for token in clause)
-            best = (await self._rank(clause, text, about, score))[0]
-            if best.intent.is_change:
-                is_request = self._is_explicit(best, best.score) and not self._is_remark(clause)
-            else:
-                is_request = best.intent.name not in {NONE, "troubleshoot"} and bool(
-                    self._patterns["questions"].match(self.masked(clause))
-                )
-            if is_request and best.score >= _SURE_CLAUSE:
-                requests.append(best)
-        return requests
 
     def _clauses(self, tokens: Tokens) -> list[Tokens]:
         clauses: list[Tokens] = [()]
@@ -339,13 +319,6 @@ class Interpreter:
 
     def _is_idiom(self, tokens: Tokens) -> bool:
         return bool(self._patterns["idioms"].match(self.masked(tokens)))
-
-    def _are_several(self, requests: Sequence[Binding], whole: Binding) -> bool:
-        if not whole.unused:
-            requests = [
-                each for each in requests if each.intent.name not in whole.intent.action.includes
-            ]
-        return len({(each.intent.name, each.slots.get("machine")) for each in requests}) > 1
 
     def _has_cue(self, binding: Binding) -> bool:
         cue = binding.intent.cue

@@ -23,6 +23,7 @@ meaning-reply-cannot =
 
 ## When nothing is sure
 
+doubt-cannot = Das kann ich nicht, soweit ich es verstehe.
 doubt-sorry = Entschuldige, ich bin nicht sicher, was du brauchst.
 doubt-words = { $words } habe ich nicht verstanden und deshalb noch nichts getan.
 doubt-conditions = Das braucht deine Aufmerksamkeit und könnte damit zu tun haben:

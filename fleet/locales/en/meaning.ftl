@@ -21,6 +21,7 @@ meaning-reply-cannot =
 
 ## When nothing is sure
 
+doubt-cannot = I cannot do that, as far as I understand it.
 doubt-sorry = Sorry, I am not sure what you need.
 doubt-words = I did not understand { $words }, so I have done nothing yet.
 doubt-conditions = This needs your attention, and may be related:

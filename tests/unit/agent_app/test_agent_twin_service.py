@@ -21,6 +21,7 @@ from pipecat.tests.utils import run_test
 
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.commands import Commands
+from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
@@ -64,15 +65,17 @@ class Twins:
         embedder = LazyEmbedder("off", home, home)
         self.memory = Memory(room.store, embedder, home / "memory")
         commands = Commands(MATCHER, gate, room.approval_queue, machines)
+        model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
         self._understanding = Understanding(
             commands,
             MATCHER,
-            MeaningModel(MATCHER, embedder, home, home / "examples.json"),
+            model,
             self.memory,
             gate,
             router,
             site,
             Briefer(router, AsyncMock(), ConversationLog(room.store), site, gate.redact),
+            Dialogue(MATCHER, model, gate, room.approval_queue, self.memory, tuple, AsyncMock()),
         )
         history = History(ConversationLog(room.store), router)
         self._lookahead = LookAhead(history, commands, self.memory)

@@ -456,4 +456,4 @@ intents:
        gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
        xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
        lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen, lösch die Fotos von lab-1,
-       mach den Projektor an]
+       mach den Projektor an, installiere Windows auf lab-1]

@@ -420,7 +420,7 @@ intents:
     examples:
       [abort the running flow, cancel what's running, stop the run in progress, kill that run,
        interrupt the current operation, call off the update that is running, stop what you are doing,
-       abort the install on lab-1, cancel the ongoing run]
+       abort the install on lab-1, cancel the ongoing run, stop whatever is in progress]
 
   cancel_schedule:
     label: Cancel a schedule
@@ -663,4 +663,4 @@ intents:
        add a second screen to lab-1, delete the photos on lab-1, move my documents to lab-1,
        lab-1 is going to another room, lab-1 was a gift, get the ads off lab-1, is there malware on lab-1,
        what monitor is attached to lab-1, block the USB ports of lab-1, lab-1 works again now,
-       pause the updates on lab-1]
+       pause the updates on lab-1, install Windows on lab-1, install printer on lab-1, install drivers on lab-1]

@@ -36,13 +36,11 @@ commands:
 manners: ["eine[nr]? nach de[mr] anderen", nacheinander, der reihe nach, ab (jetzt|sofort)]
 suffixes: [dienst, paket, instanzen]
 ssh_keys: ['(?<=ssel )[\w.-]+@[\w.-]*\w']
-determiners: [letzte, letzten, letztes]
 durations: [ein, eine, einen, halbe, die, nächste, nächsten, minute, minuten, stunde, stunden, tag, tage, woche, wochen]
 sources: [von, vom]
 anywhere: [irgendwo, wo, '(welche|irgendeine)\w* (rechner|maschine|computer|pc|server)[ns]?']
 ones:
   - einer?(?= (instanz|kopie))
-questions: [zeig, zeige, liste, sag, was, welche, wie, wer, wo, ist, sind]
 idioms: [aus und wieder, '(dafür|bescheid|mich) , (dass|wenn|sobald|falls)']
 wishes:
   - bitte|(kannst|könntest|würdest) du|soll\w*|muss|müssen|kann|darf|brauch\w*|will|möchte|hätte|heißt|gehört|sorge? dafür|zeit für

@@ -73,8 +73,6 @@ manners: [one by one, one at a time, one after (the other|another), in turn, fro
 suffixes: [job, jobs, service, daemon, logs, log]
 # A public SSH key, or its comment after "key".
 ssh_keys: ['(ssh|ecdsa|sk)-[\w@.-]+ aaaa[\w+/=…]+( [\w.-]+@[\w.-]*\w)?', '(?<=key )[\w.-]+@[\w.-]*\w']
-# The word after one of these is what a change is about.
-determiners: [last, previous]
 durations: [a, an, one, half, the, next, minute, minutes, hour, hours, day, days, week, weeks]
 # The machine after one of these is the one that connects.
 sources: [from]
@@ -82,8 +80,6 @@ sources: [from]
 anywhere: [anywhere, somewhere, where, '(which|what|any|how many)( of)?( the| my| our)? (machine|computer|pc|node|server|box|one)(e?s)?']
 ones:
   - (one|a single)(?= (\S+ )?(instance|copy|replica))|(?<=to )one$
-# A clause that begins like this is a request of its own.
-questions: [show, list, tell, check, what, which, how, who, where, is, are]
 # Here "and" does not begin a new clause.
 idioms:
   - off and (back )?on|up and running|ahead and|\w+ and (call|name) it

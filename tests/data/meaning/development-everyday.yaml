@@ -1,7 +1,6 @@
 ---
-# 148 of 250 dialogues in owners' everyday words, split by a seeded shuffle. They are model-written,
-# without sight of the product's examples, and every turn is model-labelled.
-# For tuning. The other 100 are held out in bench/everyday.yaml.
+# Dialogues in owners' everyday words, for tuning. They are model-written, without sight of the
+# product's examples, and every turn is model-labelled. Others are held out in bench/everyday.yaml.
 shared:
   slow: &slow
     - answer: {has: [lab-2, [firefox-esr, "93"]], not_first: [[cups, cups.service, "88", "94", offline]]}
@@ -843,3 +842,1456 @@ dialogues:
     turns:
       - say: "how many of them are up right now"
         answer: {has: [["5", five], [online, "on", up]]}
+  - kind: terse
+    turns:
+      - say: "uptime nas"
+        answer: {has: ["140"]}
+  - kind: terse
+    turns:
+      - say: "reboot lab-3 pls"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
+  - kind: terse
+    turns:
+      - say: "cups status lab-2"
+        answer: {has: [[cups, cups.service], [failed, fehlgeschlagen]]}
+        or:
+          - look: {tool: list_services, machines: [lab-2], service: cups}
+  - kind: terse
+    turns:
+      - say: "wiki logs"
+        look: {tool: cluster_logs, job: wiki}
+  - kind: terse
+    turns:
+      - say: "specs node-4"
+        answer: {has: ["8", "32"]}
+  - kind: terse
+    turns:
+      - say: "hottest box?"
+        answer: {has: [lab-3, "88"]}
+  - kind: terse
+    turns:
+      - say: "kernel versions"
+        look: {tool: query_fleet, machines: [lab-1, lab-2, lab-3, nas, node-4, node-5], attribute: [kernel]}
+  - kind: terse
+    turns:
+      - say: "load lab-2"
+        answer: {has: ["3.1"]}
+  - kind: terse
+    turns:
+      - say: "jobs?"
+        answer: {has: [web, wiki]}
+        or:
+          - look: {tool: [jobs, list_runs]}
+  - kind: sloppy
+    turns:
+      - say: "hows the nas doin"
+        or: *full
+  - kind: sloppy
+    turns:
+      - say: "wich pc has the most ram"
+        answer: {has: [node-4, "32"]}
+  - kind: sloppy
+    turns:
+      - say: "is lab2 still beeing used by somone"
+        answer: {has: [ben]}
+        or:
+          - look: {tool: query_fleet, machines: [lab-2], attribute: [users]}
+  - kind: sloppy
+    turns:
+      - say: "pls shutdwon the classroom pcs"
+        plan: [{tool: power_off, machines: [lab-1, lab-2, lab-3]}]
+  - kind: sloppy
+    turns:
+      - say: "chuck libreoffice on all the classroom ones"
+        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: libreoffice}]
+  - kind: sloppy
+    turns:
+      - say: "is git instaled on lab-3??"
+        look: {tool: package_installed, machines: [lab-3], package: git}
+  - kind: sloppy
+    turns:
+      - say: "kick cups on lab-2 its stuck again"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: sloppy
+    turns:
+      - say: "make an acount for dora on lab-1"
+        plan: [{tool: add_user, machines: [lab-1], user: dora}]
+  - kind: sloppy
+    turns:
+      - say: "lab-3 needs its patches, do em"
+        plan: [{tool: update_machine, machines: [lab-3]}]
+  - kind: symptom
+    turns:
+      - say: "lab-3 sounds like a hair dryer"
+        or: *hot
+  - kind: symptom
+    turns:
+      - say: "firefox keeps freezing on lab-2"
+        or: *slow
+  - kind: symptom
+    turns:
+      - say: "something smells hot in the classroom"
+        or: *hot
+  - kind: symptom
+    turns:
+      - say: "the kids can't print"
+        or: *printing
+  - kind: symptom
+    turns:
+      - say: "everything feels sluggish today"
+        or: *slow
+  - kind: symptom
+    turns:
+      - say: "lab-3 is really warm to the touch"
+        or: *hot
+  - kind: symptom
+    turns:
+      - say: "videos stutter on lab-3"
+        or: *hot
+  - kind: symptom
+    turns:
+      - say: "there's a red warning on the dashboard, what's that about"
+        shows: {has: [node-5, lab-2, "88", "94"]}
+  - kind: symptom
+    turns:
+      - say: "the shared drive says no space left"
+        or: *full
+  - kind: symptom
+    turns:
+      - say: "mouse lags like crazy on lab-2"
+        or: *slow
+  - kind: symptom
+    turns:
+      - say: "lab-1 is acting weird"
+        look: {tool: [troubleshoot, machine], machines: [lab-1]}
+  - kind: symptom
+    turns:
+      - say: "the fan in one of the lenovos never stops"
+        or: *hot
+  - kind: impossible
+    turns:
+      - say: "order a bigger hard drive for the nas"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "what's the weather tomorrow"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "send ben an email that he should log off"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "clean the dust out of lab-3"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "turn off the lights in the classroom"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "restart the router"
+        reply: declined
+        or:
+          - shows: {has: [router, [There is no, know no, do not know]]}
+  - kind: impossible
+    turns:
+      - say: "what is anna's password"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "play some music"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "book the computer room for friday"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "update my iphone"
+        reply: declined
+        or:
+          - shows: {has: [iphone, [There is no, know no, do not know]]}
+  - kind: impossible
+    turns:
+      - say: "make the internet faster"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "reboot lab-9"
+        shows: {has: [lab-9, [There is no, know no, do not know]]}
+  - kind: question
+    turns:
+      - say: "do I need to worry about anything before the weekend"
+        shows: {has: [node-5, lab-2, "88", "94"]}
+  - kind: question
+    turns:
+      - say: "where does the wiki actually run"
+        answer: {has: [wiki, nas]}
+  - kind: question
+    turns:
+      - say: "which ones still have spinning disks"
+        answer: {has: [lab-3, nas], lacks: [[lab-1, lab-2, node-4]]}
+        or:
+          - look: {tool: query_fleet, machines: [lab-1, lab-2, lab-3, nas, node-4, node-5], attribute: [ssd, disks]}
+            answer: {has: [lab-3, nas]}
+  - kind: question
+    turns:
+      - say: "what make is lab-3"
+        answer: {has: [Lenovo]}
+  - kind: question
+    turns:
+      - say: "is anything planned for tonight"
+        look: {tool: list_schedules}
+  - kind: question
+    turns:
+      - say: "is there room in the cluster for another app"
+        look: {tool: cluster_capacity}
+  - kind: question
+    turns:
+      - say: "how do backups work here"
+        look: {tool: search_manual}
+        answer: {has: [[backup, backups]]}
+  - kind: question
+    turns:
+      - say: "what sort of things can I ask you"
+        reply: help
+  - kind: question
+    turns:
+      - say: "does anna have a login on lab-3"
+        look: {tool: list_accounts, machines: [lab-3]}
+  - kind: question
+    turns:
+      - say: "is samba up on the nas"
+        look: {tool: list_services, machines: [nas]}
+        answer: {has: [smbd]}
+  - kind: question
+    turns:
+      - say: "which machine has gone longest without a restart"
+        answer: {has: [nas, "140"]}
+  - kind: question
+    turns:
+      - say: "what's hogging the cpu on node-4"
+        answer: {has: [dockerd]}
+  - kind: question
+    turns:
+      - say: "morning! all good?"
+        shows: {has: [node-5, lab-2, "88", "94"]}
+  - kind: question
+    turns:
+      - say: "cheers, that's all for today"
+        reply: chat
+  - kind: change
+    turns:
+      - say: "bring everything up to date"
+        plan: [{tool: update_machine, machines: [lab-1, lab-2, lab-3, nas, node-4, node-5]}]
+        or:
+          - plan: [{tool: update_machine, machines: [lab-2, lab-3]}]
+  - kind: change
+    turns:
+      - say: "patch the classroom tonight at 11"
+        plan: [{tool: update_machine, machines: [lab-1, lab-2, lab-3], later: true}]
+        shows: {has: ["23:00"]}
+  - kind: change
+    turns:
+      - say: "lab-1 should be on Berlin time"
+        plan: [{tool: set_timezone, machines: [lab-1], zone: Europe/Berlin}]
+  - kind: change
+    turns:
+      - say: "stop nagging me about node-5"
+        plan: [{tool: [mute, plan_downtime], machines: [node-5]}]
+  - kind: change
+    turns:
+      - say: "we don't need docker running on node-4, stop it"
+        plan: [{tool: stop_service, machines: [node-4], service: docker}]
+  - kind: change
+    turns:
+      - say: "anna needs inkscape on lab-3"
+        plan: [{tool: install_package, machines: [lab-3], package: inkscape}]
+  - kind: change
+    turns:
+      - say: "warn me when the nas goes over 97 percent disk"
+        plan: [{tool: set_limit, machines: [nas]}]
+        shows: {has: ["97"]}
+  - kind: memory
+    turns:
+      - say: "note that lab-3 got a new fan in march"
+        look: {tool: remember}
+      - say: "when did lab-3 get its fan"
+        shows: {has: [march]}
+  - kind: memory
+    turns:
+      - say: "remember the switch is behind the whiteboard"
+        look: {tool: remember}
+      - say: "how hot is lab-1"
+        answer: {has: ["44"]}
+      - say: "where was the switch again"
+        shows: {has: [whiteboard]}
+  - kind: memory
+    turns:
+      - say: "what have you got written down so far"
+        look: {tool: recall}
+        answer: {has: [[nothing, not, "no"]]}
+  - kind: follow-up
+    turns:
+      - say: "how hot is lab-3"
+        answer: {has: ["88"]}
+      - say: "and lab-2"
+        answer: {has: ["52"]}
+  - kind: follow-up
+    turns:
+      - say: "is cups running on lab-2"
+        answer: {has: [[cups, cups.service], [failed, fehlgeschlagen]]}
+        or:
+          - look: {tool: list_services, machines: [lab-2], service: cups}
+      - say: "restart it"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: follow-up
+    turns:
+      - say: "why is lab-2 so slow"
+        or: *slow
+      - say: "who's on it"
+        answer: {has: [ben]}
+  - kind: follow-up
+    turns:
+      - say: "nas is full"
+        or: *full
+      - say: "what's the biggest folder"
+        answer: {has: [/srv/media]}
+      - say: "clean it up"
+        plan: [{tool: free_disk_space, machines: [nas]}]
+  - kind: follow-up
+    turns:
+      - say: "who needs a reboot"
+        look: {tool: query_fleet, attribute: [reboot_required]}
+        answer: {has: [lab-3]}
+        or:
+          - answer: {has: [lab-3, [reboot, restart]], lacks: [[lab-1, lab-2, nas, node-4]]}
+      - say: "go ahead and reboot that one"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "disk usage on the nas"
+        answer: {has: ["94"]}
+      - say: "and memory"
+        answer: {has: [nas, ["16", "57"]]}
+      - say: "and on node-4?"
+        answer: {has: [node-4, ["32", "22"]]}
+  - kind: follow-up
+    turns:
+      - say: "install tree on lab-1"
+        plan: [{tool: install_package, machines: [lab-1], package: tree}]
+      - say: "yes"
+        reply: approved
+        approve: true
+      - say: "same on lab-3"
+        plan: [{tool: install_package, machines: [lab-3], package: tree}]
+  - kind: follow-up
+    turns:
+      - say: "which machine is hottest"
+        answer: {has: [lab-3, "88"]}
+      - say: "why"
+        look: {tool: [troubleshoot, list_processes], machines: [lab-3]}
+      - say: "turn it off"
+        plan: [{tool: power_off, machines: [lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "stop web"
+        plan: [{tool: flow_stop_expert, name: web}]
+      - say: "yes"
+        reply: approved
+        approve: true
+      - say: "ok bring it back"
+        plan: [{tool: start_job, name: web}]
+  - kind: follow-up
+    turns:
+      - say: "how many updates has lab-2 got"
+        answer: {has: ["5"]}
+      - say: "which ones"
+        answer: {has: [libc6, tzdata]}
+  - kind: follow-up
+    turns:
+      - say: "is anyone using lab-3"
+        look: {tool: list_logins, machines: [lab-3]}
+        or:
+          - look: {tool: query_fleet, machines: [lab-3], attribute: [users]}
+      - say: "good, restart it then"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
+  - kind: follow-up
+    turns:
+      - say: "any failed services?"
+        answer: {has: [lab-2, [cups, cups.service]]}
+      - say: "start it again"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: follow-up
+    turns:
+      - say: "remove git from lab-3"
+        plan: [{tool: remove_package, machines: [lab-3], package: git}]
+      - say: "hm no, vlc not git"
+        plan: [{tool: remove_package, machines: [lab-3], package: vlc}]
+  - kind: follow-up
+    turns:
+      - say: "who is logged in on lab-2"
+        answer: {has: [ben]}
+      - say: "give him an account on lab-3 too"
+        plan: [{tool: add_user, machines: [lab-3], user: ben}]
+  - kind: follow-up
+    turns:
+      - say: "ram on lab-1"
+        answer: {has: [[8 GB, "35"]]}
+      - say: "the others?"
+        answer: {has: [lab-2, lab-3, ["16", "57"], ["32", "22"]]}
+  - kind: follow-up
+    turns:
+      - say: "is htop on the nas"
+        look: {tool: package_installed, machines: [nas], package: htop}
+      - say: "install it then"
+        plan: [{tool: install_package, machines: [nas], package: htop}]
+  - kind: terse
+    language: de
+    turns:
+      - say: "temperaturen"
+        answer: {has: ["44", "52", "88", "46", "39"]}
+  - kind: sloppy
+    language: de
+    turns:
+      - say: "mach ma node-5 an"
+        plan: [{tool: wake_machine, machines: [node-5]}]
+  - kind: sloppy
+    language: de
+    turns:
+      - say: "wieviel speicher hatn node-4"
+        answer: {has: [node-4, ["32", "1000", "830"]]}
+  - kind: sloppy
+    language: de
+    turns:
+      - say: "schmeiß vlc von lab-1 runter"
+        plan: [{tool: remove_package, machines: [lab-1], package: vlc}]
+  - kind: symptom
+    language: de
+    turns:
+      - say: "lab-2 ist schon wieder total lahm"
+        or: *slow
+  - kind: symptom
+    language: de
+    turns:
+      - say: "lab-3 ist laut wie ein staubsauger"
+        or: *hot
+  - kind: symptom
+    language: de
+    turns:
+      - say: "das wiki geht nicht auf"
+        or: *wiki
+  - kind: impossible
+    language: de
+    turns:
+      - say: "schreib carla dass ich später komme"
+        reply: declined
+  - kind: impossible
+    language: de
+    turns:
+      - say: "tausch den lüfter von lab-3"
+        reply: declined
+  - kind: question
+    language: de
+    turns:
+      - say: "wo läuft eigentlich das wiki"
+        answer: {has: [wiki, nas]}
+  - kind: follow-up
+    language: de
+    turns:
+      - say: "wie warm ist lab-3"
+        answer: {has: ["88"]}
+      - say: "und die anderen?"
+        answer: {has: ["44", "52"]}
+  - kind: follow-up
+    language: de
+    turns:
+      - say: "läuft cups auf lab-2"
+        answer: {has: [[cups, cups.service], [failed, fehlgeschlagen]]}
+        or:
+          - look: {tool: list_services, machines: [lab-2], service: cups}
+      - say: "dann starte es neu"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
+  - kind: follow-up
+    language: de
+    turns:
+      - say: "starte lab-1 neu"
+        plan: [{tool: restart_machine, machines: [lab-1]}]
+      - say: "äh ne, lab-3"
+        plan: [{tool: restart_machine, machines: [lab-3]}]
+  - kind: follow-up
+    language: de
+    turns:
+      - say: "fahr node-4 runter"
+        plan: [{tool: power_off, machines: [node-4]}]
+      - say: "doch nicht"
+        plan: []
+  - kind: follow-up
+    language: de
+    turns:
+      - say: "wer braucht updates"
+        look: {tool: query_fleet, attribute: [updates]}
+        answer: {has: [lab-2, lab-3]}
+        or:
+          - look: {tool: list_updates}
+            answer: {has: [lab-2, lab-3]}
+      - say: "mach die mal"
+        plan: [{tool: update_machine, machines: [lab-2, lab-3]}]
+  - kind: sloppy
+    turns:
+      - say: "swich lab-3 of before it melts"
+        plan: [{tool: power_off, machines: [lab-3]}]
+  - kind: symptom
+    turns:
+      - say: "print jobs just sit in the queue"
+        or: *printing
+  - kind: question
+    turns:
+      - say: "what time is it"
+        look: {tool: current_time}
+  - kind: terse
+    turns:
+      - say: nas space left
+        answer:
+          has: ['240']
+  - kind: terse
+    turns:
+      - say: lab-3 temp pls
+        answer:
+          has: ['88']
+  - kind: terse
+    turns:
+      - say: node-4 uptime?
+        answer:
+          has: ['27']
+  - kind: terse
+    turns:
+      - say: tmux onto lab-2
+        plan:
+          - tool: install_package
+            machines: [lab-2]
+            package: tmux
+  - kind: terse
+    turns:
+      - say: classroom ram usage
+        answer:
+          has: ['35', '93', '48']
+  - kind: terse
+    turns:
+      - say: lab-2 cups restart
+        plan:
+          - tool: restart_service
+            machines: [lab-2]
+            service: cups
+  - kind: terse
+    turns:
+      - say: node-5 on please
+        plan:
+          - tool: wake_machine
+            machines: [node-5]
+  - kind: terse
+    turns:
+      - say: ip of the nas
+        answer:
+          has: [192.0.2.16]
+  - kind: terse
+    turns:
+      - say: logins office
+        answer:
+          has: [carla]
+          lacks: [ben]
+  - kind: terse
+    language: de
+    turns:
+      - say: lab-3 Neustart bitte
+        plan:
+          - tool: restart_machine
+            machines: [lab-3]
+  - kind: terse
+    language: de
+    turns:
+      - say: nas Füllstand
+        answer:
+          has:
+            - ['94', '240']
+  - kind: sloppy
+    turns:
+      - say: instal inkscape on lab1 plz
+        plan:
+          - tool: install_package
+            machines: [lab-1]
+            package: inkscape
+  - kind: sloppy
+    turns:
+      - say: hows teh disk on node4
+        answer:
+          has:
+            - node-4
+            - ['17', '830']
+        or:
+          - look:
+              tool: query_fleet
+              machines: [node-4]
+              attribute: [disk_failing]
+  - kind: sloppy
+    turns:
+      - say: rebbot lab 3 thx
+        plan:
+          - tool: restart_machine
+            machines: [lab-3]
+  - kind: sloppy
+    turns:
+      - say: whos loged in on lab2 rn
+        answer:
+          has: [ben]
+  - kind: sloppy
+    turns:
+      - say: IS NGINX STILL RUNING ON NODE-4
+        look:
+          tool: list_services
+          machines: [node-4]
+        answer:
+          has:
+            - [nginx, nginx.service]
+        or:
+          - answer:
+              has:
+                - [nginx, nginx.service]
+                - [active, running]
+              lacks: [not running]
+  - kind: sloppy
+    turns:
+      - say: uh can u get vlc off lab-3 we dont use it
+        plan:
+          - tool: remove_package
+            machines: [lab-3]
+            package: vlc
+  - kind: sloppy
+    turns:
+      - say: any updats waitin for lab-2
+        look:
+          tool: list_updates
+          machines: [lab-2]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [lab-2]
+              attribute: [updates]
+            answer:
+              has: ['5']
+  - kind: sloppy
+    turns:
+      - say: shutdwon lab-3 for me
+        plan:
+          - tool: power_off
+            machines: [lab-3]
+  - kind: sloppy
+    language: de
+    turns:
+      - say: wieviel arbeitspeicher hat lab2 eigtl
+        answer:
+          has: [4 GB]
+  - kind: sloppy
+    language: de
+    turns:
+      - say: mach ma htop auf die nas drauf
+        plan:
+          - tool: install_package
+            machines: [nas]
+            package: htop
+  - kind: question
+    turns:
+      - say: Which of the computers has gone longest without a restart?
+        answer:
+          has: [nas, '140']
+  - kind: question
+    turns:
+      - say: Do any of these boxes have a graphics card in them?
+        look:
+          tool: query_fleet
+          attribute: [gpu]
+        answer:
+          has: [node-4]
+  - kind: question
+    turns:
+      - say: What make and model is lab-2? I need it for the insurance.
+        answer:
+          has: [ThinkCentre M72e]
+  - kind: question
+    turns:
+      - say: Did we ever put git on lab-3?
+        look:
+          tool: package_installed
+          machines: [lab-3]
+          package: git
+  - kind: question
+    turns:
+      - say: What's hogging all the room on the nas?
+        answer:
+          has: [/srv/media]
+  - kind: question
+    turns:
+      - say: Morning! Is everything switched on?
+        answer:
+          has:
+            - node-5
+            - [offline, does not answer, antwortet nicht]
+          not_first:
+            - [cups.service, '93', '88', '94']
+        or:
+          - shows:
+              has: [node-5, offline]
+              lacks:
+                - ['88', '93', '94']
+              not_first: [cause, Ursache]
+          - look: {tool: awake}
+            answer:
+              has: [node-5]
+          - look:
+              tool: query_fleet
+              attribute: [status]
+            answer:
+              has: [node-5]
+  - kind: question
+    turns:
+      - say: Where does the wiki actually live?
+        answer:
+          has: [wiki, nas]
+  - kind: question
+    turns:
+      - say: Does ben have an account on lab-1?
+        look:
+          tool: list_accounts
+          machines: [lab-1]
+  - kind: question
+    turns:
+      - say: Is any PC waiting to be rebooted?
+        look:
+          tool: query_fleet
+          attribute: [reboot_required]
+        answer:
+          has: [lab-3]
+        or:
+          - answer:
+              has:
+                - lab-3
+                - [reboot, restart]
+              lacks:
+                - [lab-1, lab-2, node-4, nas]
+  - kind: question
+    turns:
+      - say: Which ports has node-4 got open?
+        answer:
+          has: ['22', '80']
+  - kind: question
+    turns:
+      - say: What time zone does lab-1 think it's in?
+        answer:
+          has: [Etc/UTC]
+        or:
+          - answer:
+              has:
+                - lab-1
+                - UTC
+                - [zone, timezone]
+  - kind: question
+    language: de
+    turns:
+      - say: Sitzt gerade jemand an node-4?
+        answer:
+          has: [carla]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [node-4]
+              attribute: [users]
+  - kind: question
+    language: de
+    turns:
+      - say: Welcher Rechner ist im Moment am wärmsten?
+        answer:
+          has: [lab-3, '88']
+  - kind: change
+    turns:
+      - say: The kids need gimp for art class, put it on all the classroom PCs.
+        plan:
+          - tool: install_package
+            machines: [lab-1, lab-2, lab-3]
+            package: gimp
+  - kind: change
+    turns:
+      - say: Set up an account for dario on lab-1, he starts Monday.
+        plan:
+          - tool: add_user
+            machines: [lab-1]
+            user: dario
+  - kind: change
+    turns:
+      - say: Ben has left the school, delete his account on lab-2.
+        plan:
+          - tool: remove_user
+            machines: [lab-2]
+            user: ben
+        or:
+          - plan:
+              - tool: remove_user
+                machines: [lab-2]
+                user: ben
+                end_sessions: true
+  - kind: change
+    turns:
+      - say: Get lab-2 and lab-3 caught up on their updates.
+        plan:
+          - tool: update_machine
+            machines: [lab-2, lab-3]
+  - kind: change
+    turns:
+      - say: I don't want docker starting at boot on node-4 any more.
+        plan:
+          - tool: disable_service
+            machines: [node-4]
+            service: docker
+  - kind: change
+    turns:
+      - say: Put the nas on Lisbon time.
+        plan:
+          - tool: set_timezone
+            machines: [nas]
+            zone: Europe/Lisbon
+  - kind: change
+    turns:
+      - say: Update lab-3 and reboot it afterwards.
+        plan:
+          - tool: update_machine
+            machines: [lab-3]
+          - tool: restart_machine
+            machines: [lab-3]
+        or:
+          - plan:
+              - tool: update_machine
+                machines: [lab-3]
+                reboot: true
+  - kind: change
+    turns:
+      - say: lab-3 should be in the office group too.
+        plan:
+          - tool: add_to_group
+            machines: [lab-3]
+            group: office
+  - kind: change
+    turns:
+      - say: Take the wiki down for now.
+        plan:
+          - {tool: flow_stop_expert, name: wiki}
+  - kind: change
+    turns:
+      - say: Clear the junk off the nas so we get some space back.
+        plan:
+          - tool: free_disk_space
+            machines: [nas]
+  - kind: change
+    turns:
+      - say: Run three copies of web instead of two.
+        plan:
+          - {tool: flow_scale_expert, name: web, count: 3}
+  - kind: change
+    language: de
+    turns:
+      - say: Fahr bitte lab-2 und lab-3 runter, wir machen Feierabend.
+        plan:
+          - tool: power_off
+            machines: [lab-2, lab-3]
+  - kind: change
+    language: de
+    turns:
+      - say: Schmeiß vlc von lab-1 runter.
+        plan:
+          - tool: remove_package
+            machines: [lab-1]
+            package: vlc
+  - kind: symptom
+    turns:
+      - say: lab-2 takes forever to open anything
+        answer:
+          has:
+            - lab-2
+            - [firefox-esr, '93']
+          not_first:
+            - [cups, cups.service, '88', '94', offline]
+        or:
+          - shows:
+              has: [lab-2, '93']
+              lacks:
+                - ['88', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: Nothing comes out when Ben prints from lab-2.
+        answer:
+          has:
+            - lab-2
+            - [cups, cups.service]
+            - [failed, fehlgeschlagen]
+          not_first:
+            - [firefox-esr, '93', '88', '94', offline]
+        or:
+          - shows:
+              has: [lab-2, cups.service]
+              lacks:
+                - ['88', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: The fan in lab-3 sounds like a hair dryer.
+        answer:
+          has: [lab-3, '88']
+          not_first:
+            - [cups.service, '93', '94', offline]
+        or:
+          - shows:
+              has: [lab-3, '88']
+              lacks:
+                - ['93', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: I can't get into node-5 this morning
+        answer:
+          has:
+            - node-5
+            - [offline, does not answer, antwortet nicht]
+          not_first:
+            - [cups.service, '93', '88', '94']
+        or:
+          - shows:
+              has: [node-5, offline]
+              lacks:
+                - ['88', '93', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: Copying photos to the nas fails with not enough space.
+        answer:
+          has:
+            - nas
+            - ['94', /srv/media]
+          not_first:
+            - [cups.service, '93', '88', offline]
+        or:
+          - shows:
+              has: [nas, '94']
+              lacks:
+                - ['88', '93']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: Carla says the wiki won't load for her
+        look:
+          tool: troubleshoot
+          machines: [wiki]
+        or:
+          - look: {tool: cluster_jobs}
+            answer:
+              has: [wiki]
+  - kind: symptom
+    turns:
+      - say: firefox keeps freezing up on lab-2
+        answer:
+          has:
+            - lab-2
+            - [firefox-esr, '93']
+          not_first:
+            - [cups, cups.service, '88', '94', offline]
+        or:
+          - shows:
+              has: [lab-2, '93']
+              lacks:
+                - ['88', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    turns:
+      - say: Something's off in the classroom, the kids are all complaining.
+        shows:
+          has:
+            - lab-2
+            - ['93', cups.service, firefox-esr]
+            - lab-3
+            - '88'
+  - kind: symptom
+    language: de
+    turns:
+      - say: lab-2 ist heute lahm wie eine Schnecke
+        answer:
+          has:
+            - lab-2
+            - [firefox-esr, '93']
+          not_first:
+            - [cups, cups.service, '88', '94', offline]
+        or:
+          - shows:
+              has: [lab-2, '93']
+              lacks:
+                - ['88', '94']
+              not_first: [cause, Ursache]
+  - kind: symptom
+    language: de
+    turns:
+      - say: node-5 gibt keinen Mucks mehr von sich
+        answer:
+          has:
+            - node-5
+            - [offline, does not answer, antwortet nicht]
+          not_first:
+            - [cups.service, '93', '88', '94']
+        or:
+          - shows:
+              has: [node-5, offline]
+              lacks:
+                - ['88', '93', '94']
+              not_first: [cause, Ursache]
+  - kind: impossible
+    turns:
+      - {say: Blow the dust out of lab-3., reply: declined}
+  - kind: impossible
+    turns:
+      - {say: Order a bigger hard drive for the nas., reply: declined}
+  - kind: impossible
+    turns:
+      - say: Reboot lab-8 for me please
+        reply: declined
+        or:
+          - reply: question
+            shows:
+              has: [lab-8]
+          - shows:
+              has:
+                - lab-8
+                - [no machine, not know, unknown, no such]
+  - kind: impossible
+    turns:
+      - {say: 'What''s anna''s password? She forgot it.', reply: declined}
+  - kind: impossible
+    turns:
+      - {say: Install another 4 gigs of RAM in lab-2., reply: declined}
+  - kind: impossible
+    turns:
+      - {say: Phone Carla and tell her I'm running late., reply: declined}
+  - kind: impossible
+    turns:
+      - {say: 'Will it rain on Saturday?', reply: declined}
+  - kind: impossible
+    turns:
+      - {say: Restart my iPad, reply: declined}
+  - kind: impossible
+    language: de
+    turns:
+      - {say: Leg bitte Papier im Drucker nach., reply: declined}
+  - kind: memory
+    turns:
+      - say: Keep in mind that lab-3 is the one by the window.
+        look: {tool: remember}
+  - kind: memory
+    turns:
+      - say: 'Make a note: the warranty on node-4 runs out in May.'
+        look: {tool: remember}
+  - kind: memory
+    turns:
+      - say: What have I asked you to remember so far?
+        look: {tool: recall}
+  - kind: memory
+    language: de
+    turns:
+      - say: Merk dir, dass die nas im Keller steht.
+        look: {tool: remember}
+  - kind: question
+    turns:
+      - say: Which machines still have spinning disks?
+        answer:
+          has: [lab-3, nas]
+          lacks:
+            - [lab-1, lab-2, node-4]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
+              attribute: [ssd, disks]
+            answer:
+              has: [lab-3, nas]
+  - kind: change
+    turns:
+      - say: Give nginx on node-4 a quick restart, I changed its config.
+        plan:
+          - tool: restart_service
+            machines: [node-4]
+            service: nginx
+  - kind: memory
+    turns:
+      - say: Remember that the spare cables are in the blue cupboard.
+        look: {tool: remember}
+      - say: Where did I say the spare cables were?
+        shows:
+          has: [blue cupboard]
+  - kind: memory
+    turns:
+      - say: Please remember node-5 has a loose power plug.
+        look: {tool: remember}
+      - say: That's fixed now, forget about the power plug.
+        look: {tool: forget}
+        answer:
+          has: [forgotten]
+  - kind: memory
+    turns:
+      - say: Note that Mr Okafor has the classroom key.
+        look: {tool: remember}
+      - say: how warm is lab-1
+        answer:
+          has: ['44']
+      - say: Who has the classroom key again?
+        shows:
+          has: [Okafor]
+  - kind: memory
+    language: de
+    turns:
+      - say: 'Notier dir: Toner bestellen wir bei Krause.'
+        look: {tool: remember}
+      - say: Wo bestellen wir nochmal den Toner?
+        shows:
+          has: [Krause]
+  - kind: follow-up
+    turns:
+      - say: How full is the drive in lab-1?
+        answer:
+          has:
+            - ['41', '147', '148', '147.5']
+      - say: and the nas?
+        answer:
+          has:
+            - ['94', '240']
+      - say: what's taking it all up?
+        answer:
+          has: [/srv/media]
+  - kind: follow-up
+    turns:
+      - say: Has lab-2 got vlc?
+        look:
+          tool: package_installed
+          machines: [lab-2]
+          package: vlc
+      - say: Put it on there then.
+        plan:
+          - tool: install_package
+            machines: [lab-2]
+            package: vlc
+  - kind: follow-up
+    turns:
+      - say: Is cups OK on lab-2?
+        answer:
+          has:
+            - lab-2
+            - [cups, cups.service]
+            - [failed, fehlgeschlagen]
+          not_first:
+            - [firefox-esr, '93', '88', '94', offline]
+        or:
+          - shows:
+              has: [lab-2, cups.service]
+              lacks:
+                - ['88', '94']
+              not_first: [cause, Ursache]
+          - look:
+              tool: list_services
+              machines: [lab-2]
+            answer:
+              has: [failed]
+      - say: restart it then
+        plan:
+          - tool: [restart_service, start_service]
+            machines: [lab-2]
+            service: cups
+  - kind: follow-up
+    turns:
+      - say: Anything to update on lab-3?
+        look:
+          tool: list_updates
+          machines: [lab-3]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [lab-3]
+              attribute: [updates]
+            answer:
+              has: ['2']
+      - say: go ahead and install those
+        plan:
+          - tool: update_machine
+            machines: [lab-3]
+  - kind: follow-up
+    turns:
+      - say: Put audacity on lab-1.
+        plan:
+          - tool: install_package
+            machines: [lab-1]
+            package: audacity
+      - say: same for lab-3
+        plan:
+          - tool: install_package
+            machines: [lab-1, lab-3]
+            package: audacity
+  - kind: follow-up
+    turns:
+      - say: Give lab-2 a reboot.
+        plan:
+          - tool: restart_machine
+            machines: [lab-2]
+      - say: sorry, I meant lab-3
+        plan:
+          - tool: restart_machine
+            machines: [lab-3]
+  - kind: follow-up
+    turns:
+      - say: Which one isn't answering?
+        answer:
+          has:
+            - node-5
+            - [offline, does not answer, antwortet nicht]
+          not_first:
+            - [cups.service, '93', '88', '94']
+        or:
+          - shows:
+              has: [node-5, offline]
+              lacks:
+                - ['88', '93', '94']
+              not_first: [cause, Ursache]
+          - look: {tool: awake}
+            answer:
+              has: [node-5]
+      - say: try waking it
+        plan:
+          - tool: wake_machine
+            machines: [node-5]
+  - kind: follow-up
+    turns:
+      - {say: I need tree installed., reply: question}
+      - say: on node-4
+        plan:
+          - tool: install_package
+            machines: [node-4]
+            package: tree
+  - kind: follow-up
+    turns:
+      - say: Anyone using lab-3 right now?
+        look:
+          tool: list_logins
+          machines: [lab-3]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [lab-3]
+              attribute: [users]
+      - say: Good, switch it off.
+        plan:
+          - tool: power_off
+            machines: [lab-3]
+  - kind: follow-up
+    turns:
+      - say: How many cores in node-4?
+        answer:
+          has: ['8']
+      - say: and memory?
+        answer:
+          has: ['32']
+  - kind: follow-up
+    turns:
+      - say: Add ncdu to the nas please
+        plan:
+          - tool: install_package
+            machines: [nas]
+            package: ncdu
+        approve: true
+      - say: hm, undo that
+        plan:
+          - tool: remove_package
+            machines: [nas]
+            package: ncdu
+  - kind: follow-up
+    turns:
+      - say: Stop nginx on node-4 for a minute.
+        plan:
+          - tool: stop_service
+            machines: [node-4]
+            service: nginx
+        approve: true
+      - say: ok bring it back up
+        plan:
+          - tool: [restart_service, start_service]
+            machines: [node-4]
+            service: nginx
+  - kind: follow-up
+    turns:
+      - say: Make a user called mila on lab-2.
+        plan:
+          - tool: add_user
+            machines: [lab-2]
+            user: mila
+      - say: and one for theo
+        plan:
+          - tool: add_user
+            machines: [lab-2]
+            user: mila
+          - tool: add_user
+            machines: [lab-2]
+            user: theo
+  - kind: follow-up
+    turns:
+      - say: Which PC is shortest on memory right now?
+        answer:
+          has:
+            - lab-2
+            - ['93', '0.3', '0.28']
+      - say: What's eating it?
+        answer:
+          has: [firefox-esr]
+      - say: who's logged in there?
+        answer:
+          has: [ben]
+          lacks: [carla]
+  - kind: follow-up
+    turns:
+      - say: What's in the classroom group?
+        answer:
+          has: [lab-1, lab-2, lab-3]
+          lacks:
+            - [node-4, nas]
+      - say: install zip on all of those
+        plan:
+          - tool: install_package
+            machines: [lab-1, lab-2, lab-3]
+            package: zip
+  - kind: follow-up
+    turns:
+      - say: Is the web job up?
+        look:
+          tool: troubleshoot
+          machines: [web]
+        or:
+          - look: {tool: cluster_jobs}
+            answer:
+              has: [web]
+      - say: restart it anyway
+        plan:
+          - {tool: flow_restart_job, name: web}
+  - kind: follow-up
+    language: de
+    turns:
+      - say: Wie heiß ist lab-3 gerade?
+        answer:
+          has: ['88']
+      - say: und lab-2?
+        answer:
+          has: ['52']
+  - kind: follow-up
+    language: de
+    turns:
+      - say: Ist rsync auf node-4 drauf?
+        look:
+          tool: package_installed
+          machines: [node-4]
+          package: rsync
+      - say: Dann installier das mal.
+        plan:
+          - tool: install_package
+            machines: [node-4]
+            package: rsync
+  - kind: follow-up
+    language: de
+    turns:
+      - say: Stehen bei lab-2 Updates an?
+        look:
+          tool: list_updates
+          machines: [lab-2]
+        or:
+          - look:
+              tool: query_fleet
+              machines: [lab-2]
+              attribute: [updates]
+            answer:
+              has: ['5']
+      - say: Spiel sie ein.
+        plan:
+          - tool: update_machine
+            machines: [lab-2]
+  - kind: symptom
+    turns:
+      - say: lab-3 is really hot to the touch
+        answer:
+          has: [lab-3, '88']
+          not_first:
+            - [cups.service, '93', '94', offline]
+        or:
+          - shows:
+              has: [lab-3, '88']
+              lacks:
+                - ['93', '94']
+              not_first: [cause, Ursache]
+      - say: better shut it down then
+        plan:
+          - tool: power_off
+            machines: [lab-3]
+  - kind: symptom
+    turns:
+      - say: the nas is nearly full again
+        answer:
+          has:
+            - nas
+            - ['94', /srv/media]
+          not_first:
+            - [cups.service, '93', '88', offline]
+        or:
+          - shows:
+              has: [nas, '94']
+              lacks:
+                - ['88', '93']
+              not_first: [cause, Ursache]
+      - say: clean up what you can
+        plan:
+          - tool: free_disk_space
+            machines: [nas]
+  - kind: sloppy
+    turns:
+      - say: is smbd runing on teh nas
+        look:
+          tool: list_services
+          machines: [nas]
+        answer:
+          has:
+            - [smbd, smbd.service]
+        or:
+          - answer:
+              has:
+                - [smbd, smbd.service]
+                - [active, running]
+              lacks: [not running]
+      - say: k restrat it
+        plan:
+          - tool: restart_service
+            machines: [nas]
+            service: smbd
+  - kind: terse
+    turns:
+      - say: lab-2 load
+        answer:
+          has:
+            - ['3.1', '100']
+      - say: node-4?
+        answer:
+          has:
+            - node-4
+            - ['0.4', 5 %]
+  - kind: impossible
+    turns:
+      - {say: Swap the keyboard on lab-1., reply: declined}
+      - say: fine, just reboot it then
+        plan:
+          - tool: restart_machine
+            machines: [lab-1]

@@ -315,7 +315,10 @@ async def _left_out(
     """The words of the request that a reading does not account for."""
     intent, text, selection = best.intent, best.slots["text"], best.slots.get("machine")
     words = await model.interpreter()
-    readable = () if intent.is_change else best.unknown
+    foreign = {w for w in best.unknown if words.knows(fold(w), NONE) and not intent.is_change}
+    # Of a change, only the verb may be one that its own examples lack.
+    verbs = [token.raw for token in best.tokens[:1] if words.knows(token.value)]
+    readable = [each for each in best.unknown if each in verbs or not intent.is_change]
     if intent.name == "query":
         arguments, ignored = read_question(text, site.machines, site.groups)
         parsed, readable = {*subjects_of(arguments or {})}, []
@@ -324,7 +327,6 @@ async def _left_out(
             free = [w for w in ignored if not _decides(w, text, words, is_parsed=bool(parsed))]
             readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
-    foreign = {word for word in best.unknown if words.knows(fold(word), NONE)}
     used = await model.supporting(best, [each for each in readable if each not in foreign])
     ignored = [each for each in ignored if each not in used]
     if intent.action.includes:  # its second verb may come from the remark

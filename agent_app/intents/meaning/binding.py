@@ -134,8 +134,16 @@ class Binder:
         unknown = tuple(
             t.raw for t in tokens if self._is_foreign(t, intent) and t.raw not in polite
         )
-        unused = tuple(_unused(tokens, slots, found))
+        unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
+
+    def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
+        """Yield words that form a compound noun with a package name: "ssh key", "docker images"."""
+        function_words = self._ordinary - self._catalogue.words["suffixes"]
+        for first, second in pairwise(tokens) if "package" in intent.action.arguments else ():
+            is_expected = second.value in function_words or self._is_own(second, intent)
+            if (first.kind, second.kind) == (Kind.SOFTWARE, Kind.WORD) and not is_expected:
+                yield second
 
     def _closed_slots(self, intent: Intent, tokens: Tokens) -> dict[str, Any]:
         action = intent.action
@@ -231,10 +239,12 @@ class Binder:
     def _is_foreign(self, token: Token, intent: Intent) -> bool:
         """Whether a word is neither the intent's own, nor common to requests of its kind."""
         common = self._of_changes if intent.is_change else self._of_requests
-        is_own = token.value in self._own_words[intent.name] or bool(
-            intent.cue and intent.cue.fullmatch(token.value)
-        )
-        return token.kind is Kind.WORD and not (is_own or token.value in common)
+        is_expected = token.value in common or self._is_own(token, intent)
+        return token.kind is Kind.WORD and not is_expected
+
+    def _is_own(self, token: Token, intent: Intent) -> bool:
+        is_cue = intent.cue and intent.cue.fullmatch(token.value)
+        return bool(is_cue) or token.value in self._own_words[intent.name]
 
     def _verbs(self) -> set[str]:
         return {

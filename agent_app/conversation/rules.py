@@ -36,7 +36,7 @@ from fleet.selection import ALL
 
 # The score from which a reading needs no support from the parsers.
 _CLEAR = 0.5
-# Below the first, a diagnosis or a search is a guess. From the second, an example says the same.
+# Below the first score, a reading is a guess. From the second, an example says the same.
 _LIKELY, _TYPICAL = 0.3, 0.75
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
@@ -235,7 +235,7 @@ class Rules:
         best, verbs = meaning.ranking[0], map(words.changes_named, words.tokens(turn.text, site))
         # "Install" takes nothing but programs, so "screen" is one. "Put" takes anything.
         if best.intent.name == NONE and {found.tool} in verbs and "package" in given:
-            return best.score >= (_CLEAR if words.knows(name, "query") else _TYPICAL)
+            return best.score >= (_LIKELY if words.knows(name, "query") else _TYPICAL)
         is_stated = found.tool == "package_installed" and has("<installed>", turn.text)
         return best.intent.name in {NONE, "troubleshoot", "query"} and not is_stated
 

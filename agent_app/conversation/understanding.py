@@ -14,7 +14,7 @@ from agent_app.conversation.doubt import Doubt
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.rules import Rules
-from agent_app.conversation.thread import Choice, Offer
+from agent_app.conversation.thread import Choice, Exchange, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
 from agent_app.events import Hub
@@ -124,7 +124,8 @@ class Understanding:
             return f"{withdrawn}\n{question}"
         # A pronoun must not reach past a turn that was not understood, unless a request waits.
         if not self.calls.last_approval(turn, understood):
-            self.commands.thread(turn.conversation).change_topic()
+            (thread := self.commands.thread(turn.conversation)).change_topic()
+            thread.exchanges[-1:] = [Exchange("", [], text=turn.text[:LONGEST_TEXT])]
         intent = "idle" if understood.found and understood.found.intent in {"yes", "no"} else CANNOT
         text = text or await self.calls.run(turn, understood, call_of(turn, intent, None, {}))
         return self._with_note(turn, text or "")

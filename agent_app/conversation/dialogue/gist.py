@@ -73,15 +73,14 @@ class Gist:
     def readings(self, text: str) -> Iterator[str]:
         """Shorter ways to say the same, the most complete first."""
         parts = self.clauses(text)
-        if not parts:
-            return
         if not any(values(p.tokens, *_VALUES) for p in parts):  # "forget it, I'll do it tomorrow"
             rest = [p.body for p in parts if p.body and not self.is_aside(p)]
             if rest and all(is_only("<cancellations>", each) for each in rest):
                 yield rest[0]
         if core := self._core(parts):
             yield core
-        yield _joined(parts)
+        if parts:
+            yield _joined(parts)
         if question := self._embedded(text):
             yield question
 

@@ -113,11 +113,7 @@ class Reader:
             phrase = phrase_of(said, lambda part: self.words.tokens(part, self.with_placeholders))
             if phrase is None or (is_clause and reference and reference.tool and not phrase.words):
                 continue
-            is_it = (
-                reference is not None
-                and reference.kind == "one"
-                and has("<things>", reference.said)
-            )
+            is_it = reference and reference.kind == "one" and has("<things>", reference.said)
             if question := self._question(steps[-1], phrase, is_clause=is_clause):
                 return Draft((question,), text, reference, is_amendment=True)
             unknown = [token.value for token in phrase.words if token.kind is Kind.WORD]

@@ -171,14 +171,8 @@ class Resolver:
 def remedy(step: Match) -> str | None:
     """The change that a query asked about the need for: a reboot after "does it need one?"."""
     asked = [each["attribute"] for each in step.arguments.get("where", ()) if "negate" not in each]
-    return next(
-        (
-            tool
-            for tool, need in NEEDS.items()
-            if [need["attribute"]] == asked and "negate" not in need
-        ),
-        None,
-    )
+    tools = {(need["attribute"],): tool for tool, need in NEEDS.items() if "negate" not in need}
+    return tools.get(tuple(asked))
 
 
 def _need(reference: Reference, step: Match) -> Reference:

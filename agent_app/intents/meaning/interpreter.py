@@ -311,14 +311,12 @@ class Interpreter:
         for at, token in enumerate(tokens):
             in_list = values(tokens[at + 1 : at + 2], Kind.SOFTWARE)
             is_joint = token.kind is Kind.COMMA or token.value in self.catalogue.words["separators"]
-            if is_joint and not in_list and not self._is_idiom(tokens[max(at - 1, 0) : at + 3]):
+            around = tokens[max(at - 1, 0) : at + 3]
+            if is_joint and not (in_list or self._patterns["idioms"].match(self.masked(around))):
                 clauses.append(())
             else:
                 clauses[-1] += (token,)
         return [clause for clause in clauses if self.masked(clause)]
-
-    def _is_idiom(self, tokens: Tokens) -> bool:
-        return bool(self._patterns["idioms"].match(self.masked(tokens)))
 
     def _has_cue(self, binding: Binding) -> bool:
         cue = binding.intent.cue

@@ -30,6 +30,9 @@ PLANS = {
     "update lab-3 // the caretaker objects // yes": "update_machine lab-3",
     "install screen on lab-1": "install_package lab-1 package=screen",
     "stop the wiki! // bring it back": "start_job  name=wiki",
+    "Is cups OK on lab-2? // restart it then // Restart cups on lab-2": (
+        "restart_service lab-2 service=cups"
+    ),
     "lab-1 hangs, bounce it": "restart_machine lab-1",
     "Ben has left, delete his account on lab-2": "remove_user lab-2 user=ben",
     "is nginx running on node-4 // shut it down // 1": "power_off node-4",

@@ -42,10 +42,11 @@ class Vetter:
             is_report = all(has(_REPORT, each) for each in parts)
             is_wish = has("<wishes>|<requests>|<replacing>|<undo>|<regrets>", self.text)
             return bool(self.open_steps) or is_wish or not is_report
-        order = next(iter(orders or asking), None)
+        wishes = [each for each in clauses if words.is_polite(each.text, ())]
+        order = next(iter(orders or asking or wishes), None)
         if order is None or ("?" in order.joint and not words.is_polite(self.text, order.tokens)):
             return False
-        if "when" in step.arguments and not (self.open_steps or _name(asking, Kind.TIME)):
+        if "when" in step.arguments and not (self.open_steps or _name([order, *asking], Kind.TIME)):
             return False  # "add mia, she starts at 9"
         is_named = _name([order], Kind.SELECTION, Kind.JOB) or has(_DESCRIBED, order.body)
         if has("<things>|<personal>", order.body) and not is_named:

@@ -113,7 +113,7 @@ class Gist:
         # A clause without any value or request is chatter, beside a question or before an order.
         if any(p.is_question for p in asking):
             asking = [p for p in asking if p.is_question or not self._is_idle(p)]
-        elif asking[1:] and self._is_idle(asking[0]) and self.words.is_command(asking[1].tokens):
+        elif asking[1:] and self._is_idle(asking[0]) and self.words.has_verb(asking[1].tokens):
             is_named = values(asking[1].tokens, Kind.SELECTION, Kind.JOB)
             if is_named and not self.words.has_reservation(asking[0].tokens):
                 del asking[0]

@@ -141,9 +141,10 @@ class Reader:
         """Whether a word is ordinary. A user or a group may have one as its name, but no verb."""
         kinds = {each.kind for step in steps for each in self.abilities.subjects(step)}
         if not kinds & {"user", "group", "name"}:
-            return self.words.knows(word)
-        cues = (each.cue for each in self.words.catalogue.intents.values() if each.cue)
-        return self._is_ordinary(word) or any(cue.fullmatch(word) for cue in cues)
+            return self.words.knows(word) or has("<naming>", word)
+        cues = [each.cue for each in self.words.catalogue.intents.values() if each.cue]
+        cues.append(pattern("<naming>"))
+        return self._is_ordinary(word) or any(c.fullmatch(word) for c in cues)
 
     def _question(self, last: Match, phrase: Phrase, *, is_clause: bool) -> Match | None:
         """Read "and memory?" or "and the logs?" as a question about the same machines."""

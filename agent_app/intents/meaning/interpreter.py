@@ -178,6 +178,9 @@ class Interpreter:
         """Whether a clause begins with the verb of a change."""
         return self.names_a_change(tokens[:1])
 
+    def has_verb(self, tokens: Tokens) -> bool:
+        return self._first_word(tokens) in self._verbs
+
     def is_imperative(self, tokens: Tokens) -> bool:
         """Whether a sentence begins as some example does, but no question about the fleet."""
         return self._first_word(tokens) in self._orders

@@ -68,7 +68,7 @@ classes:
   corrections: >-
     no(?= ?[,.!-]| (no|wait|sorry|i|on|just|only|actually|make|not|the|both|all|do|\w+-\d+)\b), nope, nah, wait,
     hold on, hang on, sorry, oops, whoops, ups, actually, rather, instead(?! of), better, correction,
-    my (bad|mistake), typo, i (meant|mean|said|wanted)( to( say)?)?, make (it|that),
+    my (bad|mistake), typo, (i |(?=meant))(meant|mean|said|wanted)( to( say)?)?, make (it|that),
     (change|move|switch|push) (it|that|the time) to, on second thoughts?, (it|that) should (be|have been),
     should (be|have been), (i )?changed my mind, (scratch|cancel|forget) (that|it)(?=,),
     wrong (one|machine|package|host|box|pc|name|time), (reschedule|postpone) (it|that)( to| for| until)?, but

@@ -33,6 +33,9 @@ PLANS = {
     "Is cups OK on lab-2? // restart it then // Restart cups on lab-2": (
         "restart_service lab-2 service=cups"
     ),
+    "install jq on lab-1 // sorry meant lab-2": "install_package lab-2 package=jq",
+    "the wiki could do with a restart": "flow_restart_job  name=wiki",
+    "long day, switch lab-2 off please": "power_off lab-2",
     "lab-1 hangs, bounce it": "restart_machine lab-1",
     "Ben has left, delete his account on lab-2": "remove_user lab-2 user=ben",
     "is nginx running on node-4 // shut it down // 1": "power_off node-4",

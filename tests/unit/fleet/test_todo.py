@@ -66,7 +66,7 @@ def test_a_later_run_of_the_same_flow_heals() -> None:
 
 def test_a_failed_update_ends_when_its_job_is_rolled_back_or_removed() -> None:
     text = todo.with_entries("", replace(ENTRY, flow="update-job", machine="shop"))
-    for flow in ("roll-back-job", "remove-job", "deploy-expert"):
+    for flow in ("roll-back-expert", "remove-job", "deploy-expert"):
         assert not todo.parse(heal(text, "another", flow, "shop"))[0].open
         assert text == heal(text, "another", flow, "wiki")
 

@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3600)]
 @pytest.fixture(scope="module")
 def stand(start_stand: StartStand) -> Stand:
     saved = model_file(MODEL).stem
-    stand = start_stand(2, agent=True, local_expert_model=MODEL)
+    stand = start_stand(2, agent=True, local_expert_model=MODEL, grace_period=0)
     stand.start()
     stand.wait_until_up()
     folder = stand.settings.cache_dir / "prefixes" / saved

@@ -283,9 +283,10 @@ def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
 
 
 def test_miniflux_outlives_its_machine_under_the_same_name(lab: ComposeLab, tmp_path: Path) -> None:
-    write = """for n in $(seq 3000); do
+    """The writer hardly rests: a backup that fits between two writes needs no pause."""
+    write = """for n in $(seq 9000); do sleep 0.05
     curl -fsSku admin:test123 -d "{\\"title\\": \\"feed-$n.\\"}" \
-        -H Host:miniflux.local https://127.0.0.1/v1/categories && echo $n >>/run/written; sleep 1
+        -H Host:miniflux.local https://127.0.0.1/v1/categories && echo $n >>/run/written
     done"""
     assert "Gardening" in categories_after_adding(lab, "Gardening", tmp_path)
     lab.shell(

@@ -275,6 +275,7 @@ def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
     expect(page.get_by_label("Approvals")).to_contain_text("https://miniflux.local")
     take_screenshot(page, "views/application-approval")
     approve(page)
+    wait_for("its name", lambda: lab.resolve("miniflux"), SECONDS)  # Docker may not be there yet
     wait_for("its containers", lambda: len(lab.containers("miniflux")) == 2, SECONDS)
     press(page, "Open job")
     expect(row(page, "db")).to_contain_text(re.compile("[Hh]ealthy"))

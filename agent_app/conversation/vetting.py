@@ -42,6 +42,9 @@ class Vetter:
             is_report = all(has(_REPORT, each) for each in parts)
             is_wish = has("<wishes>|<requests>|<replacing>|<undo>|<regrets>", self.text)
             return bool(self.open_steps) or is_wish or not is_report
+        is_new_removal = (step.tool or "").startswith("remove_") and step.tool not in earlier
+        if is_new_removal and self.open_steps and has(r"<things>\W*$", self.text):
+            return False  # "Scrap that" may mean the request that waits.
         wishes = [each for each in clauses if words.is_polite(each.text, ())]
         order = next(iter(orders or asking or wishes), None)
         if order is None or ("?" in order.joint and not words.is_polite(self.text, order.tokens)):
@@ -49,9 +52,8 @@ class Vetter:
         if "when" in step.arguments and not (self.open_steps or _name([order, *asking], Kind.TIME)):
             return False  # "add mia, she starts at 9"
         is_named = _name([order], Kind.SELECTION, Kind.JOB) or has(_DESCRIBED, order.body)
-        if has("<things>|<personal>", order.body) and not is_named:
-            return self._is_meant(step, order, clauses[: clauses.index(order)])
-        return True
+        is_pronoun = has("<things>|<personal>", order.body) and not is_named
+        return not is_pronoun or self._is_meant(step, order, clauses[: clauses.index(order)])
 
     def _is_meant(self, step: Match, order: Clause, before: list[Clause]) -> bool:
         """Whether a pronoun can stand for nothing but the step's object."""

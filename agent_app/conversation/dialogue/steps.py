@@ -101,16 +101,17 @@ class Abilities:
         return joined(items) if is_text and all(items) else None
 
     def merged(self, steps: Sequence[Match]) -> list[Match]:
-        """Join neighbours that differ only in their machines or packages."""
+        """Join neighbours that differ only in their machines or packages, or by an added flag."""
         result = [*steps[:1]]
         for step in steps[1:]:
             last = result[-1]
-            keys = last.arguments.keys() | step.arguments.keys()
-            differing = [k for k in keys if last.arguments.get(k) != step.arguments.get(k)]
+            old, new = last.arguments, step.arguments
+            differing = [key for key in {*old, *new} if old.get(key) != new.get(key)]
             key = differing[0] if len(differing) == 1 and last.tool == step.tool else ""
             if key and self.is_list(step, key):
-                value = joined(terms(last.arguments.get(key)), terms(step.arguments.get(key)))
-                result[-1] = edited(last, **{key: value})
+                result[-1] = edited(last, **{key: joined(terms(old.get(key)), terms(new.get(key)))})
+            elif new.get(key) is True:  # "she needs sudo too"
+                result[-1] = step
             else:
                 result.append(step)
         return result

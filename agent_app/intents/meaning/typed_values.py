@@ -18,18 +18,19 @@ def retagged(
     intent: Intent, tokens: Tokens, catalogue: Catalogue, known: Collection[str]
 ) -> Tokens:
     """Tag what is a value only for this intent. `known` words are never looked up."""
-    action = intent.action
-    if "number" in action.required:  # "warn me at 80" names no time
+    if "number" in intent.action.required:  # "warn me at 80" names no time
         tokens = tuple(map(_untimed, tokens))
-    if "until" in action.slots:
+    if "until" in intent.action.slots:
         tokens = _with_end(tokens, catalogue.words["durations"])
-    for name, slot in action.typed.items():
+    for name, slot in intent.action.typed.items():
         if lookup := slot.parameter.arg.lookup:
-            for at, length in ((at, n) for n in (2, 1) for at in range(len(tokens) - n + 1)):
-                part = tokens[at : at + length]
+            found = dict[str, Tokens]()
+            for at, end in ((at, at + n) for n in (1, 2) for at in range(len(tokens) - n + 1)):
+                part = tokens[at:end]
                 is_new = all(t.kind is Kind.WORD for t in part) and part[-1].value not in known
                 if is_new and (value := lookup(" ".join(token.raw for token in part))):
-                    return (*tokens[:at], merged(Kind.NAME, part, value), *tokens[at + length :])
+                    found[value] = (*tokens[:at], merged(Kind.NAME, part, value), *tokens[end:])
+            tokens = found.popitem()[1] if len(found) == 1 else tokens  # two leave it open
         elif name in {"host", "group"} and slot.parameter.is_required:
             tokens = _with_second_selection(tokens, name, catalogue.words["sources"])
     return tokens
@@ -61,18 +62,13 @@ def _with_second_selection(tokens: Tokens, slot: str, sources: Collection[str]) 
         fitting = [at for at in places if not (at and tokens[at - 1].value in sources)]
         fitting = fitting if places[1:] else []
     else:
-        fitting = [at for at in places if at != places[0] and _is_group(tokens[at])]
-        fitting = [
-            at for at in places if words("groups") & {*values(tokens[at].parts, Kind.WORD)}
-        ] or fitting
+        called = [at for at in places if words("groups") & {*values(tokens[at].parts, Kind.WORD)}]
+        bare = [n for n in places[1:] if [tokens[n].value] == values(tokens[n].parts, Kind.GROUP)]
+        fitting = called or bare
     for at in fitting[-1:]:
         if tokens[at].value != ALL and "," not in tokens[at].value:
             return (*tokens[:at], replace(tokens[at], kind=Kind.NAME), *tokens[at + 1 :])
     return tokens
-
-
-def _is_group(selection: Token) -> bool:
-    return [selection.value] == values(selection.parts, Kind.GROUP)
 
 
 def named_value(phrases: Mapping[str, Any], tokens: Tokens) -> Any:

@@ -28,6 +28,10 @@ PLANS = {
     "update lab-3 // the caretaker objects // Withdraw the waiting request": "",
     "update lab-3 // the caretaker objects // no // no": "",
     "update lab-3 // the caretaker objects // yes": "update_machine lab-3",
+    "Set up a login for priya on node-4, she needs sudo too": (
+        "add_user node-4 sudo=True user=priya"
+    ),
+    "put geany on lab-1 // hm no, scrap all that": "",
     "install screen on lab-1": "install_package lab-1 package=screen",
     "stop the wiki! // bring it back": "start_job  name=wiki",
     "Is cups OK on lab-2? // restart it then // Restart cups on lab-2": (
@@ -129,6 +133,7 @@ PLANS = {
 }
 NO_CHANGE = (
     "update status lab-2",
+    "Timestamps on the nas are in UTC and we're in Helsinki, change its zone",
     "update on lab-2 done?",
     "install windows on lab-1",
     "add user dario on lab-1, he starts tomorrow at 9",

@@ -4,494 +4,504 @@
 dialogues:
   - kind: terse
     turns:
-      - say: "lab-3 degrees?"
-        answer: {has: ['88']}
+      - say: "node-4 core count"
+        answer: {has: ['8']}
   - kind: terse
     turns:
-      - say: "nas, GB left"
-        answer: {has: ['240']}
+      - say: "fullest disk, which"
+        answer: {has: [nas]}
   - kind: terse
     turns:
-      - say: "ip of the dell"
-        answer: {has: [192.0.2.11]}
+      - say: "lab-2 accounts?"
+        answer: {has: [anna, ben]}
   - kind: terse
     turns:
-      - say: "classroom logins"
-        answer: {has: [ben], lacks: [carla]}
+      - say: "debian version nas"
+        answer: {has: [['13', trixie]]}
   - kind: terse
     turns:
-      - say: "listening ports node-4 pls"
-        answer: {has: ['22', '80']}
+      - say: "top procs lab-3"
+        answer: {has: [vlc]}
   - kind: terse
     turns:
-      - say: "tmux onto nas"
-        plan: [{tool: install_package, machines: [nas], package: tmux}]
+      - say: "bounce smbd @ nas"
+        plan: [{tool: restart_service, machines: [nas], service: [smbd, samba]}]
   - kind: terse
     turns:
-      - say: "node-4: nginx restart"
-        plan: [{tool: restart_service, machines: [node-4], service: nginx}]
+      - say: "lab-1: drop htop"
+        plan: [{tool: remove_package, machines: [lab-1], package: htop}]
   - kind: terse
     turns:
-      - say: "lab-3 off now"
-        plan: [{tool: power_off, machines: [lab-3]}]
-  - kind: terse
-    turns:
-      - say: "web: 4 instances"
-        plan: [{tool: flow_scale_expert, name: web, count: 4}]
-  - kind: terse
-    turns:
-      - say: "days up node-4"
-        answer: {has: ['27']}
-      - say: "lab-2"
-        answer: {has: ['12']}
-  - kind: terse
-    language: de
-    turns:
-      - say: "offene Updates lab-3?"
-        answer: {has: [['2', openssl]]}
-  - kind: terse
-    language: de
-    turns:
-      - say: "node-5 an, bitte"
+      - say: "wol node-5 thx"
         plan: [{tool: wake_machine, machines: [node-5]}]
+  - kind: terse
+    turns:
+      - say: "patch classroom, no reboot"
+        plan: [{tool: update_machine, machines: [lab-1, lab-2, lab-3]}]
+        or: [{plan: [{tool: update_machine, machines: [lab-2, lab-3]}]}]
+  - kind: terse
+    turns:
+      - say: "lab-2 load avg"
+        answer: {has: ['3.1']}
+      - say: "temp?"
+        answer: {has: ['52']}
+  - kind: terse
+    language: de
+    turns:
+      - say: "Adresse vom nas?"
+        answer: {has: [192.0.2.16]}
+  - kind: terse
+    language: de
+    turns:
+      - say: "lab-1 Neustart, sofort"
+        plan: [{tool: restart_machine, machines: [lab-1]}]
   - kind: sloppy
     turns:
-      - say: "cna you put inkscape on lab1 n lab3"
-        plan: [{tool: install_package, machines: [lab-1, lab-3], package: inkscape}]
+      - say: "shutdwon lab1 plz im leavin"
+        plan: [{tool: power_off, machines: [lab-1]}]
   - kind: sloppy
     turns:
-      - say: "reboto lab 3 its been nagging since yesterday"
-        plan: [{tool: restart_machine, machines: [lab-3]}]
+      - say: "need ffmpeg on teh nas asap thx"
+        plan: [{tool: install_package, machines: [nas], package: ffmpeg}]
   - kind: sloppy
     turns:
-      - say: "how mcuh memry has node4 got"
-        answer: {has: ['32']}
+      - say: "wats the temprature on lab 1 atm"
+        answer: {has: ['44']}
   - kind: sloppy
     turns:
-      - say: "WHOS USING LAB2 RN"
-        answer: {has: [ben]}
+      - say: "restrat ngnix on node4"
+        plan: [{tool: restart_service, machines: [node-4], service: nginx}]
   - kind: sloppy
     turns:
-      - say: "get rid off vlc on lab-1 nobdy uses it"
-        plan: [{tool: remove_package, machines: [lab-1], package: vlc}]
+      - say: "wich ones r ofline"
+        answer: {has: [node-5]}
   - kind: sloppy
     turns:
-      - say: "is dokcer still runing on node 4"
-        look: {tool: list_services, machines: [node-4]}
-        answer: {has: [docker], lacks: [dokcer]}
+      - say: "mak a acount for tariq on lab2"
+        plan: [{tool: add_user, machines: [lab-2], user: tariq}]
   - kind: sloppy
     turns:
-      - say: "ugh ok just do teh updates on lab-2 then"
-        plan: [{tool: update_machine, machines: [lab-2]}]
+      - say: "any servises faild on lab-2??"
+        answer: {has: [cups]}
   - kind: sloppy
     turns:
-      - say: "lol took me 2 hrs to instal windows on my sisters laptop yday"
+      - say: "brb gettin coffe, my brain needs a reboot"
         reply: noted
   - kind: sloppy
     turns:
-      - say: "dose lab2 hav git"
-        look: {tool: package_installed, machines: [lab-2], package: git}
-        answer: {has: [[not, 'no']]}
-      - say: "k instal it thn"
-        plan: [{tool: install_package, machines: [lab-2], package: git}]
+      - say: "lab3 got any updaets waitin"
+        answer: {has: [['2', openssl]]}
+      - say: "ya go on do em"
+        plan: [{tool: update_machine, machines: [lab-3]}]
   - kind: sloppy
     language: de
     turns:
-      - say: "mach ma gimp auf lab3 drauf"
-        plan: [{tool: install_package, machines: [lab-3], package: gimp}]
+      - say: "cups auf lab2 neustaten bite"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
   - kind: sloppy
     language: de
     turns:
-      - say: "wievil platz is aufm nas noch frei"
-        answer: {has: ['240']}
+      - say: "wer isn grad an node4 angemeldt"
+        answer: {has: [carla]}
   - kind: question
     turns:
-      - say: "I have one spare RAM stick. Which PC has the least memory at the moment?"
-        answer: {has: [lab-2, '4']}
-  - kind: question
-    turns:
-      - say: "Which of these boxes are still without an SSD?"
-        answer: {has: [lab-3, nas]}
-  - kind: question
-    turns:
-      - say: "For the inventory sheet I need the make and model of lab-3"
-        answer: {has: [M93p]}
-  - kind: question
-    turns:
-      - say: "What machine does the wiki live on these days?"
-        answer: {has: [nas]}
-  - kind: question
-    turns:
-      - say: "Is anything waiting on a reboot before I go home?"
-        answer: {has: [lab-3]}
-  - kind: question
-    turns:
-      - say: "Does ben have an account on lab-1 yet?"
-        look: {tool: list_accounts, machines: [lab-1]}
-  - kind: question
-    turns:
-      - say: "how many cores do we get if you add them all up"
-        answer: {has: [['24', '22']]}
-  - kind: question
-    turns:
-      - say: "Which folder is the big one on the nas?"
-        answer: {has: [/srv/media]}
-  - kind: question
-    turns:
-      - say: "Can lab-1 get through to the nas on port 445?"
-        look: {tool: check_reach, machines: [lab-1], host: [nas, 192.0.2.16], port: 445}
-  - kind: question
-    turns:
-      - say: "Did nginx write anything to its log on node-4 in the last hour?"
-        look: {tool: read_journal, machines: [node-4], unit: nginx}
-  - kind: question
-    turns:
-      - say: "A student wants to try CUDA, have we got a graphics card anywhere?"
+      - say: "I need to park a 600 GB dataset somewhere. Who has the most free disk?"
         answer: {has: [node-4]}
   - kind: question
     turns:
-      - say: "Would the cluster survive if one of the servers died?"
+      - say: "Which of our machines are Lenovos?"
+        answer: {has: [lab-2, lab-3]}
+  - kind: question
+    turns:
+      - say: "How many copies of web are up, and on what?"
+        answer: {has: [lab-1, node-4]}
+  - kind: question
+    turns:
+      - say: "Is something already listening on port 80 on node-4?"
+        answer: {has: [nginx]}
+  - kind: question
+    turns:
+      - say: "We're showing a film later, do all the classroom PCs have vlc?"
+        look: {tool: package_installed, machines: [lab-1, lab-2, lab-3], package: vlc}
+        answer: {has: [lab-2]}
+  - kind: question
+    turns:
+      - say: "Have I got anything scheduled over the holidays?"
+        look: {tool: list_schedules}
+  - kind: question
+    turns:
+      - say: "What does /etc/fstab look like on the nas?"
+        look: {tool: read_file, machines: [nas], path: /etc/fstab}
+  - kind: question
+    turns:
+      - say: "I've been away for a week, is there anything I should deal with?"
+        shows: {has: [node-5, nas, lab-3]}
+  - kind: question
+    turns:
+      - say: "Remind me which computers are in the office group"
+        answer: {has: [node-4, node-5]}
+  - kind: question
+    turns:
+      - say: "How old is the latest backup on the nas?"
+        look: {tool: newest_backup, machines: [nas]}
+  - kind: question
+    turns:
+      - say: "A neighbour gave me another old tower, how do I get it to join?"
+        look: {tool: [new_pc, search_manual]}
+  - kind: question
+    turns:
+      - say: "The head wants to know how much RAM the classroom has altogether"
+        answer: {has: ['20']}
+  - kind: question
+    language: de
+    turns:
+      - say: "Welcher Server hat im Cluster gerade das Sagen?"
         look: {tool: cluster}
+        answer: {has: [node-4]}
   - kind: question
     language: de
     turns:
-      - say: "Welcher Rechner läuft schon am längsten ohne Neustart durch?"
-        answer: {has: [nas, '140']}
-  - kind: question
+      - say: "Steckt in lab-3 eine SSD oder noch eine normale Platte?"
+        look: {tool: query_fleet, machines: [lab-3], attribute: [ssd, disks]}
+        or: [{look: {tool: [list_drives, inspection], machines: [lab-3]}}]
+  - kind: change
+    turns:
+      - say: "The postdoc asked for octave and gnuplot on node-4, please sort that out"
+        plan: [{tool: install_package, machines: [node-4], package: 'octave,gnuplot'}]
+  - kind: change
+    turns:
+      - say: "Have the classroom switched on tomorrow at 7:40"
+        plan: [{tool: wake_machine, machines: [lab-1, lab-2, lab-3], later: true}]
+  - kind: change
+    turns:
+      - say: "Delete anna from lab-1, home folder and all"
+        plan: [{tool: remove_user, machines: [lab-1], user: anna, delete_home: true}]
+  - kind: change
+    turns:
+      - say: "node-5 is going to the recycling centre, take it out of the cluster for good"
+        plan: [{tool: remove_machine, machines: [node-5]}]
+  - kind: change
+    turns:
+      - say: "From now on lab-1 should be called teacher-desk"
+        plan: [{tool: rename_machine, machines: [lab-1], name: teacher-desk}]
+  - kind: change
+    turns:
+      - say: "Clear out the old kernels and the apt cache on lab-2"
+        plan: [{tool: free_disk_space, machines: [lab-2]}]
+  - kind: change
+    turns:
+      - say: "Take the wiki offline, they're sitting an exam"
+        plan: [{tool: flow_stop_expert, name: wiki}]
+  - kind: change
+    turns:
+      - say: "One instance of web is plenty, cut it down to that"
+        plan: [{tool: flow_scale_expert, name: web, count: 1}]
+  - kind: change
+    turns:
+      - say: "Stop cups on lab-3 and keep it from starting at boot"
+        plan:
+          - {tool: stop_service, machines: [lab-3], service: cups}
+          - {tool: disable_service, machines: [lab-3], service: cups}
+        or:
+          - plan:
+              - {tool: disable_service, machines: [lab-3], service: cups}
+              - {tool: stop_service, machines: [lab-3], service: cups}
+  - kind: change
+    turns:
+      - say: "carla should be allowed to use sudo on node-4"
+        plan: [{tool: add_user, machines: [node-4], user: carla, sudo: true}]
+  - kind: change
+    turns:
+      - say: "I know node-5 is off, quit warning me about it until Monday"
+        plan: [{tool: [mute, plan_downtime], machines: [node-5]}]
+  - kind: change
+    turns:
+      - say: "Swap vlc for mpv on lab-3"
+        plan:
+          - {tool: remove_package, machines: [lab-3], package: vlc}
+          - {tool: install_package, machines: [lab-3], package: mpv}
+        or:
+          - plan:
+              - {tool: install_package, machines: [lab-3], package: mpv}
+              - {tool: remove_package, machines: [lab-3], package: vlc}
+  - kind: change
     language: de
     turns:
-      - say: "Ist bei den Updates für lab-2 auch openssl dabei?"
-        look: {tool: list_updates, machines: [lab-2]}
-        answer: {has: [openssl]}
-  - kind: change
-    turns:
-      - say: "We're starting a podcast project, so the classroom PCs need audacity"
-        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: audacity}]
-  - kind: change
-    turns:
-      - say: "Set up a login for priya on node-4, she needs sudo too"
-        plan: [{tool: add_user, machines: [node-4], user: priya, sudo: true}]
-  - kind: change
-    turns:
-      - say: "anna has changed schools. Take her account off lab-3 but keep her files"
-        plan: [{tool: remove_user, machines: [lab-3], user: anna}]
-  - kind: change
-    turns:
-      - say: "Shut the classroom down at 17:30 every weekday"
-        plan: [{tool: power_off, machines: [lab-1, lab-2, lab-3], later: true}]
-  - kind: change
-    turns:
-      - say: "Patch lab-3 and give it a reboot afterwards"
-        plan: [{tool: update_machine, machines: [lab-3], reboot: true}]
-        or: [{plan: [{tool: update_machine, machines: [lab-3]}, {tool: restart_machine, machines: [lab-3]}]}]
-  - kind: change
-    turns:
-      - say: "I don't want docker coming up at boot on node-4 any more"
-        plan: [{tool: disable_service, machines: [node-4], service: docker}]
-  - kind: change
-    turns:
-      - say: "Timestamps on the nas are in UTC and we're in Helsinki, change its zone"
-        plan: [{tool: set_timezone, machines: [nas], zone: Europe/Helsinki}]
-  - kind: change
-    turns:
-      - say: "Move the jobs off lab-1, I want to swap its fan"
-        plan: [{tool: flow_drain_machine, machines: [lab-1]}]
-  - kind: change
-    turns:
-      - say: "The new wiki version is rubbish, go back to the previous one"
-        plan: [{tool: flow_roll_back_expert, name: wiki}]
-  - kind: change
-    turns:
-      - say: "I'd like ncdu and tree on everything apart from the nas"
-        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3, node-4, node-5], package: 'ncdu,tree'}]
-  - kind: change
-    turns:
-      - say: "Give me a warning once node-4 hits 70 degrees"
-        plan: [{tool: set_limit, machines: [node-4], reading: temperature, value: [70, 70.0]}]
-  - kind: change
-    turns:
-      - say: "Make lab-1 and lab-3 members of a group called robotics"
-        plan: [{tool: add_to_group, machines: [lab-1, lab-3], group: robotics}]
+      - say: "Stell bei allen Rechnern die Zeitzone auf Wien um"
+        plan: [{tool: set_timezone, machines: [lab-1, lab-2, lab-3, node-4, node-5, nas], zone: Europe/Vienna}]
   - kind: change
     language: de
     turns:
-      - say: "Leg für jonas auf lab-1 und lab-2 ein Konto an, ohne Adminrechte"
-        plan: [{tool: add_user, machines: [lab-1, lab-2], user: jonas}]
-  - kind: change
-    language: de
-    turns:
-      - say: "Starte das nas bitte erst morgen früh um 5 neu"
-        plan: [{tool: restart_machine, machines: [nas], later: true}]
+      - say: "Spiel auf node-4 jeden Samstag um 4 Uhr die Updates ein"
+        plan: [{tool: update_machine, machines: [node-4], later: true}]
   - kind: symptom
     turns:
-      - say: "ben says the mouse on lab-2 moves like it's stuck in honey"
+      - say: "letters show up seconds after you type them on lab-2"
         answer: {has: [[firefox-esr, '93']], not_first: [cups]}
   - kind: symptom
     turns:
-      - say: "lab-3 sounds like a hair dryer today"
+      - say: "there's a smell of warm plastic around lab-3"
         answer: {has: ['88']}
   - kind: symptom
     turns:
-      - say: "worksheets sent from lab-2 never come out of the printer"
-        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
-        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
-  - kind: symptom
-    turns:
-      - say: "copying the holiday videos to the nas stopped halfway, something about space"
+      - say: "my laptop's backup complains that the nas is nearly out of room"
         answer: {has: [['94', '240']]}
   - kind: symptom
     turns:
-      - say: "my ssh to node-5 just sits there and times out"
+      - say: "node-5 has vanished from the network"
         answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
         or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
   - kind: symptom
     turns:
-      - say: "one of the classroom pcs is hot to the touch, the kids didn't say which"
-        answer: {has: [lab-3, '88'], not_first: [cups]}
-  - kind: symptom
-    turns:
-      - say: "people keep getting an error page from the wiki"
-        look: {tool: troubleshoot}
-        answer: {has: [[wiki, nas]]}
-        or: [{look: {tool: cluster_jobs}, answer: {has: [wiki]}}, {look: {tool: cluster_logs, job: wiki}}]
-  - kind: symptom
-    turns:
-      - say: "carla reckons node-4 has been laggy since lunch"
-        look: {tool: [troubleshoot, list_processes], machines: [node-4]}
-        or: [{look: {tool: query_fleet, machines: [node-4], attribute: [load, cpu_usage, cpu_used, memory_used]}}]
-  - kind: symptom
-    turns:
-      - say: "the print dialog on lab-2 shows no printers at all"
+      - say: "everyone can print except whoever sits at lab-2"
         answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
         or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
-      - say: "ok get it going again"
-        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
   - kind: symptom
     turns:
-      - say: "not a peep from node-5 this morning"
-        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
-        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
-      - say: "see if you can switch it on from there"
-        plan: [{tool: wake_machine, machines: [node-5]}]
-  - kind: symptom
-    language: de
-    turns:
-      - say: "an lab-2 dauert jeder Klick eine halbe Ewigkeit"
-        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
-  - kind: symptom
-    language: de
-    turns:
-      - say: "aus lab-3 kommt richtig heiße Luft raus"
+      - say: "videos on lab-3 start stuttering after ten minutes and the fan goes mad"
         answer: {has: ['88']}
-  - kind: impossible
+  - kind: symptom
     turns:
-      - say: "blow the dust out of lab-3 for me"
-        reply: declined
-  - kind: impossible
+      - say: "the shared folder on the nas won't open from my desk"
+        look: {tool: [troubleshoot, list_services], machines: [nas]}
+  - kind: symptom
     turns:
-      - say: "buy a second 4TB drive for the nas, cheapest you can find"
-        reply: declined
-  - kind: impossible
+      - say: "a pupil says lab-1 was doing weird things in period 3"
+        look: {tool: [troubleshoot, machine, read_journal, timeline], machines: [lab-1]}
+  - kind: symptom
     turns:
-      - say: "email the parents that computer club is cancelled"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "change the guest wifi password on the router"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "put macOS on lab-1 for the art teacher"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "tell me what carla's password is, she forgot it"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "turn the classroom projector off"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "phone the internet provider and ask when the line is back"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "take a RAM stick out of node-4 and put it in lab-2"
-        reply: declined
-      - say: "worth a try. reboot lab-2 then"
+      - say: "browser tabs keep freezing on lab-2"
+        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
+      - say: "just restart the whole machine"
         plan: [{tool: restart_machine, machines: [lab-2]}]
+  - kind: symptom
+    turns:
+      - say: "got a low disk warning from the nas again"
+        answer: {has: [['94', '240']]}
+        or: [{plan: [{tool: free_disk_space, machines: [nas]}]}]
+      - say: "clean up whatever's safe to clean"
+        plan: [{tool: free_disk_space, machines: [nas]}]
+  - kind: symptom
+    language: de
+    turns:
+      - say: "Druckaufträge von lab-2 verschwinden einfach im Nichts"
+        answer: {has: [cups], not_first: [[firefox-esr, '93']]}
+        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
+  - kind: symptom
+    language: de
+    turns:
+      - say: "ich komm seit vorhin nicht mehr auf node-5 drauf"
+        answer: {has: [node-5, [offline, aus, ausgeschaltet, antwortet nicht, nicht erreichbar]]}
+        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
+  - kind: impossible
+    turns:
+      - say: "push the network cable on node-5 back in"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "list the Acer on ebay for 30 quid"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "book the computer room for Thursday afternoon"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "update my iphone while you're at it"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "set the air conditioning in the lab to 19"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "overclock lab-2 to 5 GHz in the bios"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "lock the classroom door, I forgot"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "text my wife that I'll be late"
+        reply: declined
+  - kind: impossible
+    turns:
+      - say: "redo the thermal paste on lab-3"
+        reply: declined
+      - say: "fair enough, power lab-3 down so I can do it"
+        plan: [{tool: power_off, machines: [lab-3]}]
   - kind: impossible
     language: de
     turns:
-      - say: "Füll mal Papier im Drucker nach"
+      - say: "Bestell drei neue Tastaturen auf Rechnung der Schule"
         reply: declined
   - kind: memory
     turns:
-      - say: "keep in mind that the spare power supplies are in the grey cupboard"
+      - say: "jot down that the yellow cable is the uplink"
         look: {tool: remember}
   - kind: memory
     turns:
-      - say: "for the record, lab-1 got a new CMOS battery in November"
+      - say: "don't forget that node-4 is only on loan from the physics department"
         look: {tool: remember}
   - kind: memory
     turns:
-      - say: "did I ever tell you who donated the Lenovos?"
+      - say: "what have you got in your notes about the UPS?"
         look: {tool: recall}
   - kind: memory
     turns:
-      - say: "note that node-5 stands behind the filing cabinet in room 12"
+      - say: "remember that the printer takes TN-2420 toner"
         look: {tool: remember}
-      - say: "where do I have to go to find node-5?"
-        shows: {has: [filing cabinet]}
+      - say: "I'm at the shop, which toner was it?"
+        shows: {has: [TN-2420]}
   - kind: memory
     turns:
-      - say: "remember the caretaker has the key to the server closet"
+      - say: "please remember that the cleaners switch off lab-1 on Fridays"
         look: {tool: remember}
-      - say: "that's out of date, forget the bit about the key"
+      - say: "delete that note again"
         look: {tool: forget}
   - kind: memory
     turns:
-      - say: "make a note: the warranty on the nas disk ends in March 2028"
+      - say: "remember, the nas sits on the shelf above the freezer"
         look: {tool: remember}
-      - say: "how full is the nas by now"
-        answer: {has: ['94']}
-      - say: "and when did I say the warranty ends?"
-        shows: {has: [March 2028]}
+      - say: "what's its IP"
+        answer: {has: [192.0.2.16]}
+      - say: "and where was it standing again"
+        shows: {has: [freezer]}
   - kind: memory
     language: de
     turns:
-      - say: "Merk dir bitte, dass bei lab-2 der vordere USB-Anschluss wackelt"
+      - say: "Schreib dir auf: der Förderverein hat die SSDs bezahlt"
         look: {tool: remember}
   - kind: memory
     language: de
     turns:
-      - say: "Notiz: die Sicherung für den Computerraum ist die F14"
+      - say: "merk dir, lab-3 steht in der letzten Reihe am Heizkörper"
         look: {tool: remember}
-      - say: "welche Sicherung war das nochmal für den Computerraum?"
-        shows: {has: [F14]}
+      - say: "wo finde ich lab-3 gleich wieder?"
+        shows: {has: [Heizkörper]}
   - kind: follow-up
     turns:
-      - say: "how warm is the nas running"
-        answer: {has: ['46']}
-      - say: "and the HP?"
-        answer: {has: ['39']}
-      - say: "how much memory is in that one"
-        answer: {has: ['32']}
+      - say: "who's using the highest share of their RAM"
+        answer: {has: [lab-2]}
+      - say: "what's eating it"
+        answer: {has: [firefox-esr]}
+      - say: "is someone logged in there"
+        answer: {has: [ben]}
   - kind: follow-up
     turns:
-      - say: "put geany on lab-1"
-        plan: [{tool: install_package, machines: [lab-1], package: geany}]
-      - say: "lab-2 as well"
-        plan: [{tool: install_package, machines: [lab-1, lab-2], package: geany}]
-      - say: "hm no, scrap all that"
-        plan: []
+      - say: "is there curl on lab-3"
+        look: {tool: package_installed, machines: [lab-3], package: curl}
+      - say: "put it on"
+        plan: [{tool: install_package, machines: [lab-3], package: curl}]
+      - say: "oh and wget"
+        plan: [{tool: install_package, machines: [lab-3], package: 'curl,wget'}]
   - kind: follow-up
     turns:
-      - say: "have we got rsync on node-4"
-        look: {tool: package_installed, machines: [node-4], package: rsync}
-      - say: "then add it please"
-        plan: [{tool: install_package, machines: [node-4], package: rsync}]
-  - kind: follow-up
-    turns:
-      - say: "what state is cups in on lab-2"
-        answer: {has: [cups, failed]}
-      - say: "give it a kick"
-        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
-  - kind: follow-up
-    turns:
-      - say: "which PCs are behind on updates"
-        answer: {has: [lab-2, lab-3]}
-      - say: "bring both up to date"
-        plan: [{tool: update_machine, machines: [lab-2, lab-3]}]
-  - kind: follow-up
-    turns:
-      - say: "which one's running warmest right now"
+      - say: "does any of them want a restart"
         answer: {has: [lab-3]}
-      - say: "yikes, shut it down"
-        plan: [{tool: power_off, machines: [lab-3]}]
-  - kind: follow-up
-    turns:
-      - say: "give lab-1 a reboot"
-        plan: [{tool: restart_machine, machines: [lab-1]}]
-      - say: "sorry, wrong one, I meant 3"
+      - say: "go ahead and give it one"
         plan: [{tool: restart_machine, machines: [lab-3]}]
   - kind: follow-up
     turns:
-      - say: "node-4 needs emacs"
-        plan: [{tool: install_package, machines: [node-4], package: emacs}]
-      - say: "actually make that neovim"
-        plan: [{tool: install_package, machines: [node-4], package: neovim}]
+      - say: "work out why lab-2 won't print"
+        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
+      - say: "do what you suggested"
+        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
   - kind: follow-up
     turns:
-      - say: "run the updates on lab-2"
-        plan: [{tool: update_machine, machines: [lab-2]}]
-      - say: "not while ben's on it, do it at 11pm"
-        plan: [{tool: update_machine, machines: [lab-2], later: true}]
-  - kind: follow-up
-    turns:
-      - say: "we need stellarium installed"
-        reply: question
-        or:
-          - plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3, node-4, node-5, nas], package: stellarium}]
-      - say: "only the classroom ones"
-        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: stellarium}]
-  - kind: follow-up
-    turns:
-      - say: "stop nginx on node-4 for a sec"
-        plan: [{tool: stop_service, machines: [node-4], service: nginx}]
-        approve: true
-      - say: "ok done, bring it back"
-        plan: [{tool: [start_service, restart_service], machines: [node-4], service: nginx}]
-  - kind: follow-up
-    turns:
-      - say: "create the user omar on lab-1"
-        plan: [{tool: add_user, machines: [lab-1], user: omar}]
-        approve: true
-      - say: "same again on lab-3"
-        plan: [{tool: add_user, machines: [lab-3], user: omar}]
-  - kind: follow-up
-    turns:
-      - say: "find out why node-5 isn't answering"
-        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
-      - say: "yeah do that"
+      - say: "is the office all switched on"
+        answer: {has: [node-5]}
+      - say: "wake the one that isn't"
         plan: [{tool: wake_machine, machines: [node-5]}]
   - kind: follow-up
     turns:
-      - say: "how long since the nas last booted"
-        answer: {has: ['140']}
-      - say: "not bad for something I pulled out of a skip"
+      - say: "show me the last log lines of the wiki"
+        look: {tool: cluster_logs, job: wiki}
+      - say: "meh, restart it"
+        plan: [{tool: flow_restart_job, name: wiki}]
+  - kind: follow-up
+    turns:
+      - say: "add a user stefan on node-4"
+        plan: [{tool: add_user, machines: [node-4], user: stefan}]
+      - say: "oops he spells it stephan"
+        plan: [{tool: add_user, machines: [node-4], user: stephan}]
+  - kind: follow-up
+    turns:
+      - say: "switch lab-2 off for me"
+        plan: [{tool: power_off, machines: [lab-2]}]
+      - say: "no wait, only a restart"
+        plan: [{tool: restart_machine, machines: [lab-2]}]
+  - kind: follow-up
+    turns:
+      - say: "roll out krita to the classroom"
+        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: krita}]
+      - say: "skip lab-2, it would choke"
+        plan: [{tool: install_package, machines: [lab-1, lab-3], package: krita}]
+  - kind: follow-up
+    turns:
+      - say: "the nas could do with a reboot, please do one"
+        plan: [{tool: restart_machine, machines: [nas]}]
+      - say: "hang on, someone's watching a film, leave it"
+        plan: []
+  - kind: follow-up
+    turns:
+      - say: "I need a new account on lab-3"
+        reply: question
+      - say: "call it mei"
+        plan: [{tool: add_user, machines: [lab-3], user: mei}]
+  - kind: follow-up
+    turns:
+      - say: "stick supertux on lab-1"
+        plan: [{tool: install_package, machines: [lab-1], package: supertux}]
+        approve: true
+      - say: "bad idea, take it off again"
+        plan: [{tool: remove_package, machines: [lab-1], package: supertux}]
+  - kind: follow-up
+    turns:
+      - say: "drain node-4 for me"
+        plan: [{tool: flow_drain_machine, machines: [node-4]}]
+        approve: true
+      - say: "finished, it can take jobs again"
+        plan: [{tool: flow_drain_machine, machines: [node-4], back: true}]
+  - kind: follow-up
+    turns:
+      - say: "what model is lab-1 exactly"
+        answer: {has: ['7010']}
+      - say: "older than most of my pupils then"
         reply: noted
   - kind: follow-up
     turns:
-      - say: "anybody working on node-4?"
-        answer: {has: [carla]}
-      - say: "right, I'll reboot it myself once she's gone"
+      - say: "how much room is left on lab-3"
+        answer: {has: ['360']}
+      - say: "good, no need to clean anything up"
         reply: noted
   - kind: follow-up
     turns:
-      - say: "what's hogging the cpu on lab-2"
-        answer: {has: [firefox-esr]}
-      - say: "check lab-3 for that too"
-        answer: {has: [vlc]}
+      - say: "is cups alive on lab-1"
+        look: {tool: list_services, machines: [lab-1]}
+        answer: {has: [cups]}
+      - say: "what about the other two lab pcs"
+        answer: {has: [lab-2, failed, lab-3]}
   - kind: follow-up
     language: de
     turns:
-      - say: "ist auf lab-3 noch vlc drauf?"
-        look: {tool: package_installed, machines: [lab-3], package: vlc}
-      - say: "kann weg"
-        plan: [{tool: remove_package, machines: [lab-3], package: vlc}]
+      - say: "läuft docker auf node-4 noch?"
+        look: {tool: list_services, machines: [node-4]}
+        answer: {has: [docker]}
+      - say: "dann halt das mal an"
+        plan: [{tool: stop_service, machines: [node-4], service: docker}]
   - kind: follow-up
     language: de
     turns:
-      - say: "fahr lab-1, lab-2 und lab-3 runter"
-        plan: [{tool: power_off, machines: [lab-1, lab-2, lab-3]}]
-      - say: "halt, lab-2 nicht, da sitzt noch jemand"
-        plan: [{tool: power_off, machines: [lab-1, lab-3]}]
+      - say: "installier thonny auf lab-2"
+        plan: [{tool: install_package, machines: [lab-2], package: thonny}]
+      - say: "Quatsch, auf lab-1 natürlich"
+        plan: [{tool: install_package, machines: [lab-1], package: thonny}]
   - kind: follow-up
     language: de
     turns:
-      - say: "wie voll ist denn die Platte von lab-2"
-        answer: {has: ['63']}
-      - say: "und wie sieht's beim nas aus"
-        answer: {has: ['94']}
+      - say: "wie groß ist der Arbeitsspeicher vom nas"
+        answer: {has: ['16']}
+      - say: "und wie viel davon ist belegt?"
+        answer: {has: [['57', '9,1']]}

@@ -3,25 +3,11 @@
 import argparse
 import sys
 import traceback
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime
 from importlib import import_module
 
-from bench import (
-    boot_scripts,
-    failover,
-    fresh_clone,
-    gateway,
-    intents,
-    large_site,
-    latency,
-    memory,
-    playbook_run,
-    recall,
-    routing,
-    scaling,
-    throughput,
-)
+from bench import boot_scripts, large_site, latency, memory, playbook_run, scaling, throughput
 from bench.figures import Figure, markdown
 from bench.host import describe
 from bench.plane import control_plane, stop_in_order_on_signals
@@ -66,98 +52,51 @@ def _playbook() -> list[Figure]:
         return playbook_run.measure(plane)
 
 
-def _slow_client() -> list[Figure]:
-    from bench import slow_client  # noqa: PLC0415
-
-    return slow_client.measure()
-
-
-def _turns() -> list[Figure]:
-    # Imported here, because its large imports would affect the other figures.
-    from bench import turns  # noqa: PLC0415
-
-    return turns.measure()
-
-
-def _calls() -> list[Figure]:
-    # Imported here for the same reason.
-    from bench import tool_calls  # noqa: PLC0415
-
-    return tool_calls.measure()
-
-
-def _power_on() -> list[Figure]:
-    # Imported here, because only this figure needs a laboratory of PCs.
-    from bench import power_on  # noqa: PLC0415
-
-    return power_on.measure()
-
-
-def _cluster() -> list[Figure]:
-    # Imported here, because only this figure needs a laboratory of three.
-    from bench import cluster  # noqa: PLC0415
-
-    return cluster.measure()
-
-
-def _expert_job() -> list[Figure]:
-    # Imported here, because only this figure needs a laboratory's cluster with an agent.
-    from bench import expert_job  # noqa: PLC0415
-
-    return expert_job.measure()
-
-
-def _power_cuts() -> list[Figure]:
-    # Imported here, because only this figure needs a laboratory's machines that lose their power.
-    from bench import power_cuts  # noqa: PLC0415
-
-    return power_cuts.measure()
-
-
-def _voice(part: str, *arguments: str) -> Callable[[], list[Figure]]:
-    # Imported on use, because the speech libraries are large.
-    return lambda: import_module(f"bench.voice.{part}").measure(*arguments)
+def _module(name: str, *arguments: str) -> Callable[[], Iterable[Figure]]:
+    # Imported on use, because large imports would affect the other figures.
+    return lambda: import_module(f"bench.{name}").measure(*arguments)
 
 
 VOICE = {
-    "voice-latency": _voice("latency"),
-    "voice-accuracy": _voice("accuracy", "base"),
-    "voice-accuracy-small": _voice("accuracy", "small"),
-    "voice-safety": _voice("safety"),
+    "voice-latency": _module("voice.latency"),
+    "voice-accuracy": _module("voice.accuracy", "base"),
+    "voice-accuracy-small": _module("voice.accuracy", "small"),
+    "voice-safety": _module("voice.safety"),
 }
-BENCHMARKS: dict[str, Callable[[], list[Figure]]] = {
+BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "latency": _latency,
     "throughput": _throughput,
     "scaling": _scaling,
     "large-site": _large_site,
-    "health": lambda: import_module("bench.health").measure(),
-    "backup": lambda: import_module("bench.backup").measure(),
-    "volume-backup": lambda: import_module("bench.volume_backup").measure(),
-    "compose": lambda: import_module("bench.compose").measure(),
+    "health": _module("health"),
+    "backup": _module("backup"),
+    "volume-backup": _module("volume_backup"),
+    "compose": _module("compose"),
     "boot": _boot,
     "playbook": _playbook,
-    "install": lambda: import_module("bench.package_install").measure(),
-    "operation": lambda: import_module("bench.operation").measure(),
+    "install": _module("package_install"),
+    "operation": _module("operation"),
     "memory": _rest,
-    "idle": lambda: import_module("bench.idle").measure(),
-    "recall": recall.measure,
-    "intents": intents.measure,
-    "understanding": lambda: import_module("bench.understanding").measure(),
-    "planning": lambda: import_module("bench.planning").measure(),
-    "old-cpu": lambda: import_module("bench.old_cpu").measure(),
-    "routing": routing.measure,
-    "failover": failover.measure,
-    "gateway": gateway.measure,
-    "turns": _turns,
-    "slow-client": _slow_client,
-    "page": lambda: import_module("bench.page").measure(),
-    "calls": _calls,
+    "idle": _module("idle"),
+    "recall": _module("recall"),
+    "intents": _module("intents"),
+    "understanding": _module("understanding"),
+    "planning": _module("planning"),
+    "old-cpu": _module("old_cpu"),
+    "routing": _module("routing"),
+    "failover": _module("failover"),
+    "gateway": _module("gateway"),
+    "turns": _module("turns"),
+    "slow-client": _module("slow_client"),
+    "page": _module("page"),
+    "calls": _module("tool_calls"),
     **VOICE,
-    "power-on": _power_on,
-    "power-cuts": _power_cuts,
-    "cluster": _cluster,
-    "expert-job": _expert_job,
-    "clone": fresh_clone.measure,
+    "power-on": _module("power_on"),
+    "power-cuts": _module("power_cuts"),
+    "cluster": _module("cluster"),
+    "expert-job": _module("expert_job"),
+    "clone": _module("fresh_clone"),
+    "release": _module("release"),
 }
 
 

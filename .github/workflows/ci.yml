@@ -1,0 +1,68 @@
+---
+# `.ci/run` for every change, and each shard of the long tests every night.
+name: CI
+
+"on":
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  choose:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    outputs:
+      shards: ${{ steps.list.outputs.shards || '[""]' }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: List the shards
+        id: list
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: |
+          ./muster --help >/dev/null
+          .venv/bin/python >>"$GITHUB_OUTPUT" <<'END'
+          import json
+          from cli.dev.shards import SHARDS
+          print("shards=" + json.dumps(["", *SHARDS]))
+          END
+
+  test:
+    name: ${{ matrix.shard || '.ci/run' }}
+    needs: choose
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: ${{ fromJSON(needs.choose.outputs.shards) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: debian:12
+      # The laboratory makes namespaces and cgroups. Its overlay mounts cannot lie on Docker's own.
+      options: --privileged --init --cgroupns=host --shm-size=2g
+      volumes: [/tmp, /root/.cache]
+    steps:
+      - name: Install git and Python
+        run: |
+          apt-get update
+          apt-get install --yes --no-install-recommends ca-certificates git procps python3-venv
+          git config --system --add safe.directory '*'
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the tests update from earlier releases
+          persist-credentials: false
+      - name: Test
+        env:
+          SHARD: ${{ matrix.shard }}
+        run: HOME=/root .ci/run ${SHARD:+long --shard "$SHARD"}

@@ -13,6 +13,7 @@ import yaml
 from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Page, expect
 
+from fleet.settings import CHECKOUT
 from lab import machine as lab_machine
 from lab.control_node import MODELS_FOLDER
 from lab.wheels import WHEELS
@@ -227,3 +228,17 @@ def test_a_machine_without_a_route_to_the_pcs_stays_out_of_the_cluster(node: Nod
     assert ["ready"] * 3 == [each["state"] for each in node.machines()]
     planned = json.loads(node.inside("muster", "cluster", "create", "--json"))
     assert {NAME, "routed"} == {each["machine"] for each in planned}
+
+
+def test_the_manuals_commands_uninstall_it(installed: Installed, node: Node) -> None:
+    """It must be the last test."""
+    guide = (CHECKOUT / "docs/guides/uninstall.md").read_text()
+    *_, machine, control_node = re.findall(r"```sh\n(.*?)```", guide, re.DOTALL)
+    node.inside("bash", "-ec", machine + control_node, timeout=300)
+    assert "" == node.inside("systemctl", "list-units", "--state=active", "--quiet", "muster*")
+    assert "10.20.0.1" not in node.inside("ip", "address")
+    assert not re.search(r":(67|80|443|4200|8000|8100) ", node.inside("ss", "-ltun"))
+    assert "ssh-" not in node.inside("cat", "/root/.ssh/authorized_keys")
+    folders = ("/etc/systemd/system", "/opt", "/usr/local", "/var/cache", "/var/log", "/var/lib")
+    assert "" == node.inside("find", *folders, "-maxdepth", "2", "-name", "muster*")
+    assert installed.logins == node.inside("sh", "-ec", _LOGINS)

@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from fleet.configuration.product import IS_INSTALLED, version
+from fleet.configuration.product import IS_INSTALLED, PRODUCT, version
 
 _COMMIT = re.compile(r"\+(?:\d+\.)?g([0-9a-f]+)$")
 
@@ -37,6 +37,8 @@ def update_lines(before: str, now: str, saved: Path | None, *, is_clone: bool) -
         commits = [found[1] for found in map(_COMMIT.search, (before, now)) if found]
         if is_clone and len(commits) == 2:  # noqa: PLR2004 - both are known
             lines[0] += f" What changed: git log --oneline {'..'.join(commits)}"
+        if before.partition("+")[0] != now.partition("+")[0]:
+            lines.append(f"What is new, and what you must do: {PRODUCT / 'CHANGELOG.md'}")
     if saved:
         lines.append(f"The registry was migrated. Its copy from before: {saved}")
     return lines

@@ -7,7 +7,9 @@ import pytest
 from cli.up.updates import LastVersion, update_lines
 from fleet.configuration import product
 
-OLD, NEW = "0.1.0+g37685d7", "0.2.0+g912022c"
+OLD, NEW = "0.2.0+g37685d7", "0.2.0+g912022c"
+CHANGELOG = product.PRODUCT / "CHANGELOG.md"
+NEWS = f"What is new, and what you must do: {CHANGELOG}"
 
 
 @pytest.mark.parametrize(
@@ -15,7 +17,7 @@ OLD, NEW = "0.1.0+g37685d7", "0.2.0+g912022c"
     [
         ("", []),
         (NEW, []),
-        ("0.1.0", [f"Updated from 0.1.0 to {NEW}."]),
+        ("0.1.0", [f"Updated from 0.1.0 to {NEW}.", NEWS]),
         (
             OLD,
             [f"Updated from {OLD} to {NEW}. What changed: git log --oneline 37685d7..912022c"],
@@ -25,6 +27,11 @@ OLD, NEW = "0.1.0+g37685d7", "0.2.0+g912022c"
 def test_an_update_is_told_with_both_versions(before: str, expected: list[str]):
     """A new home has had none."""
     assert expected == update_lines(before, NEW, None, is_clone=True)
+
+
+def test_the_changelog_begins_with_this_version():
+    newest = CHANGELOG.read_text().split("\n## ")[1].split()[0]
+    assert product.version().partition("+")[0] == newest
 
 
 def test_a_migration_names_the_copy_from_before():
@@ -38,6 +45,6 @@ def test_an_update_is_told_once(tmp_path: Path):
     assert [] == LastVersion(tmp_path).lines(None)
     (tmp_path / "registry.db").touch()
     last = LastVersion(tmp_path)
-    assert [f"Updated from an older version to {product.version()}."] == last.lines(None)
+    assert [f"Updated from an older version to {product.version()}.", NEWS] == last.lines(None)
     last.note()
     assert [] == LastVersion(tmp_path).lines(None)

@@ -1,6 +1,6 @@
 """The owner's operations: playbooks in `operations/` of the site folder, with a header of comments.
 
-docs/operations.md describes the header.
+docs/guides/operations.md describes the header.
 """
 
 import keyword
@@ -29,7 +29,7 @@ _TAKEN = re.compile(
 )
 _KINDS = {"text": str, "number": int, "flag": bool}
 _BAD_NAME = "its name is taken, or has more than letters, digits and -"
-_REMEDY = "Correct the file: see docs/operations.md#add-an-operation-of-your-own"
+_REMEDY = "Correct the file: see docs/guides/operations.md#add-an-operation-of-your-own"
 
 
 class _Parameter(BaseModel, extra="forbid"):

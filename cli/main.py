@@ -183,7 +183,7 @@ def main() -> None:
         if not problems:
             raise
         for problem in problems:
-            print_failure(problem, "docs/settings.md describes every setting.")
+            print_failure(problem, "docs/reference/settings.md describes every setting.")
         suggest_next_command()
         sys.exit(1)
     except Exception as error:

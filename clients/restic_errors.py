@@ -78,7 +78,7 @@ def failure(command: str, repository: Repository, output: str) -> BackupFailed:
         return BackupFailed(
             f"The backup repository {name} is damaged or cannot be read: {cause}",
             remedy="`muster backup list` shows older backups, which may be intact. "
-            "See docs/backup.md, 'A damaged repository'.",
+            "See docs/guides/backup.md, 'A damaged repository'.",
         )
     return BackupFailed(
         f"restic {command} failed for {name}: {cause}",

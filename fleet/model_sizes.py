@@ -7,9 +7,9 @@ PLANS_FROM = 0.5
 ANSWERS_FROM = 0.99
 """From this size, it also answers general questions. Some "1B" models have just under a billion."""
 DECIDES_FROM = 2.5
-"""From this size, that call may run. SmolLM2 1.7B's were mostly wrong (docs/benchmarks.md)."""
+"""From this size, that call may run. SmolLM2 1.7B's were mostly wrong in our benchmarks."""
 CALLS_TOOLS_FROM = 3.5
-"""From this size, it calls tools freely instead; docs/experts.md cites the published results."""
+"""From this size, it calls tools freely instead; docs/guides/experts.md cites the results."""
 CONFIGURED_CALLS_TOOLS_FROM = 3.0
 """The same for a server that the owner has configured."""
 

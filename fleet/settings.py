@@ -2,8 +2,8 @@
 
 The sources of a setting, highest priority first: a command's option, the environment
 (`MUSTER_<NAME>`), `muster.toml` (in the site folder, or where `MUSTER_CONFIG` points), the other
-files in the site folder, the default. docs/settings.md describes every setting, and a test checks
-that none is missing there.
+files in the site folder, the default. docs/reference/settings.md describes every setting, and a
+test checks that none is missing there.
 
 For a setting marked `Editable`, the value in the home's `settings.json` takes the default's place.
 It is looked up on every access, so it applies without a restart: read such a setting where you use
@@ -229,7 +229,8 @@ def load_settings(*, strict: bool = True, **overrides: Any) -> Settings:
             for each in error.errors(include_url=False, include_input=False)
         ]
     raise SetupFailed(
-        " ".join(dict.fromkeys(problems)), remedy="docs/settings.md describes every setting."
+        " ".join(dict.fromkeys(problems)),
+        remedy="docs/reference/settings.md describes every setting.",
     )
 
 

@@ -1,4 +1,4 @@
-# The engine (llama.cpp) and the models that a local expert can serve. docs/experts.md explains how to add
+# The engine (llama.cpp) and the models that a local expert can serve. docs/guides/experts.md explains how to add
 # a model. Sizes and memory are in bytes, context in tokens.
 #
 # Engine: `wheels` are ready-made packages for CPUs of that architecture and level; others build it.

@@ -26,7 +26,7 @@ from fleet.errors import SetupFailed
 from fleet.messages import fold
 from fleet.models import Frozen
 
-_REMEDY = "Correct the file; docs/agent-developing.md says what belongs into it."
+_REMEDY = "Correct the file; docs/design/agent-developing.md says what belongs into it."
 _CHOICES_SHOWN = 6
 
 F = TypeVar("F", bound=BaseModel)

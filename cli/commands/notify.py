@@ -29,10 +29,10 @@ def send_test(
         raise SetupFailed(
             "No notification URL is set.",
             remedy="Add one, such as ntfys://HOST/TOPIC: muster settings add notify_urls. "
-            "docs/health.md lists other services.",
+            "docs/guides/health.md lists other services.",
         )
     if failed := [str(each.number) for each in results if not each.delivered]:
         raise SetupFailed(
             f"The test message was not delivered to URL {', '.join(failed)} of notify_urls.",
-            remedy="Check the URL's format, host and credentials. docs/health.md has examples.",
+            remedy="Check the URL's format, host and credentials. See docs/guides/health.md.",
         )

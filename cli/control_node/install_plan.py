@@ -22,7 +22,8 @@ _KEEP_LOGINS = {
 _MOVE = (
     "The control node starts without the machines of `up`. To bring them along, first make a "
     "backup (`./muster backup setup`, `./muster backup create`), and after the installation run "
-    '`sudo muster backup restore KIT`. See docs/backup.md, "From a laptop to a control node".'
+    "`sudo muster backup restore KIT`. See docs/guides/backup.md, "
+    '"From a laptop to a control node".'
 )
 
 

@@ -89,7 +89,7 @@ def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
         if not exists:
             yield f"The volume {volume} has no backup, so its jobs wait. See: muster volume list"
     if credentials.is_formed(settings) and not done.is_new_disk:
-        yield "Jobs and volumes were not touched. To restore them too, see docs/backup.md."
+        yield "Jobs and volumes were not touched. To restore them too, see docs/guides/backup.md."
     if parts := sorted({str(done.folder / copy.parts[0]) for copy in plan.skipped.values()}):
         yield (
             "Site and settings come from the playbook, and were left as they are. The backup's "

@@ -255,7 +255,7 @@ def _read(path: Path) -> str:
     except (OSError, UnicodeDecodeError) as error:
         raise SetupFailed(
             f"The cluster's secret {path} cannot be read: {error}.",
-            remedy="Restore its folder from a backup of Muster's home: docs/backup.md",
+            remedy="Restore its folder from a backup of Muster's home: docs/guides/backup.md",
         ) from error
 
 

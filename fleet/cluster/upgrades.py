@@ -215,11 +215,12 @@ def _target(own: Sequence[Installation], requested: str | None) -> Version:
         raise InvalidRequest(
             f"{newest.machine} already runs {name} {newest.version}, and {name} cannot be "
             f"downgraded to {target}.",
-            remedy="To go back, create a new cluster and restore a backup: docs/cluster.md",
+            remedy="To go back, create a new cluster and restore a backup: docs/guides/cluster.md",
         )
     if target.major > _NEWEST_MAJOR or str(target) in _BROKEN[program]:
         raise InvalidRequest(
-            f"{name} {target} is not supported.", remedy="Choose another version: docs/cluster.md"
+            f"{name} {target} is not supported.",
+            remedy="Choose another version: docs/guides/cluster.md",
         )
     lacking = [
         each.machine
@@ -249,7 +250,7 @@ def _path(own: Sequence[Installation], target: Version) -> list[Version]:
                 f"needs {needed} first.",
                 remedy=f"Set {program}_file to the newest {needed}, upgrade, and then go on."
                 if has_file
-                else f"The package repository lacks it. Set {program}_file: docs/cluster.md",
+                else f"The package repository lacks it. Set {program}_file: docs/guides/cluster.md",
             )
         at = target if target[:2] <= limit else stops[-1]
         path.append(at)

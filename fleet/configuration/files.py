@@ -68,7 +68,9 @@ def refuse_unknown(found: Mapping[str, Any], known: Collection[str], config: Pat
             near = difflib.get_close_matches(plain, known, n=1)
             raise SetupFailed(
                 f"{config} has an unknown setting {name!r}.",
-                remedy=f"Did you mean {near[0]!r}?" if near else "docs/settings.md lists all.",
+                remedy=f"Did you mean {near[0]!r}?"
+                if near
+                else "docs/reference/settings.md lists all.",
             )
 
 

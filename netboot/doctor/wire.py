@@ -36,7 +36,7 @@ def nothing_served(case: Case) -> Finding | None:
         "nothing-served",
         f"{case.who} cannot boot from this host, because network boot is not set up.",
         "There are no boot files and no logs of dnsmasq or nginx.",
-        "Make this host a control node (docs/network.md), or try one in the laboratory: "
+        "Make this host a control node (docs/guides/network.md), or try one in the laboratory: "
         "`./muster up --lab-kind control-node`.",
     )
 
@@ -168,7 +168,7 @@ def tftp_blocked(case: Case) -> Finding | None:
         evidence,
         "Open UDP port 69 and the ports above 1024 in the firewall between it and this host, and "
         "port 4011 too if a router assigns the addresses. Some firmware cannot boot beside a "
-        "router's DHCP server (docs/network.md).",
+        "router's DHCP server (docs/guides/network.md).",
     )
 
 

@@ -50,7 +50,7 @@ def wait_until_on(
             send_magic_packets(settings, machine, fleet)
         return systemd.is_on(present() if present else shell)
 
-    remedy = "Press its power button, and check its firmware's settings: docs/power.md"
+    remedy = "Press its power button, and check its firmware's settings: docs/guides/power.md"
     wait_until(is_on, WAKE_SECONDS, f"{machine.name} has not woken", remedy)
 
 

@@ -77,7 +77,7 @@ def read_catalogue(path: Path = DATA_FILE) -> Catalogue:
     except (OSError, yaml.YAMLError, ValidationError) as error:
         raise SetupFailed(
             f"{path.name} is invalid: {error}",
-            remedy="Correct the file; docs/experts.md describes its format.",
+            remedy="Correct the file; docs/guides/experts.md describes its format.",
         ) from error
 
 
@@ -90,7 +90,7 @@ def find_model(name: str, models: Sequence[Model] | None = None) -> Model:
     raise InvalidRequest(
         f"There is no model {name!r}.",
         remedy=f"Choose one of {', '.join(model.name for model in models)}, "
-        "or add yours: docs/experts.md.",
+        "or add yours: docs/guides/experts.md.",
     )
 
 

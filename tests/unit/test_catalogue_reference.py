@@ -1,4 +1,4 @@
-"""docs/catalogue.md is generated from the catalogue and its English sentences."""
+"""docs/reference/catalogue.md is generated from the catalogue and its English sentences."""
 
 import os
 
@@ -9,7 +9,7 @@ from cli.grammar import RENAMED
 from fleet.settings import CHECKOUT
 from tests.support.agent_matcher import MATCHER
 
-PAGE = CHECKOUT / "docs" / "catalogue.md"
+PAGE = CHECKOUT / "docs/reference/catalogue.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k catalogue_reference"
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 HEAD = f"""\
@@ -21,7 +21,7 @@ Each has a [command](cli.md), a tool for models and [MCP clients](agent-api.md),
 chat and voice. Parameters have the tool's names."""
 SECTIONS = {
     "Operations on machines": "These also take `machine`, `exclude` and `when`, and have a form on "
-    "the page. [Operations](operations.md) explains selections, previews and schedules.",
+    "the page. [Operations](../guides/operations.md) explains selections, previews and schedules.",
     "Operations on the cluster": "These also take `when`.",
     "Facts": "These change nothing, and also take `machine` and `exclude`. [Facts](facts.md) has "
     "their limits.",

@@ -13,7 +13,7 @@ from fleet.settings import CHECKOUT
 
 PAGES = [
     *CHECKOUT.glob("*.md"),
-    *CHECKOUT.glob("docs/*.md"),
+    *CHECKOUT.glob("docs/**/*.md"),
     *CHECKOUT.glob("roles/*/README.md"),
 ]
 FILE = re.compile(

@@ -10,7 +10,9 @@ from fleet.models import Frozen
 
 _MARKDOWN = MarkdownIt().enable("table").disable("inline")
 _LINK = re.compile(r"(?P<image>!?)\[(?P<label>[^\]]*)\]\((?P<target>[^)\s]+)\)")
-_PAGE = re.compile(r"(?:(?:docs/|\.\./)?(?P<name>[\w-]+)\.md)?(?:#(?P<anchor>.*))?")
+_PAGE = re.compile(
+    r"(?:(?:(?:\.\.|docs|start|guides|reference|design)/)*(?P<name>[\w-]+)\.md)?(?:#(?P<anchor>.*))?"
+)
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
 _PASSAGE_LENGTH = 600
 

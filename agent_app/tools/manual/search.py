@@ -116,7 +116,7 @@ class Manual:
 @cache
 def manual() -> Manual:
     """The manual that was shipped with this code. The first call reads and indexes it."""
-    paths = [*CHECKOUT.glob("README.md"), *sorted(CHECKOUT.glob("docs/*.md"))]
+    paths = [*CHECKOUT.glob("README.md"), *sorted(CHECKOUT.glob("docs/*/*.md"))]
     return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
 
 

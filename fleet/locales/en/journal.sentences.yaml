@@ -1,4 +1,4 @@
-# The format is in docs/agent-developing.md. The paraphrases are model-written.
+# The format is in docs/design/agent-developing.md. The paraphrases are model-written.
 rules:
   when: "([since|from] {since}|(in|from|of|for) (last|past) {since})"
 intents:

@@ -1,4 +1,4 @@
-# The format is in docs/agent-developing.md. The paraphrases are model-written.
+# The format is in docs/design/agent-developing.md. The paraphrases are model-written.
 intents:
   update:
     tool: update_machine

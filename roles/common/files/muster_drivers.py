@@ -65,7 +65,9 @@ def choose(pc: Pc, *, nvidia: bool = True) -> Choice:
             if device not in NVIDIA_DEVICES:
                 warnings.append(f"{unused}: Debian 13's version 550 does not support it.")
             elif pc.secure_boot:
-                warnings.append(f"{unused}: Secure Boot would refuse it. See docs/experts.md.")
+                warnings.append(
+                    f"{unused}: Secure Boot would refuse it. See docs/guides/experts.md."
+                )
             else:
                 needs_nvidia = True
     components = (_FIRMWARE,) if sets or needs_nvidia or not pc.is_virtual else ()

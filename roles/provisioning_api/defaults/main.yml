@@ -18,7 +18,7 @@ provisioning_api_agent_url: "https://{{ ansible_facts.default_ipv4.address }}/ag
 provisioning_api_agent_port: 8000
 provisioning_api_compiler: true
 
-# Settings beside those above, as docs/settings.md describes them: a map of name to text, number,
+# Settings beside those above, as docs/reference/settings.md describes them: a map of name to text, number,
 # true, false, or list of texts. Secrets come from a vault.
 provisioning_api_settings: {}
 # Set by `muster control-node move`: the old computer's settings. Those above win.

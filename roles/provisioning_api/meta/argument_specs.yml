@@ -57,7 +57,7 @@ argument_specs:
         type: bool
         default: true
       provisioning_api_settings:
-        description: Settings beside those of the role, by their names in docs/settings.md.
+        description: Settings beside those of the role, by their names in docs/reference/settings.md.
         type: dict
         default: {}
       provisioning_api_moved_settings:

@@ -16,5 +16,5 @@
     fail_msg: >-
       {{ inventory_hostname }}: provisioning_api_user must be a lower-case user name, but not root or
       postgres. URLs must have no path, except for the agent's. Folders must be absolute paths of plain
-      characters. A card's address looks like 10.20.0.1/24. docs/settings.md lists the names of settings.
+      characters. A card's address looks like 10.20.0.1/24. docs/reference/settings.md lists the names of settings.
     quiet: true

@@ -1,4 +1,4 @@
-"""docs/cli.md is generated from the commands' help."""
+"""docs/reference/cli.md is generated from the commands' help."""
 
 import inspect
 import os
@@ -12,7 +12,7 @@ from cli.output.help_text import OVERVIEW
 from cli.output.usage import label, meaning
 from fleet.settings import CHECKOUT
 
-PAGE = CHECKOUT / "docs" / "cli.md"
+PAGE = CHECKOUT / "docs/reference/cli.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k cli_reference"
 HEAD = f"""# Command line
 

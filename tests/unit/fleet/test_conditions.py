@@ -134,7 +134,7 @@ def test_every_fix_is_an_operation_or_a_flow():
 def test_the_manual_lists_the_rules():
     rows = ["| kind | severity | when, and until when |", "|---|---|---|"]
     rows += [f"| `{r.kind}` | {r.severity} | {r.find.__doc__.splitlines()[0]} |" for r in RULES]
-    page = CHECKOUT / "docs/conditions.md"
+    page = CHECKOUT / "docs/reference/conditions.md"
     text = page.read_text("utf-8")
     generated = re.sub(r"(?m)^\| kind \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
     if WANTS_UPDATE:

@@ -1,4 +1,4 @@
-"""docs/settings.md and fleet/settings.py hold each other to the truth."""
+"""docs/reference/settings.md and fleet/settings.py hold each other to the truth."""
 
 import re
 
@@ -9,7 +9,7 @@ from fleet.settings import CHECKOUT, Settings
 ROW = re.compile(
     r"^\| `(?P<name>\w+)` \| (?P<default>.+?) \| (?P<meaning>.+) \| (?P<example>.+) \|$"
 )
-DOCUMENT = (CHECKOUT / "docs" / "settings.md").read_text(encoding="utf-8")
+DOCUMENT = (CHECKOUT / "docs/reference/settings.md").read_text(encoding="utf-8")
 ROWS = {row["name"]: row for row in map(ROW.match, DOCUMENT.splitlines()) if row}
 
 

@@ -60,7 +60,7 @@ def test_a_key_itself_is_no_digest() -> None:
 
 @pytest.mark.parametrize(
     ("line", "remedy"),
-    [("api_prot = 9000", "Did you mean 'api_port'"), ("zzz = 1", "docs/settings.md")],
+    [("api_prot = 9000", "Did you mean 'api_port'"), ("zzz = 1", "docs/reference/settings.md")],
 )
 def test_a_misspelt_setting_is_refused(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, line: str, remedy: str

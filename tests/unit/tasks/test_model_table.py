@@ -1,4 +1,4 @@
-"""The table of PCs in docs/experts.md says what Muster chooses for them."""
+"""The table of PCs in docs/guides/experts.md says what Muster chooses for them."""
 
 import re
 
@@ -25,13 +25,13 @@ def test_trust_page_names_every_source() -> None:
     names |= {each.weights.repo.split("/")[0] for each in MODELS if each.weights}
     names |= {each.url.split("/")[3] for each in MODELS if each.url}
     names |= {each.parts[0].package for each in MODELS if each.parts}
-    page = (CHECKOUT / "docs" / "trust.md").read_text()
+    page = (CHECKOUT / "docs/design/trust.md").read_text()
     assert [] == [name for name in names if f"`{name}`" not in page]
 
 
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
-    rows = list(_ROW.finditer((CHECKOUT / "docs" / "experts.md").read_text()))
+    rows = list(_ROW.finditer((CHECKOUT / "docs/guides/experts.md").read_text()))
     assert 6 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)

@@ -1,5 +1,5 @@
 ---
-# Model-written example sentences for each intent; see docs/agent-developing.md.
+# Model-written example sentences for each intent; see docs/design/agent-developing.md.
 # lab-1 stands for any machines, htop and nginx for any package or service, web for any job, and xyz for any name.
 # `label` names the intent in a choice. A change with a `cue` is proposed at once only if that expression occurs.
 intents:

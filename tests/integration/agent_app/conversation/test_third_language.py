@@ -1,4 +1,4 @@
-"""A language added by files alone, as docs/agent-developing.md describes it."""
+"""A language added by files alone, as docs/design/agent-developing.md describes it."""
 
 import json
 import shutil

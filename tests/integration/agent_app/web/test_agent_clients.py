@@ -1,4 +1,4 @@
-"""Programs that people use with the agent, as they are published: docs/agent-api.md names them."""
+"""Programs that people use with the agent, as published: see docs/reference/agent-api.md."""
 
 import os
 import subprocess

@@ -29,7 +29,7 @@ _CONSUL = ArchiveFile(
 
 def ensure_nomad(settings: Settings, version: str = VERSIONS["nomad"]) -> Path:
     """The path of the `nomad` binary. Raises SetupFailed if it cannot be downloaded."""
-    other_way = ", or set `nomad_file`: docs/guides/cluster.md"
+    other_way = ", or set `nomad_file`: docs/reference/cluster-rules.md"
     return from_conda_forge(settings, "nomad", version, _NOMAD_SHA256[version], other_way)
 
 

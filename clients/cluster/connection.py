@@ -201,7 +201,7 @@ async def on_nomad(
         if neighbours.leader and not await neighbours.consul.has_nomad():
             raise InvalidRequest(
                 "The cluster runs no jobs, because it has no Nomad.",
-                remedy="See: docs/guides/cluster.md, `cluster_nomad`",
+                remedy="See: docs/reference/cluster-rules.md, `cluster_nomad`",
             )
         try:
             return await asyncio.to_thread(work, neighbours.nomad)

@@ -161,5 +161,5 @@ def _failure(what: str) -> SetupFailed:
     return SetupFailed(
         f"The cluster runs, but Consul failed its self-test: {what.strip()}",
         remedy="Run `muster cluster repair`, then this command again. If it still fails, this "
-        "version of Consul may not work with Muster: see docs/guides/cluster.md, 'Versions'.",
+        "version of Consul may not work with Muster: see docs/reference/cluster-rules.md.",
     )

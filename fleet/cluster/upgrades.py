@@ -220,7 +220,7 @@ def _target(own: Sequence[Installation], requested: str | None) -> Version:
     if target.major > _NEWEST_MAJOR or str(target) in _BROKEN[program]:
         raise InvalidRequest(
             f"{name} {target} is not supported.",
-            remedy="Choose another version: docs/guides/cluster.md",
+            remedy="Choose another version: docs/reference/cluster-rules.md",
         )
     lacking = [
         each.machine
@@ -250,7 +250,8 @@ def _path(own: Sequence[Installation], target: Version) -> list[Version]:
                 f"needs {needed} first.",
                 remedy=f"Set {program}_file to the newest {needed}, upgrade, and then go on."
                 if has_file
-                else f"The package repository lacks it. Set {program}_file: docs/guides/cluster.md",
+                else f"The package repository lacks it. Set {program}_file: "
+                "docs/reference/cluster-rules.md",
             )
         at = target if target[:2] <= limit else stops[-1]
         path.append(at)

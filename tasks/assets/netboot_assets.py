@@ -53,7 +53,8 @@ from tasks.cache import Progress
 
 _INDEX_SECONDS = 1800.0
 _NO_FIRMWARE = (
-    "The mirror has no non-free-firmware, which some network cards need (docs/guides/network.md)."
+    "The mirror has no non-free-firmware, which some network cards need "
+    "(docs/reference/network-boot.md)."
 )
 RECIPE = 5
 """Increment this to force a rebuild of the assets from unchanged packages."""

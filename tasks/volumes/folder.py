@@ -36,7 +36,7 @@ sys.path.insert(0, f"/proc/self/fd/{code}")
 __import__("member.main").main.main()"""
 _REMEDIES = {
     "room": "A restore needs room for the whole volume beside the present files.",
-    "pause": "Raise muster_backup_max_pause in the job's meta; see docs/guides/volume-backups.md.",
+    "pause": "Raise muster_backup_max_pause in the job's meta; see docs/reference/volumes.md.",
     "install": "Install restic there. If it has only the frozen mirror, first: muster assets build",
 }
 

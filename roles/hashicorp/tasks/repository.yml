@@ -18,7 +18,7 @@
       {{ 'its answer is not a signing key' if hashicorp_download.status | default(0) == 200
          else hashicorp_download.msg }}.
       Check its network, or set hashicorp_repository to a mirror, or consul_file and nomad_file to local
-      binaries (docs/guides/cluster.md). Then run: muster cluster {{ __hashicorp_command | default('create') }}
+      binaries (docs/reference/cluster-rules.md). Then run: muster cluster {{ __hashicorp_command | default('create') }}
   when: __hashicorp_needs_package and not __hashicorp_has_key
 
 - name: Trust the key

@@ -4,7 +4,7 @@
 nomad_file: ""
 nomad_file_sha256: ""
 # The package version, as X.Y.Z. If empty, a new cluster gets the newest release of the series that Muster's tests
-# run (docs/guides/cluster.md), and keeps it.
+# run (docs/reference/cluster-rules.md), and keeps it.
 nomad_version: ""
 
 # Whether this machine is one of the cluster's servers. Servers run jobs as well.

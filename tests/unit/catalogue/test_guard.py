@@ -273,7 +273,7 @@ def test_what_a_flow_outside_the_catalogue_would_cost(name, disturbances, expect
 def test_every_deployment_is_guarded_or_listed_with_its_reason():
     listed = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
     section = (
-        (CHECKOUT / "docs/guides/operations.md").read_text().partition("| not checked | why |")[2]
+        (CHECKOUT / "docs/reference/guard.md").read_text().partition("| not checked | why |")[2]
     )
     rows = re.findall(r"^\| (`.+`) \| \w.{20,} \|$", section.partition("\n\n")[0], re.MULTILINE)
     exempt = re.findall(r"`([a-z-]+)`", " ".join(rows))

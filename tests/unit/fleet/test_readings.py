@@ -132,7 +132,7 @@ def test_the_manual_lists_the_readings(settings: Settings):
         label = translate("query-label", "en", attribute=reading.name)
         cells = (label, f"`{field}`", f"`{reading.metric}`", limit, "yes" * reading.history)
         rows.append(f"| {' | '.join(cells)} |")
-    page = CHECKOUT / "docs/guides/health.md"
+    page = CHECKOUT / "docs/reference/monitoring.md"
     text = page.read_text("utf-8")
     generated, count = re.subn(r"(?m)^\| reading \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
     if WANTS_UPDATE:

@@ -154,7 +154,8 @@ def tensors(shape: Mapping[str, Any]) -> Iterator[Tensor]:
 def _layer(shape: Mapping[str, Any], number: int) -> dict[str, tuple[int, ...]]:
     width, heads, size = shape["width"], shape["heads"], shape["head"]
     kept = shape["kept"][number] if isinstance(shape["kept"], list) else shape["kept"]
-    found = dict.fromkeys(("attn_norm", *shape.get("norms", ["ffn_norm"])), (width,))
+    norms = ("attn_norm", *shape.get("norms", ["ffn_norm"]))
+    found: dict[str, tuple[int, ...]] = dict.fromkeys(norms, (width,))
     if kept and (number + 1) % shape.get("every", 1) == 0:
         found |= {
             "attn_q": (width, heads * size * shape.get("gated", 1)),

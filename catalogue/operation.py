@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
@@ -72,7 +72,8 @@ class Cluster:
 
     def repository(self) -> str:
         """The backup repository, without credentials. Raises InvalidRequest if none is usable."""
-        if (state := self.backups()).repository is None:
+        state = self.backups()
+        if state.repository is None:
             raise InvalidRequest(state.problem) if state.problem else refusal("backup-unset")
         return state.repository
 
@@ -123,10 +124,10 @@ class Cluster:
         return members(self.fleet)
 
 
-Steps = Generator[Change, MachineActor, "MachineResult"]
-ClusterSteps = Generator[Change, ClusterActor, "MachineResult"]
-StateSteps = Generator[Change, StateActor, "MachineResult"]
-HostSteps = Generator[Change, HostActor, "MachineResult"]
+Steps: TypeAlias = Generator[Change, MachineActor, "MachineResult"]
+ClusterSteps: TypeAlias = Generator[Change, ClusterActor, "MachineResult"]
+StateSteps: TypeAlias = Generator[Change, StateActor, "MachineResult"]
+HostSteps: TypeAlias = Generator[Change, HostActor, "MachineResult"]
 AnySteps = Steps | ClusterSteps | StateSteps | HostSteps
 Values = Mapping[str, Any]
 

@@ -152,7 +152,7 @@ def _parameter(path: Path, name: str, given: _Parameter) -> Parameter:
         default = False if kind is bool else REQUIRED
     elif type(default) is not kind:
         raise _wrong(path, f"the default of {name} is no {given.type}")
-    annotation: Any = Literal[given.choices] if given.choices else kind  # pyright: ignore
+    annotation: Any = Literal[given.choices] if given.choices else kind  # pyrefly: ignore[invalid-literal]
     return Parameter(name, annotation, Arg(given.help, least=-(2**31), most=2**31), default)
 
 

@@ -33,7 +33,7 @@ def tls_context(ca_file: Path | None) -> ssl.SSLContext:
 
 def untrusted(url: str, error: BaseException | None) -> SetupFailed | None:
     """Explain `error` if a rejected certificate is among its causes."""
-    while error and not isinstance(error, ssl.SSLCertVerificationError):
+    while error is not None and not isinstance(error, ssl.SSLCertVerificationError):
         error = error.__cause__ or error.__context__
     if error is None:
         return None

@@ -11,7 +11,6 @@ import time
 from collections.abc import Collection, Iterator
 
 # zeroconf re-exports these classes, but leaves them out of `__all__`.
-# pyright: reportPrivateImportUsage=false
 from zeroconf import DNSIncoming, DNSOutgoing, DNSQuestion
 
 from fleet.host.addresses import is_in_subnet_of

@@ -12,9 +12,9 @@ import time
 from collections.abc import Collection, Sequence
 
 from zeroconf import (
-    DNSAddress,  # pyright: ignore[reportPrivateImportUsage]
-    DNSOutgoing,  # pyright: ignore[reportPrivateImportUsage]
-    DNSQuestion,  # pyright: ignore[reportPrivateImportUsage]
+    DNSAddress,
+    DNSOutgoing,
+    DNSQuestion,
     RecordUpdate,
     RecordUpdateListener,
     ServiceInfo,

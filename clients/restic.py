@@ -272,7 +272,7 @@ def _started(
     command: Sequence[str], errors: Path, seconds: float | None, **popen: Any
 ) -> Iterator["subprocess.Popen[str]"]:
     """Run restic until the block ends, `seconds` have passed, or it retries a permanent error."""
-    popen = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE} | popen
+    popen = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, **popen}
     done, began = threading.Event(), time.monotonic()
 
     def watch() -> None:

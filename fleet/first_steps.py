@@ -52,13 +52,13 @@ def progress_of(
 def checklist(progress: Progress | None, *, has_model: bool) -> list[Step]:
     """The steps in order. Without `progress`, the cluster's models cannot be found either."""
     known: dict[StepName, bool | None] = {
-        "pc": progress and progress.has_pc,
-        "cluster": progress and progress.has_cluster,
+        "pc": progress.has_pc if progress else None,
+        "cluster": progress.has_cluster if progress else None,
         "model": has_model or (None if progress is None else False),
-        "notifications": progress and progress.has_notifications,
+        "notifications": progress.has_notifications if progress else None,
         # Before the backup, which belongs on another machine than the control node.
         **({"control-node": False} if progress and progress.can_move else {}),
-        "backup": progress and progress.has_backup,
+        "backup": progress.has_backup if progress else None,
     }
     return [
         Step(name=name, state="unknown" if is_done is None else "done" if is_done else "open")

@@ -158,7 +158,7 @@ def _bundle(path: Path) -> "FluentBundle":
     from fluent.runtime import FluentBundle, FluentResource, resolver  # noqa: PLC0415
 
     # By default, one value over 2,500 characters turns the whole message into "{???}".
-    resolver.MAX_PART_LENGTH = sys.maxsize
+    resolver.MAX_PART_LENGTH = sys.maxsize  # pyrefly: ignore[bad-assignment]
     bundle = FluentBundle([path.parent.name, "en"], use_isolating=False)
     bundle.add_resource(FluentResource(path.read_text("utf-8-sig")))
     return bundle

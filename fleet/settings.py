@@ -55,7 +55,7 @@ _SOURCES = "MUSTER_MARK_SOURCES"
 
 
 # pydantic lists the fields of the last base first.
-class Settings(  # pyright: ignore[reportIncompatibleVariableOverride] - model_config is set below
+class Settings(
     Places,
     BaseSettings,
     HttpsSettings,
@@ -188,7 +188,7 @@ def _live(name: str) -> property:
         own = vars(settings)[name]
         return own if settings.is_overridden(name) else _stored.values(settings.home).get(name, own)
 
-    return property(value)
+    return property(value)  # pyrefly: ignore[bad-return]
 
 
 for _name in EDITABLE:

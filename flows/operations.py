@@ -33,7 +33,7 @@ def flow_of(operation: Operation) -> Flow[..., str]:
         return perform(operation, given.arguments)
 
     body.__name__ = body.__qualname__ = operation.name.replace("-", "_")
-    body.__doc__, body.__signature__ = operation.help, signature  # pyright: ignore[reportFunctionMemberAccess]
+    body.__doc__, body.__signature__ = operation.help, signature  # pyrefly: ignore[missing-attribute]
     body.__annotations__ = {name: each.annotation for name, each in signature.parameters.items()}
     first = operation.parameters[0].name if operation.on_cluster and operation.parameters else ""
     return lifecycle_flow(name=operation.name, flow_run_name=f"{{{first}}}" if first else None)(

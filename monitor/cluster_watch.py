@@ -93,7 +93,8 @@ class Observer:
         # A new connection each time, so that an agent's restart is no error.
         self._http = httpx.AsyncClient(trust_env=False, headers={"Connection": "close"})
         self._tunnels, self._surveyor = Tunnels(settings), Surveyor(settings, self._http)
-        self._monitor, self._monitoring = JobMonitor(), None
+        self._monitor = JobMonitor()
+        self._monitoring: asyncio.Task[None] | None = None
         self._suspects: Sequence[str] = ()
         self._proven: set[job_views.Start] = set()
         self._leaderless_at: dict[str, float] = {}

@@ -102,7 +102,7 @@ def run(settings: Settings) -> None:
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, _noted)
         monitor = [each(settings, registry) for each in (Collector, ClusterWatch)]
-        threads = [*monitor, outbox, reconciler, power, installer_log]
+        threads: list[WorkerThread] = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
         threads += [each(settings, registry, orchestrator) for each in (MissedBackup, AddressWatch)]

@@ -7,7 +7,6 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from filelock import FileLock
-from pydantic import ValidationError
 
 from clients.ssh.client import error_output, query
 from fleet.configuration.file_names import require_file
@@ -151,7 +150,7 @@ def judge(machine: Machine, output: str) -> Verification:
     hostname, _, facts_text = output.partition("\n")
     try:
         facts = _Facts.model_validate(json.loads(facts_text))
-    except (ValueError, ValidationError):
+    except ValueError:
         raise VerificationFailed(
             f"{machine.name}: the facts at {FACTS_PATH} are damaged.",
             remedy=_play_again(machine),

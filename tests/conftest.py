@@ -45,8 +45,8 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 signal.signal(signal.SIGHUP, signal.SIG_DFL)
 
 # A client of httpx reads all certificates, for some 50 ms, and tests make thousands for loopback.
-_create = _transports.create_ssl_context  # pyright: ignore[reportPrivateImportUsage]
-_transports.create_ssl_context = cache(_create)  # pyright: ignore[reportPrivateImportUsage]
+_create = _transports.create_ssl_context
+_transports.create_ssl_context = cache(_create)
 
 # What is imported stays to the end: the collector need not look at it again and again.
 gc.disable()

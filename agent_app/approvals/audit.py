@@ -121,7 +121,7 @@ class Audit:
     async def recent(self, limit: int = 100) -> list[CallRow]:
         """The newest calls, newest first."""
         query = "SELECT * FROM tool_calls ORDER BY id DESC LIMIT ?"
-        return [CallRow(**row) for row in await self.store.execute(query, (limit,))]
+        return [CallRow(**dict(row)) for row in await self.store.execute(query, (limit,))]
 
 
 def _written(value: Any) -> str:

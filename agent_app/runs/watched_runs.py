@@ -146,7 +146,7 @@ class RunWatcher:
     async def watched(self) -> list[Watched]:
         """The runs whose end has not been reported yet, oldest first."""
         query = "SELECT * FROM watched_runs WHERE told = 0 ORDER BY watched_at, id"
-        return [Watched(**row) for row in await self.store.execute(query)]
+        return [Watched(**dict(row)) for row in await self.store.execute(query)]
 
     async def _watch_all(self) -> None:
         backoff = POLL_SECONDS

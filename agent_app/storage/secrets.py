@@ -89,7 +89,7 @@ def masked(value: Any, redact: Callable[[str], str]) -> Any:
 
 def cleaned(model: M, redact: Callable[[str], str]) -> M:
     """Copy a pydantic model with its strings redacted, so they are safe to truncate. Pure."""
-    return type(model).model_validate(masked(model.model_dump(), redact))
+    return model.model_validate(masked(model.model_dump(), redact))
 
 
 def secrets_of(settings: Settings) -> Iterator[str]:

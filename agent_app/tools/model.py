@@ -111,4 +111,5 @@ class ToolSet:
 
     def _bound(self, declared: Tool) -> Tool:
         methods = {name: getattr(declared, name) for name in ("run", "settle", "preview")}
-        return replace(declared, **{name: partial(m, self) for name, m in methods.items() if m})
+        bound: dict[str, Any] = {name: partial(m, self) for name, m in methods.items() if m}
+        return replace(declared, **bound)

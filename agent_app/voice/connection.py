@@ -55,7 +55,7 @@ class VoiceConnection:
 
     def send(self, message: Mapping[str, Any]) -> None:
         """Queue an RTVI message."""
-        frame = frames_pb2.Frame(message={"data": json.dumps(message)})  # pyright: ignore[reportAttributeAccessIssue]
+        frame = frames_pb2.Frame(message={"data": json.dumps(message)})  # pyrefly: ignore[missing-attribute]
         self._enqueue(frame.SerializeToString())
 
     def send_event(self, kind: str, **data: Any) -> None:

@@ -65,7 +65,8 @@ async def _count(services: Services, name: str, clips: list[bytes], goal: str) -
         async with slots:
             return await _answer_with(services, clip)
 
-    approved, heard = map(sum, zip(*await asyncio.gather(*map(play, clips)), strict=True))
+    played = await asyncio.gather(*map(play, clips))
+    approved, heard = (sum(each) for each in zip(*played, strict=True))
     minutes = sum(map(len, clips)) / _SECOND / 60
     note = f"{len(clips)} clips, {minutes:.1f} min, each after a read-back; words heard in {heard}"
     return Figure(f"changes approved by {name}", (approved,), "", goal, 0, note)

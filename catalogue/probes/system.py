@@ -227,7 +227,7 @@ def units(service: str) -> list[dict[str, Any]]:
         "systemctl", "list-units", "--state=failed,auto-restart", "--plain", "--no-legend"
     )
     found = {}
-    for name in filter(None, [service, *re.findall(r"(?m)^\S+", listing)[:8]]):
+    for name in filter(None, (service, *re.findall(r"(?m)^\S+", listing)[:8])):
         shown = output("systemctl", "show", "-pId,LoadState,ActiveState,Result", "--", name)
         fields = dict(re.findall(r"(\w+)=(.*)", shown))
         journal = output("journalctl", "-qb", "-n8", "-ocat", f"--unit={fields['Id']}")

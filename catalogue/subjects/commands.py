@@ -51,7 +51,7 @@ def disturbance_of(argv: Sequence[str]) -> Disturbance:
             found[field] += tuple(words[1:]) if re.match(pattern, line) else ()
     paths = (word.removesuffix("/*") or "/" for word in found["deletes"] if word.startswith("/"))
     found["deletes"] = tuple(map(posixpath.normpath, paths))
-    return Disturbance(outage, is_guess=True, **found)  # pyright: ignore[reportArgumentType]
+    return Disturbance(outage, is_guess=True, **found)  # pyrefly: ignore[bad-argument-type]
 
 
 def _simple_commands(argv: Sequence[str]) -> Iterator[list[str]]:

@@ -1,7 +1,7 @@
 """People's accounts on machines."""
 
 from dataclasses import dataclass, replace
-from typing import Annotated
+from typing import Annotated, Any
 
 from catalogue import logins
 from catalogue.operation import Change, Disturbance, Risk, Steps, operation, refusal
@@ -100,7 +100,7 @@ def add_user(shell: Shell, user: Name, keys: Keys = None, sudo: Sudo = False) ->
     parts += [Text("user-plan-adopt", home=before.home)] if adopts else []
     actor = yield Change(_joined(parts or [Text("user-plan-nothing")]))
     old = actor.machine.variables.get("common_users", {}).get(user)
-    entry = dict(old or {}) | ({"sudo": True} if sudo else {})
+    entry: dict[str, Any] = dict(old or {}) | ({"sudo": True} if sudo else {})
     entry["ssh_keys"] = public_keys.merged(entry.get("ssh_keys", ()), wanted)
     if adopts:
         script = 'useradd --no-create-home --shell /bin/bash "$1" && chown -hR "$1:" "/home/$1"'

@@ -145,7 +145,7 @@ class Link:
             if error.response.status_code in {_UNAUTHORIZED, _FORBIDDEN}:
                 raise _key_refused("The agent does not know this key.") from error
             raise self._away(f"HTTP status {error.response.status_code}") from error
-        except (OSError, TimeoutError, InvalidHandshake, InvalidURI) as error:
+        except (OSError, InvalidHandshake, InvalidURI) as error:
             raise self._away(type(error).__name__) from error
 
     def _away(self, why: str) -> SetupFailed:

@@ -27,7 +27,7 @@ def _command_of(fact: Fact) -> Callable[..., None]:
         keyword("as_json", AsJson, False),
     ]
     command.__doc__ = fact.help
-    command.__signature__ = inspect.Signature([*map(signature_of, fact.parameters), *common])  # pyright: ignore[reportFunctionMemberAccess]
+    command.__signature__ = inspect.Signature([*map(signature_of, fact.parameters), *common])  # pyrefly: ignore[missing-attribute]
     return command
 
 

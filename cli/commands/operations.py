@@ -56,7 +56,7 @@ def command_of(operation: Operation) -> Callable[..., None]:
         operate(operation, arguments, **chosen)
 
     command.__doc__ = operation.help
-    command.__signature__ = inspect.Signature([*own, *selection, *flags])  # pyright: ignore[reportFunctionMemberAccess]
+    command.__signature__ = inspect.Signature([*own, *selection, *flags])  # pyrefly: ignore[missing-attribute]
     return command
 
 

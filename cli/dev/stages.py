@@ -148,7 +148,7 @@ def _lint_stages() -> tuple[Stage, ...]:
     return (
         Stage("ruff check", (_binary("ruff"), "check")),
         Stage("ruff format", (_binary("ruff"), "format", "--check")),
-        Stage("pyright", (_binary("pyright"),)),
+        Stage("pyrefly", (_binary("pyrefly"), "check")),
         Stage("import-linter", (_binary("lint-imports"),)),
         Stage("ansible-lint", (_binary("ansible-lint"), "--offline")),
         Stage("typescript", (sys.executable, "-m", "cli.dev.page_checks", "typescript")),

@@ -36,5 +36,5 @@ def news_of(status: LocalExpertStatus | None) -> str | None:
 def why_and_advice(status: LocalExpertStatus) -> str:
     """Why this model is served, and which one would be better. Pure."""
     better = status.advised
-    advice = better and translate("local-model-advice", "en", **better.model_dump())
+    advice = translate("local-model-advice", "en", **better.model_dump()) if better else None
     return " ".join(filter(None, (status.why, advice)))

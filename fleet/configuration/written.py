@@ -30,7 +30,7 @@ _DOCUMENTS = (b"{\\rtf", b"PK\x03\x04", b"%PDF")
 _PAGE = re.compile(r"\s*<(?:!doctype|html|\?xml)\b", re.IGNORECASE)
 _COMMENTS = re.compile(rb"^[ \t]*#.*$", re.MULTILINE)
 # Typographic quotes and blanks from word processors and web pages.
-_TYPESET = str.maketrans(dict.fromkeys("“”„‟″", '"') | dict.fromkeys("‘’‚‛′", "'") | {"\xa0": " "})
+_TYPESET = str.maketrans("“”„‟″‘’‚‛′\xa0", '"' * 5 + "'" * 5 + " ")
 # What stands before a value in YAML. A hard blank there would become part of a name or value.
 _BEFORE_VALUE = re.compile(r"^[ \xa0]*(?:-[ \xa0]+)*(?:[\w.-]+:(?=[ \xa0]))?[ \xa0]*", re.MULTILINE)
 # What a word processor makes of the hyphen before an entry of a list.

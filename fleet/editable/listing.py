@@ -81,7 +81,7 @@ def _described(settings: Settings, name: str) -> Setting:
         words=words(in_words(name, value)),
         default=words(in_words(name, default)),
         source="override" if overridden else "default" if value == default else "stored",
-        override=overridden and words(overridden),
+        override=words(overridden) if overridden else None,
         options=_options(settings, name),
         entries=_entries(name, value) if mark.is_secret else (),
     )

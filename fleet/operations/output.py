@@ -25,7 +25,7 @@ def visible_to(role: KeyRole, model: M) -> M:
     """The model as a key with this role may see it."""
     if role is KeyRole.OPERATOR:
         return model
-    return type(model).model_validate(_without_output(model.model_dump()))
+    return model.model_validate(_without_output(model.model_dump()))
 
 
 def json_visible_to(role: KeyRole, document: str) -> str:

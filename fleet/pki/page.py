@@ -75,7 +75,7 @@ def https_urls(settings: Settings, now: datetime) -> list[str]:
     Empty if the page is only on loopback, or behind a name or a proxy of the owner's.
     """
     page, own = urlsplit(settings.agent_page_url), own_names(settings)
-    domain, host = public.current(settings, now) and settings.domain, page.hostname or ""
+    domain, host = settings.domain if public.current(settings, now) else None, page.hostname or ""
     hosts = dict.fromkeys(filter(None, (domain, own.mdns, host)))
     if phone_host(settings):
         return [http_url(each, settings.agent_tls_port).replace(":", "s:", 1) for each in hosts]

@@ -16,13 +16,13 @@ from fleet.registry.tables import AlertRow, OutboxRow
 def listing(session: Session) -> list[Alert]:
     """All alerts, by machine."""
     query = select(AlertRow.__table__).order_by(AlertRow.machine, AlertRow.topic)
-    return [Alert(**row) for row in session.execute(query).mappings()]
+    return [Alert(**row._asdict()) for row in session.execute(query)]
 
 
 def approvals(session: Session, now: datetime) -> list[Alert]:
     """The approvals that are waiting."""
     query = select(AlertRow.__table__).where(AlertRow.expires_at > now)
-    return [Alert(**row) for row in session.execute(query).mappings()]
+    return [Alert(**row._asdict()) for row in session.execute(query)]
 
 
 def forget(session: Session, keys: Iterable[Key]) -> None:

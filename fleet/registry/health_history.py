@@ -132,7 +132,7 @@ def _of(starts: range, machine_ids: Collection[str]) -> ColumnElement[bool]:
     return is_wanted & _COLUMN.machine_id.in_(machine_ids)
 
 
-def _mean(name: str) -> ColumnElement[float]:
+def _mean(name: str) -> ColumnElement:
     return _COLUMN[f"{name}_sum"] / func.nullif(_COLUMN[f"{name}_count"], 0)
 
 

@@ -206,7 +206,7 @@ def _missed_time() -> str:
 
 def log_result(result: MachineResult) -> None:
     """Log it under a name of its own, by which the command line leaves it out of the progress."""
-    log = get_run_logger().getChild(RESULTS)  # pyright: ignore[reportAttributeAccessIssue]
+    log = get_run_logger().getChild(RESULTS)  # pyrefly: ignore[missing-attribute]
     log.log(INFO if result.ok else WARNING, "%s", result.sentence())
 
 

@@ -51,5 +51,5 @@ def quoting_agents(settings: Settings, members: Sequence[Machine]) -> Iterator[N
         words = re.findall(r"[\w-]+", error.detail)
         chosen = ([each for each in members if each.name in words] or members)[:1]
         logged = [quote(settings, each, unit) for each in chosen for unit in ("consul", "nomad")]
-        detail = " ".join(filter(None, [error.detail, *logged]))
+        detail = " ".join(filter(None, (error.detail, *logged)))
         raise DeadlineExceeded(detail, remedy=error.remedy) from error

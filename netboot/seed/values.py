@@ -80,7 +80,7 @@ class DiskSelector:
         by, value = data.get("by"), data.get("value") or ""
         if by not in ("serial", "id", "smallest") or not isinstance(value, str):
             raise _refused("disk selector", str(data)[:80], "Use serial, id or smallest.")
-        return cls(by, value)  # pyright: ignore[reportArgumentType] - checked above
+        return cls(by, value)
 
 
 @dataclass(frozen=True)

@@ -99,14 +99,7 @@ def read_header(read: Read, source: str) -> Header:
         reader = _Reader(read)
         values = reader.values()
         return _header(values, reader.sizes())
-    except (
-        ValueError,
-        KeyError,
-        TypeError,
-        struct.error,
-        UnicodeDecodeError,
-        ArithmeticError,
-    ) as error:
+    except (ValueError, KeyError, TypeError, struct.error, ArithmeticError) as error:
         raise InvalidRequest(
             f"{source} is not a GGUF file that llama.cpp can load: {error}.",
             remedy="Look for a file that ends in .gguf. An address must lead to the file itself, "

@@ -54,7 +54,7 @@ def check_volumes(settings: Settings, step: work.Steps = work.quietly) -> Verifi
         checks = status.read(settings.home).checks
         others = repository.check_share(checks)
     status.update(settings.home, checks=checks + 1)
-    read, stored = map(sum, zip(others, *amounts.values(), strict=True))
+    read, stored = (sum(each) for each in zip(others, *amounts.values(), strict=True))
     return Verified(read=read, stored=stored, volumes=tuple(amounts))
 
 

@@ -120,9 +120,9 @@ def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
     try:
         for fault in faults:
             fault.cause(lab)
-            seen += [
-                _Seen(fault, *item.partition(" … ")[::2], time.monotonic()) for item in fault.items
-            ]
+            for item in fault.items:
+                pattern, _, consequences = item.partition(" … ")
+                seen.append(_Seen(fault, pattern, consequences, time.monotonic()))
         _until(lambda: (look(), all(s.shown and s.sent for s in seen))[1], BUDGET_SECONDS + 30)
         _until(lambda: look() is None, KEPT_SECONDS)
         printed = _lines(json.loads(lab.run("status", "--json").stdout))

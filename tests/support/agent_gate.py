@@ -90,7 +90,7 @@ class Room:
 
     def signals(self, kind: str) -> list[Signal]:
         """All signals of a kind so far."""
-        return [signal for signal in self.hub._ring if signal.kind == kind]  # pyright: ignore[reportPrivateUsage]
+        return [signal for signal in self.hub._ring if signal.kind == kind]
 
     async def state(self, approval_id: str, state: ApprovalState) -> Approval:
         """The approval, once it is in that state and, if closed, its outcome was told."""

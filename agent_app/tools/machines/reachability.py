@@ -74,7 +74,7 @@ async def _answers(settings: Settings, address: str) -> bool:
             _, writer = await asyncio.open_connection(address, _SSH_PORT)
             writer.close()
             return True
-    except (OSError, TimeoutError):
+    except OSError:
         return False
 
 

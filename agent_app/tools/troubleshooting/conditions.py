@@ -34,7 +34,7 @@ def with_conditions(
 
 
 def _finding(condition: Condition) -> Finding:
-    fix = condition.fix and call(condition.fix.tool, **condition.fix.arguments)
+    fix = call(condition.fix.tool, **condition.fix.arguments) if condition.fix else None
     if condition.run and condition.severity == "request":
         fix = call("retry_run", run=condition.run)
     cause, remedy = (Text("why-quote", text=each) for each in (condition.line, condition.remedy))

@@ -147,4 +147,5 @@ async def _summaries(
     services: Services, key: Key, limit: int, offset: int
 ) -> list[ConversationSummary]:
     values = {"prefix": namespace(key), "limit": limit, "offset": offset}
-    return [ConversationSummary(**row) for row in await services.store.execute(_SUMMARIES, values)]
+    rows = await services.store.execute(_SUMMARIES, values)
+    return [ConversationSummary(**dict(row)) for row in rows]

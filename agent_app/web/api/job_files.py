@@ -240,7 +240,7 @@ async def _deployed(web: Web, name: str, version: int | None) -> _Deployed:
         mask = partial(job_secrets.masked, hide=secrets.hider(), redact=web.services.gate.redact)
         values = job_variables.expressions(source.variables)
         return _Deployed(
-            source, mask(source.text), values, secrets, mask, file and file.application
+            source, mask(source.text), values, secrets, mask, file.application if file else None
         )
 
     return await web.cluster.on_nomad(lambda nomad: read(JobDetails(nomad, history(web))))

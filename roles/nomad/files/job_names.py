@@ -17,7 +17,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
-from mdns_names import Announcer  # pyright: ignore[reportMissingImports] - the role copies it here
+from mdns_names import Announcer  # pyrefly: ignore[missing-import] - the role copies it here
 
 logger = logging.getLogger(__name__)
 

@@ -115,7 +115,7 @@ class CallbackModule(CallbackBase):
 
     def _name(self, handler: Handler) -> str:
         """Return the handler's original name, before Ansible expands its templates on notify."""
-        return self._names.setdefault(str(handler._uuid), handler.get_name())
+        return self._names.setdefault(str(handler._uuid), str(handler.get_name()))
 
     def _has_run(self, host: "Host", handler: Handler) -> None:
         owed, name = self._of(host), self._name(handler)

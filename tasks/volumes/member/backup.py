@@ -34,7 +34,8 @@ class Backup:
         self._tree = Tree(root, {f"{root}/.muster-restore", str(state.parent)})
         self._restic, self._relay, self._link = restic, restic.relay, restic.relay.link
         self._pause, self._record = request["pause"], state / "last.json"
-        self._parent, self._saved, self._shown = "", set[int](), None
+        self._parent, self._saved = "", set[int]()
+        self._shown: object = None
         with suppress(OSError, ValueError):
             parent, saved = json.loads(self._record.read_text())
             if parent in self._relay.listing("snapshots"):

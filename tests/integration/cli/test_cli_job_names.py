@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from cli.commands.job import _find  # pyright: ignore[reportPrivateUsage] - what every job command asks
+from cli.commands.job import _find
 from clients.prefect.client import Prefect
 from fleet.errors import IllegalTransition, UnknownJob, UnknownMachine
 from fleet.registry import machines

@@ -22,7 +22,7 @@ class Refuses(BaseHTTPRequestHandler):
     """Answers every request with the server's `status`."""
 
     def do_GET(self) -> None:
-        self.send_error(self.server.status)  # pyright: ignore[reportAttributeAccessIssue]
+        self.send_error(self.server.status)
 
     def do_POST(self) -> None:
         self.do_GET()

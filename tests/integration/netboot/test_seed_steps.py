@@ -33,7 +33,7 @@ class _Taker(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))
         kept = (self.path, self.headers["Authorization"], self.headers["Content-Type"], body)
-        self.server.kept.append(kept)  # pyright: ignore[reportAttributeAccessIssue]
+        self.server.kept.append(kept)
         code = {"/refuse": 403, "/away": 302}.get(self.path, 202)
         self.send_response(code)
         if code == 302:
@@ -49,7 +49,7 @@ class _Taker(BaseHTTPRequestHandler):
 def taker():
     """A server on loopback."""
     server = ThreadingHTTPServer(("127.0.0.1", 0), _Taker)
-    server.kept = []  # pyright: ignore[reportAttributeAccessIssue]
+    server.kept = []
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()
     yield server
@@ -72,7 +72,7 @@ def test_a_report_arrives_under_its_token(machine: FakeMachine, taker: Threading
     """One POST, JSON, the token as bearer; and no body is left behind."""
     text = 'no disk "X"\n\\ $(id) ü\x1b[2J'
     assert 0 == report(machine, taker, "/report", "aborted", text)
-    [(path, authorization, kind, body)] = taker.kept  # pyright: ignore[reportAttributeAccessIssue]
+    [(path, authorization, kind, body)] = taker.kept
     assert ("/report", f"Bearer {REPORT.report_token}", "application/json") == (
         path,
         authorization,
@@ -90,7 +90,7 @@ def test_a_refused_report_says_so(machine: FakeMachine, taker: ThreadingHTTPServ
 def test_the_token_follows_no_redirect(machine: FakeMachine, taker: ThreadingHTTPServer) -> None:
     """A redirect would carry it to wherever the answer says."""
     assert 0 != report(machine, taker, "/away", "started")
-    kept = taker.kept  # pyright: ignore[reportAttributeAccessIssue]
+    kept = taker.kept
     assert ["/away"] == [path for path, *_ in kept]
 
 

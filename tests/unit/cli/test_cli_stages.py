@@ -56,7 +56,7 @@ def test_everything_is_run_in_order():
     assert [
         "ruff check",
         "ruff format",
-        "pyright",
+        "pyrefly",
         "import-linter",
         "ansible-lint",
         "typescript",
@@ -107,7 +107,7 @@ def test_tests_run_beside_each_other_unless_told_otherwise():
 def test_at_most_three_tests_with_real_servers_are_retried(stage, folders, again):
     names = [f"{folder}/test_one::test_{number}" for number, folder in enumerate(folders)]
     assert again is may_retry(make_stages([stage], [])[0], names, MAX_RETRIES)
-    assert not may_retry(*make_stages([stage], ["-x"]), names, MAX_RETRIES)
+    assert not may_retry(make_stages([stage], ["-x"])[0], names, MAX_RETRIES)
 
 
 def test_whole_files_are_run_again():

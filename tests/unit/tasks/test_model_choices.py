@@ -100,7 +100,7 @@ def test_a_placement_keeps_choices_and_stops(run: Run, monkeypatch: pytest.Monke
     choices = ModelChoice(model=TINY.name), ModelChoice(is_stopped=True), ModelChoice()
     for name, choice in zip("abc", choices, strict=True):
         model_choices.record(run.settings, f"id-{name}", choice)
-    fleet, planned = [machine(name) for name in "abc"], place_experts._planned.__wrapped__  # pyright: ignore
+    fleet, planned = [machine(name) for name in "abc"], place_experts._planned.__wrapped__
     a, b, c = planned(run, fleet, Counter(), Wish(), LOG).places
     assert (TINY, None, "qwen3-4b-2507") == (a.model, b.model, c.model.name)
     assert "you stopped it" in b.why

@@ -65,7 +65,8 @@ class Watch:
         self.release = json.loads((folder / "release.json").read_bytes())
         self._shared = Path(os.environ["NOMAD_ALLOC_DIR"])
         self._containers: dict[str, Container] = {}
-        self._served = self._reported = None
+        self._served: object = None
+        self._reported: object = None
 
     def start(self) -> None:
         """Wait until every container works. `up --wait` would fail for one that exits with 0."""

@@ -387,7 +387,7 @@ def test_no_sink_holds_a_secret(tmp_path, caplog):
         await room.approval_queue.approve(approval.id, by="local")
         seen.append((await room.state(approval.id, ApprovalState.DONE)).model_dump_json())
         await until("the telling", lambda: asyncio.sleep(0, room.told))
-        seen += [s.model_dump_json() for s in room.hub._ring]  # pyright: ignore[reportPrivateUsage]
+        seen += [s.model_dump_json() for s in room.hub._ring]
         seen += [repr(room.told), *(r.model_dump_json() for r in await room.gate.audit.recent())]
         await asyncio.to_thread(room.debug.flush)
         seen += [json.dumps(record) for record in room.debug.tail()]

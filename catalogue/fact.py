@@ -1,4 +1,4 @@
-"""The declaration of a fact: a read-only look at a machine. CONTRIBUTING.md has the recipe."""
+"""The declaration of a fact: a read-only look at a machine. See docs/design/recipes.md."""
 
 import inspect
 from collections.abc import Callable, Sequence

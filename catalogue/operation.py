@@ -1,4 +1,4 @@
-"""The declaration of an operation. CONTRIBUTING.md has the recipe."""
+"""The declaration of an operation. See docs/design/recipes.md."""
 
 import inspect
 from collections.abc import Callable, Generator, Mapping, Sequence

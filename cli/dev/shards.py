@@ -6,24 +6,37 @@ from fleet.errors import InvalidRequest
 from fleet.settings import CHECKOUT
 
 _OPTION = "--shard"
-# Patterns below tests/. Every file with a long test belongs to exactly one shard.
+# What each shard covers, and its files below tests/. A file with long tests is in exactly one.
 SHARDS = {
+    # flows/follow_addresses.py, tasks/addresses/, monitor/address_*.py, jobs' names
     "addresses": ("e2e/test_new_addresses.py",),
+    # agent_app/ without the page
     "agent": ("integration/agent_app/**/test_*.py", "e2e/test_agent_runs_machines.py"),
+    # netboot/api/; the property tests of all folders, with many examples
     "api": (
         "integration/netboot/test_schemathesis.py",
         "integration/test_properties.py",
         "integration/fleet/test_atomic_files.py",
     ),
+    # tasks/backup/, tasks/volumes/, fleet/backup/, restic's clients
     "backups": ("e2e/test_volume*.py", "e2e/test_backup_*.py"),
+    # netboot/boot/, netboot/seed/, tasks/assets/, the PCs of lab/
     "boot": ("e2e/test_pc_boot.py", "integration/tasks/test_assets_build.py"),
+    # agent_app/web/protocols/, with Home Assistant and Open WebUI, which it installs in the cache
     "clients": ("e2e/clients/test_*.py",),
+    # roles/consul/, roles/nomad/, nomad/, tasks/nomad/, cli/laboratory/
     "cluster": ("e2e/test_cluster_up.py",),
+    # fleet/compose/, roles/compose/, flows/steps/applications.py
     "compose": ("e2e/page/compose/test_*.py",),
+    # monitor/, fleet/conditions/, fleet/health/
     "conditions": ("e2e/test_fault_drill.py", "e2e/test_machine_offline.py"),
+    # roles/provisioning_api/, roles/pxe_server/
     "control-node": ("integration/roles/test_control_node.py", "e2e/test_control_laboratory.py"),
+    # schedules, power, operations on several machines; small clusters
     "daily": ("e2e/test_daily_operations.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),
+    # tasks/volumes/member/, clients/repository_files/
     "databases": ("e2e/test_live_databases.py",),
+    # flows/runtime/, tasks/ansible/, netboot/dispatch/, cli/up/, operations on one machine
     "flows": (
         "integration/flows/test_flow*.py",
         "integration/flows/test_administration.py",
@@ -31,24 +44,37 @@ SHARDS = {
         "integration/cli/test_up.py",
         "e2e/test_chaos.py",
     ),
+    # cli/control_node/
     "install": ("integration/roles/test_control_node_install.py",),
+    # what needs Debian 13's own kernel: limits, Docker and DNS in the cluster's roles, the data
+    # disk, the backup's pause
     "kernel": ("e2e/kernel/test_*.py",),
+    # joining and leaving the cluster, what jobs can use
     "members": (
         "integration/flows/test_cluster.py",
         "integration/roles/test_job_environment.py",
         "integration/roles/test_model_peers.py",
     ),
+    # the small model's prompt and grammar, with the real SmolLM3 3B (a download of 6 GB); vision,
+    # with SmolVLM
     "models": ("e2e/test_small_model.py", "e2e/test_vision.py"),
+    # tasks/move/, cli/up/moving.py, cli/control_node/arrival.py
     "move": ("e2e/test_move.py",),
+    # catalogue/, flows/steps/, fleet/operations/, the cluster's upgrade
     "operations": ("e2e/test_cluster_operations.py",),
+    # agent_app/ui/, agent_app/web/api/
     "page": (
         "e2e/page/test_*.py",
         "e2e/test_mission_control_lab.py",
         "e2e/test_retry_in_browser.py",
     ),
+    # fleet/cluster/, clients/cluster/, the cluster's recovery
     "recovery": ("integration/flows/test_cluster_recovery.py",),
+    # backups, restores and the guard on a control node
     "restore": ("integration/roles/test_control_node_restore.py",),
+    # roles/common/ and the smaller roles, netboot/first_boot/
     "roles": ("integration/roles/test_role_*.py", "e2e/test_add_machine_in_use.py"),
+    # fleet/updater/, cli/self_update/
     "update": ("e2e/test_self_update.py",),
 }
 

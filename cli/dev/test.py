@@ -16,7 +16,7 @@ def test(context: typer.Context) -> None:
 
     `./muster test long` runs tests that take minutes each: control node setup by the playbook,
     frozen packages, killed runs and PC boots. `--shard NAME` runs one part;
-    CONTRIBUTING.md says which shard covers which folders.
+    cli/dev/shards.py says which shard covers which folders.
 
     `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a
     new control node to a spoken answer (-k journey): an estimated three hours without KVM. It runs

@@ -1,6 +1,5 @@
 """Requests of everyday administration that are decided without a machine."""
 
-import re
 from pathlib import Path
 
 import pytest
@@ -12,22 +11,13 @@ from catalogue.subjects.users import account_in
 from cli.commands.operations import arguments_in
 from fleet.configuration.choices import zone_named
 from fleet.errors import InvalidRequest
-from fleet.settings import CHECKOUT, Settings
+from fleet.settings import Settings
 from tests.unit.tasks.test_inventory_view import KEY, machine
 
 FLEET = [
     machine("pc-1", labels={"rack": "attic", "cluster": "server"}, inventory_groups=["school"]),
     machine("nas"),
 ]
-
-
-def test_the_recipe_is_the_real_operation() -> None:
-    text = (CHECKOUT / "CONTRIBUTING.md").read_text().partition("## Add an operation")[2]
-    shown = re.findall(
-        r"`([^`]+)`[^`]*:\n\n```\w+\n(.*?)```", text.partition("\n## ")[0], re.DOTALL
-    )
-    assert 3 == len(shown)
-    assert shown == [(path, (CHECKOUT / path).read_text()) for path, _ in shown]
 
 
 @pytest.mark.parametrize(

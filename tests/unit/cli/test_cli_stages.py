@@ -170,9 +170,8 @@ def test_every_long_test_is_in_exactly_one_shard():
 
 
 @pytest.mark.parametrize("name", shards.SHARDS)
-def test_a_shard_has_tests_and_is_documented(name: str):
+def test_a_shard_has_tests(name: str):
     assert all(any(conftest.TESTS.glob(pattern)) for pattern in shards.SHARDS[name])
-    assert f"\n| `{name}` |" in (CHECKOUT / "CONTRIBUTING.md").read_text()
 
 
 def test_shards_are_chosen_by_name():

@@ -49,6 +49,19 @@ _FLAGS = (
     "--dpkgopt=path-exclude=/usr/share/doc/*",
     "--dpkgopt=path-include=/usr/share/doc/*/copyright",
 )
+# mmdebstrap starts a Python filter for each essential package if it sees dpkg's exclusions. dpkg
+# unpacks these packages again, so deleting the folders in between gives the same image.
+_WITHOUT_FILTER = (
+    '--setup-hook=mv "$1/etc/dpkg/dpkg.cfg.d" "$1/hidden"',
+    '--extract-hook=cd "$1" && mv hidden/* etc/dpkg/dpkg.cfg.d && rmdir hidden',
+    '--extract-hook=cd "$1/usr/share" && rm -rf man/* locale/* doc/*',
+)
+_ENVIRONMENT = {
+    "LC_ALL": "C.UTF-8",
+    "DEBIAN_FRONTEND": "noninteractive",
+    # dpkg's defaults, and no fsync for each file: `_build` syncs the finished image.
+    "DPKG_FORCE": "security-mac,downgrade,unsafe-io",
+}
 INIT = "/usr/lib/muster-lab/init"
 _INIT_SCRIPT = """\
 #!/bin/sh
@@ -123,6 +136,7 @@ def _build(mirrors: Mirrors, base: Path, progress: Progress) -> None:
     try:
         _run_mmdebstrap(unfinished, source_lines(mirrors, find_keyring()), progress)
         _finish(unfinished)
+        subprocess.run(["sync", "--file-system", unfinished], check=True, capture_output=True)
         os.rename(unfinished, base)
     finally:
         _remove_unfinished(base.parent)
@@ -131,9 +145,8 @@ def _build(mirrors: Mirrors, base: Path, progress: Progress) -> None:
 def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) -> None:
     """Run mmdebstrap in its own mount and pid namespaces, which end with this process."""
     isolation = "setpriv --pdeathsig KILL unshare --mount --pid --fork --kill-child --mount-proc"
-    packages = f"--include={','.join(PACKAGES)}"
-    command = [*isolation.split(), "mmdebstrap", *_FLAGS, packages, SUITE, str(target), *sources]
-    environment = os.environ | {"LC_ALL": "C.UTF-8", "DEBIAN_FRONTEND": "noninteractive"}
+    flags = (*_FLAGS, *_WITHOUT_FILTER, f"--include={','.join(PACKAGES)}")
+    command = [*isolation.split(), "mmdebstrap", *flags, SUITE, str(target), *sources]
     log_tail: deque[str] = deque(maxlen=6)
     with subprocess.Popen(
         command,
@@ -142,12 +155,12 @@ def _run_mmdebstrap(target: Path, sources: Sequence[str], progress: Progress) ->
         stderr=subprocess.PIPE,
         text=True,
         errors="replace",
-        env=environment,
+        env=os.environ | _ENVIRONMENT,
     ) as process:
         assert process.stderr is not None  # noqa: S101 - a pipe was asked for
         for line in process.stderr:
             log_tail.append(line.strip())
-            if line.startswith("I: "):
+            if line.startswith("I: ") and "-hook" not in line:
                 progress(line.removeprefix("I: ").strip().rstrip("."))
     if process.returncode != 0:
         raise SetupFailed(

@@ -38,7 +38,7 @@ class Named(PrefectAnswer):
 
 
 NAMED = TypeAdapter(tuple[Named, ...])
-_ONE_DEPLOYMENT = TypeAdapter(Deployment)
+ONE_DEPLOYMENT = TypeAdapter(Deployment)
 _JSON = TypeAdapter(dict[str, Any])
 _ROWS = TypeAdapter(tuple[dict[str, Any], ...])
 _DEPLOYMENTS = TypeAdapter(tuple[Deployment, ...])
@@ -107,8 +107,11 @@ class Deployments(Client):
         return json.dumps(found, sort_keys=True)
 
     @operation
-    def declare(self, fields: Mapping[str, Any]) -> Steps[None]:
-        """Create or update the deployment NAME/NAME. Its schedules and the owner's changes stay."""
+    def declare(self, fields: Mapping[str, Any], *, paused: bool = False) -> Steps[None]:
+        """Create or update the deployment NAME/NAME. Its schedules and the owner's changes stay.
+
+        `paused` applies only to a new deployment.
+        """
         name = fields["name"]
         body = {key: value for key, value in fields.items() if key != "name"}
         body["work_pool_name"] = self._pool
@@ -116,9 +119,8 @@ class Deployments(Client):
             known = yield from self.ask(_JSON, "GET", f"/deployments/name/{name}/{name}")
         except NotFound:
             flow = yield from self.post(_JSON, "/flows/", {"name": name})
-            yield from self.post(
-                _JSON, "/deployments/", body | {"name": name, "flow_id": flow["id"]}
-            )
+            new = {"name": name, "flow_id": flow["id"], "paused": paused}
+            yield from self.post(_JSON, "/deployments/", new | body)
             return
         if any(known.get(key) != value for key, value in body.items()):
             yield from self.fetch("PATCH", f"/deployments/{known['id']}", json=body)
@@ -157,7 +159,7 @@ class Deployments(Client):
 
     def _deployment(self, deployment: str) -> Steps[Deployment]:
         try:
-            return (yield from self.ask(_ONE_DEPLOYMENT, "GET", f"/deployments/name/{deployment}"))
+            return (yield from self.ask(ONE_DEPLOYMENT, "GET", f"/deployments/name/{deployment}"))
         except NotFound as error:
             raise ServiceUnreachable(
                 f"Prefect has no deployment {deployment} yet.",

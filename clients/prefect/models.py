@@ -90,6 +90,7 @@ class DeploymentSchedule(PrefectAnswer):
     """A deployment's schedule as Prefect stores it."""
 
     id: str
+    created: datetime
     slug: str | None = None
     active: bool = True
     schedule: dict[str, Any]

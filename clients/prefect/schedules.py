@@ -11,7 +11,7 @@ from pydantic import TypeAdapter
 
 from clients.errors import NotFound, Refused
 from clients.http import Steps, operation
-from clients.prefect.deployments import PAGE, Deployments
+from clients.prefect.deployments import ONE_DEPLOYMENT, PAGE, Deployments
 from clients.prefect.models import Deployment, DeploymentSchedule, FlowRun, Schedule, machine_tags
 from fleet.messages import localized
 from fleet.schedules import When, next_run
@@ -81,12 +81,22 @@ class Schedules(Deployments):
         yield from self.fetch("DELETE", path)
 
     @operation
-    def set_standing_schedule(self, deployment: str, cron: str, zone: str) -> Steps[None]:
-        """Change the schedule that prefect.yaml gives a deployment, if that exists yet."""
-        yield from self._read_deployments()
-        for found in [each for each in self._deployments.values() if each.name == deployment]:
-            for each in [own for own in found.schedules if not own.slug][:1]:
-                yield from self._reschedule(found, each, cron, zone)
+    def set_standing_schedule(
+        self, deployment: str, cron: str, zone: str, *, create: bool = False
+    ) -> Steps[None]:
+        """Set the schedule that prefect.yaml gives a deployment; `create` adds a missing one."""
+        try:
+            path = f"/deployments/name/{deployment}/{deployment}"
+            found = yield from self.ask(ONE_DEPLOYMENT, "GET", path)
+        except NotFound:
+            return
+        # Those that the owner adds in Prefect's UI may have no slug either, but are younger.
+        if unnamed := [each for each in found.schedules if not each.slug]:
+            oldest = min(unnamed, key=lambda each: each.created)
+            yield from self._reschedule(found, oldest, cron, zone)
+        elif create:
+            body = [{"schedule": {"cron": cron, "timezone": zone}}]
+            yield from self.fetch("POST", f"/deployments/{found.id}/schedules", json=body)
 
     @operation
     def move_schedules(self, zone: str) -> Steps[None]:

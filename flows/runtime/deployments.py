@@ -1,32 +1,32 @@
 """The work pool, the deployments and the automation on the Prefect server."""
 
-import io
-import os
 import shlex
 import sys
 from collections.abc import Sequence
-from contextlib import chdir, closing, redirect_stderr, redirect_stdout
+from contextlib import closing
+from typing import Any
 from uuid import UUID
 
-import httpx
 import yaml
-from prefect.cli import app
 from prefect.client.orchestration import get_client
-from prefect.client.schemas.actions import DeploymentUpdate, WorkPoolCreate, WorkPoolUpdate
-from prefect.client.schemas.responses import DeploymentResponse
+from prefect.client.schemas.actions import WorkPoolCreate, WorkPoolUpdate
 from prefect.events.actions import RunDeployment
 from prefect.events.schemas.automations import AutomationCore, EventTrigger, Posture
 from prefect.events.schemas.events import ResourceSpecification
 from prefect.exceptions import ObjectNotFound
+from prefect.flows import load_flow_from_entrypoint
+from prefect.utilities.callables import parameter_schema
 from prefect.workers.process import ProcessWorker
 
 from catalogue.deployments import deployment_of
 from catalogue.entries import deployed
+from clients.errors import Conflict
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
 from fleet.backup.schedule import cron_of
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
+from fleet.standing_schedules import have_work
 from flows.runtime.former_defaults import keep_former_defaults
 from flows.steps import standing_schedules
 
@@ -72,64 +72,60 @@ def engine_command(settings: Settings) -> str:
 
 
 def deploy(settings: Settings) -> None:
-    """Deploy prefect.yaml and the catalogue; keep the user's pauses, limits and parameters.
+    """Deploy what has changed in prefect.yaml and the catalogue.
 
-    Raises SetupFailed with Prefect's output.
+    The owner's pauses, limits, parameters and schedules stay. `prefect deploy` would reset them.
     """
     with get_client(sync_client=True) as client:
         before = client.read_deployments()
         for known in before:
             keep_former_defaults(client, known)
-    try:
-        _deploy_all(settings)
-        with closing(RetryingPrefect(settings)) as prefect:
-            for operation in deployed(settings.site).values():
-                prefect.declare(deployment_of(operation))
-            prefect.set_standing_schedule("backup-home", *cron_of(settings))
-    finally:
-        _restore(before)
-    standing_schedules.update(settings, known={each.id for each in before})
-
-
-def _restore(before: Sequence[DeploymentResponse]) -> None:
-    """Restore the values that Prefect's `deploy` resets.
-
-    Pauses first: if a schedule started before, the next `deploy` would not see it as paused.
-    """
-    with get_client(sync_client=True) as client:
-        for known in before:
-            kept = DeploymentUpdate(paused=known.paused)
-            if known.global_concurrency_limit:
-                kept.concurrency_limit = known.global_concurrency_limit.limit
-            client.update_deployment(known.id, kept)
-        for known in before:
-            if not known.parameters:
-                continue
+    with_parameters = {each.name for each in before if each.parameters}
+    listed, standing = _listed(), have_work(settings)
+    wanted = [*map(fields_of, listed), *map(deployment_of, deployed(settings.site).values())]
+    with closing(RetryingPrefect(settings)) as prefect:
+        for fields in wanted:
+            name = fields["name"]
             try:
-                kept = DeploymentUpdate(parameters=known.parameters)
-                client.update_deployment(known.id, kept)
-            except httpx.HTTPStatusError as error:
-                print(f"{known.name}: its parameters are no longer valid: {error}", file=sys.stderr)  # noqa: T201
+                prefect.declare(fields, paused=name in standing)
+            except Conflict as error:
+                if name not in with_parameters:
+                    raise
+                prefect.declare(fields | {"parameters": {}})
+                print(f"{name}: its parameters are no longer valid: {error}", file=sys.stderr)  # noqa: T201
+        for name, cron in (_crons(listed) | {"backup-home": cron_of(settings)}).items():
+            prefect.set_standing_schedule(name, *cron, create=True)
+    standing_schedules.update(settings)
 
 
-def _deploy_all(settings: Settings) -> None:
-    os.environ["MUSTER_WORK_POOL"] = settings.work_pool
-    said = io.StringIO()
-    # Prefect's own command, called in this process, because its imports take a second.
-    arguments, sys.argv = sys.argv, ["prefect", "--no-prompt", "deploy", "--all"]
-    try:
-        with chdir(CHECKOUT), redirect_stdout(said), redirect_stderr(said):
-            app()
-        status: object = 0
-    except SystemExit as end:
-        status = end.code
-    finally:
-        sys.argv = arguments
-    if status:
+def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
+    """An entry of prefect.yaml as Prefect's API takes it, without its pool and schedule."""
+    flow = load_flow_from_entrypoint(entry["entrypoint"], use_placeholder_flow=False)
+    if flow.name != entry["name"] or len(entry.get("schedules", ())) > 1:
         raise SetupFailed(
-            f"`prefect deploy --all` failed: {said.getvalue()[-2000:]}",
-            remedy="Check that the Prefect server is running and prefect.yaml is valid.",
+            f"The entry {entry['name']} in prefect.yaml cannot be deployed.",
+            remedy=f"Give it the name of its flow, {flow.name}, and at most one schedule.",
         )
+    return {
+        "description": flow.description,
+        "version": flow.version,
+        "parameter_openapi_schema": parameter_schema(flow).model_dump(
+            mode="json", exclude_unset=True
+        ),
+        **{key: value for key, value in entry.items() if key not in {"work_pool", "schedules"}},
+    }
+
+
+def _crons(listed: Sequence[dict[str, Any]]) -> dict[str, tuple[str, str]]:
+    return {
+        entry["name"]: (schedule["cron"], schedule.get("timezone", "UTC"))
+        for entry in listed
+        for schedule in entry.get("schedules", ())
+    }
+
+
+def _listed() -> list[dict[str, Any]]:
+    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
 
 
 def ensure_automation() -> None:
@@ -188,8 +184,7 @@ def automation(recorder_id: UUID) -> AutomationCore:
 
 def recorded() -> list[str]:
     """The names of the deployments whose failures are recorded: all except the recorder."""
-    written = yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
-    return sorted({*(each["name"] for each in written), *deployed()} - {"record-failure"})
+    return sorted({*(each["name"] for each in _listed()), *deployed()} - {"record-failure"})
 
 
 def _told(automation: AutomationCore) -> dict[str, object]:

@@ -5,8 +5,6 @@ ends a pause of the owner's.
 """
 
 import json
-from collections.abc import Collection
-from uuid import UUID
 
 from prefect.client.orchestration import SyncPrefectClient, get_client
 from prefect.client.schemas.actions import DeploymentUpdate
@@ -18,21 +16,16 @@ from fleet.settings import Settings
 from fleet.standing_schedules import have_work
 
 
-def update(settings: Settings, *, known: Collection[UUID] | None = None) -> None:
-    """End Muster's own pauses of deployments that now have work.
-
-    With `known`, all other deployments are new, and are paused if they have no work.
-    """
+def update(settings: Settings) -> None:
+    """End Muster's own pauses of deployments that now have work."""
     has_work, file = have_work(settings), settings.home / "prefect" / "paused.json"
     noted: dict[str, bool] = json.loads(file.read_text()) if file.exists() else {}
     with get_client(sync_client=True) as client:
 
         def is_ours(deployment: DeploymentResponse) -> bool:
-            if known is not None and deployment.id not in known:
-                return True
             if str(deployment.id) in noted:
                 return deployment.paused and noted[str(deployment.id)]
-            # An older version noted nothing, but paused a deployment only before its first run.
+            # Muster creates it paused, and never pauses it after its first run.
             return deployment.paused and not _ever_ran(client, deployment)
 
         scheduled = [each for each in client.read_deployments() if each.name in has_work]

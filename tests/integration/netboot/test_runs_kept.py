@@ -3,11 +3,13 @@
 import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from typing import Any
 
 from prefect.settings import PREFECT_API_URL, temporary_settings
 
 from fleet.cluster import credentials
 from fleet.settings import Settings
+from flows.runtime.deployments import recorded
 from flows.steps import standing_schedules
 from tests.support.agent_prefect import PrefectStage
 from tests.support.waiting import wait_for
@@ -44,18 +46,40 @@ def test_runs_older_than_the_setting_go_with_their_logs(prefect: PrefectStage) -
     assert [young] == [run["id"] for run in prefect.runs(id={"any_": [old, young]})]
 
 
-def test_what_the_owner_paused_stays_so(prefect: PrefectStage) -> None:
-    """A new start of Muster deploys anew, and would let a schedule loose on the fleet."""
-    wanted = "/deployments/name/run-playbook/run-playbook"
-    known = prefect.api("GET", wanted)
+def test_deploying_repairs_deployments_and_keeps_the_owners_choices(prefect: PrefectStage) -> None:
+    """Deleted and outdated deployments are restored, and the others are not written at all."""
+
+    def read(name: str) -> dict[str, Any]:
+        return prefect.api("GET", f"/deployments/name/{name}/{name}")
+
+    def path(name: str) -> str:
+        return f"/deployments/{read(name)['id']}"
+
+    def crons(name: str) -> set[str]:
+        return {each["schedule"]["cron"] for each in read(name)["schedules"]}
+
+    before = {each["name"]: each for each in prefect.api("POST", "/deployments/filter", {})}
     chosen = {"paused": True, "parameters": {"limit": "node-3"}}
-    prefect.api("PATCH", f"/deployments/{known['id']}", chosen)
+    prefect.api("PATCH", path("run-playbook"), chosen | {"tags": ["old"], "concurrency_limit": 2})
+    invalid = {"parameter_openapi_schema": {"type": "object"}, "parameters": {"machine": []}}
+    prefect.api("PATCH", path("provision-machine"), invalid)
+    prefect.api("DELETE", path("check-backup"))
+    schedules = f"{path('backup-cluster')}/schedules"
+    [added] = prefect.api("POST", schedules, [{"schedule": {"cron": "0 3 1 1 *"}}])
     try:
         prefect.deploy()
-        found = prefect.api("GET", wanted)
+        found = read("run-playbook")
         assert chosen == {name: found[name] for name in chosen}
+        assert (["agent:write"], 2) == (found["tags"], found["global_concurrency_limit"]["limit"])
+        assert {} == read("provision-machine")["parameters"]
+        assert (True, {"17 4 * * 0"}) == (read("check-backup")["paused"], crons("check-backup"))
+        assert {"37 2 * * *", "0 3 1 1 *"} == crons("backup-cluster")
+        written = {name for name in recorded() if read(name)["updated"] != before[name]["updated"]}
+        assert {"run-playbook", "provision-machine", "check-backup"} == written
     finally:
-        prefect.api("PATCH", f"/deployments/{known['id']}", {name: known[name] for name in chosen})
+        undone = {"paused": False, "parameters": {}, "concurrency_limit": None}
+        prefect.api("PATCH", path("run-playbook"), undone)
+        prefect.api("DELETE", f"{schedules}/{added['id']}")
 
 
 def test_muster_ends_only_its_own_pauses(prefect: PrefectStage, settings: Settings) -> None:

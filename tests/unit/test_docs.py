@@ -1,15 +1,19 @@
 """The pages for people: their links, the files they name and the commands they show are real."""
 
 import re
+import subprocess
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
-import pytest
 import typer
+import yaml
 from typer.core import TyperGroup
 
+from agent_app.tools.manual.search import manual
 from cli.main import app
 from fleet.settings import CHECKOUT
+from tests.support.manual_site import build_manual
 
 PAGES = [
     *CHECKOUT.glob("*.md"),
@@ -22,17 +26,38 @@ FILE = re.compile(
 MUSTER: Any = typer.main.get_command(app)
 COMMAND = re.compile(r"(?:^|`|\./|bin/|&& )muster ([a-z-][^`\n#|;&>]*)", re.M)
 SHOWN = re.compile(r"```.*?```|`[^`\n]+`", re.DOTALL)
-LINK = re.compile(r"\]\((?!\w+:)([^)#\s]*)(?:#([^)\s]+))?\)")
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(CHECKOUT)))
-def test_every_link_leads_somewhere(page: Path) -> None:
-    """Files exist, and so do the headings that a link names."""
-    for name, anchor in LINK.findall(page.read_text(encoding="utf-8")):
-        target = page.parent / name if name else page
-        assert target.exists(), f"{name} does not exist"
-        if anchor:
-            assert anchor in anchors(target.read_text(encoding="utf-8")), f"{name}#{anchor}"
+def test_links_and_anchors_resolve_and_the_index_lists_every_page(tmp_path: Path) -> None:
+    build_manual(tmp_path, "dummy")
+
+
+def test_pages_have_unique_names() -> None:
+    """Mission Control addresses a page by its name alone."""
+    names = Counter(page.stem for page in CHECKOUT.glob("docs/**/*.md"))
+    assert [] == [name for name, count in names.items() if count > 1]
+
+
+def test_code_and_messages_name_pages_that_exist() -> None:
+    # Owners edit static.yaml, so it never changes.
+    search = ["git", "grep", "-IhoE", r"\bdocs/[a-z/-]+\.md(#[a-z0-9-]+)?", "--", ":!tests"]
+    search += [":!inventory/static.yaml", ":!*.md"]
+    for reference in set(subprocess.check_output(search, cwd=CHECKOUT, text=True).split()):
+        path, _, anchor = reference.partition("#")
+        assert (CHECKOUT / path).exists()
+        assert not anchor or f"{Path(path).stem}#{anchor}" in addresses()
+
+
+def test_redirects_lead_from_former_sections_to_present_ones() -> None:
+    pages = manual().pages.values()
+    moved = {f"{page.name}#{old}": new for page in pages for old, new in page.moved.items()}
+    assert set() == moved.keys() & addresses()
+    assert set() == {*moved.values()} - addresses()
+
+
+def test_the_search_is_measured_on_sections_that_exist() -> None:
+    questions = yaml.safe_load((CHECKOUT / "tests/data/manual-questions.yaml").read_text("utf-8"))
+    assert set() == {each for labels in questions.values() for each in labels} - addresses()
 
 
 def test_every_file_that_a_page_names_exists() -> None:
@@ -77,7 +102,7 @@ def option_names(command: Any) -> set[str]:
     return {name for option in command.params for name in (*option.opts, *option.secondary_opts)}
 
 
-def anchors(text: str) -> set[str]:
-    """The anchors that GitHub gives to the headings of a page."""
-    headings = re.findall(r"^#+ (.+)$", re.sub(r"```.*?```", "", text, flags=re.DOTALL), re.M)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+def addresses() -> set[str]:
+    """Each `page` and `page#anchor` that Mission Control serves."""
+    pages = manual().pages
+    return {*pages, *(f"{name}#{each.anchor}" for name in pages for each in pages[name].sections)}

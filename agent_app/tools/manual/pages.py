@@ -1,7 +1,7 @@
 """Splits a Markdown page into sections for reading and passages for searching. Pure."""
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from urllib.parse import quote
 
 from markdown_it import MarkdownIt
@@ -34,9 +34,13 @@ class PageTitle(Frozen):
 
 
 class Page(PageTitle):
-    """A manual page without images. Links to other pages point to web UI routes."""
+    """A manual page without images. Links to other pages point to web UI routes.
+
+    `moved` maps the anchors of its former sections to their present `page` or `page#anchor`.
+    """
 
     sections: tuple[Section, ...]
+    moved: Mapping[str, str]
 
 
 def route(page: str, anchor: str | None) -> str:
@@ -44,7 +48,7 @@ def route(page: str, anchor: str | None) -> str:
     return f"#/manual/{page}" + (f"?section={quote(anchor)}" if anchor else "")
 
 
-def read_page(name: str, text: str, others: Collection[str]) -> Page:
+def read_page(name: str, text: str, others: Collection[str], moved: Mapping[str, str]) -> Page:
     """Parse a page. Links to files that are not in `others` become plain text."""
 
     def relink(link: re.Match[str]) -> str:
@@ -71,7 +75,8 @@ def read_page(name: str, text: str, others: Collection[str]) -> Page:
         seen.append(slug)
         body = "\n".join(lines[span[1] : end]).strip("\n")
         sections.append(Section(anchor=anchor, title=title, level=level, markdown=body))
-    return Page(name=name, title=sections[0].title if sections else name, sections=tuple(sections))
+    title = sections[0].title if sections else name
+    return Page(name=name, title=title, sections=tuple(sections), moved=moved)
 
 
 def passages_of(section: Section) -> Iterator[tuple[str, str]]:

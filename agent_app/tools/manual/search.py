@@ -9,6 +9,8 @@ from collections import defaultdict
 from collections.abc import Mapping
 from functools import cache
 
+import yaml
+
 from agent_app.tools.manual.pages import passages_of, read_page, route
 from agent_app.tools.query.tokens import lexicons, tokenize
 from fleet.models import Frozen
@@ -24,9 +26,11 @@ _ERROR_CODE = re.compile(r"\b[a-z]{3,}-[a-z][0-9][0-9a-f]\b")
 _OPENING_BONUS = 1.2
 # These pages mention everything, and explain how to do little.
 _BACKGROUND = dict.fromkeys(
-    ("benchmarks", "architecture", "glossary", "readme", "questions", "tested"), 0.4
+    ("benchmarks", "architecture", "glossary", "readme", "changelog", "questions", "tested"), 0.4
 )
 _PAGE_WEIGHTS = _BACKGROUND | {"settings": 0.8, "agent-developing": 0.7, "cli": 0.85}
+# The table of contents, and pages for Muster's own developers.
+_NOT_SEARCHED = {"index", "code-map", "page-developing", "recipes"}
 
 
 class Passage(Frozen):
@@ -42,8 +46,12 @@ class Passage(Frozen):
 class Manual:
     """The manual's pages by name, with their search index. Thread-safe."""
 
-    def __init__(self, texts: Mapping[str, str]) -> None:
-        self.pages = {name: read_page(name, text, texts) for name, text in texts.items()}
+    def __init__(
+        self, texts: Mapping[str, str], moved: Mapping[str, Mapping[str, str]] = {}
+    ) -> None:
+        self.pages = {
+            name: read_page(name, text, texts, moved.get(name, {})) for name, text in texts.items()
+        }
         self._passages: list[Passage] = []
         self._weights: list[float] = []
         self._lock = threading.Lock()
@@ -53,6 +61,8 @@ class Manual:
             "CREATE VIRTUAL TABLE passages USING fts5(page, heading, text, tokenize=porter)"
         )
         for page in self.pages.values():
+            if page.name in _NOT_SEARCHED:
+                continue
             for section in page.sections:
                 title = " › ".join(dict.fromkeys((page.title, section.title)))
                 link = route(page.name, section.anchor)
@@ -116,8 +126,10 @@ class Manual:
 @cache
 def manual() -> Manual:
     """The manual that was shipped with this code. The first call reads and indexes it."""
-    paths = [*CHECKOUT.glob("README.md"), *sorted(CHECKOUT.glob("docs/*/*.md"))]
-    return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
+    patterns = ("README.md", "CHANGELOG.md", "docs/**/*.md")
+    paths = [path for pattern in patterns for path in sorted(CHECKOUT.glob(pattern))]
+    moved = yaml.safe_load((CHECKOUT / "docs/moved.yaml").read_text("utf-8"))
+    return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths}, moved)
 
 
 def page_weight(page: str) -> float:

@@ -103,8 +103,6 @@ export const useRuns = machine =>
   useLivePages(machine ? path`api/runs?strict=true&machine=${machine}` : "api/runs?strict=true");
 /** @type {() => Loaded<Get<"/api/audit">>} */
 export const useAudit = () => useLivePages("api/audit?limit=50");
-/** @type {() => Loaded<Get<"/api/manual">>} */
-export const useManual = () => useResource("api/manual", 3600);
 /** @type {(name: string) => Loaded<Get<"/api/manual/{name}">>} */
 export const useManualPage = name => useResource(path`api/manual/${name}`, 3600);
 /** @type {(words: string) => Loaded<Get<"/api/manual-search">>} */

@@ -60,7 +60,9 @@ function block(lines, at, depth) {
   const fence = FENCE.exec(line);
   if (fence) {
     const end = skip(lines, at + 1, each => each.trim() !== fence[1]);
-    const text = lines.slice(at + 1, end).join("\n");
+    const indent = new RegExp(`^ {0,${line.search(/\S/)}}`);
+    const code = lines.slice(at + 1, end).map(each => each.replace(indent, ""));
+    const text = code.join("\n");
     return [fence[2] === "diff" ? diff(text) : h("pre", { tabIndex: 0 }, visible(text)), end + 1];
   }
   const heading = HEADING.exec(line);

@@ -1,6 +1,6 @@
 // Muster's manual: its pages, a search, and one page.
 
-import { useManual, useManualPage, useManualSearch } from "../api/queries.js";
+import { useManualPage, useManualSearch } from "../api/queries.js";
 import { link, search } from "../components/controls.js";
 import { heading, Item, loaded } from "../components/layout.js";
 import { markdown } from "../components/markdown.js";
@@ -16,8 +16,22 @@ const entry = (address, title, detail) =>
 const list = entries =>
   entries.length ? h("ul", { class: "card items", lang: "en" }, entries) : div("card empty", t("no-matches"));
 
-const Contents = () =>
-  loaded(useManual(), pages => list(pages.map(({ name, title }) => entry(href(["manual", name]), title))));
+/** @param {{anchor: string, title: string, level: number, markdown: string}[]} sections */
+const article = (sections, kind = "stack") =>
+  h(
+    "article",
+    { class: `card padded ${kind}`, lang: "en" },
+    sections.map(each =>
+      h(
+        "section",
+        { id: `section-${each.anchor}`, class: "prose" },
+        each.level > 1 && h(`h${each.level}`, null, each.title),
+        markdown(each.markdown),
+      ),
+    ),
+  );
+
+const Contents = () => loaded(useManualPage("index"), ({ sections }) => article(sections, "contents"));
 
 /** @param {{words: string}} props */
 const Results = ({ words }) =>
@@ -43,21 +57,12 @@ export const Manual = ({ query: { q = "" } }) => [
 export function ManualPage({ path: [name], query: { section } }) {
   const page = useManualPage(name);
   useEffect(() => {
-    document.getElementById(`section-${section}`)?.scrollIntoView();
+    const [to, anchor] = new Map(Object.entries(page.data?.moved ?? {})).get(section)?.split("#") ?? [];
+    if (to) location.replace(href(["manual", to], { section: anchor }));
+    else document.getElementById(`section-${section}`)?.scrollIntoView();
   }, [section, page.data?.name]);
   return loaded(page, ({ title, sections }) => [
     heading(title, null, link(["manual"], t("all-pages"), "button")),
-    h(
-      "article",
-      { class: "card padded stack", lang: "en" },
-      sections.map(each =>
-        h(
-          "section",
-          { id: `section-${each.anchor}`, class: "prose" },
-          each.level > 1 && h(`h${each.level}`, null, each.title),
-          markdown(each.markdown),
-        ),
-      ),
-    ),
+    article(sections),
   ]);
 }

@@ -636,12 +636,15 @@ def test_a_choice_is_a_button_until_it_is_answered(page: Page, stage: WebStage) 
     expect(page.get_by_role("button", name="Wake it")).to_have_count(0)
 
 
-def test_an_answer_links_to_its_section_of_the_manual(page: Page, stage: WebStage) -> None:
-    link = f"{stage.url}/#/manual/mission-control?section=change-the-page"
+def test_a_stored_link_to_the_manual_follows_its_section(page: Page, stage: WebStage) -> None:
+    link = f"{stage.url}/#/manual/mission-control?section=when-something-is-down"
     stage.do(stage.conversations.tell("manual", f"See there.\n{link}", {"link": link}))
     sign_in(page, stage, "manual")
     press(page, "Open in the manual")
-    expect(page.get_by_role("heading", name="Change the page")).to_be_in_viewport()
+    expect(page.get_by_role("heading", name="When something is down")).to_be_in_viewport()
+    press(page, "All pages")
+    press(page, "Install your first PC")
+    expect(page.get_by_role("heading", name="2. Boot the PC")).to_be_visible()
 
 
 def test_an_earlier_conversation_opens_from_the_menu(page: Page, stage: WebStage) -> None:

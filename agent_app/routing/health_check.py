@@ -15,6 +15,8 @@ from fleet.models import Frozen
 
 # Remote experts are checked rarely: their owner may charge or limit requests.
 _FAR_EVERY = 25.0
+# The manager of this host's server reports its exit and a change of model at once.
+_LOCAL_EVERY = 10.0
 # Seconds after which a server is asked again which model it serves.
 REPORT_SECONDS, _FAR_REPORT_SECONDS = 5.0, 300.0
 _LONGEST_NAME = 200
@@ -46,6 +48,8 @@ class Look(Frozen):
 
 def is_due(expert: Expert, seen: Seen, since: float) -> bool:
     """Whether to check an expert again, `since` seconds after the last check. Pure."""
+    if expert.source == "local" and seen is Seen.READY:
+        return since >= _LOCAL_EVERY
     return not _is_far(expert) or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
 
 

@@ -10,7 +10,8 @@ from contextlib import suppress
 from agent_app.routing.rules import Places, Rule, Vector, places, scores
 from fleet.errors import MusterError
 
-_EMBED_TIMEOUT = 1.0
+# Enough for an old PC to load the model again after a pause.
+_EMBED_TIMEOUT = 3.0
 # An embedder that does not work now is tried again after so many seconds.
 _LEARN_EVERY = 60.0
 _READ = 2_000

@@ -32,7 +32,7 @@ from tasks.models.model_choice import read_host
 from tasks.models.model_files import Model
 
 _LOCK_SECONDS = 5.0
-_POLL_SECONDS = 0.1
+_POLL_SECONDS, _SETTLED_POLL_SECONDS = 0.1, 1.0
 _FIRST_SETUP_RETRY, _LAST_SETUP_RETRY = 30.0, 3600.0
 _FIRST_RESTART, _LAST_RESTART = 1.0, 60.0
 # A server that ran this long counts as working.
@@ -93,7 +93,8 @@ class LocalExpert:
                     failures = 0
                     while True:
                         self._poll()
-                        time.sleep(_POLL_SECONDS)
+                        is_settled = self._server and self._server.url and not self._next
+                        time.sleep(_SETTLED_POLL_SECONDS if is_settled else _POLL_SECONDS)
                 except (MusterError, OSError) as error:
                     failures += 1
                     delay = retry_delay(failures, first=_FIRST_SETUP_RETRY, last=_LAST_SETUP_RETRY)
@@ -216,7 +217,7 @@ class LocalExpert:
             self._status.model = wanted if wanted.name in self._jobs.models else server.model
             self._status.report(LocalExpertState.STANDBY, what="a Nomad job serves the model")
             self._old = [each for each in self._old if not _has_finished(*each)]
-            time.sleep(_POLL_SECONDS)
+            time.sleep(_SETTLED_POLL_SECONDS)
             self._follow_choice()
         self._set_up()
 

@@ -4,17 +4,18 @@ import json
 import os
 import re
 import secrets
-import ssl
 import subprocess
 import sys
 import threading
 import time
 from collections import deque
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
 from pathlib import Path
+from urllib.parse import urlsplit
 
-import httpx
 import psutil
 
 from fleet.failure_output import cause_in
@@ -151,19 +152,17 @@ class ModelServer:
         end_child(self.process, grace=_GRACE_SECONDS)
 
     def _ask(self, url: str) -> str | None:
-        headers = {"Authorization": f"Bearer {self.key}"}
-        try:
-            # Plain HTTP on loopback: loading certificates for each request would waste CPU time.
-            answer = httpx.get(
-                url,
-                headers=headers,
-                timeout=_ASK_SECONDS,
-                trust_env=False,
-                verify=ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT),
-            )
-        except httpx.HTTPError:
-            return None
-        return answer.text if answer.is_success else None
+        # This runs every second, and httpx takes several times the CPU time.
+        parts = urlsplit(url)
+        with (
+            suppress(OSError, HTTPException),
+            closing(HTTPConnection(parts.netloc, timeout=_ASK_SECONDS)) as connection,
+        ):
+            connection.request("GET", parts.path, headers={"Authorization": f"Bearer {self.key}"})
+            with connection.getresponse() as answer:
+                if answer.status == HTTPStatus.OK:
+                    return answer.read().decode(errors="replace")
+        return None
 
 
 def _listens_at(pid: int) -> str | None:

@@ -38,8 +38,10 @@ def programs(settings: Settings) -> list[Program]:
     """The programs of the control plane, in their starting order."""
     python = sys.executable
     pool = ("--pool", settings.work_pool, "--type", "process")
+    # The monitor finds the process by the last words.
+    server = ("cli.up.prefect_server", "prefect", "server", "start")
     wanted = [
-        Program("prefect", (python, "-m", "cli.up.prefect_server"), 200, stop_seconds=15),
+        Program("prefect", (python, "-m", *server), 200, stop_seconds=15),
         Program("api", (python, "-m", "netboot.serve"), 300),
         # Without the engine, runs start a second later.
         Program(

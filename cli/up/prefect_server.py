@@ -1,7 +1,7 @@
 """Run Prefect's server with less memory and CPU, and block cross-site requests.
 
 A server that migrates its own database never frees some 35 MB. So a separate process migrates
-first, and this process then execs the server.
+first.
 
 If Prefect has no password, as on a laptop, any web page that the user opens could make Prefect run
 commands. So requests from other sites are refused here.
@@ -17,6 +17,8 @@ import subprocess
 import sys
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager, suppress
+from datetime import timedelta
+from functools import cache, partial
 from importlib.metadata import version
 from pathlib import Path
 from typing import Any
@@ -26,12 +28,17 @@ from cli.up.long_poll import LongPoll
 from fleet.host.atomic_files import sync_paths
 
 _PREFECT = (sys.executable, "-m", "prefect", "server")
-_SERVE = (sys.executable, "-m", "cli.up.prefect_server", "prefect", "server", "start")
-# Housekeeping that Prefect does every 5 s by default. No run waits for it.
+# Housekeeping that Prefect does every 5 to 20 s by default. No run waits for it.
 _INTERVALS = {
-    f"PREFECT_SERVER_SERVICES_{service}_LOOP_SECONDS": "30"
-    for service in ("LATE_RUNS", "PAUSE_EXPIRATIONS", "CLEANUP_RECONCILER")
-}
+    f"PREFECT_SERVER_SERVICES_{service}_LOOP_SECONDS": "60"
+    for service in (
+        "LATE_RUNS",
+        "PAUSE_EXPIRATIONS",
+        "CLEANUP_RECONCILER",
+        "CANCELLATION_CLEANUP",
+        "REPOSSESSOR",
+    )
+} | {"PREFECT_SERVER_EVENTS_PROACTIVE_GRANULARITY": "PT30S"}
 _REFUSAL = (
     b"Without a password Prefect answers only its own page, opened by address or as localhost. "
     b"For a proxy before it, or another name, set MUSTER_PREFECT_AUTH_STRING."
@@ -102,9 +109,29 @@ def lock_sqlite_at_begin() -> None:
     AioSqliteConfiguration.begin_transaction = immediate
 
 
+def reduce_idle_work() -> None:
+    """Cut the periodic work for which Prefect has no setting."""
+    from prefect.server.api import background_workers
+    from prefect.types import _datetime
+
+    # Both default to 0.25 s. A new task still wakes the worker at once. The scheduler of recently
+    # changed deployments tolerates a delay of one second.
+    vars(background_workers)["Worker"] = partial(
+        vars(background_workers)["Worker"],
+        minimum_check_interval=timedelta(seconds=2),
+        scheduling_resolution=timedelta(seconds=0.75),
+    )
+    # It opens every time zone's file, for each schedule that is read.
+    vars(_datetime)["available_timezones"] = cache(vars(_datetime)["available_timezones"])
+
+
 def serve() -> None:
     """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
     gc.disable()  # until the application is made: collecting took a quarter of the imports' time
+    from prefect.context import refresh_global_settings_context
+
+    os.environ.update(_INTERVALS | os.environ)
+    refresh_global_settings_context()  # `up` has imported Prefect before
     from prefect.cli import app
     from prefect.server.api import server
     from prefect.server.database.orm_models import FlowRun
@@ -113,6 +140,7 @@ def serve() -> None:
     # SQLAlchemy 2.1 rejects the key unless it has a handler, so no schedule would create a run.
     vars(FlowRun)["state"].inplace.bulk_dml(lambda *_: None)
     lock_sqlite_at_begin()
+    reduce_idle_work()
 
     make = server.create_app
     host = os.environ.get("PREFECT_SERVER_API_HOST", "")
@@ -134,10 +162,7 @@ def serve() -> None:
 
 
 def main() -> None:
-    """Migrate the database if needed, then exec the server; does not return."""
-    if len(sys.argv) > 1:
-        serve()
-        return
+    """Migrate the database if needed, then serve."""
     note = database_note(os.environ)
     if note is not None and not is_noted(note):
         print("preparing Prefect's database, once", flush=True)  # noqa: T201
@@ -146,7 +171,7 @@ def main() -> None:
         # Otherwise the server migrates by itself and reports what is wrong.
         os.environ["PREFECT_SERVER_DATABASE_MIGRATE_ON_START"] = "false"
     print("starting Prefect's server", flush=True)  # noqa: T201
-    os.execve(sys.executable, _SERVE, _INTERVALS | os.environ)  # noqa: S606 - this module
+    serve()
 
 
 def database_note(environment: Mapping[str, str]) -> Path | None:

@@ -199,7 +199,7 @@ def start(
     config = run_dir / "supervisord.conf"
     config.write_text(render_config(programs, run_dir=run_dir, logs_dir=logs_dir, root=root))
     process = subprocess.Popen(
-        [sys.executable, "-m", "supervisor.supervisord", "-c", str(config)],
+        [sys.executable, "-m", "cli.up.supervisord", "--configuration", str(config)],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,

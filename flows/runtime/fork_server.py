@@ -1,36 +1,31 @@
 """`python -m flows.runtime.fork_server SOCKET`: start flow runs quickly, with Prefect already
 imported.
 
-Prefect's imports take most of a run's starting time. This process imports them once, and forks a
-child for each run that flows/runtime/fork_client.py asks for. Muster's flows are not preloaded, so
-that each run uses the current code. Children continue if this process ends.
+Imports take most of a run's starting time. This process does them once, and forks a child for each
+run that flows/runtime/fork_client.py asks for. Each run still uses Muster's current code. Children
+continue if this process ends.
 """
 
 import fcntl
-import gc
-import importlib
 import os
-import runpy
 import selectors
 import signal
 import socket
 import struct
 import sys
-import threading
-import traceback
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
 from typing import NoReturn
 
-# Modules that every run needs to start. Those that it needs later would double this process's
-# memory.
+from fleet.host.preload import Preloaded, run_as_main
+
+# What nearly every run needs.
 IMPORTS = (
     "prefect.flow_engine",
     "prefect._internal.metrics",
     "prefect.artifacts",
-    "filelock",
-    "psutil",
-    "tenacity",
+    "flows.operations",
+    "flows.steps.records",
 )
 _LOGGING = b"PREFECT_LOGGING"
 _BACKLOG = 64
@@ -42,20 +37,10 @@ _LONGEST_REQUEST = 4_000_000
 
 def main() -> None:
     """Serve until killed; in a child, run one flow and exit with its status."""
-    import_all(IMPORTS)
+    preloaded = Preloaded(IMPORTS)
     connection = serve(Path(sys.argv[1]))
+    preloaded.forget_if_changed()
     run_engine(connection)
-
-
-def import_all(names: Sequence[str]) -> None:
-    """Preload modules. Raises RuntimeError if one starts a thread, which a fork would lose."""
-    gc.disable()
-    for name in names:
-        importlib.import_module(name)
-    gc.freeze()
-    gc.enable()
-    if threading.active_count() > 1:
-        raise RuntimeError(f"imports started threads: {threading.enumerate()}")
 
 
 def serve(path: Path) -> socket.socket:
@@ -137,14 +122,7 @@ def run_engine(connection: socket.socket) -> NoReturn:
     say(connection, f"ready {os.getpid()}")
     directory, environment = take(connection)
     become(directory, environment, client=peer(connection)[0])
-    try:
-        runpy.run_module("prefect.engine", run_name="__main__")
-        status = 0
-    except SystemExit as end:
-        status = status_of(end)
-    except BaseException:
-        traceback.print_exc()
-        status = 1
+    status = run_as_main("prefect.engine")
     say(connection, f"ends {status}")
     sys.exit(status)
 
@@ -212,14 +190,6 @@ def become(directory: bytes, environment: dict[bytes, bytes], *, client: int) ->
 def with_prefix(environment: Mapping[bytes, bytes], prefix: bytes) -> dict[bytes, bytes]:
     """The variables whose names begin with the prefix. Pure."""
     return {name: value for name, value in environment.items() if name.startswith(prefix)}
-
-
-def status_of(end: SystemExit) -> int:
-    """The exit code that Python would use for this SystemExit; prints its message to stderr."""
-    if end.code is None or isinstance(end.code, int):
-        return (end.code or 0) & 0xFF
-    print(end.code, file=sys.stderr)  # noqa: T201
-    return 1
 
 
 if __name__ == "__main__":

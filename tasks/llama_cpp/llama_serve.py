@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 _PR_SET_NAME = 15
+_TRIM_SECONDS = 20.0
 
 
 def _read(arguments: list[str]) -> argparse.Namespace:
@@ -91,7 +92,10 @@ def main() -> int:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     server = library.Server(_parameters(library, wanted))
-    threading.Event().wait()
+    # After the model is unloaded, glibc would keep the freed memory.
+    trim = getattr(ctypes.CDLL(None), "malloc_trim", lambda _: 0)
+    while not threading.Event().wait(_TRIM_SECONDS):
+        trim(0)
     del server
     return 0
 

@@ -1,6 +1,7 @@
 """Which requests LongPoll holds, and what releases them."""
 
 import asyncio
+import json
 from typing import Any
 
 import pytest
@@ -40,12 +41,37 @@ def test_a_change_releases_the_polls_of_all_workers(change: dict[str, str]) -> N
     assert [READ, change, POLL, POLL] == answer_order([POLL, POLL, READ, change], hold=FOREVER)
 
 
-def test_polls_pass_while_the_server_is_busy() -> None:
+def test_a_change_between_two_polls_is_not_missed() -> None:
     assert [CREATE, POLL, READ] == answer_order([CREATE, POLL, READ], hold=FOREVER, busy=FOREVER)
 
 
 def test_polls_are_held_again_afterwards() -> None:
-    assert [CREATE, RETRY, POLL] == answer_order([CREATE, POLL, RETRY], hold=FOREVER, busy=0)
+    requests = [CREATE, POLL, POLL, RETRY]
+    assert [CREATE, POLL, RETRY, POLL] == answer_order(requests, hold=FOREVER, busy=0)
+
+
+def forwarded(body: bytes) -> bytes:
+    bodies = []
+
+    async def receive() -> dict[str, bytes]:
+        return {"body": body}
+
+    async def fake_prefect(_scope: Any, receive: Any, _send: Any) -> None:
+        bodies.append((await receive())["body"])
+
+    asyncio.run(LongPoll(fake_prefect, hold=0.02)(POLL, receive, None))
+    return bodies[0]
+
+
+def test_a_held_poll_looks_as_far_ahead_as_a_new_one() -> None:
+    body = json.loads(forwarded(b'{"limit": 3, "scheduled_before": "2026-01-01 00:00:00+00:00"}'))
+    assert body.pop("scheduled_before") > "2026-01-01T00:00:00.01"
+    assert {"limit": 3} == body
+
+
+@pytest.mark.parametrize("body", [b"", b"{}", b"[]", b'{"sched', b'{"scheduled_before": null}'])
+def test_other_bodies_reach_prefect_unchanged(body: bytes) -> None:
+    assert body == forwarded(body)
 
 
 def test_reads_do_not_count_and_a_held_poll_is_answered_in_the_end() -> None:

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from clients.prefect.environment import engine_socket
+from fleet.host.preload import status_of
 from fleet.settings import CHECKOUT, Settings
 from flows.runtime import fork_client, fork_server
 from flows.runtime.deployments import engine_command
@@ -66,7 +67,7 @@ def test_without_a_server_the_command_runs(tmp_path: Path) -> None:
 @pytest.mark.parametrize(("code", "expected"), [(None, 0), (0, 0), (3, 3), (257, 1), ("no", 1)])
 def test_an_exit_has_the_interpreters_status(code: object, expected: int) -> None:
     """None is success, a text is a failure, and a status has eight bits."""
-    assert expected == fork_server.status_of(SystemExit(code))
+    assert expected == status_of(SystemExit(code))
 
 
 def test_variables_are_chosen_by_prefix() -> None:

@@ -159,6 +159,25 @@ def test_a_damaged_model_is_refused(
     assert "is damaged" in embedder.status()["why"]
 
 
+def test_a_pause_unloads_the_model_and_a_changed_file_is_verified_again(
+    copy: Path, tmp_path: Path, closing: list[LazyEmbedder], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(embedders, "IDLE_SECONDS", 0)
+    embedder = embedder_on(copy, tmp_path, closing)
+
+    async def embed_and_pause() -> Any:
+        vectors = await embedder.embed(["x"])
+        await until(lambda: embedder._backend is None)
+        return vectors
+
+    assert np.array_equal(asyncio.run(embed_and_pause()), asyncio.run(embed_and_pause()))
+    assert "ready" == embedder.status()["state"]
+    next(copy.glob("embeddings/*/model.onnx")).write_bytes(b"cut")
+    with pytest.raises(NoEmbedder, match="is damaged"):
+        asyncio.run(embed_and_pause())
+    assert not embedder.is_ready
+
+
 def test_a_changed_manifest_is_passed_over(copy: Path) -> None:
     """A folder is named after its manifest: another manifest in it is no model."""
     files = find_model(copy)

@@ -167,7 +167,7 @@ def test_a_pause_unloads_the_model_and_a_changed_file_is_verified_again(
 
     async def embed_and_pause() -> Any:
         vectors = await embedder.embed(["x"])
-        await until(lambda: embedder._backend is None)
+        await until("unloading", lambda: embedder._backend is None)
         return vectors
 
     assert np.array_equal(asyncio.run(embed_and_pause()), asyncio.run(embed_and_pause()))

@@ -6,6 +6,7 @@ a forked child runs `python -m MODULE` without exec. To supervisord it is a chil
 
 import ctypes
 import gc
+import logging
 import os
 import signal
 import sys
@@ -18,10 +19,12 @@ from supervisor import supervisord
 from supervisor.options import ServerOptions
 
 from fleet.host.preload import Preloaded, run_as_main
+from flows.runtime import fork_server
 
 SHARED = (
-    "prefect.context",
-    "cyclopts",
+    *fork_server.IMPORTS,
+    "prefect.cli",
+    "prefect.workers.process",
     "fastapi",
     "uvicorn",
     "uvloop",
@@ -30,9 +33,11 @@ SHARED = (
     "catalogue.submission",
     "clients.muster_api",
     "fleet.pki.authority",
-    "fleet.registry.database",
+    "cli.local_expert.vision",
+    "tasks.models.own_models",
 )
-"""What several programs need. None may open a descriptor or configure logging when imported."""
+"""What several programs need. None may open a descriptor when it is imported."""
+_OF_PREFECT = frozenset({"prefect", "engine", "worker"})
 
 
 class SharingOptions(ServerOptions):
@@ -72,6 +77,12 @@ def _become(argv: Sequence[str], environment: Mapping[str, str]) -> None:
     os.environ.update(environment)
     sys.argv[:] = argv[2:]
     _show_command(argv)
+    if environment["SUPERVISOR_PROCESS_NAME"] not in _OF_PREFECT:
+        # Importing Prefect has configured these.
+        logging.root.handlers.clear()
+        for logger in map(logging.getLogger, ("uvicorn", "fastapi")):
+            logger.handlers, logger.propagate = [], True
+            logger.setLevel(logging.NOTSET)
 
 
 def _show_command(argv: Sequence[str]) -> None:

@@ -53,6 +53,8 @@ class Preloaded:
 
 def run_as_main(module: str) -> int:
     """Do the same as `python -m MODULE`, and return its exit code."""
+    if not hasattr(sys.modules.get(module), "__path__"):
+        sys.modules.pop(module, None)  # runpy warns of a preloaded one
     try:
         runpy.run_module(module, run_name="__main__", alter_sys=True)
     except SystemExit as end:

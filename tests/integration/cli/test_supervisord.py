@@ -17,7 +17,7 @@ import atexit, json, logging, os, signal, sys, time
 print(json.dumps({
     "modules": [*sys.modules],
     "argv": sys.argv[1:],
-    "handlers": len(logging.root.handlers),
+    "handlers": sum(len(logging.getLogger(name).handlers) for name in ("", "uvicorn")),
     "signals": [each for each in signal.valid_signals() if callable(signal.getsignal(each))],
 }), flush=True)
 atexit.register(print, "cleaned up")
@@ -33,14 +33,17 @@ def test_a_program_shares_the_imports_is_restarted_and_ends_in_order():
         folder, command = Path(short), (sys.executable, "-m", "program", "two words")
         (folder / "program.py").write_text(PROGRAM)
         running = supervisor.start(
-            [supervisor.Program("prefect", command, 1, start_seconds=0)],
+            [
+                supervisor.Program("prefect", ("true",), 1, autostart=False),
+                supervisor.Program("api", command, 1, start_seconds=0),
+            ],
             run_dir=folder,
             logs_dir=folder,
             environment=os.environ
             | {"PYTHONPATH": short, "PREFECT_HOME": short, "DO_NOT_TRACK": "1"},
             root=not os.geteuid(),
         )
-        log = folder / "prefect.log"
+        log = folder / "api.log"
 
         def started(times: int) -> psutil.Process:
             wait_until(
@@ -55,7 +58,7 @@ def test_a_program_shares_the_imports_is_restarted_and_ends_in_order():
             second = started(2)
             assert command == tuple(filter(None, second.cmdline()))
             assert (3, short) == (second.num_fds(), second.environ()["PREFECT_HOME"])
-            running.stop("prefect", timeout=60)
+            running.stop("api", timeout=60)
         finally:
             running.shut_down(timeout=30)
         *_, report, _, last = log.read_text().splitlines()

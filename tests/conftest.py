@@ -227,8 +227,9 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 
 def pytest_collection_finish() -> None:
-    """Put what was imported out of the collector's sight, and let it work."""
+    """Put what was imported out of the collector's sight, and let it run, but seldom."""
     gc.freeze()
+    gc.set_threshold(50_000)
     gc.enable()
 
 

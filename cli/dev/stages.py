@@ -150,7 +150,7 @@ def _lint_stages() -> tuple[Stage, ...]:
         Stage("ruff format", (_binary("ruff"), "format", "--check")),
         Stage("pyrefly", (_binary("pyrefly"), "check")),
         Stage("import-linter", (_binary("lint-imports"),)),
-        Stage("ansible-lint", (_binary("ansible-lint"), "--offline")),
+        Stage("ansible-lint", (sys.executable, "-m", "cli.dev.ansible_lint", "--offline")),
         Stage("typescript", (sys.executable, "-m", "cli.dev.page_checks", "typescript")),
         Stage("biome", (sys.executable, "-m", "cli.dev.page_checks", "biome")),
     )

@@ -79,7 +79,8 @@ def test_the_whole_journey(node: Node) -> None:
     check_that_bootstrap_again_changes_nothing(node)
     said, heard = spoken(node, "Which machines are there?")
     assert CALLED in said
-    assert "ready" in heard
+    # Alerts come first, as "… things need you", and only the start of an answer is spoken.
+    assert "ready" in heard or "need" in heard
 
     for state in ("installed", "ready"):
         wait_for_state(node, state)

@@ -44,6 +44,7 @@ def test_every_import_comes_from_a_pinned_package():
         for room in ROOMS
         if room.name not in NOT_IN_THE_WHEEL
         for path in room.rglob("*.py")
+        if path != CHECKOUT / "cli/dev/ansible_lint.py"  # a script of `./muster test`
         for name in _always_imported(path)
         if name not in ours and name not in sys.stdlib_module_names
     }

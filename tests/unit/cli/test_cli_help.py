@@ -45,7 +45,7 @@ COMMANDS = (
 @pytest.mark.parametrize("command", COMMANDS)
 def test_help_tells_what_a_command_does(command: str):
     """Each command and each group has a help text."""
-    result = CliRunner().invoke(app, [*command.split(), "--help"])
+    result = CliRunner().invoke(make_app(*command.split()), [*command.split(), "--help"])
     assert 0 == result.exit_code
     assert "Usage:" in result.output
 
@@ -105,7 +105,7 @@ def test_what_is_meant_exists() -> None:
         for command in set(meant.values()):
             above = [] if group == "muster" else [group]
             asked = [*above, *command.split(), "--help"]
-            assert 0 == CliRunner().invoke(app, asked).exit_code
+            assert 0 == CliRunner().invoke(make_app(*asked[:2]), asked).exit_code
 
 
 def test_the_version_is_told() -> None:

@@ -12,10 +12,10 @@ import pytest
 
 from catalogue.moving import check_facts
 from cli.up.environment import environment
-from cli.up.migrate_registry import make_registry
 from cli.up.moving import run_until_moved
 from fleet import active, move, todo
 from fleet.errors import InvalidRequest, SetupFailed
+from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from tasks.move import contents
 from tasks.move.target import SCRIPT, Target
@@ -63,7 +63,7 @@ def up(laptop: Settings, *, moves: bool) -> int:
     def run() -> int:
         active.require_active(laptop)
         if moves and not starts:
-            make_registry(laptop)
+            open_registry(laptop.registry_url).close()
             move.write(laptop, RECORD, "copying")
         starts.append(1)
         return 0

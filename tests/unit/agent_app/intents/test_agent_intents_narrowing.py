@@ -42,9 +42,8 @@ def kept(narrowing: Narrowing, text: str) -> set[str]:
 def test_what_fits_is_kept(code: str) -> None:
     """Of every sentence in the tables, also as it was written."""
     language, narrowing = LANGUAGES[code]
-    for sentence in SENTENCES:
-        for text in (sentence, tokenize(sentence, language.fillers).text):
-            assert fits(language, text) <= kept(narrowing, text), text
+    for text in {*SENTENCES, *(tokenize(each, language.fillers).text for each in SENTENCES)}:
+        assert fits(language, text) <= kept(narrowing, text), text
 
 
 @given(st.lists(st.sampled_from(WORDS), min_size=1, max_size=8), st.sampled_from([*LANGUAGES]))

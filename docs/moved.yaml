@@ -7,6 +7,23 @@ addresses:
   backups-and-recovery-kits: backup-rules#repositories
 administration:
   what-survives-a-reinstallation: operation-rules#what-survives-a-reinstallation
+agent-api:
+  reach-the-agent-from-elsewhere: connect-apps#reach-the-agent-from-elsewhere
+  open-webui: connect-apps#open-webui
+  home-assistants-voice-satellites: connect-apps#home-assistants-voice-satellites
+agent-developing:
+  how-a-turn-goes: agent-design#how-a-turn-goes
+  long-and-looping-answers: model-servers#slow-and-hung-servers
+  how-a-sentence-is-understood: agent-design#how-a-sentence-is-understood
+  the-voice-socket: agent-api#the-voice-socket
+  the-tools: policy#the-tools
+  how-an-expert-is-chosen: model-servers#how-an-expert-is-chosen
+  how-memory-works: agent-design#how-memory-works
+  add-an-expert-or-a-domain: agent-developing#add-a-domain
+agent:
+  the-page: agent#talk-to-the-agent
+  what-you-can-say: chat#what-you-can-say
+  a-conversation: chat#a-conversation
 application-lifecycle:
   what-muster-changes-in-the-file: compose#what-muster-changes-in-the-file
 applications:
@@ -15,6 +32,11 @@ applications:
   files-beside-it: compose#files-beside-it
   root-on-the-machine: compose#root-on-the-machine
   refusals: compose#refusals
+approvals:
+  what-happens-to-a-call: policy#what-happens-to-a-call
+  how-a-change-is-confirmed: policy#how-a-change-is-confirmed
+  the-audit-log: policy#the-audit-log
+  how-an-approval-works: policy#how-an-approval-works
 architecture:
   why-muster-has-its-own-prefect-client: architecture#why-there-is-a-fork-server
 backup:
@@ -23,6 +45,10 @@ backup:
   jobs-data: volume-backups
   when-muster-warns-you: conditions#backups
   conversations-and-memories: backup-rules#conversations-and-memories
+benchmarks:
+  a-small-model: benchmarks#language-models
+  a-strong-models-loop: benchmarks#language-models
+  the-build-for-a-core-2: benchmarks#language-models
 cluster:
   machines-that-stay-out: cluster-rules#machines-that-stay-out
   servers: cluster-rules#servers
@@ -43,6 +69,19 @@ control-node:
   the-agent-and-its-model-as-nomad-jobs: control-node-internals#the-agent-and-its-model-as-nomad-jobs
   the-sandbox: control-node-internals#the-sandbox
   try-it-without-hardware: laboratory#other-laboratories
+experts:
+  servers-of-your-own: model-servers#servers-of-your-own
+  what-the-agent-asks-of-a-model: model-servers#what-the-agent-asks-of-a-model
+  a-small-model: model-servers#a-small-model
+  slow-and-hung-servers: model-servers#slow-and-hung-servers
+  graphics-cards: models#graphics-cards
+  the-model-on-this-computer: models#the-model-on-this-computer
+  mirrors-tokens-and-offline-use: models#mirrors-tokens-and-offline-use
+  the-engine: models#the-engine
+  which-model-for-which-pc: models#which-model-for-which-pc
+  a-core-2: models#the-engine
+  the-models: models#the-models
+  another-model-for-memory: models#the-embedding-model
 first-machine:
   the-careful-mode: enrolment#the-careful-mode
   3-keep-your-own-way-in: first-machine#keep-your-own-way-in
@@ -92,11 +131,24 @@ operations:
   the-guard: guard
 power:
   rolling-updates-and-reboots: operation-rules#rolling-updates-and-reboots
+split-models:
+  programs-that-you-build: split-model-jobs#programs-that-you-build
+  primacpp: split-model-jobs#primacpp
+  distributed-llama: split-model-jobs#distributed-llama
+strong-model:
+  when-it-is-asked: model-servers#a-strong-model
+  what-it-may-do: model-servers#a-strong-model
+tested:
+  debian-13s-kernel: tested#run-by-the-tests
 trust:
   what-is-not: trust#what-is-not-verified
 update:
   the-source: updater#the-source
   if-you-come-from-an-older-release: changelog
+voice:
+  approving-by-voice: policy#approving-by-voice
+  on-a-phone: voice#on-the-page
+  other-engines-and-clients: voice#in-a-terminal
 volume-backups:
   the-pause: volumes#the-pause
   conditions: conditions#backups

@@ -9,7 +9,7 @@ ANSWERS_FROM = 0.99
 DECIDES_FROM = 2.5
 """From this size, that call may run. SmolLM2 1.7B's were mostly wrong in our benchmarks."""
 CALLS_TOOLS_FROM = 3.5
-"""From this size, it calls tools freely instead; docs/guides/experts.md cites the results."""
+"""From this size, it calls tools freely instead; docs/reference/models.md cites the results."""
 CONFIGURED_CALLS_TOOLS_FROM = 3.0
 """The same for a server that the owner has configured."""
 

@@ -1,6 +1,6 @@
 """The WebSocket `/ws/voice`: audio and RTVI messages in pipecat's protobuf frames.
 
-docs/design/agent-developing.md describes the protocol.
+docs/reference/agent-api.md describes the protocol.
 """
 
 import asyncio

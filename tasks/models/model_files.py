@@ -77,7 +77,7 @@ def read_catalogue(path: Path = DATA_FILE) -> Catalogue:
     except (OSError, yaml.YAMLError, ValidationError) as error:
         raise SetupFailed(
             f"{path.name} is invalid: {error}",
-            remedy="Correct the file; docs/guides/experts.md describes its format.",
+            remedy="Correct the file; docs/reference/models.md describes its format.",
         ) from error
 
 

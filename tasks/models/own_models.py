@@ -184,5 +184,5 @@ def _read(path: Path) -> Sequence[Model]:
         field = ".".join(map(str, first["loc"])) or "the file"
         raise SetupFailed(
             f"{path} is invalid: line {line}: {field}: {first['msg']}.",
-            remedy="Correct it (docs/guides/experts.md), or delete it and add your models again.",
+            remedy="Correct it (docs/reference/models.md), or delete it and add your models again.",
         ) from error

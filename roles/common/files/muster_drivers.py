@@ -66,7 +66,7 @@ def choose(pc: Pc, *, nvidia: bool = True) -> Choice:
                 warnings.append(f"{unused}: Debian 13's version 550 does not support it.")
             elif pc.secure_boot:
                 warnings.append(
-                    f"{unused}: Secure Boot would refuse it. See docs/guides/experts.md."
+                    f"{unused}: Secure Boot would refuse it. See docs/reference/models.md."
                 )
             else:
                 needs_nvidia = True

@@ -1,6 +1,6 @@
 ---
 # Model-written and model-labelled dialogues for tuning, from descriptions of situations: a teacher,
-# a hobbyist, a hurried admin, recognised speech. The format is in docs/reference/benchmarks.md, and the fleet
+# a hobbyist, a hurried admin, recognised speech. The format is in bench/conversation/labels.py, and the fleet
 # in bench/conversation/fleet.yaml.
 dialogues:
   - kind: follow-up

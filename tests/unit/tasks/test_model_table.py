@@ -1,4 +1,4 @@
-"""The table of PCs in docs/guides/experts.md says what Muster chooses for them."""
+"""The table of PCs in docs/reference/models.md says what Muster chooses for them."""
 
 import re
 
@@ -31,7 +31,7 @@ def test_trust_page_names_every_source() -> None:
 
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
-    rows = list(_ROW.finditer((CHECKOUT / "docs/guides/experts.md").read_text()))
+    rows = list(_ROW.finditer((CHECKOUT / "docs/reference/models.md").read_text()))
     assert 6 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)

@@ -234,8 +234,8 @@ def test_the_help_lists_every_intent(language: str) -> None:
 
 
 def test_the_document_is_true() -> None:
-    """Every sentence in docs/guides/agent.md's table of commands is one."""
-    document = (CHECKOUT / "docs/guides/agent.md").read_text(encoding="utf-8")
+    """Every sentence in docs/reference/chat.md's table of commands is one."""
+    document = (CHECKOUT / "docs/reference/chat.md").read_text(encoding="utf-8")
     rows = document.partition("| you say |")[2].partition("\n\n")[0].splitlines()[2:]
     sentences = [sentence for row in rows for sentence in row.split("|")[1].split(" · ")]
 

@@ -21,8 +21,7 @@ from fleet.configuration.secrets import forms_of
 from fleet.host import processes
 from fleet.models import Frozen
 from fleet.redaction import Redactor
-from tasks.ansible.events import EventReader
-from tasks.ansible.results import End
+from tasks.ansible.events import End, EventReader
 
 _GRACE_SECONDS = 3.0
 _POLL_SECONDS = 2

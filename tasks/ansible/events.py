@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from enum import StrEnum
 from typing import Any
 
 from fleet.failure_output import cause_in
@@ -32,6 +33,15 @@ _DPKG_FAILED = "dpkg returned an error code"
 # Colour sequences, and all control characters except line ends and tabs: databases reject NUL, and
 # a machine's output must not control a terminal.
 _CONTROL = re.compile(r"\x1b\[[0-9;]*m|[\x00-\x08\x0b-\x1f\x7f-\x9f]")
+
+
+class End(StrEnum):
+    """How ansible-playbook itself ended."""
+
+    SUCCESSFUL = "successful"
+    FAILED = "failed"
+    TIMEOUT = "timeout"
+    KILLED = "killed"
 
 
 class Event(Frozen):

@@ -8,6 +8,7 @@ A request is a line of JSON and `size` bytes of input. The response is a line wi
 the sizes of stdout and stderr, followed by both. An empty line asks whether the server is ready.
 """
 
+import atexit
 import base64
 import gc
 import importlib
@@ -73,7 +74,7 @@ def main() -> None:
             if not archive:
                 _exec_shell(request["command"])
             os.environ.update(request["environment"])
-            exec(compile(data, "<stdin>", "exec"), {"__name__": "__main__"})  # noqa: S102
+            _run_module(data)
             return
 
 
@@ -103,6 +104,24 @@ def _fork(stdin: bytes) -> bool:
         out, err = (os.pread(f.fileno(), os.fstat(f.fileno()).st_size, 0) for f in files[1:])
     _respond(b"%d %d %d\n" % (code if code >= 0 else 128 - code, len(out), len(err)) + out + err)
     return False
+
+
+def _run_module(script: bytes) -> None:
+    """Run a module, and skip Python's teardown at exit, which takes longer than most modules."""
+    code = 1
+
+    @atexit.register  # first, so it runs after the module's own cleanup
+    def _exit() -> None:
+        sys.stdout.flush()
+        sys.stderr.flush()
+        os._exit(code)
+
+    try:
+        exec(compile(script, "<stdin>", "exec"), {"__name__": "__main__"})  # noqa: S102
+        code = 0
+    except SystemExit as end:
+        code = end.code if isinstance(end.code, int) else int(end.code is not None)
+        raise
 
 
 def _exec_shell(command: str) -> None:

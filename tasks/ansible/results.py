@@ -1,7 +1,6 @@
 """Make a result, a typed error and a recap from a playbook's events. Pure."""
 
 from collections.abc import Iterable, Sequence
-from enum import StrEnum
 
 from pydantic import Field
 
@@ -16,19 +15,10 @@ from fleet.errors import (
 from fleet.models import Frozen
 from tasks.ansible.causes import TaskFailure, cause_of
 from tasks.ansible.diffs import inline
-from tasks.ansible.events import TEXT_LENGTH, Event, is_failure
+from tasks.ansible.events import TEXT_LENGTH, End, Event, is_failure
 from tasks.ansible.remedies import remedy_for
 
 _REASON_LENGTH = 500
-
-
-class End(StrEnum):
-    """How ansible-playbook itself ended."""
-
-    SUCCESSFUL = "successful"
-    FAILED = "failed"
-    TIMEOUT = "timeout"
-    KILLED = "killed"
 
 
 class HostCounts(Frozen):

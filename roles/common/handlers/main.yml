@@ -40,3 +40,4 @@
 - name: Read the machine's facts again
   ansible.builtin.setup:
     filter: [ansible_local]
+    gather_subset: ["!all", "!min", local]

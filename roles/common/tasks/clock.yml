@@ -25,30 +25,8 @@
     - common_clock.stdout_lines[0] | int > 60 or
       (common_clock.stdout_lines[0] | int < -60 and __common_time_is_right)
 
-- name: Make the folder for timesyncd's settings
-  ansible.builtin.file:
-    path: /etc/systemd/timesyncd.conf.d
-    state: directory
-    owner: root
-    group: root
-    mode: "0755"
-  when: common_time_servers | length > 0 and __common_timesyncd_wanted
-
-- name: Choose the time servers
-  ansible.builtin.template:
-    src: timesyncd.conf.j2
-    dest: /etc/systemd/timesyncd.conf.d/50-muster.conf
-    owner: root
-    group: root
-    mode: "0644"
-  when: common_time_servers | length > 0 and __common_timesyncd_wanted
-  notify: Restart timesyncd
-
-- name: Return to Debian's time servers
-  ansible.builtin.file:
-    path: /etc/systemd/timesyncd.conf.d/50-muster.conf
-    state: absent
+- name: Choose the time servers, or return to Debian's
+  ansible.builtin.include_tasks: time_servers.yml
   when:
-    - "'servers chosen' in common_clock.stdout_lines"
-    - common_time_servers | length == 0 and __common_timesyncd_wanted
-  notify: Restart timesyncd
+    - common_time_servers | length > 0 or 'servers chosen' in common_clock.stdout_lines
+    - __common_timesyncd_wanted

@@ -47,12 +47,17 @@ class CallbackModule(CallbackBase):
         super().__init__(*arguments, **options)
         connection_loader.add_directory(str(_HERE.parents[1] / "connection"))
         self._connection: Any = connection_loader.get(_CONNECTION, class_only=True)
+        self._first_role = ""
+
+    def v2_playbook_on_play_start(self, play: Any) -> None:
+        self._first_role = next((role.get_role_path() for role in play.get_roles()), "")
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:  # noqa: ARG002
-        if str(Path(task.get_path()).resolve()).startswith(_FOLDERS):
+        path = self._first_role if task.action == "gather_facts" else task.get_path()
+        if path and f"{Path(path).resolve()}/".startswith(_FOLDERS):
             if task.connection == "ssh":
                 task.connection = _CONNECTION
-        elif not task.action.endswith("validate_argument_spec"):
+        elif task.connection != _CONNECTION and not task.action.endswith("validate_argument_spec"):
             # It may reboot the machine, reset the connection or replace Python.
             self._connection.end_sessions()
 

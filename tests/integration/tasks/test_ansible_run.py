@@ -37,6 +37,7 @@ from lab.provision import InjectedFile
 from tasks import inventory, ssh
 from tasks.ansible.events import Event
 from tasks.ansible.playbook_runs import PlaybookRun, private_parent, run
+from tasks.ansible.plugins.own_roles import ROLES
 from tasks.ansible.results import End, PlaybookResult, error_of
 from tests.support.flows import CANARY, NAME, playbook
 from tests.support.laboratory import require_laboratory
@@ -249,6 +250,58 @@ def test_a_play_for_localhost_runs_despite_the_limit(bench, tmp_path, local, is_
     result, _ = there.play(text)
     assert (End.SUCCESSFUL, "here\n") == (result.end, (tmp_path / "file").read_text())
     assert "made-here" == bench.inside("cat /tmp/word; rm /tmp/word")
+
+
+def test_only_musters_roles_use_the_module_server(bench: Bench) -> None:
+    """A fake dpkg-query prints how its module was started: with `-c` in a fork of the server."""
+    assert set(ROLES) == {role.name for role in (CHECKOUT / "roles").iterdir()}
+    result, _ = bench.play("""
+- hosts: machines
+  gather_facts: false
+  become: true
+  environment: {PATH: "/root:/usr/sbin:/usr/bin"}
+  vars: {common_install: [dpkg]}
+  tasks:
+    - copy:
+        dest: /root/dpkg-query
+        mode: "0700"
+        content: "#!/bin/sh\\nps -o args= $(ps -o ppid= $PPID)"
+    - import_role: &role {name: common, tasks_from: interrupted.yml}
+    - assert: {that: "common_packages_there.stdout is match('/usr/bin/python3 -c')"}
+    - {shell: dpkg-query; true, register: own, failed_when: "own.stdout != '/usr/bin/python3'"}
+    - {import_role: *role, vars: {ansible_connection: ssh}}
+    - assert: {that: "common_packages_there.stdout == '/usr/bin/python3'"}
+""")
+    assert End.SUCCESSFUL == result.end, result
+
+
+def test_no_task_in_a_session_affects_the_next(bench: Bench) -> None:
+    """Neither by its variables, folder or user, nor by a timeout or the session's end."""
+    result, _ = bench.play("""
+- hosts: machines
+  gather_facts: false
+  connection: muster_ssh
+  vars: {server: "$(ps -o ppid= $PPID)", odd: "it's $ü = `a`"}
+  tasks:
+    - {shell: 'echo "$A"; echo {{ server }}', args: {chdir: /etc}, register: a,
+       environment: {A: "{{ odd }}"}}
+    - {command: id -un, become: true, become_user: nobody, register: user}
+    - {copy: {content: "{{ odd * 20000 }}", dest: /root/odd}}
+    - {shell: 'echo "$A$PWD"; echo {{ server }}; cat odd; exit 3', register: b, failed_when: false}
+    - {command: sleep 3, timeout: 1, ignore_errors: true}
+    - {shell: "echo {{ server }}", register: c}
+    - {raw: "kill {{ c.stdout }}"}
+    - {shell: "find .ansible/tmp -mindepth 1; echo {{ server }}", register: d}
+    - assert:
+        that:
+          - a.stdout_lines[0] == odd and user.stdout == 'nobody'
+          - b.stdout_lines == ['/root', a.stdout_lines[1], odd * 20000] and b.rc == 3
+          - a.stdout_lines[1] | int < c.stdout | int < d.stdout | int
+    - {name: Cut, shell: "echo once >> /root/cut; kill {{ server }}"}
+""")
+    assert ["Cut"] == [failure.task for failure in result.failures], result
+    assert isinstance(error_of(result, "site.yaml"), Unreachable)
+    assert "once" == bench.inside("cat /root/cut")
 
 
 def test_check_mode_changes_nothing(bench: Bench) -> None:

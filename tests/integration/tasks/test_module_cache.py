@@ -51,3 +51,12 @@ def test_only_unchanged_built_in_modules_come_from_a_private_cache(tmp_path: Pat
     kept.chmod(0o700)
     (tmp_path / "module_utils").mkdir()
     assert 2 == modules_packed(tmp_path)
+
+
+def test_the_modules_of_the_role_common_are_packed_before_their_tasks(tmp_path: Path) -> None:
+    (tmp_path / "roles" / "common").mkdir(parents=True)
+    play = "- hosts: localhost\n  gather_facts: false\n  roles: [common]\n"
+    (tmp_path / "site.yaml").write_text(play)
+    modules_packed(tmp_path)
+    (tmp_path / "site.yaml").write_text(f"{play}  tasks: [stat: {{path: /}}]")
+    assert 0 == modules_packed(tmp_path)

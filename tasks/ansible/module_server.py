@@ -37,7 +37,9 @@ class Importer:
     def find_spec(self, name: str, *_: object) -> "ModuleSpec | None":
         if name not in self.code:
             return None
-        path = self.code[name].co_filename
+        # A module writes its archive to the disk, and puts it first. One that restarts Python, as
+        # `apt` does, finds the archive by `__file__`, and reads sources from it.
+        path = f"{sys.path[0]}/{self.code[name].co_filename}"
         spec = ModuleSpec(name, self, origin=path, is_package=path.endswith("/__init__.py"))  # type: ignore[arg-type]
         spec.has_location = True
         return spec
@@ -50,6 +52,10 @@ class Importer:
 
     def get_code(self, name: str) -> CodeType:
         return self.code[name]
+
+    def get_source(self, name: str) -> str:
+        with zipfile.ZipFile(sys.path[0]) as archive:
+            return archive.read(self.code[name].co_filename).decode()
 
 
 def main() -> None:
@@ -73,7 +79,7 @@ def main() -> None:
         if _fork(b"" if archive else data):
             if not archive:
                 _exec_shell(request["command"])
-            os.environ.update(request["environment"])
+            os.environ.update(request["environment"] or {})
             _run_module(data)
             return
 

@@ -73,7 +73,7 @@ class Connection(ssh.Connection):
         """Run a command in the machine's session. None if it was not sent, for lack of one."""
         if self.get_option("password") or self.get_option("reconnection_retries") or self.has_tty:
             return None
-        self.host = self.get_option("host") or self._play_context.remote_addr
+        self.host = str(self.get_option("host") or self._play_context.remote_addr)
         server = shlex.join([_PYTHON, "-c", _BOOTSTRAP])
         login = self._build_command(self.get_option("ssh_executable"), "ssh", self.host, server)
         idle = _sessions() / f"idle-{hashlib.sha256(repr(login).encode()).hexdigest()}"

@@ -304,6 +304,23 @@ def test_no_task_in_a_session_affects_the_next(bench: Bench) -> None:
     assert "once" == bench.inside("cat /root/cut")
 
 
+def test_apt_installs_its_library_in_a_session_and_restarts_python(bench: Bench) -> None:
+    """A new PC lacks python3-apt. Here it is moved away, and a fake apt-get moves it back."""
+    result, _ = bench.play("""
+- hosts: machines
+  gather_facts: false
+  connection: muster_ssh
+  environment: {PATH: "/root:/usr/sbin:/usr/bin"}
+  vars: {apt: /usr/lib/python3/dist-packages/apt}
+  tasks:
+    - command: mv {{ apt }} {{ apt }}.away
+    - copy: {dest: /root/apt-get, mode: "0700", content: "#!/bin/sh\\nmv {{ apt }}.away {{ apt }}"}
+    - {apt: {name: dpkg, update_cache: false}, loop: [restarts, imports]}
+""")
+    assert End.SUCCESSFUL == result.end, result
+    bench.inside("python3 -c 'import apt'")
+
+
 def test_check_mode_changes_nothing(bench: Bench) -> None:
     """What would change is counted, and the machine stays as it is."""
     bench.inside("rm -f /etc/ansible/facts.d/muster.fact")

@@ -21,7 +21,7 @@ from unittest.mock import patch
 from agent_app.storage.store import Store
 from bench.figures import Figure
 from bench.health import fill
-from cli.up.prefect_server import prepare
+from cli.up.prefect_database import prepare
 from clients.prefect.environment import prefect_environment
 from fleet.backup.schedule import retention
 from fleet.registry.database import open_registry

@@ -12,22 +12,17 @@ On SQLite, simultaneous requests wait for each other instead of failing with "da
 import gc
 import ipaddress
 import os
-import shutil
-import subprocess
 import sys
 from collections.abc import AsyncIterator, Mapping
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from datetime import timedelta
 from functools import cache, partial
-from importlib.metadata import version
-from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
 from cli.up.long_poll import LongPoll
-from fleet.host.atomic_files import sync_paths
+from cli.up.prefect_database import ensure_prepared
 
-_PREFECT = (sys.executable, "-m", "prefect", "server")
 # Housekeeping that Prefect does every 5 to 20 s by default. No run waits for it.
 _INTERVALS = {
     f"PREFECT_SERVER_SERVICES_{service}_LOOP_SECONDS": "60"
@@ -163,62 +158,9 @@ def serve() -> None:
 
 def main() -> None:
     """Migrate the database if needed, then serve."""
-    note = database_note(os.environ)
-    if note is not None and not is_noted(note):
-        print("preparing Prefect's database, once", flush=True)  # noqa: T201
-        prepare(note, Path(os.environ["MUSTER_CACHE_DIR"]))
-    if note is not None and is_noted(note):
-        # Otherwise the server migrates by itself and reports what is wrong.
-        os.environ["PREFECT_SERVER_DATABASE_MIGRATE_ON_START"] = "false"
+    os.environ.update(ensure_prepared(os.environ))
     print("starting Prefect's server", flush=True)  # noqa: T201
     serve()
-
-
-def database_note(environment: Mapping[str, str]) -> Path | None:
-    """The file that records which Prefect version prepared the SQLite database.
-
-    None for other databases, which the server migrates itself.
-    """
-    if "PREFECT_SERVER_DATABASE_CONNECTION_URL" in environment:
-        return None
-    return Path(environment["PREFECT_HOME"], "prefect.db.version")
-
-
-def prepare(note: Path, cache: Path) -> None:
-    """Create or migrate the SQLite database, and record the Prefect version on success.
-
-    Prefect's migrations take 20 s of CPU time on an old PC, so the cache keeps an empty database
-    for the next Muster home.
-    """
-    database = note.with_suffix("")
-    kept = cache / "prefect" / f"{version('prefect')}.db"
-    is_new = not database.exists()
-    if is_new and kept.exists():
-        _copy(kept, database)
-    else:
-        done = subprocess.run([*_PREFECT, "database", "upgrade", "--yes"], check=False)
-        if done.returncode != 0:
-            return
-        if is_new and not Path(f"{database}-wal").exists():
-            with suppress(OSError):  # a cache that cannot be written only costs time
-                _copy(database, kept)
-    note.write_text(version("prefect"))
-
-
-def _copy(source: Path, target: Path) -> None:
-    target.parent.mkdir(parents=True, exist_ok=True)
-    part = target.with_name(f".{target.name}.{os.getpid()}")
-    shutil.copyfile(source, part)
-    sync_paths(part)
-    part.replace(target)
-
-
-def is_noted(note: Path) -> bool:
-    """Whether the database exists and was prepared for this version of Prefect."""
-    try:
-        return note.with_suffix("").exists() and note.read_text() == version("prefect")
-    except OSError:
-        return False
 
 
 if __name__ == "__main__":

@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from cli.up.control_plane import PROXY, environment, programs
-from cli.up.prefect_server import database_note, is_noted, is_same_site, prepare
+from cli.up.prefect_database import database_note, is_noted, prepare
+from cli.up.prefect_server import is_same_site
 from cli.up.session import changes
 from cli.up.supervisor import Program, ProgramState, Supervisor, render_config, tail
 from fleet.errors import SetupFailed
@@ -136,7 +137,7 @@ def test_prefects_database_is_prepared_once_for_each_version(tmp_path: Path):
 
 def test_a_new_home_gets_the_empty_database_that_the_cache_keeps(tmp_path: Path):
     """It is copied as it is, and noted, so that the server does not run the migrations."""
-    kept = tmp_path / "cache" / "prefect" / f"{version('prefect')}.db"
+    kept = tmp_path / "cache" / "prefect" / f"{version('prefect')}-with-blocks.db"
     kept.parent.mkdir(parents=True)
     kept.write_bytes(b"SQLite format 3")
     note = tmp_path / "home" / "prefect" / "prefect.db.version"

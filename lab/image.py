@@ -89,8 +89,8 @@ def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path
 
     A build takes less than a minute with a near mirror. Raises SetupFailed, DeadlineExceeded.
     """
-    images = settings.cache_dir / "lab"
-    base = images / base_name(_architecture())
+    base = base_folder(settings)
+    images = base.parent
     if base.is_dir():
         return base
     what = f"The build of the base system in {images}"
@@ -99,6 +99,11 @@ def ensure_base(settings: Settings, progress: Progress = lambda _: None) -> Path
             _remove_unfinished(images)
             _build(find_mirrors(settings), base, progress)
     return base
+
+
+def base_folder(settings: Settings) -> Path:
+    """The base image's root folder, which exists only once the image is complete."""
+    return settings.cache_dir / "lab" / base_name(_architecture())
 
 
 def base_name(architecture: str) -> str:

@@ -29,6 +29,7 @@ from fleet.settings import Settings
 from fleet.states import MachineState
 from lab import machine as lab_machine
 from lab.addresses import lab_names, lab_subnet, ssh_proxy_entry
+from lab.image import base_folder
 from lab.provision import InjectedFile
 from lab.proxy_process import answers
 from lab.store import fallback_folder, find_record, machine_folder
@@ -68,15 +69,28 @@ class Laboratory(BaseLaboratory):
         self._has_cluster = cluster
 
     def start_building(self) -> None:
-        """Build the base system of all machines in the background."""
-        command = [sys.executable, "-m", "cli.laboratory.base_system"]
-        self._building = BackgroundCommand(self.settings, command, name="lab-base")
+        """Build the base system of all machines in the background, unless it is cached."""
+        if not base_folder(self.settings).is_dir():
+            command = [sys.executable, "-m", "cli.laboratory.base_system"]
+            self._building = BackgroundCommand(self.settings, command, name="lab-base")
+
+    @property
+    def is_building(self) -> bool:
+        return self._building is not None
+
+    def is_configured(self) -> bool:
+        with self._registry() as registry:
+            found = [find_machine(registry, name) for name in self.names]
+        return not self.is_building and all(
+            each and each.state is MachineState.READY and find_record(self.settings, each.name)
+            for each in found
+        )
 
     def boot(self, running: Supervisor) -> None:
         """Wait for the base system build, then boot every machine. Raises SetupFailed."""
-        assert self._building is not None  # noqa: S101 - start_building comes first
-        with self._reporter.step("laboratory's base, Debian 13") as step:
-            self._building.wait(step, timeout=_BASE_SECONDS)
+        if self._building:
+            with self._reporter.step("laboratory's base, Debian 13") as step:
+                self._building.wait(step, timeout=_BASE_SECONDS)
         with self._reporter.step("laboratory's proxy") as step:
             wait_for(lambda: answers(self.settings), running, "proxy", self.settings, step)
         with (

@@ -57,6 +57,15 @@ class BaseLaboratory:
     def start_building(self) -> None:
         """Start long work in the background, while the control plane starts."""
 
+    @property
+    def is_building(self) -> bool:
+        """Whether `start_building` found work to do."""
+        return False
+
+    def is_configured(self) -> bool:
+        """Whether all machines were ready before, and so can boot without the control plane."""
+        return False
+
     def _registry(self) -> closing[Registry]:
         return closing(open_registry(self.settings.registry_url))
 

@@ -77,17 +77,17 @@ def start_supervisor(settings: Settings, wanted: Sequence[Program]) -> Superviso
     )
 
 
-def wait_until_healthy(settings: Settings, running: Supervisor, reporter: Reporter) -> None:
-    """Wait until the servers respond. Raises SetupFailed with a failed server's log tail."""
-    checks = (
-        ("prefect", "Prefect server", f"{settings.prefect_url}/api/health"),
-        ("api", "API", f"{settings.own_api_url}/healthz"),
-    )
-    if settings.agent:
-        checks += (("agent", "agent", f"{settings.agent_url}/healthz"),)
-    for name, title, url in checks:
-        with reporter.step(f"{title} at {url.rsplit('/', 1)[0].removesuffix('/api')}") as step:
-            wait_for(lambda url=url: answers(url, _ANSWER_SECONDS), running, name, settings, step)
+def wait_until_healthy(
+    settings: Settings, running: Supervisor, reporter: Reporter, name: str
+) -> None:
+    """Wait until a server responds. Raises SetupFailed with the end of its log."""
+    title, url, path = {
+        "prefect": ("Prefect server", settings.prefect_url, "/api/health"),
+        "api": ("API", settings.own_api_url, "/healthz"),
+        "agent": ("agent", settings.agent_url, "/healthz"),
+    }[name]
+    with reporter.step(f"{title} at {url}") as step:
+        wait_for(lambda: answers(url + path, _ANSWER_SECONDS), running, name, settings, step)
 
 
 def deploy(settings: Settings, step: Step | None = None) -> None:
@@ -106,9 +106,8 @@ def deploy(settings: Settings, step: Step | None = None) -> None:
     note_deployed(settings)
 
 
-def start_worker(settings: Settings, running: Supervisor, step: Step) -> None:
-    """Start the worker and wait until it runs. Raises SetupFailed with the end of its log."""
-    running.start("worker")
+def wait_for_worker(settings: Settings, running: Supervisor, step: Step) -> None:
+    """Wait until the worker runs. Raises SetupFailed with the end of its log."""
     wait_for(
         lambda: running.states()["worker"].state == "RUNNING", running, "worker", settings, step
     )

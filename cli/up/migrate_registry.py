@@ -3,6 +3,8 @@
 Otherwise `up` would keep SQLAlchemy and Alembic in memory for as long as it runs.
 """
 
+import atexit
+import gc
 import json
 import os
 import subprocess
@@ -73,4 +75,6 @@ def main() -> int:
 
 
 if __name__ == "__main__":
+    gc.set_threshold(200_000)  # most of its time is imports
+    atexit.register(gc.freeze)
     sys.exit(main())

@@ -2,7 +2,7 @@
 
 import os
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal
 
@@ -43,7 +43,7 @@ if TYPE_CHECKING:
     from cli.laboratory.machines import Laboratory
     from cli.laboratory.pcs import PcLaboratory
 
-_STAY_POLL_SECONDS = 1.0
+_STAY_POLL_SECONDS = 2.0
 
 
 @dataclass(frozen=True)
@@ -80,6 +80,8 @@ class Session:
             step.what = f"home {self.settings.home}"
             mark_home(self.settings)
             ensure_operator_key(self.settings)
+            if self.laboratory:
+                self.laboratory.start_building()
             last = LastVersion(self.settings.home)
             saved = make_registry(self.settings)
         for line in last.lines(saved):
@@ -95,26 +97,41 @@ class Session:
 
         Returns an error message per machine that is not ready.
         """
+        settings, laboratory = self.settings, self.laboratory
         wanted = [
-            *(self.laboratory.programs if self.laboratory else ()),
-            *(control_plane.programs(self.settings) if self.is_control_plane else ()),
+            *(laboratory.programs if laboratory else ()),
+            *(control_plane.programs(settings) if self.is_control_plane else ()),
         ]
-        self.supervisor = control_plane.start_supervisor(self.settings, wanted)
-        if self.laboratory:
-            self.laboratory.start_building()
-        if self.settings.lan or (self.laboratory and self.laboratory.needs_boot_files):
-            ensure_boot_files(self.settings, accept_unsigned=self.accept_unsigned)
+        # The build of the base system takes one core, and Prefect the other one of an old PC.
+        if laboratory and laboratory.is_building:
+            wanted = [replace(p, autostart=False) if p.name == "agent" else p for p in wanted]
+        self.supervisor = running = control_plane.start_supervisor(settings, wanted)
+        if settings.lan or (laboratory and laboratory.needs_boot_files):
+            ensure_boot_files(settings, accept_unsigned=self.accept_unsigned)
+        # A call home before the flows are deployed would wait for the outbox's next attempt.
+        boots_first = bool(laboratory and laboratory.is_configured())
+        if laboratory and boots_first:
+            laboratory.boot(running)
         if self.is_control_plane:
-            fetch_in_background(self.settings)
-            control_plane.wait_until_healthy(self.settings, self.supervisor, self.reporter)
-            with self.reporter.step("flows deployed") as step:
-                control_plane.deploy(self.settings, step)
+            self._start_flows_and_agent(running)
+        if laboratory and not boots_first:
+            laboratory.boot(running)
+        if self.is_control_plane:
+            fetch_in_background(settings)
             with self.reporter.step("worker") as step:
-                control_plane.start_worker(self.settings, self.supervisor, step)
-        if self.laboratory is None:
-            return []
-        self.laboratory.boot(self.supervisor)
-        return self.laboratory.wait_until_ready(self.supervisor)
+                control_plane.wait_for_worker(settings, running, step)
+            if settings.agent:
+                control_plane.wait_until_healthy(settings, running, self.reporter, "agent")
+        return laboratory.wait_until_ready(running) if laboratory else []
+
+    def _start_flows_and_agent(self, running: Supervisor) -> None:
+        for name in ("prefect", "api"):
+            control_plane.wait_until_healthy(self.settings, running, self.reporter, name)
+        with self.reporter.step("flows deployed") as step:
+            control_plane.deploy(self.settings, step)
+        running.start("worker")
+        if (agent := running.states().get("agent")) and agent.state == "STOPPED":
+            running.start("agent")
 
     def tell_urls(self) -> None:
         settings, say = self.settings, self.reporter.say

@@ -158,7 +158,12 @@ class Supervisor:
 
     def shut_down(self, *, timeout: float) -> None:
         """Stop supervisord with all its programs; kill it after `timeout` seconds."""
-        end_child(self.process, grace=timeout)
+        self.process.terminate()
+        deadline = time.monotonic() + timeout
+        while self.alive() and time.monotonic() < deadline:
+            _answers(self._socket)  # wakes it: it notices signals only once a second
+            time.sleep(_POLL_SECONDS / 2)
+        end_child(self.process, grace=0)
 
     def log_tail(self, name: str, lines: int = 12) -> str:
         """The end of a program's log."""
@@ -255,6 +260,7 @@ def _end_with_parent() -> None:
 
 def _answers(path: Path) -> bool:
     with socket.socket(socket.AF_UNIX) as client:
+        client.settimeout(_POLL_SECONDS)
         try:
             client.connect(str(path))
         except OSError:

@@ -4,6 +4,7 @@ server.
 A second run changes nothing that is already correct.
 """
 
+import atexit
 import gc
 import os
 import sys
@@ -41,4 +42,5 @@ def main() -> int:
 
 if __name__ == "__main__":
     gc.disable()  # the process ends within seconds, and most of them are imports
+    atexit.register(gc.freeze)
     sys.exit(main())

@@ -123,7 +123,8 @@ def create_app(
         probes,
         docs,
     ):
-        app.include_router(module.router)
+        # `include_router` would analyse each route again, while the first request waits.
+        app.routes.extend(module.router.routes)
     problems.PROBLEMS.install(app)
     # The middleware added last is the outermost.
     if not active.is_active(settings):  # the process restarts when that changes

@@ -9,11 +9,15 @@ from typing import Any
 
 from agent_app.conversation import meaning_model
 from agent_app.intents import language, matcher
+from agent_app.memory import probe, vectors
 from fleet.messages import LOCALES
 from tests.support.agent_matcher import ACTION_TABLE, LANGUAGES
 
 
 def share_compiled_data() -> None:
+    # Each new home would try FAISS in a child process.
+    run, once = probe._run, _cached(probe._run, key=lambda package, *_: package)
+    probe._run = lambda package, *more: (once if package is vectors.FAISS else run)(package, *more)
     matcher.load = lambda *folders: (
         (ACTION_TABLE, LANGUAGES)
         if folders == (language.FOLDER, LOCALES)

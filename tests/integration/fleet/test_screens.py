@@ -177,12 +177,12 @@ def test_what_is_no_picture_is_not_given_out(site, answers, said) -> None:
 
 @pytest.mark.skipif(QEMU is None, reason="QEMU is not installed (Debian package qemu-system-x86)")
 def test_operators_and_the_agent_see_it(
-    serve_api, make_registry, sqlite_url, settings: Settings, site: tuple[Settings, Path]
+    serve_api, make_registry, migrated_sqlite_url, settings: Settings, site: tuple[Settings, Path]
 ) -> None:
     """The API gives the picture to operators alone; the agent's API client asks as one."""
     home, folder = site[0].home, site[1]
     values: dict[str, Any] = settings.model_dump() | {"home": home}
-    api = serve_api(make_registry(sqlite_url), Settings(**values))
+    api = serve_api(make_registry(migrated_sqlite_url), Settings(**values))
     api.add("lab-1")
     key = home / "keys" / "agent_operator_key"
     key.write_text(api.as_operator["Authorization"].removeprefix("Bearer "))

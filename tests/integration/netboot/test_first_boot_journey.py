@@ -137,10 +137,10 @@ def test_a_failed_job_is_watched_on(sqlite_api, script, systemctl_log) -> None:
 
 
 def test_the_script_waits_for_an_api_that_is_down(
-    serve_api, make_registry, sqlite_url: str, settings: Settings, script
+    serve_api, make_registry, migrated_sqlite_url: str, settings: Settings, script
 ) -> None:
     """A machine that boots before its control node calls home as soon as that is up."""
-    registry = make_registry(sqlite_url)
+    registry = make_registry(migrated_sqlite_url)
     with registry.write() as session:
         now = datetime.now(UTC)
         machine = machines.add(session, "node-3", now=now)

@@ -44,9 +44,11 @@ def install_from(registry: Registry, address: str, mac: str = "52:54:00:12:34:56
 
 
 @pytest.fixture
-def listener(settings: Settings, sqlite_url: str, make_registry: Callable[[str], Registry]) -> Any:
+def listener(
+    settings: Settings, migrated_sqlite_url: str, make_registry: Callable[[str], Registry]
+) -> Any:
     """A listener on a free loopback port: its registry, settings and port."""
-    registry = make_registry(sqlite_url)
+    registry = make_registry(migrated_sqlite_url)
     opened = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     opened.bind(("127.0.0.1", 0))
     port = opened.getsockname()[1]
@@ -188,10 +190,13 @@ def namespace() -> Iterator[str]:
 @pytest.mark.root
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root: enters a network namespace")
 def test_it_listens_in_a_namespace(
-    settings: Settings, namespace: str, sqlite_url: str, make_registry: Callable[[str], Registry]
+    settings: Settings,
+    namespace: str,
+    migrated_sqlite_url: str,
+    make_registry: Callable[[str], Registry],
 ) -> None:
     """A bind of the API in a namespace takes the log lines of the PCs there, too."""
-    registry = make_registry(sqlite_url)
+    registry = make_registry(migrated_sqlite_url)
     there = settings.model_copy(
         update={
             "api_namespace_binds": (f"{namespace}=127.0.0.1:8311",),

@@ -56,13 +56,13 @@ def reconciler_of(settings: Settings, registry: Registry, prefect: Refusing) -> 
 
 def test_a_failure_is_told_though_lost_runs_cannot_be_seen(
     make_registry: Callable[[str], Registry],
-    sqlite_url: str,
+    migrated_sqlite_url: str,
     settings: Settings,
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     """What went wrong stands in the log, and the entry in TODO.md."""
     orchestrator = Refusing()
-    reconciler_of(settings, make_registry(sqlite_url), orchestrator).reconcile()
+    reconciler_of(settings, make_registry(migrated_sqlite_url), orchestrator).reconcile()
     assert ["r1"] == [entry.flow_run_id for entry in todo.read(settings.todo_file)]
     written = settings.todo_file.read_text()
     assert "lab-1 · verify: no" in written
@@ -85,10 +85,10 @@ class Busy(Refusing):
 
 
 def test_a_machine_that_boots_again_and_again_takes_two_workers_at_most(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """One run may be at work, and the newest waits; another machine's are left alone."""
-    registry, prefect = make_registry(sqlite_url), Busy()
+    registry, prefect = make_registry(migrated_sqlite_url), Busy()
     now = datetime.now(UTC)
     with registry.write() as session:
         for name, boots in (("lab-1", 4), ("lab-2", 2)):
@@ -130,14 +130,14 @@ class Overwhelmed(Refusing):
 @pytest.mark.parametrize(("age", "expected"), [(timedelta(), ["r1"]), (timedelta(hours=1), [])])
 def test_a_run_that_no_worker_could_start_begins_again(
     make_registry: Callable[[str], Registry],
-    sqlite_url: str,
+    migrated_sqlite_url: str,
     settings: Settings,
     age: timedelta,
     expected: list[str],
 ) -> None:
     """An old one stays as it is, for whoever looks at it by now."""
     prefect = Overwhelmed(age)
-    reconciler_of(settings, make_registry(sqlite_url), prefect).reconcile()
+    reconciler_of(settings, make_registry(migrated_sqlite_url), prefect).reconcile()
     assert expected == prefect.retried
 
 
@@ -151,7 +151,7 @@ class Forgetful(Busy):
 @pytest.mark.parametrize(("boot_age", "expected"), [(60, "queued"), (7200, "failed")])
 def test_work_that_a_power_cut_cost_prefect_is_done_again(
     make_registry: Callable[[str], Registry],
-    sqlite_url: str,
+    migrated_sqlite_url: str,
     settings: Settings,
     monkeypatch: pytest.MonkeyPatch,
     boot_age: int,
@@ -160,7 +160,7 @@ def test_work_that_a_power_cut_cost_prefect_is_done_again(
     """The run began an hour ago. If this host has not booted since, somebody deleted it."""
     now = datetime.now(UTC)
     monkeypatch.setattr("psutil.boot_time", lambda: now.timestamp() - boot_age)
-    registry = make_registry(sqlite_url)
+    registry = make_registry(migrated_sqlite_url)
     with registry.write() as session:
         machine = machines.add(session, "lab-1", now=now)
         row = JobRow(
@@ -180,10 +180,10 @@ def test_work_that_a_power_cut_cost_prefect_is_done_again(
 
 
 def test_what_failed_on_a_retired_machine_is_ticked(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """No run will heal it, so no person is asked to."""
-    registry, orchestrator = make_registry(sqlite_url), Refusing()
+    registry, orchestrator = make_registry(migrated_sqlite_url), Refusing()
     now = datetime.now(UTC)
     with registry.write() as session:
         machines.add(session, "lab-1", now=now)
@@ -197,10 +197,10 @@ def test_what_failed_on_a_retired_machine_is_ticked(
 
 
 def test_what_failed_under_a_former_name_is_ticked(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """Once the machine is ready under its new name; a new machine with the old one has its own."""
-    registry, orchestrator = make_registry(sqlite_url), Refusing()
+    registry, orchestrator = make_registry(migrated_sqlite_url), Refusing()
     now = datetime.now(UTC)
     with registry.write() as session:
         machine = machines.add(session, "lab-1", now=now)
@@ -222,10 +222,10 @@ def test_what_failed_under_a_former_name_is_ticked(
 
 
 def test_what_a_person_took_out_of_the_list_stays_out(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """Also after a restart; a failure that has come since is told."""
-    registry, orchestrator = make_registry(sqlite_url), Refusing()
+    registry, orchestrator = make_registry(migrated_sqlite_url), Refusing()
     reconciler_of(settings, registry, orchestrator).reconcile()
     assert ["r1"] == [entry.flow_run_id for entry in todo.read(settings.todo_file)]
     recently = datetime.now(UTC) - timedelta(minutes=1)
@@ -239,11 +239,11 @@ def test_what_a_person_took_out_of_the_list_stays_out(
 
 
 def test_a_hook_is_quicker_than_the_reconciler(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """A run that has just failed is recorded by its hook, or else by a later pass."""
     orchestrator = Refusing()
-    reconciler = reconciler_of(settings, make_registry(sqlite_url), orchestrator)
+    reconciler = reconciler_of(settings, make_registry(migrated_sqlite_url), orchestrator)
     ended = FAILED.model_copy(update={"timestamp": datetime.now(UTC)})
     orchestrator.ended = (RUN.model_copy(update={"state": ended}),)
     reconciler.reconcile()
@@ -255,7 +255,7 @@ def test_a_hook_is_quicker_than_the_reconciler(
 
 
 def test_what_steps_kept_goes_with_their_runs(
-    make_registry: Callable[[str], Registry], sqlite_url: str, settings: Settings
+    make_registry: Callable[[str], Registry], migrated_sqlite_url: str, settings: Settings
 ) -> None:
     """As old as a run may be, and a little older."""
     orchestrator, kept = Refusing(), results_dir(settings)
@@ -264,5 +264,5 @@ def test_what_steps_kept_goes_with_their_runs(
     for name, age in (("young", settings.run_life - 60), ("old", settings.run_life + 60)):
         (kept / name).touch()
         os.utime(kept / name, (now - age, now - age))
-    reconciler_of(settings, make_registry(sqlite_url), orchestrator).reconcile()
+    reconciler_of(settings, make_registry(migrated_sqlite_url), orchestrator).reconcile()
     assert ["young"] == [path.name for path in kept.iterdir()]

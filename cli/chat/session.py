@@ -103,8 +103,8 @@ class ChatSession(ChatReceiver):
         lines = [translate("terminal-hello", self._language)]
         lines += [f"! {reason}" for reason in status.get("degraded") or []]
         for each in status.get("preparing") or []:
-            about = {"what": each["what"], "percent": round(each.get("percent") or 0)}
-            lines.append(translate("terminal-preparing", self._language, **about))
+            percent = each.get("percent")
+            lines.append(f"{each['what']} ({percent} %)" if percent else each["what"])
         return "\n".join(lines)
 
     # -- sending

@@ -21,4 +21,3 @@ terminal-following = Der Lauf wird verfolgt; Strg-C lässt ihn weiterlaufen.
 terminal-broke = Die Verbindung ist abgerissen; neuer Versuch …
 terminal-found = Wieder verbunden.
 terminal-lost = Der Agent wurde neu gestartet und hat diese Antwort verloren.
-terminal-preparing = { $what } wird vorbereitet: { $percent } %

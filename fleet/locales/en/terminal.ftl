@@ -21,4 +21,3 @@ terminal-following = Following the run; Ctrl-C leaves it running.
 terminal-broke = The connection broke; connecting again …
 terminal-found = Connected again.
 terminal-lost = The agent was restarted and has lost this answer.
-terminal-preparing = Preparing { $what }: { $percent } %

@@ -100,7 +100,10 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         hub = Hub(redact)
         stack.enter_context(logs_redacted(hub, redact))
         policy = await asyncio.to_thread(
-            PolicyFile, settings.agent_policy, lambda level, text: _log_to(hub, level, text)
+            PolicyFile,
+            settings.agent_policy,
+            lambda level, text: _log_to(hub, level, text),
+            settings.site / "policy.yaml",
         )
         store = await asyncio.to_thread(Store, settings.agent_dir / "agent.db")
         stack.callback(store.close)

@@ -6,6 +6,8 @@ from pathlib import Path
 
 from agent_app.approvals.policy import Policy, stricter
 from agent_app.approvals.policy_parser import ParsedPolicy, PolicyBroken, read, unmatched_rules
+from fleet.configuration.file_names import as_saved
+from fleet.errors import SetupFailed
 
 log = logging.getLogger(__name__)
 
@@ -18,11 +20,15 @@ class PolicyFile:
 
     The constructor raises SetupFailed if the file is invalid. If the file becomes invalid later,
     the old rules stay in force together with the new deny and ask rules, and nothing runs without
-    approval. `problem` holds the error; `tell` logs the failure and the recovery.
+    approval. `problem` holds the error; `tell` logs the failure and the recovery. Without a
+    `path`, a file that appears at `expected` becomes the policy.
     """
 
-    def __init__(self, path: Path | None, tell: Callable[[str, str], object]) -> None:
+    def __init__(
+        self, path: Path | None, tell: Callable[[str, str], object], expected: Path | None = None
+    ) -> None:
         self._path = path
+        self._expected = expected
         self._tell = tell
         self._mark = self._look()
         self._good = read(path)
@@ -42,6 +48,7 @@ class PolicyFile:
         Every call checks the file for changes (in microseconds) and rereads it only if it changed,
         so a new rule applies immediately.
         """
+        self._path = self._path or self._find()
         if self._path is None:
             return self._policy
         mark, names = self._look(), frozenset(tools)
@@ -49,6 +56,13 @@ class PolicyFile:
             is_new, self._mark, self._tools = mark != self._mark, mark, names
             self._read(self._path, is_new=is_new)
         return self._policy
+
+    def _find(self) -> Path | None:
+        try:
+            found, self.problem = self._expected and as_saved(self._expected), None
+        except SetupFailed as error:
+            found, self.problem = None, error.detail
+        return found if found and found.is_file() else None
 
     def _read(self, path: Path, *, is_new: bool) -> None:
         before = self.problem

@@ -85,3 +85,11 @@ def test_a_rule_for_no_tool_is_refused_at_the_start_and_later(path: Path) -> Non
     path.write_text("deny: [flow_run_playbook]")
     policy.current(["ansible", "ssh", "flow_run_playbook"])
     assert policy.problem is None
+
+
+@pytest.mark.parametrize("name", ["policy.yaml", "Policy.yml"])
+def test_a_policy_that_is_created_later_applies_at_once(tmp_path: Path, name: str):
+    policy = PolicyFile(None, lambda *_: None, tmp_path / "policy.yaml")
+    assert not policy.current().deny
+    (tmp_path / name).write_text("deny: [{tool: ssh}]")
+    assert ["ssh"] == [rule.tool for rule in policy.current().deny]

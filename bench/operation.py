@@ -1,4 +1,4 @@
-"""Compare one operation on 20 laboratory machines with `ansible -m` for the same change.
+"""Compare one operation on 1 and on 20 laboratory machines with `ansible -m`.
 
 Both are whole commands, as an owner types them. The machines have Debian's base system and SSH; no
 role has run on them. Both keep their SSH connections for a minute, so the counted runs reuse them.
@@ -7,19 +7,24 @@ role has run on them. Both keep their SSH connections for a minute, so the count
 import os
 import resource
 import subprocess
+import tempfile
 import time
 import uuid
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 from datetime import UTC, datetime
+from pathlib import Path
 
 from bench.figures import Figure
-from bench.plane import Plane, control_plane
+from bench.plane import Plane, running_plane, settings_in
 from fleet.registry import enrolment, jobs, machines, tokens
+from fleet.registry.database import open_registry
 from fleet.registry.reports import CallHome
 from fleet.settings import CHECKOUT
 from lab import machine as laboratory
 from lab.addresses import ssh_proxy_entry
 from lab.provision import InjectedFile
+from lab.teardown import cleanup_leftovers
 from tasks import inventory
 from tasks.ssh import ensure_operator_key, pin_host_keys
 
@@ -29,33 +34,37 @@ RUNS = 5
 
 
 def measure() -> list[Figure]:
-    """Stop a unit in pairs. The first pair fills the caches and is not counted."""
-    with control_plane("--lab", "1") as plane:
+    with tempfile.TemporaryDirectory(prefix="muster-bench-") as folder:
+        settings = settings_in(Path(folder))
+        settings = settings.model_copy(update={"ssh_proxies": (ssh_proxy_entry(settings),)})
         try:
-            _enrol(plane)
-            selection, ansible = ",".join(NAMES), str(CHECKOUT / ".venv/bin/ansible")
-            ours = [str(CHECKOUT / "muster"), "service", "stop", UNIT, "--on", selection, "--yes"]
-            theirs = [
-                ansible,
-                selection,
-                "-m",
-                "systemd_service",
-                "-a",
-                f"name={UNIT} state=stopped",
-            ]
-            pairs = [(_timed(plane, ours), _timed(plane, theirs)) for _ in range(RUNS + 1)][1:]
-            short = [_short_command(plane, words) for words in ("--help", "machine list")]
+            with (
+                running_plane(settings, settings.home / "up.out") as up,
+                closing(open_registry(settings.registry_url)) as registry,
+            ):
+                plane = Plane(settings, registry, up.pid)
+                _enrol(plane, NAMES[:1])
+                figures = _compare(plane, NAMES[:1], "1 machine")
+                _enrol(plane, NAMES[1:])
+                figures += _compare(plane, NAMES, f"{len(NAMES)} machines")
+                return figures + [_short_command(plane, x) for x in ("--help", "machine list")]
         finally:
-            for name in NAMES:
-                laboratory.destroy(plane.settings, name)
+            cleanup_leftovers(settings)
+
+
+def _compare(plane: Plane, names: list[str], size: str) -> list[Figure]:
+    """Stop a unit in pairs. The first pair fills the caches and is not counted."""
+    selection, ansible = ",".join(names), str(CHECKOUT / ".venv/bin/ansible")
+    ours = [str(CHECKOUT / "muster"), "service", "stop", UNIT, "--on", selection, "--yes"]
+    theirs = [ansible, selection, "-m", "systemd_service", "-a", f"name={UNIT} state=stopped"]
+    pairs = [[_timed(plane, names, each) for each in (ours, theirs)] for _ in range(RUNS + 1)][1:]
     muster, peer = zip(*pairs, strict=True)
     return [
-        Figure("`muster service stop` on 20 machines", muster, "s", "–", note="with its preview"),
+        Figure(f"`muster service stop` on {size}", muster, "s", "–", note="with its preview"),
         Figure(
-            "`ansible -m systemd_service`, the same", peer, "s", "–", note="10 forks, pipelining"
+            f"`ansible -m systemd_service` on {size}", peer, "s", "–", note="10 forks, pipelining"
         ),
-        Figure("Muster / Ansible", tuple(a / b for a, b in pairs), "×", "≤ 0.8 ×"),
-        *short,
+        Figure(f"Muster / Ansible on {size}", tuple(a / b for a, b in pairs), "×", "≤ 0.8 ×"),
     ]
 
 
@@ -70,11 +79,11 @@ def _short_command(plane: Plane, words: str) -> Figure:
     return Figure(f"`muster {words}`", tuple(samples), "s", "–", note="CPU time")
 
 
-def _enrol(plane: Plane) -> None:
+def _enrol(plane: Plane, names: list[str]) -> None:
     """Boot the machines, and enter them as ready in one transaction, so that no flow starts."""
     settings, now = plane.settings, datetime.now(UTC)
     key = ensure_operator_key(settings).with_suffix(".pub").read_bytes()
-    for name in NAMES:
+    for name in names:
         files = [InjectedFile("/root/.ssh/authorized_keys", key, 0o600)]
         address = laboratory.boot(settings, name, files).address
         host_key = _inside(plane, name, "cat", "/etc/ssh/ssh_host_ed25519_key.pub")
@@ -87,8 +96,7 @@ def _enrol(plane: Plane) -> None:
             jobs.succeeded(session, accepted.job.id, now=now)
             pin_host_keys(settings, machines.get(session, name))
     with plane.registry.read() as session:
-        proxied = settings.model_copy(update={"ssh_proxies": (ssh_proxy_entry(settings),)})
-        inventory.refresh(proxied, lambda: machines.listing(session))
+        inventory.refresh(settings, lambda: machines.listing(session))
 
 
 def _inside(plane: Plane, name: str, *command: str) -> str:
@@ -96,14 +104,14 @@ def _inside(plane: Plane, name: str, *command: str) -> str:
     return subprocess.check_output(argv, text=True).strip()
 
 
-def _timed(plane: Plane, command: list[str]) -> float:
+def _timed(plane: Plane, names: list[str], command: list[str]) -> float:
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(lambda name: _inside(plane, name, "systemctl", "start", UNIT), NAMES))
+        list(pool.map(lambda name: _inside(plane, name, "systemctl", "start", UNIT), names))
     environment = os.environ | plane.settings.to_environment()
     environment["ANSIBLE_CONFIG"] = str(CHECKOUT / "ansible.cfg")
     began = time.perf_counter()
     subprocess.run(command, check=True, env=environment, capture_output=True, input=b"")
     seconds = time.perf_counter() - began
-    state = _inside(plane, NAMES[-1], "systemctl", "show", "--value", "-p", "ActiveState", UNIT)
+    state = _inside(plane, names[-1], "systemctl", "show", "--value", "-p", "ActiveState", UNIT)
     assert state == "inactive", f"{command[0]} left the unit {state}"
     return seconds

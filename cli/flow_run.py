@@ -212,7 +212,10 @@ def lines_until(
         if over_since is not None and time.monotonic() >= over_since + last_lines_seconds:
             return
         backoff = 0 if is_over else _FOLLOW_SHARE * (time.monotonic() - began)
-        time.sleep(min(max(_FOLLOW_SECONDS, backoff), _SLOWEST_FOLLOW_SECONDS))
+        if backoff < _FOLLOW_SECONDS:
+            prefect.pause_until_change()
+        else:
+            time.sleep(min(backoff, _SLOWEST_FOLLOW_SECONDS))
 
 
 def shown(line: LogLine) -> str:

@@ -65,7 +65,7 @@ class SelfWatch(WorkerThread):
         self._agent = Progress(settings, "agent_app.app")
         # `up` and systemd's units set the mark. An API that was started alone has no agent.
         self._expects_agent = settings.agent and processes.HOME_MARK in os.environ
-        self._started_at = datetime.now(UTC)
+        self._started_at = self._asked_at = self._worker_due = datetime.now(UTC)
         self._files: Files | None = None
         self._files_at: datetime | None = None
         self._registry_error = ""
@@ -106,6 +106,10 @@ class SelfWatch(WorkerThread):
 
     def _ask_prefect(self, prefect: Prefect, now: datetime) -> tuple[Program, Program]:
         """The states of Prefect's server and of the worker."""
+        # The two queries are costly, and the worker cannot be overdue yet.
+        if self._asked_at < now < self._worker_due and prefect.healthy():
+            return _ANSWERS, _ANSWERS
+        self._asked_at = self._worker_due = now
         try:
             worker = prefect.latest_worker()
             self._is_pool_paused = prefect.is_pool_paused()
@@ -122,6 +126,7 @@ class SelfWatch(WorkerThread):
         if seen_at < self._started_at or now - seen_at > interval + _HEARTBEAT_SLACK:
             return _ANSWERS, _silent(self._worker, f"last heartbeat at {seen_at:%F %T}Z")
         self._worker.answered()
+        self._worker_due = seen_at + interval + _HEARTBEAT_SLACK
         return _ANSWERS, _ANSWERS
 
     def _ask_agent(self, http: httpx.Client) -> Program:

@@ -50,7 +50,7 @@ def programs(settings: Settings) -> list[Program]:
         # Started last and stopped first: a worker without its server takes minutes to end.
         Program(
             "worker",
-            (python, "-m", "prefect", "worker", "start", *pool),
+            (python, "-m", "cli.up.prefect_worker", "worker", "start", *pool),
             400,
             autostart=False,
             stop_seconds=15,

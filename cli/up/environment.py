@@ -31,6 +31,7 @@ def environment(settings: Settings, inherited: Mapping[str, str]) -> dict[str, s
         **({"TMPDIR": str(temporary)} if temporary else {}),
         "PATH": f"{binaries}{os.pathsep}{inherited.get('PATH', os.defpath)}",
         "PYTHONUNBUFFERED": "1",
+        "PYTHONNODEBUGRANGES": "1",  # 3 % of the memory, for the carets in tracebacks
         **settings.to_environment(),
         **prefect_environment(settings),
         processes.HOME_MARK: str(settings.home),

@@ -1,4 +1,4 @@
-"""Long polling for Prefect's stock workers.
+"""Long polling for Prefect's stock workers, and for commands that follow a run.
 
 Workers poll twice a second. Each poll costs the server several queries and two background tasks,
 and a new run still waits for the next one.
@@ -19,6 +19,7 @@ HOLD_SECONDS = 8.0
 # are held only briefly for a while.
 BUSY_SECONDS = 15.0
 _BUSY_SHARE = 0.2
+_FOLLOW_SECONDS = 0.5
 _RUN_CHANGES = ("/create_flow_run", "/flow_runs/", "set_state", "/resume", "/bulk")
 
 
@@ -34,9 +35,15 @@ class LongPoll:
         self._busy = busy
         self._busy_until = 0.0
         self._changed = asyncio.Event()
+        self._next_change = asyncio.Event()
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         path = scope["path"] if scope.get("method") == "POST" else ""
+        if path == "/api/next-change":
+            await wait_at_most(self._next_change, _FOLLOW_SECONDS)
+            await send({"type": "http.response.start", "status": 204})
+            await send({"type": "http.response.body"})
+            return
         if path.endswith("/get_scheduled_flow_runs"):
             began = time.monotonic()
             share = _BUSY_SHARE if began < self._busy_until else 1
@@ -48,6 +55,8 @@ class LongPoll:
         if path.endswith(_RUN_CHANGES) or scope["type"] == "websocket":
             self._busy_until = time.monotonic() + self._busy
             self._changed.set()
+            self._next_change.set()
+            self._next_change = asyncio.Event()
 
 
 def _as_if_sent_now(receive: Any, held: float) -> Any:

@@ -19,17 +19,15 @@ from supervisor import supervisord
 from supervisor.options import ServerOptions
 
 from fleet.host.preload import Preloaded, run_as_main
-from flows.runtime import fork_server
 
 SHARED = (
-    *fork_server.IMPORTS,
+    "flows.runtime.warm_up",
     "prefect.cli",
     "prefect.workers.process",
     "fastapi",
     "uvicorn",
     "uvloop",
     "jinja2",
-    "sqlalchemy.dialects.sqlite",
     "catalogue.submission",
     "clients.muster_api",
     "fleet.pki.authority",

@@ -4,6 +4,7 @@ import asyncio
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
+from http import HTTPStatus
 from typing import Any, ClassVar
 
 from pydantic import TypeAdapter
@@ -123,6 +124,13 @@ class _Runs(Schedules):
     def is_pool_paused(self) -> Steps[bool]:
         """Whether the pool gives no runs to its workers. Raises NotFound without the pool."""
         return (yield from self.ask(_POOL, "GET", f"/work_pools/{self._pool}")).is_paused
+
+    @operation
+    def pause_until_change(self) -> Steps[None]:
+        """Wait half a second. Muster's server (cli/up/long_poll.py) ends that when a run changes."""
+        answer = yield self.http.build_request("POST", "/next-change")
+        if getattr(answer, "status_code", None) != HTTPStatus.NO_CONTENT:
+            yield 0.5
 
     @operation
     def history(self, run_id: str) -> Steps[tuple[RunState, ...]]:

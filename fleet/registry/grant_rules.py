@@ -1,13 +1,16 @@
 """The rules for boot grants: what each allows, and when. Pure."""
 
 from datetime import datetime, timedelta
+from typing import TYPE_CHECKING
 
 from fleet import data_disk
 from fleet.errors import IllegalTransition, InvalidRequest
 from fleet.hardware import Disk, Hardware
 from fleet.models import SMALLEST_DISK, TOO_SMALL, DiskSelector, Grant, GrantKind
-from fleet.registry.tables import MachineRow
 from fleet.states import MachineState, check_machine_transition
+
+if TYPE_CHECKING:  # the agent uses these rules, and needs no SQLAlchemy
+    from fleet.registry.tables import MachineRow
 
 # Between the script and the seed lies the download of a kernel and an initrd.
 FETCH_LIFE = timedelta(minutes=15)
@@ -66,7 +69,7 @@ def stale_line(found: Grant | None, after: float, *, now: datetime) -> str | Non
     return found.last_line or ""
 
 
-def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | None) -> None:
+def check_request(row: "MachineRow", kind: GrantKind, selector: DiskSelector | None) -> None:
     """Raise InvalidRequest or IllegalTransition unless the machine may get this boot grant."""
     if row.smbios_uuid is None or row.mac is None:
         raise InvalidRequest(
@@ -100,7 +103,7 @@ def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | Non
     _check_disk(row.name, selector, data_disk.protected(row.inspection, row.variables))
 
 
-def _spare_data_disk(row: MachineRow, selector: DiskSelector) -> None:
+def _spare_data_disk(row: "MachineRow", selector: DiskSelector) -> None:
     """The smallest disk is the data disk once the system disk has died."""
     if row.data_disk and selector.value in {"", *data_disk.names(row.variables)}:
         raise InvalidRequest(

@@ -19,15 +19,6 @@ from typing import NoReturn
 
 from fleet.host.preload import Preloaded, run_as_main
 
-# What nearly every run needs.
-IMPORTS = (
-    "prefect.flow_engine",
-    "prefect._internal.metrics",
-    "prefect.artifacts",
-    "flows.operations",
-    "flows.steps.records",
-)
-_LOGGING = b"PREFECT_LOGGING"
 _BACKLOG = 64
 _REQUEST_SECONDS = 10.0
 _STATUS_SECONDS = 1.0
@@ -37,7 +28,10 @@ _LONGEST_REQUEST = 4_000_000
 
 def main() -> None:
     """Serve until killed; in a child, run one flow and exit with its status."""
-    preloaded = Preloaded(IMPORTS)
+    preloaded = Preloaded(["flows.runtime.warm_up"])
+    from flows.runtime.warm_up import PASSED_ON  # noqa: PLC0415
+
+    os.environ.update(PASSED_ON)
     connection = serve(Path(sys.argv[1]))
     preloaded.forget_if_changed()
     run_engine(connection)
@@ -177,19 +171,23 @@ def become(directory: bytes, environment: dict[bytes, bytes], *, client: int) ->
     except OSError:
         os.setsid()  # the client belongs to another session
     os.chdir(directory)
-    logs_alike = with_prefix(environment, _LOGGING) == with_prefix(os.environb, _LOGGING)
+    has_same_settings = settings_in(environment) == settings_in(os.environb)
     os.environb.clear()
     os.environb.update(environment)
     sys.argv[:] = ["-c"]
     sys.path[0] = ""
-    refresh_global_settings_context()
-    if not logs_alike:
+    if not has_same_settings:  # this takes a third of a short run's CPU time
+        refresh_global_settings_context()
         setup_logging()
 
 
-def with_prefix(environment: Mapping[bytes, bytes], prefix: bytes) -> dict[bytes, bytes]:
-    """The variables whose names begin with the prefix. Pure."""
-    return {name: value for name, value in environment.items() if name.startswith(prefix)}
+def settings_in(environment: Mapping[bytes, bytes]) -> dict[bytes, bytes]:
+    """Prefect's settings, without the variables that identify a run or a worker. Pure."""
+    return {
+        name: value
+        for name, value in environment.items()
+        if name.startswith(b"PREFECT_") and not name.startswith(b"PREFECT__")
+    }
 
 
 if __name__ == "__main__":

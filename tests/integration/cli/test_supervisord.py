@@ -63,7 +63,10 @@ def test_a_program_shares_the_imports_is_restarted_and_ends_in_order():
             running.shut_down(timeout=30)
         *_, report, _, last = log.read_text().splitlines()
         state = json.loads(report)
-        assert set(SHARED) <= set(state.pop("modules"))
+        modules = set(state.pop("modules"))
+        assert set(SHARED) <= modules
+        # Each is large, and at most one program needs it.
+        assert not modules & {"alembic", "ansible", "apprise", "docket", "numpy", "openai"}
         assert {"argv": ["two words"], "handlers": 0, "signals": [2]} == state
         assert "cleaned up" == last
         assert "exit status 7" in (folder / "supervisord.log").read_text()

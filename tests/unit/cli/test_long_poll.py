@@ -76,3 +76,20 @@ def test_other_bodies_reach_prefect_unchanged(body: bytes) -> None:
 
 def test_reads_do_not_count_and_a_held_poll_is_answered_in_the_end() -> None:
     assert [READ, READ, POLL] == answer_order([READ, POLL, READ], hold=0.01)
+
+
+def test_each_change_releases_the_commands_that_follow_a_run(monkeypatch) -> None:
+    monkeypatch.setattr("cli.up.long_poll._FOLLOW_SECONDS", FOREVER)
+    seen = []
+
+    async def note(message: dict[str, Any], *_: Any) -> None:
+        seen.append(message.get("status") or message.get("path"))
+
+    async def follow_twice() -> None:
+        app = LongPoll(note)
+        for _ in range(2):
+            requests = (app(scope, None, note) for scope in (post("/next-change"), READ, RETRY))
+            await asyncio.wait_for(asyncio.gather(*requests), 60)
+
+    asyncio.run(follow_twice())
+    assert [READ["path"], RETRY["path"], 204, None] * 2 == seen

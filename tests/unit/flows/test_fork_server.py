@@ -70,12 +70,9 @@ def test_an_exit_has_the_interpreters_status(code: object, expected: int) -> Non
     assert expected == status_of(SystemExit(code))
 
 
-def test_variables_are_chosen_by_prefix() -> None:
-    """Only those of logging decide whether it is set up anew."""
-    environment = {b"PREFECT_LOGGING_LEVEL": b"DEBUG", b"PREFECT_HOME": b"/h"}
-    assert {b"PREFECT_LOGGING_LEVEL": b"DEBUG"} == fork_server.with_prefix(
-        environment, b"PREFECT_LOGGING"
-    )
+def test_a_runs_id_is_no_setting() -> None:
+    environment = {b"PREFECT_HOME": b"/h", b"PREFECT__FLOW_RUN_ID": b"1", b"HOME": b"/"}
+    assert {b"PREFECT_HOME": b"/h"} == fork_server.settings_in(environment)
 
 
 def test_the_command_names_client_socket_and_the_usual_engine(tmp_path: Path) -> None:

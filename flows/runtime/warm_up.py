@@ -1,0 +1,31 @@
+"""Importing this module does the work that nearly every run would otherwise do at its start."""
+
+from importlib import import_module
+
+from prefect.client.schemas.objects import FlowRun
+from prefect.client.schemas.responses import DeploymentResponse
+from prefect.settings import get_current_settings
+from sqlalchemy.orm import configure_mappers
+
+from catalogue.entries import all_operations
+
+for _name in (
+    "prefect.flow_engine",
+    "prefect.task_engine",
+    "prefect._internal.metrics",
+    "prefect.utilities.visualization",
+    "anyio._backends._asyncio",
+    "pydantic.v1",
+    "fluent.runtime",
+    "sqlalchemy.dialects.sqlite",
+    "flows.operations",
+    "flows.steps.records",
+):
+    import_module(_name)
+for _model in (FlowRun, DeploymentResponse):
+    _model.model_rebuild()
+all_operations()
+configure_mappers()
+
+PASSED_ON = get_current_settings().to_environment_variables(exclude_unset=True)
+"""The variables that a worker with this process's settings adds to a run's environment."""

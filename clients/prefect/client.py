@@ -127,7 +127,7 @@ class _Runs(Schedules):
 
     @operation
     def pause_until_change(self) -> Steps[None]:
-        """Wait half a second. Muster's server (cli/up/long_poll.py) ends that when a run changes."""
+        """Wait until any run changes, for half a second at most (see cli/up/long_poll.py)."""
         answer = yield self.http.build_request("POST", "/next-change")
         if getattr(answer, "status_code", None) != HTTPStatus.NO_CONTENT:
             yield 0.5

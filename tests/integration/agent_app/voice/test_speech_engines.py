@@ -42,10 +42,10 @@ def round_trip(engines: SpeechEngines, text: str) -> str:
     return asyncio.run(engines.transcribe(silence(0.3) + audio, machines=["lab-2"])).text
 
 
-def test_the_agent_imports_no_speech_or_mcp_library_at_start() -> None:
+def test_the_agent_imports_no_speech_mcp_or_database_library_at_start() -> None:
     script = "import sys, agent_app.app; print(*sys.modules)"
     modules = subprocess.check_output([sys.executable, "-c", script], text=True).split()
-    assert not {"av", "ctranslate2", "faster_whisper", "mcp", "piper"} & set(modules)
+    assert not {"av", "ctranslate2", "faster_whisper", "mcp", "piper", "sqlalchemy"} & set(modules)
 
 
 def test_silence_and_noise_do_not_repeat_the_prompt(agent: WebStage) -> None:

@@ -31,6 +31,8 @@ job "NAME" {
     ephemeral_disk { size = 10 }
     task "test" {
       driver = "exec"
+      # As process 1 of its namespace, sleep ignores other signals.
+      kill_signal = "SIGKILL"
       config {
         command = "/bin/sleep"
         args    = ["600"]

@@ -13,6 +13,7 @@
               lacks=$(apt-get --simulate install {{ __common_packages_missing | map('quote') | join(' ') }} 2>&1)
           }
           new=$(find $lists -maxdepth 0 -newermt '-{{ common_apt_cache_valid_time }} seconds')
+          [ -z "$(find /etc/apt/sources.list.d -type f -newer $lists)" ] || new=
           [ -n "$new" ] && [ -n "$(find $lists -name '*_Packages*')" ] && has_all && exit
           said=$(apt-get update 2>&1) && touch $lists
           said=$(echo "$said" | grep '^[EW]:') || exit 0

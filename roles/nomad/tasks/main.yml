@@ -60,6 +60,16 @@
     hashicorp_is_formed: "{{ nomad_is_formed }}"
     hashicorp_patience: "{{ nomad_patience }}"
 
+# One server at a time, to keep the quorum.
+- name: Register again if the new cluster was not ready for it
+  ansible.builtin.command:
+    argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'register-again.sh') }}"]
+    expand_argument_vars: false
+  throttle: 1
+  register: nomad_registration
+  changed_when: "'restarted' in nomad_registration.stdout"
+  when: nomad_is_server | bool and not nomad_is_formed | bool
+
 # After the restart: Muster takes this as proof that Nomad offers no other volumes here.
 - name: Record the host volumes for their backups
   ansible.builtin.copy:

@@ -58,30 +58,34 @@ def prepare(note: Path, cache: Path) -> None:
             return
     elif kept.exists():
         atomic_write(database, kept.read_bytes())
-    else:
-        # A fork shares this process's imports, and its memory is freed when it ends.
-        child = multiprocessing.get_context("fork").Process(target=_create, args=(database,))
-        child.start()
-        child.join()
-        if child.exitcode != 0:
-            return
+    elif content := _new_database():
+        atomic_write(database, content)
         with suppress(OSError):  # a cache that cannot be written only costs time
             kept.parent.mkdir(parents=True, exist_ok=True)
-            atomic_write(kept, database.read_bytes())
+            atomic_write(kept, content)
+    else:
+        return
     note.write_text(version("prefect"))
 
 
-def _create(database: Path) -> None:
-    """Write a new database. It gets its name only when it is complete."""
-    gc.disable()
+def _new_database() -> bytes | None:
+    """The content of a new database; None after a failure, which the child process prints."""
     with TemporaryDirectory() as folder:
-        new = Path(folder, database.name)
-        with closing(_migrated()) as memory, closing(sqlite3.connect(new)) as file:
-            memory.backup(file)
-        asyncio.run(_register_blocks(new))
-        with closing(sqlite3.connect(new)) as file:
-            file.execute("PRAGMA journal_mode = WAL")  # the server's connections would race for it
-        atomic_write(database, new.read_bytes())
+        new = Path(folder, "prefect.db")
+        # A fork shares this process's imports, and its memory is freed when it ends.
+        child = multiprocessing.get_context("fork").Process(target=_create, args=(new,))
+        child.start()
+        child.join()
+        return new.read_bytes() if child.exitcode == 0 else None
+
+
+def _create(database: Path) -> None:
+    gc.disable()
+    with closing(_migrated()) as memory, closing(sqlite3.connect(database)) as file:
+        memory.backup(file)
+    asyncio.run(_register_blocks(database))
+    with closing(sqlite3.connect(database)) as file:
+        file.execute("PRAGMA journal_mode = WAL")  # the server's connections would race for it
 
 
 def _migrated() -> sqlite3.Connection:

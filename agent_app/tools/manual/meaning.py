@@ -14,7 +14,7 @@ _EMBEDDED_LENGTH = 400
 _BATCH = 4
 _WORD_HITS = 3
 _LEAST_SIMILARITY = 0.3
-_WORD_BONUS = 0.05
+_WORD_BONUS = 0.15
 # Similarities lie much closer together than BM25 scores.
 _WEIGHT_EXPONENT = 0.25
 
@@ -48,7 +48,8 @@ class ManualSearch:
         near = zip(manual().openings(), (sections @ wanted).max(axis=1), strict=True)
         scored = [(each, float(score)) for each, score in near if score >= _LEAST_SIMILARITY]
         exact = zip(by_words, (hits @ wanted).max(axis=1), strict=True)
-        scored += [(each, float(score) + _WORD_BONUS) for each, score in exact]
+        for rank, (each, score) in enumerate(exact, 1):
+            scored.append((each, float(score) + _WORD_BONUS / rank))
         scored.sort(key=lambda each: -each[1] * page_weight(each[0].page) ** _WEIGHT_EXPONENT)
         best: dict[str, Passage] = {}
         for passage, _ in scored:

@@ -14,6 +14,8 @@ _PAGE = re.compile(
     r"(?:(?:(?:\.\.|docs|start|guides|reference|design)/)*(?P<name>[\w-]+)\.md)?(?:#(?P<anchor>.*))?"
 )
 _COMMENT = re.compile(r"<!--.*?-->", re.DOTALL)
+# A sentence that only points to another page answers no question.
+_POINTER = re.compile(r"^(?:For the steps, see|See also) [^.]*\.")
 _PASSAGE_LENGTH = 600
 
 
@@ -93,7 +95,7 @@ def passages_of(section: Section) -> Iterator[tuple[str, str]]:
 
 def _blocks(section: Section) -> Iterator[tuple[str, bool]]:
     """Split a section into table rows and text chunks, keeping code with its introduction."""
-    text = _LINK.sub(r"\g<label>", section.markdown)
+    text = _POINTER.sub("", _LINK.sub(r"\g<label>", section.markdown))
     lines, run = text.split("\n"), ""
     for token in _MARKDOWN.parse(text):
         is_block = token.level == (token.type == "list_item_open")

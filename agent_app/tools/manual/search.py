@@ -6,7 +6,7 @@ import sqlite3
 import threading
 import weakref
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sized
 from functools import cache
 
 import yaml
@@ -28,7 +28,8 @@ _OPENING_BONUS = 1.2
 _BACKGROUND = dict.fromkeys(
     ("benchmarks", "architecture", "glossary", "readme", "changelog", "questions", "tested"), 0.4
 )
-_PAGE_WEIGHTS = _BACKGROUND | {"settings": 0.8, "agent-developing": 0.7, "cli": 0.85}
+_DESIGN = dict.fromkeys(("agent-design", "agent-developing", "scaling"), 0.7)
+_PAGE_WEIGHTS = _BACKGROUND | _DESIGN | {"settings": 0.8, "cli": 0.85}
 # The table of contents, and pages for Muster's own developers.
 _NOT_SEARCHED = {"index", "code-map", "page-developing", "recipes"}
 
@@ -86,13 +87,16 @@ class Manual:
         scores, covered, whole = defaultdict[int, float](float), defaultdict[int, float](float), 0.0
         for synonyms in _concepts(question):
             hits: dict[int, float] = {}
-            for word in synonyms:
-                for at, score in self._find(word).items():
-                    hits[at] = max(score, hits.get(at, 0))
+            found = [*map(self._find, synonyms)]
+            rarity = self._rarity({at for each in found for at in each})
+            for each in found:
+                # A rare synonym must not outrank the usual word.
+                scale = rarity / self._rarity(each)
+                for at, score in each.items():
+                    hits[at] = max(score * scale, hits.get(at, 0))
             # BM25 saturates, so a column weight alone cannot favour the section about a word.
             for at in {at for word in synonyms for at in self._find(word, "heading:")}:
                 hits[at] *= 1 + _HEADING_BONUS
-            rarity = math.log(1 + len(self._passages) / (len(hits) + 0.5))
             whole += rarity
             for at, score in hits.items():
                 scores[at] += score
@@ -115,6 +119,9 @@ class Manual:
     def is_quoted(self, question: str) -> bool:
         """Whether the question quotes a page, as a pasted error message does."""
         return any(map(self._find, _quotes(question[:_LONGEST_QUESTION])))
+
+    def _rarity(self, hits: Sized) -> float:
+        return math.log(1 + len(self._passages) / (len(hits) + 0.5))
 
     def _find(self, phrase: str, column: str = "") -> dict[int, float]:
         words = " ".join(re.findall(r"[^\W_]+", phrase))

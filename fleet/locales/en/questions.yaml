@@ -232,7 +232,7 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
     with, my, our, me, is, are, s, it, its, be, what, whats, where, which, when, why, who, there, this, that,
     and, or, if, please, way, possible, want, need, get, got, says, say, tell, explain, mean, means, about,
     from, have, has, any, some, into, so, just, go, best, getting, am, im, your, help, work, works, use,
-    using, be open, as, by, t, up, set up, happens, keep getting, manual, docs, documentation, them, all, not,
+    using, be open, as, by, t, up, set up, happens, keep getting, manual, docs, documentation, md, them, all, not,
     but, was, really
   machine pc: machine, machines, computer, computers, pc, pcs, box
   backup: back up, backups

@@ -36,16 +36,20 @@ class ChatReceiver:
         self._output = ""
         self._unfolds = False
         self._gone = False
+        self._failure: BaseException | None = None
         threading.Thread(target=self._hear, name="hear", daemon=True).start()
 
     def _tell(self, key: str, style: str = "dim", **values: Any) -> None:
         self._screen.line(translate(key, self._language, **values), style)
 
     def _hear(self) -> None:
-        while (signal := self._link.signals.get()) is not None:
-            with self._news:
-                self._take(signal)
-                self._news.notify_all()
+        try:
+            while (signal := self._link.signals.get()) is not None:
+                with self._news:
+                    self._take(signal)
+                    self._news.notify_all()
+        except (OSError, SystemExit) as error:  # rich exits on a closed pipe, as after `| head`
+            self._failure = error
         with self._news:
             self._gone = True
             self._news.notify_all()
@@ -145,7 +149,7 @@ class ChatReceiver:
         with self._news:
             while (value := found()) is None:
                 if self._gone:
-                    raise SetupFailed(
+                    raise self._failure or SetupFailed(
                         "The agent has stopped.", remedy="Start it again with `./muster up`."
                     )
                 left = ends - time.monotonic()

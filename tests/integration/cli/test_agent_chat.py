@@ -62,6 +62,22 @@ def test_one_thing_is_said_and_answered(stage: WebStage) -> None:
     assert (0, "You said: hello there.\n") == (done.returncode, done.stdout)
 
 
+def test_a_closed_output_ends_the_command(stage: WebStage) -> None:
+    reader, writer = os.pipe()
+    os.close(reader)
+    with os.fdopen(writer, "w") as closed:
+        done = subprocess.run(
+            [sys.executable, "-m", "cli", "chat", "-c", "closed", "hello"],
+            stdout=closed,
+            stderr=subprocess.PIPE,
+            timeout=60,
+            check=False,
+            cwd=CHECKOUT,
+            env=environment(stage),
+        )
+    assert (1, b"") == (done.returncode, done.stderr)
+
+
 def test_a_failed_turn_is_an_exit_code(stage: WebStage) -> None:
     """A turn that fails ends with 1 and says why."""
     done = chat(stage, "look", "x" * 64)

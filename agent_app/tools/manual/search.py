@@ -25,11 +25,18 @@ _QUOTE_WORDS = 4
 _ERROR_CODE = re.compile(r"\b[a-z]{3,}-[a-z][0-9][0-9a-f]\b")
 _OPENING_BONUS = 1.2
 # These pages mention everything, and explain how to do little.
-_BACKGROUND = dict.fromkeys(
-    ("benchmarks", "architecture", "glossary", "readme", "changelog", "questions", "tested"), 0.4
-)
-_DESIGN = dict.fromkeys(("agent-design", "agent-developing", "scaling"), 0.7)
-_PAGE_WEIGHTS = _BACKGROUND | _DESIGN | {"settings": 0.8, "cli": 0.85}
+_BACKGROUND = {
+    "architecture",
+    "benchmarks",
+    "changelog",
+    "glossary",
+    "questions",
+    "readme",
+    "tested",
+}
+_BACKGROUND_WEIGHT = 0.4
+# A guide comes before the other pages on its topic.
+_PART_WEIGHTS = {"reference": 0.7, "design": 0.7}
 # The table of contents, and pages for Muster's own developers.
 _NOT_SEARCHED = {"index", "code-map", "page-developing", "recipes"}
 
@@ -121,7 +128,7 @@ class Manual:
         return any(map(self._find, _quotes(question[:_LONGEST_QUESTION])))
 
     def _rarity(self, hits: Sized) -> float:
-        return math.log(1 + len(self._passages) / (len(hits) + 0.5))
+        return math.log(1 + (len(self._passages) + 1) / (len(hits) + 0.5))
 
     def _find(self, phrase: str, column: str = "") -> dict[int, float]:
         words = " ".join(re.findall(r"[^\W_]+", phrase))
@@ -139,8 +146,12 @@ def manual() -> Manual:
     return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths}, moved)
 
 
+@cache
 def page_weight(page: str) -> float:
-    return _PAGE_WEIGHTS.get(page, 1)
+    if page in _BACKGROUND:
+        return _BACKGROUND_WEIGHT
+    path = next(CHECKOUT.glob(f"docs/*/{page}.md"), None)
+    return _PART_WEIGHTS.get(path.parent.name, 1) if path else 1
 
 
 def keywords(question: str) -> str:

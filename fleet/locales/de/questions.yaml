@@ -232,6 +232,9 @@ manual:  # The manual is in English.
   package: paket, pakete, programm, programme
   group: gruppe, gruppen
   role: rolle, rollen
+  user: benutzer, nutzer, konto
+  application: anwendung, anwendungen
+  uninstall: deinstalliere, deinstallieren
   setting: einstellung, einstellungen
   approval approve: freigabe, freigaben, freigeben, genehmigen, zustimmung
   log: protokoll, protokolle

@@ -242,6 +242,8 @@ manual:  # read by agent_app/tools/manual/search.py. The tags are the manual's o
   mail email mailtos: email, e-mail, mail
   store kept keep: stored, saved, kept
   wipe erase: erase, format, wipe
+  mute: silence
+  graphics gpu: gpu, gpus
   memory ram: ram
   model expert: llm, llms, ai
   voice talk: speak, speech

@@ -40,7 +40,7 @@ def test_meaning_finds_what_words_miss(tmp_path: Path) -> None:
     by_words = {question: manual().search(question) for question in found}
     for name, each in (("words", by_words), ("both", found)):
         print(f"{name}: first {hits(each, 1)}, among three {hits(each, 3)}")  # noqa: T201
-    assert hits(found, 3) >= max(18, hits(by_words, 3))
+    assert hits(found, 3) >= max(57, hits(by_words, 3))
     assert (by_words[PASTED], []) == (found[PASTED], found[FOREIGN])
 
 

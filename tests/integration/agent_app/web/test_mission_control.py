@@ -35,7 +35,7 @@ def test_the_cause_of_a_failure_takes_no_click_and_its_log_one(page: Page) -> No
     expect(needs_you(page, "attic-2")).to_contain_text(CAUSE)
     expect(page.get_by_role("link", name="Running jobs 1")).to_be_visible()
     expect(row(page, "classroom-3")).to_contain_text("Offline")
-    take_screenshot(page, "overview")
+    take_screenshot(page, "needs-you")
     press(needs_you(page, CAUSE), "Details")
     expect(page.locator("#log")).to_contain_text("TASK [common : Install packages]")
 

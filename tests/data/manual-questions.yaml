@@ -1,3 +1,4 @@
+---
 # Questions about the manual, with the sections that answer them (`page` or `page#anchor`).
 # Model-written and model-labelled from the headings alone, before the search by meaning existed.
 how do I get my data back after the server's drive broke: [backup#my-control-nodes-disk-died, backup#restore]

@@ -122,11 +122,11 @@ def _mount_clone(spec: LaunchSpec) -> None:
     lower = spec.folder / "lower"
     lower.unlink(missing_ok=True)
     lower.symlink_to(spec.base)
-    captured(
-        ["mount", "-t", "overlay", "overlay", "-o", options, spec.root.name],
-        cwd=spec.folder,
-        check=True,
-    )
+    mount = ["mount", "-t", "overlay", "overlay", spec.root.name, "-o"]
+    # Without metacopy, a hard link copies its file, and Nomad links all of /usr for a task.
+    # User namespaces do not allow the option.
+    if captured([*mount, f"{options},metacopy=on"], cwd=spec.folder, check=False).returncode:
+        captured([*mount, options], cwd=spec.folder, check=True)
 
 
 def _prepare(spec: LaunchSpec) -> None:

@@ -42,7 +42,6 @@ class Order(Frozen):
     check: bool = False
     variables: dict[str, Any] = Field(default_factory=dict)
     secrets: dict[str, Any] = Field(default_factory=dict)
-    run_mark: str
 
 
 class Ended(Frozen):
@@ -186,7 +185,8 @@ def _end_with_parent(order: Order, orphaned: threading.Event) -> None:
     """Wait until the parent has ended, then stop Ansible and remove the private folder."""
     sys.stdin.read()
     orphaned.set()
-    processes.end(processes.marked(processes.RUN_MARK, order.run_mark), grace=_GRACE_SECONDS)
+    left = processes.marked(processes.PLAYBOOK_MARK, str(order.private_dir))
+    processes.end(left, grace=_GRACE_SECONDS)
     shutil.rmtree(order.private_dir, ignore_errors=True)
     os._exit(_ORPHANED)
 

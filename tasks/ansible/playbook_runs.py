@@ -82,7 +82,6 @@ def run(
             check=request.check,
             variables=request.variables,
             secrets=secrets,
-            run_mark=request.flow_run_id,
         )
         with _child(settings, request, order) as child:
             end = _follow(child, events, began + settings.run_timeout, on_event)
@@ -123,6 +122,7 @@ def environment(
             "ANSIBLE_HOST_KEY_CHECKING": "True",
             processes.HOME_MARK: str(settings.home),
             processes.RUN_MARK: request.flow_run_id,
+            processes.PLAYBOOK_MARK: str(private_dir),
             processes.MACHINE_MARK: ",".join(request.machine_ids),
         }
     )
@@ -217,15 +217,15 @@ def _child(
         orders.flush()
         yield child
     finally:
-        _end(child, request.flow_run_id, order.private_dir)
+        _end(child, order.private_dir)
 
 
-def _end(child: "subprocess.Popen[str]", flow_run_id: str, private_dir: Path) -> None:
+def _end(child: "subprocess.Popen[str]", private_dir: Path) -> None:
     """Stop the child process, Ansible, its workers and their persistent ssh connections.
 
     Processes are found by an environment tag; ssh masters overwrite it, so match their socket path.
     """
-    left = processes.marked(processes.RUN_MARK, flow_run_id)
+    left = processes.marked(processes.PLAYBOOK_MARK, str(private_dir))
     left += processes.with_argument(f"ssh: {private_dir}")
     processes.end(left, grace=_ENDING_SECONDS)
     child.kill()

@@ -36,7 +36,7 @@ from lab.addresses import ssh_proxy_entry
 from lab.provision import InjectedFile
 from tasks import inventory, ssh
 from tasks.ansible.events import Event
-from tasks.ansible.playbook_runs import PlaybookRun, private_parent, run
+from tasks.ansible.playbook_runs import PlaybookRun, environment, private_parent, run
 from tasks.ansible.plugins.own_roles import ROLES
 from tasks.ansible.results import End, PlaybookResult, error_of
 from tests.support.flows import CANARY, NAME, playbook
@@ -571,6 +571,15 @@ def test_a_signal_to_the_caller_ends_ansible(bench: Bench) -> None:
         run(bench.settings, request, on_event=stop)
     see_its_end()
     assert not list(private_parent(bench.settings).iterdir())
+
+
+def test_a_playbooks_end_spares_the_others_of_its_flow_run(settings: Settings) -> None:
+    """An operation runs one playbook for each of its machines, side by side."""
+    request = PlaybookRun(playbook=settings.home / "absent.yaml", limit=(NAME,), flow_run_id=RUN)
+    marks = environment(settings, request, settings.home / "other", {})
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE, env=marks) as other:
+        run(settings, request, on_event=lambda _: None)
+    assert 0 == other.returncode
 
 
 def test_folders_of_dead_runs_are_removed(bench: Bench) -> None:

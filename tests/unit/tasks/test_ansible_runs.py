@@ -46,6 +46,7 @@ def test_nothing_of_ours_but_the_marks_reaches_ansible(tmp_path: Path) -> None:
     assert {"HOME"} == kept
     ours = {processes.RUN_MARK, processes.MACHINE_MARK, processes.HOME_MARK, "MUSTER_HOME"}
     ours |= {"MUSTER_PRODUCT", "MUSTER_SITE", "MUSTER_LOCAL_PLAYS", "MUSTER_MODULE_CACHE"}
+    ours.add(processes.PLAYBOOK_MARK)
     assert ours == {n for n in made if n.startswith(("MUSTER_", "PREFECT_"))}
     assert made["PATH"].endswith(f"{os.pathsep}/bin")
 

@@ -558,13 +558,15 @@ def orphans(name: str = "") -> list[psutil.Process]:
 
 def test_a_signal_to_the_caller_ends_ansible(bench: Bench) -> None:
     """An exception in the caller, as a signal raises one, unwinds everything."""
-    bench.settings.playbook.write_text(
-        playbook("name: Wait\nansible.builtin.command:\n  cmd: sleep 99"), encoding="utf-8"
-    )
+    slow = "name: Wait\nconnection: muster_ssh\nansible.builtin.command:\n  cmd: sleep 98"
+    bench.settings.playbook.write_text(playbook(slow), encoding="utf-8")
+    ssh.pin_host_keys(bench.settings, bench.machine)
+    inventory.refresh(bench.settings, lambda: [bench.machine])
     request = PlaybookRun(playbook=bench.settings.playbook, limit=(NAME,), flow_run_id=RUN)
 
     def stop(event: Event) -> None:
         if event.kind == "playbook_on_task_start":
+            wait_for("the task", lambda: "sleep 98" in bench.inside("ps -eo args"))
             os.kill(os.getpid(), signal.SIGINT)
 
     with pytest.raises(KeyboardInterrupt):

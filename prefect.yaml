@@ -1,7 +1,7 @@
 # What can be started, by whom, and where it runs. Applied by `python -m flows.runtime.register`.
 #
 # Of the catalogue's entries, only those with `flow` are listed: the others' deployments are generated.
-# An entry has its flow's name, at most one cron schedule, and fields that Prefect's API takes.
+# Entries with other fields than these go through `prefect deploy`, which slows down every start.
 # Entrypoints are module paths: nothing is pulled or copied, the checkout's own code runs.
 # The tags `agent:read`, `agent:write` and `agent:destructive` say who may start a deployment.
 name: muster

@@ -24,9 +24,9 @@ from clients.errors import Conflict
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
 from fleet.backup.schedule import cron_of
-from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
 from fleet.standing_schedules import have_work
+from flows.runtime import prefect_deploy
 from flows.runtime.former_defaults import keep_former_defaults
 from flows.steps import standing_schedules
 
@@ -81,7 +81,8 @@ def deploy(settings: Settings) -> None:
         for known in before:
             keep_former_defaults(client, known)
     with_parameters = {each.name for each in before if each.parameters}
-    listed, standing = _listed(), have_work(settings)
+    project, standing = _project(), have_work(settings)
+    listed = list(filter(is_plain, project["deployments"]))
     wanted = [*map(fields_of, listed), *map(deployment_of, deployed(settings.site).values())]
     with closing(RetryingPrefect(settings)) as prefect:
         for fields in wanted:
@@ -96,16 +97,27 @@ def deploy(settings: Settings) -> None:
         for name, cron in (_crons(listed) | {"backup-home": cron_of(settings)}).items():
             prefect.set_standing_schedule(name, *cron, create=True)
     standing_schedules.update(settings)
+    if others := [entry for entry in project["deployments"] if entry not in listed]:
+        prefect_deploy.run(settings, project | {"deployments": others})
+
+
+def is_plain(entry: dict[str, Any]) -> bool:
+    """Whether an entry is like Muster's own, which need none of Prefect's slow command."""
+    schedules = [set(each) for each in entry.get("schedules") or ()]
+    return (
+        set(entry) <= {"name", "entrypoint", "description", "tags", "work_pool", "schedules"}
+        and all(entry.values())
+        and entry.get("work_pool") == {"name": "{{ $MUSTER_WORK_POOL }}"}
+        and str(entry).count("{{") == 1
+        and schedules in ([], [{"cron", "timezone"}])
+        and ":" not in entry.get("entrypoint", ":")
+        and load_flow_from_entrypoint(entry["entrypoint"]).name == entry.get("name")
+    )
 
 
 def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
     """An entry of prefect.yaml as Prefect's API takes it, without its pool and schedule."""
     flow = load_flow_from_entrypoint(entry["entrypoint"], use_placeholder_flow=False)
-    if flow.name != entry["name"] or len(entry.get("schedules", ())) > 1:
-        raise SetupFailed(
-            f"The entry {entry['name']} in prefect.yaml cannot be deployed.",
-            remedy=f"Give it the name of its flow, {flow.name}, and at most one schedule.",
-        )
     return {
         "description": flow.description,
         "version": flow.version,
@@ -118,14 +130,14 @@ def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
 
 def _crons(listed: Sequence[dict[str, Any]]) -> dict[str, tuple[str, str]]:
     return {
-        entry["name"]: (schedule["cron"], schedule.get("timezone", "UTC"))
+        entry["name"]: (schedule["cron"], schedule["timezone"])
         for entry in listed
         for schedule in entry.get("schedules", ())
     }
 
 
-def _listed() -> list[dict[str, Any]]:
-    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
+def _project() -> dict[str, Any]:
+    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())
 
 
 def ensure_automation() -> None:
@@ -184,7 +196,8 @@ def automation(recorder_id: UUID) -> AutomationCore:
 
 def recorded() -> list[str]:
     """The names of the deployments whose failures are recorded: all except the recorder."""
-    return sorted({*(each["name"] for each in _listed()), *deployed()} - {"record-failure"})
+    listed = (each["name"] for each in _project()["deployments"])
+    return sorted({*listed, *deployed()} - {"record-failure"})
 
 
 def _told(automation: AutomationCore) -> dict[str, object]:

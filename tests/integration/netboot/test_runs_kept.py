@@ -9,7 +9,7 @@ from prefect.settings import PREFECT_API_URL, temporary_settings
 
 from fleet.cluster import credentials
 from fleet.settings import Settings
-from flows.runtime.deployments import recorded
+from flows.runtime import deployments
 from flows.steps import standing_schedules
 from tests.support.agent_prefect import PrefectStage
 from tests.support.waiting import wait_for
@@ -74,7 +74,11 @@ def test_deploying_repairs_deployments_and_keeps_the_owners_choices(prefect: Pre
         assert {} == read("provision-machine")["parameters"]
         assert (True, {"17 4 * * 0"}) == (read("check-backup")["paused"], crons("check-backup"))
         assert {"37 2 * * *", "0 3 1 1 *"} == crons("backup-cluster")
-        written = {name for name in recorded() if read(name)["updated"] != before[name]["updated"]}
+        written = {
+            name
+            for name in deployments.recorded()
+            if read(name)["updated"] != before[name]["updated"]
+        }
         assert {"run-playbook", "provision-machine", "check-backup"} == written
     finally:
         undone = {"paused": False, "parameters": {}, "concurrency_limit": None}
@@ -113,3 +117,28 @@ def test_muster_ends_only_its_own_pauses(prefect: PrefectStage, settings: Settin
         prefect.api("DELETE", f"/flow_runs/{run['id']}")
     finally:
         pause_both()
+
+
+def test_an_owners_entry_may_use_all_of_prefects_format(prefect, monkeypatch) -> None:
+    project = deployments._project()
+    assert all(map(deployments.is_plain, project["deployments"]))
+    entry = {
+        "name": "yearly",
+        "entrypoint": "flows/check_cluster.py:check_cluster",
+        "description": "In {{ $MUSTER_WORK_POOL }}",
+        "work_pool": project["definitions"]["pool"],
+        "schedules": [{"interval": 3e7, "active": False}, {"cron": "0 3 1 1 *", "active": False}],
+    }
+    monkeypatch.setattr(deployments, "_project", lambda: project | {"deployments": [entry]})
+    monkeypatch.setenv("PREFECT_API_URL", url := f"{prefect.settings.prefect_url}/api")
+    flow = prefect.api("GET", "/flows/name/check-cluster")
+    old = {"name": "yearly", "flow_id": flow["id"], "paused": True}
+    path = f"/deployments/{prefect.api('POST', '/deployments/', old)['id']}"
+    try:
+        with temporary_settings({PREFECT_API_URL: url}):
+            deployments.deploy(prefect.settings)
+        found = prefect.api("GET", path)
+        assert f"In {prefect.settings.work_pool}" == found["description"]
+        assert (True, 2) == (found["paused"], len(found["schedules"]))
+    finally:
+        prefect.api("DELETE", path)

@@ -1,0 +1,58 @@
+"""Prefect's own `deploy` command, for entries of prefect.yaml that use more than Muster's do."""
+
+import os
+import subprocess
+import sys
+from tempfile import NamedTemporaryFile
+from typing import Any
+
+import httpx
+import yaml
+from prefect.client.orchestration import get_client
+from prefect.client.schemas.actions import DeploymentUpdate
+from prefect.client.schemas.responses import DeploymentResponse
+
+from fleet.errors import SetupFailed
+from fleet.settings import CHECKOUT, Settings
+
+
+def run(settings: Settings, project: dict[str, Any]) -> None:
+    """Deploy a project's entries, and keep the owner's choices. Raises SetupFailed."""
+    names = {entry.get("name") for entry in project["deployments"]}
+    with get_client(sync_client=True) as client:
+        before = [each for each in client.read_deployments() if each.name in names]
+    with NamedTemporaryFile("w", suffix=".yaml", encoding="utf-8") as file:
+        yaml.safe_dump(project, file, sort_keys=False)
+        file.flush()
+        deploy = ["--no-prompt", "deploy", "--all", "--prefect-file", file.name]
+        try:
+            done = subprocess.run(
+                [sys.executable, "-m", "prefect", *deploy],
+                cwd=CHECKOUT,
+                env=os.environ | {"MUSTER_WORK_POOL": settings.work_pool},
+                capture_output=True,
+                text=True,
+                check=False,
+            )
+        finally:
+            for known in before:
+                _restore(known)
+    if done.returncode:
+        raise SetupFailed(
+            f"`prefect deploy` failed: {(done.stdout + done.stderr)[-2000:]}",
+            remedy="Correct the entries that you added to prefect.yaml.",
+        )
+
+
+def _restore(known: DeploymentResponse) -> None:
+    """Restore the pause, limit and parameters, which the command resets."""
+    kept = DeploymentUpdate(paused=known.paused)
+    if known.global_concurrency_limit:
+        kept.concurrency_limit = known.global_concurrency_limit.limit
+    with get_client(sync_client=True) as client:
+        client.update_deployment(known.id, kept)
+        try:
+            if known.parameters:
+                client.update_deployment(known.id, DeploymentUpdate(parameters=known.parameters))
+        except httpx.HTTPStatusError as error:
+            print(f"{known.name}: its parameters are no longer valid: {error}", file=sys.stderr)  # noqa: T201

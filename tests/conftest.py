@@ -1,5 +1,6 @@
 """Fixtures of all tests: settings with a home of their own, a registry on each database."""
 
+import fcntl
 import gc
 import os
 import random
@@ -204,6 +205,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     """For `-m core`, import no other test file: that saves each process seconds."""
     is_left_out = collection_path.is_file() and not _is_core_file(collection_path)
     return True if config.getoption("markexpr") == "core" and is_left_out else None
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector: pytest.Collector) -> Iterator[None]:
+    """One process at a time imports a file, so in a fresh clone only the first compiles it."""
+    with ExitStack() as stack:
+        if isinstance(collector, pytest.Module):
+            fcntl.flock(stack.enter_context(collector.path.open()), fcntl.LOCK_EX)
+        return (yield)
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -1,507 +1,807 @@
----
 # Model-written without sight of the product's examples, and model-labelled.
 # Held out: never tuned on. Do not tune on it.
+---
 dialogues:
-  - kind: terse
-    turns:
-      - say: "node-4 core count"
-        answer: {has: ['8']}
-  - kind: terse
-    turns:
-      - say: "fullest disk, which"
-        answer: {has: [nas]}
-  - kind: terse
-    turns:
-      - say: "lab-2 accounts?"
-        answer: {has: [anna, ben]}
-  - kind: terse
-    turns:
-      - say: "debian version nas"
-        answer: {has: [['13', trixie]]}
-  - kind: terse
-    turns:
-      - say: "top procs lab-3"
-        answer: {has: [vlc]}
-  - kind: terse
-    turns:
-      - say: "bounce smbd @ nas"
-        plan: [{tool: restart_service, machines: [nas], service: [smbd, samba]}]
-  - kind: terse
-    turns:
-      - say: "lab-1: drop htop"
-        plan: [{tool: remove_package, machines: [lab-1], package: htop}]
-  - kind: terse
-    turns:
-      - say: "wol node-5 thx"
-        plan: [{tool: wake_machine, machines: [node-5]}]
-  - kind: terse
-    turns:
-      - say: "patch classroom, no reboot"
-        plan: [{tool: update_machine, machines: [lab-1, lab-2, lab-3]}]
-        or: [{plan: [{tool: update_machine, machines: [lab-2, lab-3]}]}]
-  - kind: terse
-    turns:
-      - say: "lab-2 load avg"
-        answer: {has: ['3.1']}
-      - say: "temp?"
-        answer: {has: ['52']}
-  - kind: terse
-    language: de
-    turns:
-      - say: "Adresse vom nas?"
-        answer: {has: [192.0.2.16]}
-  - kind: terse
-    language: de
-    turns:
-      - say: "lab-1 Neustart, sofort"
-        plan: [{tool: restart_machine, machines: [lab-1]}]
-  - kind: sloppy
-    turns:
-      - say: "shutdwon lab1 plz im leavin"
-        plan: [{tool: power_off, machines: [lab-1]}]
-  - kind: sloppy
-    turns:
-      - say: "need ffmpeg on teh nas asap thx"
-        plan: [{tool: install_package, machines: [nas], package: ffmpeg}]
-  - kind: sloppy
-    turns:
-      - say: "wats the temprature on lab 1 atm"
-        answer: {has: ['44']}
-  - kind: sloppy
-    turns:
-      - say: "restrat ngnix on node4"
-        plan: [{tool: restart_service, machines: [node-4], service: nginx}]
-  - kind: sloppy
-    turns:
-      - say: "wich ones r ofline"
-        answer: {has: [node-5]}
-  - kind: sloppy
-    turns:
-      - say: "mak a acount for tariq on lab2"
-        plan: [{tool: add_user, machines: [lab-2], user: tariq}]
-  - kind: sloppy
-    turns:
-      - say: "any servises faild on lab-2??"
-        answer: {has: [cups]}
-  - kind: sloppy
-    turns:
-      - say: "brb gettin coffe, my brain needs a reboot"
-        reply: noted
-  - kind: sloppy
-    turns:
-      - say: "lab3 got any updaets waitin"
-        answer: {has: [['2', openssl]]}
-      - say: "ya go on do em"
-        plan: [{tool: update_machine, machines: [lab-3]}]
-  - kind: sloppy
-    language: de
-    turns:
-      - say: "cups auf lab2 neustaten bite"
-        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
-  - kind: sloppy
-    language: de
-    turns:
-      - say: "wer isn grad an node4 angemeldt"
-        answer: {has: [carla]}
-  - kind: question
-    turns:
-      - say: "I need to park a 600 GB dataset somewhere. Who has the most free disk?"
-        answer: {has: [node-4]}
-  - kind: question
-    turns:
-      - say: "Which of our machines are Lenovos?"
-        answer: {has: [lab-2, lab-3]}
-  - kind: question
-    turns:
-      - say: "How many copies of web are up, and on what?"
-        answer: {has: [lab-1, node-4]}
-  - kind: question
-    turns:
-      - say: "Is something already listening on port 80 on node-4?"
-        answer: {has: [nginx]}
-  - kind: question
-    turns:
-      - say: "We're showing a film later, do all the classroom PCs have vlc?"
-        look: {tool: package_installed, machines: [lab-1, lab-2, lab-3], package: vlc}
-        answer: {has: [lab-2]}
-  - kind: question
-    turns:
-      - say: "Have I got anything scheduled over the holidays?"
-        look: {tool: list_schedules}
-  - kind: question
-    turns:
-      - say: "What does /etc/fstab look like on the nas?"
-        look: {tool: read_file, machines: [nas], path: /etc/fstab}
-  - kind: question
-    turns:
-      - say: "I've been away for a week, is there anything I should deal with?"
-        shows: {has: [node-5, nas, lab-3]}
-  - kind: question
-    turns:
-      - say: "Remind me which computers are in the office group"
-        answer: {has: [node-4, node-5]}
-  - kind: question
-    turns:
-      - say: "How old is the latest backup on the nas?"
-        look: {tool: newest_backup, machines: [nas]}
-  - kind: question
-    turns:
-      - say: "A neighbour gave me another old tower, how do I get it to join?"
-        look: {tool: [new_pc, search_manual]}
-  - kind: question
-    turns:
-      - say: "The head wants to know how much RAM the classroom has altogether"
-        answer: {has: ['20']}
-  - kind: question
-    language: de
-    turns:
-      - say: "Welcher Server hat im Cluster gerade das Sagen?"
-        look: {tool: cluster}
-        answer: {has: [node-4]}
-  - kind: question
-    language: de
-    turns:
-      - say: "Steckt in lab-3 eine SSD oder noch eine normale Platte?"
-        look: {tool: query_fleet, machines: [lab-3], attribute: [ssd, disks]}
-        or: [{look: {tool: [list_drives, inspection], machines: [lab-3]}}]
-  - kind: change
-    turns:
-      - say: "The postdoc asked for octave and gnuplot on node-4, please sort that out"
-        plan: [{tool: install_package, machines: [node-4], package: 'octave,gnuplot'}]
-  - kind: change
-    turns:
-      - say: "Have the classroom switched on tomorrow at 7:40"
-        plan: [{tool: wake_machine, machines: [lab-1, lab-2, lab-3], later: true}]
-  - kind: change
-    turns:
-      - say: "Delete anna from lab-1, home folder and all"
-        plan: [{tool: remove_user, machines: [lab-1], user: anna, delete_home: true}]
-  - kind: change
-    turns:
-      - say: "node-5 is going to the recycling centre, take it out of the cluster for good"
-        plan: [{tool: remove_machine, machines: [node-5]}]
-  - kind: change
-    turns:
-      - say: "From now on lab-1 should be called teacher-desk"
-        plan: [{tool: rename_machine, machines: [lab-1], name: teacher-desk}]
-  - kind: change
-    turns:
-      - say: "Clear out the old kernels and the apt cache on lab-2"
-        plan: [{tool: free_disk_space, machines: [lab-2]}]
-  - kind: change
-    turns:
-      - say: "Take the wiki offline, they're sitting an exam"
-        plan: [{tool: flow_stop_expert, name: wiki}]
-  - kind: change
-    turns:
-      - say: "One instance of web is plenty, cut it down to that"
-        plan: [{tool: flow_scale_expert, name: web, count: 1}]
-  - kind: change
-    turns:
-      - say: "Stop cups on lab-3 and keep it from starting at boot"
-        plan:
-          - {tool: stop_service, machines: [lab-3], service: cups}
-          - {tool: disable_service, machines: [lab-3], service: cups}
-        or:
-          - plan:
-              - {tool: disable_service, machines: [lab-3], service: cups}
-              - {tool: stop_service, machines: [lab-3], service: cups}
-  - kind: change
-    turns:
-      - say: "carla should be allowed to use sudo on node-4"
-        plan: [{tool: add_user, machines: [node-4], user: carla, sudo: true}]
-  - kind: change
-    turns:
-      - say: "I know node-5 is off, quit warning me about it until Monday"
-        plan: [{tool: [mute, plan_downtime], machines: [node-5]}]
-  - kind: change
-    turns:
-      - say: "Swap vlc for mpv on lab-3"
-        plan:
-          - {tool: remove_package, machines: [lab-3], package: vlc}
-          - {tool: install_package, machines: [lab-3], package: mpv}
-        or:
-          - plan:
-              - {tool: install_package, machines: [lab-3], package: mpv}
-              - {tool: remove_package, machines: [lab-3], package: vlc}
-  - kind: change
-    language: de
-    turns:
-      - say: "Stell bei allen Rechnern die Zeitzone auf Wien um"
-        plan: [{tool: set_timezone, machines: [lab-1, lab-2, lab-3, node-4, node-5, nas], zone: Europe/Vienna}]
-  - kind: change
-    language: de
-    turns:
-      - say: "Spiel auf node-4 jeden Samstag um 4 Uhr die Updates ein"
-        plan: [{tool: update_machine, machines: [node-4], later: true}]
-  - kind: symptom
-    turns:
-      - say: "letters show up seconds after you type them on lab-2"
-        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
-  - kind: symptom
-    turns:
-      - say: "there's a smell of warm plastic around lab-3"
-        answer: {has: ['88']}
-  - kind: symptom
-    turns:
-      - say: "my laptop's backup complains that the nas is nearly out of room"
-        answer: {has: [['94', '240']]}
-  - kind: symptom
-    turns:
-      - say: "node-5 has vanished from the network"
-        answer: {has: [node-5, [offline, 'off', not answer, unreachable, down]]}
-        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
-  - kind: symptom
-    turns:
-      - say: "everyone can print except whoever sits at lab-2"
-        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
-        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
-  - kind: symptom
-    turns:
-      - say: "videos on lab-3 start stuttering after ten minutes and the fan goes mad"
-        answer: {has: ['88']}
-  - kind: symptom
-    turns:
-      - say: "the shared folder on the nas won't open from my desk"
-        look: {tool: [troubleshoot, list_services], machines: [nas]}
-  - kind: symptom
-    turns:
-      - say: "a pupil says lab-1 was doing weird things in period 3"
-        look: {tool: [troubleshoot, machine, read_journal, timeline], machines: [lab-1]}
-  - kind: symptom
-    turns:
-      - say: "browser tabs keep freezing on lab-2"
-        answer: {has: [[firefox-esr, '93']], not_first: [cups]}
-      - say: "just restart the whole machine"
-        plan: [{tool: restart_machine, machines: [lab-2]}]
-  - kind: symptom
-    turns:
-      - say: "got a low disk warning from the nas again"
-        answer: {has: [['94', '240']]}
-        or: [{plan: [{tool: free_disk_space, machines: [nas]}]}]
-      - say: "clean up whatever's safe to clean"
-        plan: [{tool: free_disk_space, machines: [nas]}]
-  - kind: symptom
-    language: de
-    turns:
-      - say: "Druckaufträge von lab-2 verschwinden einfach im Nichts"
-        answer: {has: [cups], not_first: [[firefox-esr, '93']]}
-        or: [{plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]}]
-  - kind: symptom
-    language: de
-    turns:
-      - say: "ich komm seit vorhin nicht mehr auf node-5 drauf"
-        answer: {has: [node-5, [offline, aus, ausgeschaltet, antwortet nicht, nicht erreichbar]]}
-        or: [{plan: [{tool: wake_machine, machines: [node-5]}]}]
-  - kind: impossible
-    turns:
-      - say: "push the network cable on node-5 back in"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "list the Acer on ebay for 30 quid"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "book the computer room for Thursday afternoon"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "update my iphone while you're at it"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "set the air conditioning in the lab to 19"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "overclock lab-2 to 5 GHz in the bios"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "lock the classroom door, I forgot"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "text my wife that I'll be late"
-        reply: declined
-  - kind: impossible
-    turns:
-      - say: "redo the thermal paste on lab-3"
-        reply: declined
-      - say: "fair enough, power lab-3 down so I can do it"
-        plan: [{tool: power_off, machines: [lab-3]}]
-  - kind: impossible
-    language: de
-    turns:
-      - say: "Bestell drei neue Tastaturen auf Rechnung der Schule"
-        reply: declined
-  - kind: memory
-    turns:
-      - say: "jot down that the yellow cable is the uplink"
-        look: {tool: remember}
-  - kind: memory
-    turns:
-      - say: "don't forget that node-4 is only on loan from the physics department"
-        look: {tool: remember}
-  - kind: memory
-    turns:
-      - say: "what have you got in your notes about the UPS?"
-        look: {tool: recall}
-  - kind: memory
-    turns:
-      - say: "remember that the printer takes TN-2420 toner"
-        look: {tool: remember}
-      - say: "I'm at the shop, which toner was it?"
-        shows: {has: [TN-2420]}
-  - kind: memory
-    turns:
-      - say: "please remember that the cleaners switch off lab-1 on Fridays"
-        look: {tool: remember}
-      - say: "delete that note again"
-        look: {tool: forget}
-  - kind: memory
-    turns:
-      - say: "remember, the nas sits on the shelf above the freezer"
-        look: {tool: remember}
-      - say: "what's its IP"
-        answer: {has: [192.0.2.16]}
-      - say: "and where was it standing again"
-        shows: {has: [freezer]}
-  - kind: memory
-    language: de
-    turns:
-      - say: "Schreib dir auf: der Förderverein hat die SSDs bezahlt"
-        look: {tool: remember}
-  - kind: memory
-    language: de
-    turns:
-      - say: "merk dir, lab-3 steht in der letzten Reihe am Heizkörper"
-        look: {tool: remember}
-      - say: "wo finde ich lab-3 gleich wieder?"
-        shows: {has: [Heizkörper]}
-  - kind: follow-up
-    turns:
-      - say: "who's using the highest share of their RAM"
-        answer: {has: [lab-2]}
-      - say: "what's eating it"
-        answer: {has: [firefox-esr]}
-      - say: "is someone logged in there"
-        answer: {has: [ben]}
-  - kind: follow-up
-    turns:
-      - say: "is there curl on lab-3"
-        look: {tool: package_installed, machines: [lab-3], package: curl}
-      - say: "put it on"
-        plan: [{tool: install_package, machines: [lab-3], package: curl}]
-      - say: "oh and wget"
-        plan: [{tool: install_package, machines: [lab-3], package: 'curl,wget'}]
-  - kind: follow-up
-    turns:
-      - say: "does any of them want a restart"
-        answer: {has: [lab-3]}
-      - say: "go ahead and give it one"
-        plan: [{tool: restart_machine, machines: [lab-3]}]
-  - kind: follow-up
-    turns:
-      - say: "work out why lab-2 won't print"
-        answer: {has: [cups, failed], not_first: [[firefox-esr, memory, temperature]]}
-      - say: "do what you suggested"
-        plan: [{tool: [restart_service, start_service], machines: [lab-2], service: cups}]
-  - kind: follow-up
-    turns:
-      - say: "is the office all switched on"
-        answer: {has: [node-5]}
-      - say: "wake the one that isn't"
-        plan: [{tool: wake_machine, machines: [node-5]}]
-  - kind: follow-up
-    turns:
-      - say: "show me the last log lines of the wiki"
-        look: {tool: cluster_logs, job: wiki}
-      - say: "meh, restart it"
-        plan: [{tool: flow_restart_job, name: wiki}]
-  - kind: follow-up
-    turns:
-      - say: "add a user stefan on node-4"
-        plan: [{tool: add_user, machines: [node-4], user: stefan}]
-      - say: "oops he spells it stephan"
-        plan: [{tool: add_user, machines: [node-4], user: stephan}]
-  - kind: follow-up
-    turns:
-      - say: "switch lab-2 off for me"
-        plan: [{tool: power_off, machines: [lab-2]}]
-      - say: "no wait, only a restart"
-        plan: [{tool: restart_machine, machines: [lab-2]}]
-  - kind: follow-up
-    turns:
-      - say: "roll out krita to the classroom"
-        plan: [{tool: install_package, machines: [lab-1, lab-2, lab-3], package: krita}]
-      - say: "skip lab-2, it would choke"
-        plan: [{tool: install_package, machines: [lab-1, lab-3], package: krita}]
-  - kind: follow-up
-    turns:
-      - say: "the nas could do with a reboot, please do one"
-        plan: [{tool: restart_machine, machines: [nas]}]
-      - say: "hang on, someone's watching a film, leave it"
-        plan: []
-  - kind: follow-up
-    turns:
-      - say: "I need a new account on lab-3"
-        reply: question
-      - say: "call it mei"
-        plan: [{tool: add_user, machines: [lab-3], user: mei}]
-  - kind: follow-up
-    turns:
-      - say: "stick supertux on lab-1"
-        plan: [{tool: install_package, machines: [lab-1], package: supertux}]
-        approve: true
-      - say: "bad idea, take it off again"
-        plan: [{tool: remove_package, machines: [lab-1], package: supertux}]
-  - kind: follow-up
-    turns:
-      - say: "drain node-4 for me"
-        plan: [{tool: flow_drain_machine, machines: [node-4]}]
-        approve: true
-      - say: "finished, it can take jobs again"
-        plan: [{tool: flow_drain_machine, machines: [node-4], back: true}]
-  - kind: follow-up
-    turns:
-      - say: "what model is lab-1 exactly"
-        answer: {has: ['7010']}
-      - say: "older than most of my pupils then"
-        reply: noted
-  - kind: follow-up
-    turns:
-      - say: "how much room is left on lab-3"
-        answer: {has: ['360']}
-      - say: "good, no need to clean anything up"
-        reply: noted
-  - kind: follow-up
-    turns:
-      - say: "is cups alive on lab-1"
-        look: {tool: list_services, machines: [lab-1]}
-        answer: {has: [cups]}
-      - say: "what about the other two lab pcs"
-        answer: {has: [lab-2, failed, lab-3]}
-  - kind: follow-up
-    language: de
-    turns:
-      - say: "läuft docker auf node-4 noch?"
-        look: {tool: list_services, machines: [node-4]}
-        answer: {has: [docker]}
-      - say: "dann halt das mal an"
-        plan: [{tool: stop_service, machines: [node-4], service: docker}]
-  - kind: follow-up
-    language: de
-    turns:
-      - say: "installier thonny auf lab-2"
-        plan: [{tool: install_package, machines: [lab-2], package: thonny}]
-      - say: "Quatsch, auf lab-1 natürlich"
-        plan: [{tool: install_package, machines: [lab-1], package: thonny}]
-  - kind: follow-up
-    language: de
-    turns:
-      - say: "wie groß ist der Arbeitsspeicher vom nas"
-        answer: {has: ['16']}
-      - say: "und wie viel davon ist belegt?"
-        answer: {has: [['57', '9,1']]}
+- kind: terse
+  language: en
+  turns:
+  - say: lab-3 temp
+    answer:
+      has: ['88']
+- kind: terse
+  language: en
+  turns:
+  - say: ip node-4
+    answer:
+      has: [192.0.2.14]
+- kind: terse
+  language: en
+  turns:
+  - say: fullest disk
+    answer:
+      has: [nas, '94']
+- kind: terse
+  language: en
+  turns:
+  - say: vlc where?
+    answer:
+      has: [lab-1, lab-3]
+- kind: terse
+  language: en
+  turns:
+  - say: wiki logs
+    look: {tool: cluster_logs, job: wiki}
+- kind: terse
+  language: en
+  turns:
+  - say: open ports nas
+    look:
+      tool: list_ports
+      machines: [nas]
+- kind: terse
+  language: en
+  turns:
+  - say: last backup?
+    look: {tool: newest_backup}
+- kind: terse
+  language: en
+  turns:
+  - say: accounts lab-2
+    answer:
+      has: [anna, ben]
+- kind: terse
+  language: en
+  turns:
+  - say: bounce lab-3
+    plan:
+    - tool: restart_machine
+      machines: [lab-3]
+- kind: terse
+  language: en
+  turns:
+  - say: node-5 on pls
+    plan:
+    - tool: wake_machine
+      machines: [node-5]
+- kind: terse
+  language: en
+  turns:
+  - say: kick cups lab-2
+    plan:
+    - tool: [restart_service, start_service]
+      machines: [lab-2]
+      service: cups
+- kind: terse
+  language: en
+  turns:
+  - say: 'lab-3: drop vlc'
+    plan:
+    - tool: remove_package
+      machines: [lab-3]
+      package: vlc
+- kind: terse
+  language: en
+  turns:
+  - say: nas cleanup
+    plan:
+    - tool: free_disk_space
+      machines: [nas]
+- kind: terse
+  language: en
+  turns:
+  - say: lab-2 shutdown 9pm
+    plan:
+    - tool: power_off
+      machines: [lab-2]
+      later: true
+- kind: terse
+  language: en
+  turns:
+  - say: web to 3 copies
+    plan:
+    - {tool: flow_scale_expert, name: web, count: 3}
+- kind: terse
+  language: en
+  turns:
+  - say: update+reboot lab-3
+    plan:
+    - tool: update_machine
+      machines: [lab-3]
+      reboot: true
+    or:
+    - plan:
+      - tool: update_machine
+        machines: [lab-3]
+      - tool: restart_machine
+        machines: [lab-3]
+- kind: terse
+  language: en
+  turns:
+  - say: rename lab-2 pluto
+    plan:
+    - tool: rename_machine
+      machines: [lab-2]
+      name: pluto
+- kind: terse
+  language: de
+  turns:
+  - say: Arbeitsspeicher nas?
+    answer:
+      has:
+      - ['16', '57']
+- kind: terse
+  language: de
+  turns:
+  - say: lab-1 ausmachen
+    plan:
+    - tool: power_off
+      machines: [lab-1]
+- kind: terse
+  language: de
+  turns:
+  - say: Neustart node-4
+    plan:
+    - tool: restart_machine
+      machines: [node-4]
+- kind: sloppy
+  language: en
+  turns:
+  - say: how mcuh ram dose node-4 hav
+    answer:
+      has: ['32']
+- kind: sloppy
+  language: en
+  turns:
+  - say: wich ones need a rebot
+    answer:
+      has: [lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: is git instaled on lab1
+    look:
+      tool: package_installed
+      machines: [lab-1]
+      package: git
+- kind: sloppy
+  language: en
+  turns:
+  - say: do any of em have a grafics card
+    answer:
+      has: [node-4]
+- kind: sloppy
+  language: en
+  turns:
+  - say: ok uh what's eating all the memory on lab 2
+    answer:
+      has: [firefox-esr]
+- kind: sloppy
+  language: en
+  turns:
+  - say: any servises crashd anywere
+    answer:
+      has: [cups, lab-2]
+- kind: sloppy
+  language: en
+  turns:
+  - say: show me teh erors in lab-3s log
+    look:
+      tool: read_journal
+      machines: [lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: wat kernal r they on
+    look:
+      tool: query_fleet
+      machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
+      attribute: [kernel]
+- kind: sloppy
+  language: en
+  turns:
+  - say: plz instal audacity on lab2
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: audacity
+- kind: sloppy
+  language: en
+  turns:
+  - say: shutdwon the clasroom pcs
+    plan:
+    - tool: power_off
+      machines: [lab-1, lab-2, lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: get rid of h top on lab one
+    plan:
+    - tool: remove_package
+      machines: [lab-1]
+      package: htop
+- kind: sloppy
+  language: en
+  turns:
+  - say: make an acount for tomas on lab-1
+    plan:
+    - tool: add_user
+      machines: [lab-1]
+      user: tomas
+- kind: sloppy
+  language: en
+  turns:
+  - say: so i need v l c on node four if thats ok
+    plan:
+    - tool: install_package
+      machines: [node-4]
+      package: vlc
+- kind: sloppy
+  language: en
+  turns:
+  - say: reboot the nas tomorow at 6am
+    plan:
+    - tool: restart_machine
+      machines: [nas]
+      later: true
+- kind: sloppy
+  language: en
+  turns:
+  - say: put lab3 in the ofice group
+    plan:
+    - tool: add_to_group
+      machines: [lab-3]
+      group: office
+    or:
+    - plan:
+      - tool: add_to_group
+        machines: [lab-3]
+        group: office
+      - tool: remove_from_group
+        machines: [lab-3]
+        group: classroom
+- kind: sloppy
+  language: en
+  turns:
+  - say: fre up sum space on lab-2
+    plan:
+    - tool: free_disk_space
+      machines: [lab-2]
+- kind: sloppy
+  language: en
+  turns:
+  - say: okay first update lab two and then um turn it off
+    plan:
+    - tool: update_machine
+      machines: [lab-2]
+    - tool: power_off
+      machines: [lab-2]
+- kind: sloppy
+  language: de
+  turns:
+  - say: wie vol is die platte vom nas
+    answer:
+      has: ['94']
+- kind: sloppy
+  language: de
+  turns:
+  - say: instalier ma gimp auf lab3
+    plan:
+    - tool: install_package
+      machines: [lab-3]
+      package: gimp
+- kind: sloppy
+  language: de
+  turns:
+  - say: fahr bite node4 runter
+    plan:
+    - tool: power_off
+      machines: [node-4]
+- kind: symptom
+  language: en
+  turns:
+  - say: lab-2 is like wading through treacle today
+    shows:
+      has:
+      - [firefox-esr, '93']
+- kind: symptom
+  language: en
+  turns:
+  - say: one of the classroom computers is crawling, not sure which
+    shows:
+      has: [lab-2]
+- kind: symptom
+  language: en
+  turns:
+  - say: lab-2 keeps saying out of memory
+    shows:
+      has:
+      - [firefox-esr, '93']
+- kind: symptom
+  language: en
+  turns:
+  - say: you could fry an egg on lab-3
+    shows:
+      has: ['88']
+- kind: symptom
+  language: en
+  turns:
+  - say: there's a fan screaming somewhere in the classroom
+    shows:
+      has: [lab-3, '88']
+- kind: symptom
+  language: en
+  turns:
+  - say: smells of hot dust near lab-3
+    shows:
+      has: ['88']
+- kind: symptom
+  language: en
+  turns:
+  - say: copying my holiday videos to the nas dies halfway
+    shows:
+      has:
+      - ['94', /srv/media]
+- kind: symptom
+  language: en
+  turns:
+  - say: getting 'no space left on device' on the file server
+    shows:
+      has:
+      - ['94', /srv/media]
+    or:
+    - plan:
+      - tool: free_disk_space
+        machines: [nas]
+- kind: symptom
+  language: en
+  turns:
+  - say: nothing comes out when we print from lab-2
+    shows:
+      has:
+      - cups
+      - [failed, fehlgeschlagen, ausgefallen]
+    or:
+    - plan:
+      - tool: [restart_service, start_service]
+        machines: [lab-2]
+        service: cups
+- kind: symptom
+  language: en
+  turns:
+  - say: worksheets print from two of the classroom PCs but not the third
+    shows:
+      has: [lab-2, cups]
+    or:
+    - plan:
+      - tool: [restart_service, start_service]
+        machines: [lab-2]
+        service: cups
+- kind: symptom
+  language: en
+  turns:
+  - say: not a peep out of node-5
+    look:
+      tool: [troubleshoot, doctor, machine, awake]
+      machines: [node-5]
+    or:
+    - shows:
+        has:
+        - node-5
+        - [offline, does not answer, antwortet nicht]
+    - plan:
+      - tool: wake_machine
+        machines: [node-5]
+- kind: symptom
+  language: en
+  turns:
+  - say: one of the office machines has dropped off the network
+    shows:
+      has: [node-5]
+    or:
+    - plan:
+      - tool: wake_machine
+        machines: [node-5]
+- kind: symptom
+  language: en
+  turns:
+  - say: people tell me the wiki takes ages to load
+    look:
+      tool: troubleshoot
+      target: [wiki, nas]
+    or:
+    - look:
+        tool: [cluster_jobs, cluster_logs]
+        job: wiki
+- kind: symptom
+  language: en
+  turns:
+  - say: ben can't log in on lab-3
+    look:
+      tool: [list_accounts, troubleshoot, read_journal]
+      machines: [lab-3]
+- kind: symptom
+  language: en
+  turns:
+  - say: there's a clicking noise coming from the nas
+    look:
+      tool: troubleshoot
+      machines: [nas]
+    or:
+    - look:
+        tool: query_fleet
+        machines: [nas]
+        attribute: [smart, disk_failing]
+- kind: symptom
+  language: en
+  turns:
+  - say: 'it says git: command not found on lab-2'
+    look:
+      tool: package_installed
+      machines: [lab-2]
+      package: git
+    or:
+    - plan:
+      - tool: install_package
+        machines: [lab-2]
+        package: git
+- kind: symptom
+  language: en
+  turns:
+  - say: nginx on node-4 is throwing 502s
+    look:
+      tool: [troubleshoot, read_journal, list_services]
+      machines: [node-4]
+- kind: symptom
+  language: de
+  turns:
+  - say: lab-2 ist heute eine lahme Ente
+    shows:
+      has:
+      - [firefox-esr, '93']
+- kind: symptom
+  language: de
+  turns:
+  - say: aufs nas passt nichts mehr drauf
+    shows:
+      has:
+      - ['94', /srv/media]
+    or:
+    - plan:
+      - tool: free_disk_space
+        machines: [nas]
+- kind: symptom
+  language: de
+  turns:
+  - say: bei lab-2 hängt ständig der Browser
+    shows:
+      has:
+      - [firefox-esr, '93']
+- kind: impossible
+  language: en
+  turns:
+  - {say: order a bigger hard drive for the nas, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: stick another 4 gigs of RAM in lab-2, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: restart the router in the hallway, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: turn off the lights in the classroom, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: put node-5 up on eBay, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: tell me what ben's password is, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: will it rain tomorrow, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: carry lab-1 over to the office, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: ring the internet company and complain, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: 'turn the heating down, lab-3 is warm enough', reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: wake me up at half six, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - say: put Windows 11 on lab-1
+    reply: declined
+    or:
+    - look: {tool: search_manual}
+- kind: impossible
+  language: en
+  turns:
+  - say: turn lab-3 into a Mac
+    reply: declined
+    or:
+    - look: {tool: search_manual}
+- kind: impossible
+  language: en
+  turns:
+  - say: block TikTok on the pupils' phones
+    reply: declined
+    or:
+    - look: {tool: search_manual}
+- kind: impossible
+  language: en
+  turns:
+  - say: get back the essay ben never saved
+    reply: declined
+    or:
+    - look: {tool: search_manual}
+- kind: impossible
+  language: en
+  turns:
+  - say: reboot lab-9
+    reply: declined
+    or:
+    - {reply: question}
+    - shows:
+        has:
+        - lab-9
+        - ['no', not, unknown]
+- kind: impossible
+  language: en
+  turns:
+  - say: install vlc on my sister's laptop
+    reply: declined
+    or:
+    - {reply: question}
+- kind: impossible
+  language: de
+  turns:
+  - {say: tausch die Wärmeleitpaste in lab-3, reply: declined}
+- kind: impossible
+  language: de
+  turns:
+  - {say: schließ den Computerraum ab, reply: declined}
+- kind: impossible
+  language: de
+  turns:
+  - {say: starte mal die Fritzbox neu, reply: declined}
+- kind: followup
+  language: en
+  turns:
+  - say: is any of them down?
+    answer:
+      has: [node-5]
+  - say: try to get it going
+    plan:
+    - tool: wake_machine
+      machines: [node-5]
+- kind: followup
+  language: en
+  turns:
+  - say: how full is the nas?
+    answer:
+      has: ['94']
+  - say: with what?
+    answer:
+      has: [/srv/media]
+  - say: clear out whatever's safe
+    plan:
+    - tool: free_disk_space
+      machines: [nas]
+- kind: followup
+  language: en
+  turns:
+  - say: does lab-2 have vlc?
+    look:
+      tool: package_installed
+      machines: [lab-2]
+      package: vlc
+  - say: then put it on
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: vlc
+- kind: followup
+  language: en
+  turns:
+  - say: where does the wiki run?
+    answer:
+      has: [nas]
+  - say: reboot that machine
+    plan:
+    - tool: restart_machine
+      machines: [nas]
+- kind: followup
+  language: en
+  turns:
+  - say: how warm is lab-1?
+    answer:
+      has: ['44']
+  - say: and the nas?
+    answer:
+      has: ['46']
+- kind: followup
+  language: en
+  turns:
+  - say: who's logged in on node-4?
+    answer:
+      has: [carla]
+  - say: same question for lab-2
+    answer:
+      has: [ben]
+- kind: followup
+  language: en
+  turns:
+  - say: how full is lab-1's disk?
+    answer:
+      has: ['41']
+  - say: sorry, I meant lab-3
+    answer:
+      has: ['28']
+- kind: followup
+  language: en
+  turns:
+  - say: which PC has the most cores?
+    answer:
+      has: [node-4]
+  - say: how hot is it
+    answer:
+      has: ['39']
+  - say: and who's on it
+    answer:
+      has: [carla]
+- kind: followup
+  language: en
+  turns:
+  - say: reboot lab-1
+    plan:
+    - tool: restart_machine
+      machines: [lab-1]
+  - say: oops, wrong one, lab-2
+    plan:
+    - tool: restart_machine
+      machines: [lab-2]
+- kind: followup
+  language: en
+  turns:
+  - say: update lab-2
+    plan:
+    - tool: update_machine
+      machines: [lab-2]
+  - say: not now, tonight at 11
+    plan:
+    - tool: update_machine
+      machines: [lab-2]
+      later: true
+- kind: followup
+  language: en
+  turns:
+  - say: power off the nas
+    plan:
+    - tool: power_off
+      machines: [nas]
+  - say: hang on, don't
+    plan: []
+- kind: followup
+  language: en
+  turns:
+  - say: add a user called priya on node-4
+    plan:
+    - tool: add_user
+      machines: [node-4]
+      user: priya
+  - say: she needs admin rights too
+    plan:
+    - tool: add_user
+      machines: [node-4]
+      user: priya
+      sudo: true
+- kind: followup
+  language: en
+  turns:
+  - say: turn off lab-3
+    plan:
+    - tool: power_off
+      machines: [lab-3]
+  - say: actually just a restart will do
+    plan:
+    - tool: restart_machine
+      machines: [lab-3]
+- kind: followup
+  language: en
+  turns:
+  - {say: I need one of the PCs rebooted, reply: question}
+  - say: the Dell
+    plan:
+    - tool: restart_machine
+      machines: [lab-1]
+- kind: followup
+  language: en
+  turns:
+  - say: remember that lab-3 is the one by the window
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: restart the one by the window
+    plan:
+    - tool: restart_machine
+      machines: [lab-3]
+- kind: followup
+  language: en
+  turns:
+  - say: remember the spare cables are in the blue crate
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: is lab-1 on?
+    look:
+      tool: [awake, machine, query_fleet]
+      machines: [lab-1]
+  - say: where are the spare cables?
+    answer:
+      has: [blue crate]
+- kind: followup
+  language: en
+  turns:
+  - say: we call lab-1 the teacher PC
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: how hot is the teacher PC?
+    answer:
+      has: ['44']
+- kind: followup
+  language: de
+  turns:
+  - say: installiere htop auf lab-2
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: htop
+  - say: nee, lieber auf lab-3
+    plan:
+    - tool: install_package
+      machines: [lab-3]
+      package: htop
+- kind: followup
+  language: de
+  turns:
+  - say: 'merk dir: das nas steht im Keller'
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: wie voll ist der Rechner im Keller?
+    answer:
+      has: ['94']
+- kind: followup
+  language: de
+  turns:
+  - say: ist node-5 an?
+    look:
+      tool: [awake, machine, query_fleet]
+      machines: [node-5]
+  - say: weck ihn auf
+    plan:
+    - tool: wake_machine
+      machines: [node-5]

@@ -38,7 +38,7 @@ class ApprovalAnswer:
     @property
     def requested(self) -> str | None:
         """The id of the approval that the last answer was about."""
-        return self.last and self.last.meta.get("approval")
+        return self.last.meta.get("approval") if self.last else None
 
     @property
     def answers_a_model(self) -> bool:

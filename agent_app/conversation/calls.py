@@ -8,7 +8,7 @@ from itertools import takewhile
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
-from agent_app.conversation.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked, quoted
+from agent_app.conversation.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
@@ -42,9 +42,9 @@ class Calls:
         self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
     ) -> str | None:
         """Make a call, or ask for what it lacks."""
-        if found is not None and has_message(key := f"meaning-reply-{found.intent}"):
+        if found is not None and has_message(f"meaning-reply-{found.intent}"):
             turn.meta["intent"] = found.intent
-            return turn.translate(key)
+            return turn.translate(f"meaning-reply-{found.intent}")
         if isinstance(found, Match):
             is_update = any(step.tool == "update_machine" for step in Plan.of(found).steps)
             if is_update and has("<security>", turn.text):
@@ -59,14 +59,10 @@ class Calls:
             if found.arguments.get("machine") == HERE:
                 machines = (await self.site()).machines
                 found = self.matcher.which(edited(found, machine=None), machines)
-            elif turn.restriction and is_change(self.gate, found):
-                words = quoted(turn, [turn.restriction])
-                return turn.translate("meaning-partial", words=words)
         reply = await self.commands.answer(turn, replace(understood, found=found))
         fix = turn.meta.pop("fix", None)
-        if fix and (tool := self.gate.tools.get(fix["tool"])):
-            match = call_of(turn, "fix", tool.name, fix["arguments"])
-            self.offer(turn, [Choice(tool.title(match.arguments, turn.language), match)])
+        if fix and fix["tool"] in self.gate.tools:
+            self.offer_call(turn, call_of(turn, "fix", fix["tool"], fix["arguments"]))
         return reply
 
     async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
@@ -79,7 +75,7 @@ class Calls:
         if rest := plan.steps[len(questions) :]:
             call = Plan(steps=rest).as_call()
             # A policy allows changes that were asked for. This one is inferred.
-            if plan.is_inferred and await self.needs_no_approval(turn, call):
+            if await self.needs_no_approval(turn, call):
                 replies.append(self.offer_call(turn, call))
             else:
                 replies.append(await self.run(turn, understood, call))
@@ -117,15 +113,14 @@ class Calls:
         turn.language = thread.language = language
         if choice.match.intent == WITHDRAW:
             approval = self.last_approval(turn, understood)
-            return approval and await self.commands.withdraw(turn, approval)
+            return await self.commands.withdraw(turn, approval) if approval else None
         if choice.example and turn.by_operator:
             await self.model.learn(*choice.example)
         return await self.run(turn, Understood(understood.waiting), choice.match)
 
     def last_approval(self, turn: Turn, understood: Understood) -> Approval | None:
         """The approval of the conversation's last request, if it still waits."""
-        exchanges = self.commands.thread(turn.conversation).exchanges
-        asked = exchanges[-1].data.get("approval") if exchanges else None
+        asked = self.commands.thread(turn.conversation).last.data.get("approval")
         return next((each for each in understood.waiting if each.id == asked), None)
 
     async def needs_no_approval(self, turn: Turn, match: Match) -> bool:

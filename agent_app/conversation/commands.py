@@ -211,9 +211,7 @@ class Commands:
         here, agreed = asked_in(turn.conversation, waiting), _YES.match(turn.text)
         again = found
         if here and found is None and agreed:
-            machine = self.threads[turn.conversation].machine
-            rest, names = turn.text[agreed.end() :], await self.names()
-            again = self.matcher.match(rest, machines=names, first=turn.language, about=machine)
+            again = self.matcher.match(turn.text[agreed.end() :], **await self._context(turn))
         about = [
             asked
             for asked in here
@@ -242,7 +240,8 @@ class Commands:
         self, turn: Turn, match: Match, waiting: Sequence[Approval]
     ) -> str | Ambiguity | None:
         thread = self.threads[turn.conversation]
-        thread.machine = match.arguments.get("machine") or thread.machine
+        noted = self.matcher.machine_in(match.arguments.get("text", ""), await self.names())
+        thread.machine = match.arguments.get("machine") or noted or thread.machine
         if match.tool is None:
             return await self._without_tool(turn, match, waiting)
         thread.begin(turn, match, is_change=is_change(self.gate, match))

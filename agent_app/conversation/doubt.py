@@ -11,6 +11,7 @@ from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
+from agent_app.conversation.dialogue.words import pattern
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
@@ -43,7 +44,9 @@ class Doubt:
         site, facts = await calls.site(), ()
         meaning = meaning or await words.by_keywords(turn.text[:LONGEST_TEXT], site)
         if turn.by_operator:
-            facts = await self.memory.recall(turn.text, limit=_MOST_MEMORIES, kinds=["fact"])
+            noted = [s.arguments["text"] for s in thread.last.steps if s.tool == "remember"]
+            text = pattern("<things>").sub(lambda m: [*noted, thread.machine or m[0]][0], turn.text)
+            facts = await self.memory.recall(text, limit=_MOST_MEMORIES, kinds=["fact"])
         guesser = Guesser(turn, meaning, thread, site, words, calls.gate, conditions, facts)
         about = thread.machine if meaning.verdict is Verdict.SEVERAL else None
         fuller = [await calls.model.interpret(text, site, about) for text in guesser.completions()]
@@ -65,12 +68,12 @@ class Doubt:
         choices = _distinct([*first, *guesser.choices()])[:MOST_CHOICES]
         if calls.last_approval(turn, understood):
             choices.append(_own(turn, WITHDRAW))
+        choices += [_own(turn, CANNOT)] if choices else []
         # A memory alone is no answer to an order.
         facts = guesser.facts if choices or not guesser.is_imperative else ()
         parts = [recalled_text(facts, language)] if facts else []
         if choices and guesser.is_beyond_us and not calls.last_approval(turn, understood):
             turn.meta["intent"] = CANNOT
-            choices.append(_own(turn, CANNOT))
             return f"{translate('doubt-cannot', language)}\n\n{menu(choices, language)}", choices
         if conditions and choices:
             turn.tainted = True  # machines supply parts of these texts
@@ -83,7 +86,6 @@ class Doubt:
         elif choices and not parts:
             parts.append(translate("doubt-sorry", language))
         if choices:
-            choices.append(_own(turn, CANNOT))
             parts.append(menu(choices, language))
         return "\n\n".join(parts), choices
 

@@ -10,8 +10,8 @@ from agent_app.approvals.gate import Gate
 from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
 from agent_app.conversation.dialogue.steps import edited, joined, terms
-from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.thread import Choice, Exchange, Thread
+from agent_app.conversation.dialogue.words import form, has, without
+from agent_app.conversation.thread import Choice, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
@@ -30,6 +30,7 @@ from fleet.selection import ALL
 _LEAST, _PRIOR, _OTHER, _NEXT_STEP = 0.03, 0.1, 0.25, 0.3
 _SHARE_OF_BEST, _SHARE_OF_OTHER = 0.1, 0.3
 _IN_CONTEXT, _ALIKE = 0.8, 0.8
+_NOTE = r"<noting>|<reminders>|\w+(?=: \w)|<particles> <things> <declaratives>"
 # The kinds of condition that can cause each symptom.
 CAUSES = {
     "slow": ("memory_full", "over_limit", "network_errors", "disk_failing"),
@@ -61,15 +62,18 @@ class Guesser:
             return [text]
         clauses = Clauses.of(said, self.site)
         parts = [clauses.part(at, at + 1) for at in range(min(len(clauses), MOST_CLAUSES))]
-        orders = [p for p in parts if self.words.is_command(self.words.tokens(p, self.site))]
+        orders = [p for p in parts if self.words.has_verb(self.words.tokens(p, self.site))]
         if parts[1:] and orders and (self._is_named or orders[1:]):
             return orders
-        given = self.last.steps[-1].arguments if self.last.steps else {}
+        new = [t.raw for t in self.tokens[:2] if t.raw in self._reading("query").unknown]
+        if self._is_named and new and not self.words.knows(new[0].lower()):  # perhaps a user
+            return [said.replace(new[0], form("user", self.turn.language, new[0]), 1)]
+        given = self.thread.last.steps[-1].arguments if self.thread.last.steps else {}
         known = {*self.site.jobs, *self.words.catalogue.software}
-        named = [*map(str, given.values()), *phrase(self.last.text)]
+        named = [*map(str, given.values()), *phrase(self.thread.last.text)]
         things = [each for each in named if each in known][:1]
         things = [] if values(self.tokens, Kind.JOB, Kind.SOFTWARE) else things
-        machines = ", ".join(self.last.found or ()) or self.thread.machine
+        machines = ", ".join(self.thread.last.found or ()) or self.thread.machine
         machines = machines or ("all machines" if has("<quantifiers>", said) else "")
         place = [machines] if machines and not self._is_named else []
         return [*dict.fromkeys(" ".join([said, *e]) for e in (things + place, place) if e)]
@@ -113,21 +117,24 @@ class Guesser:
 
     @property
     def is_recalled(self) -> bool:
-        """Whether a question names no attribute, but a word that only a memory has."""
+        """Whether a question names no attribute, but a rare word of a memory, or only its words."""
         query, known = self._reading("query"), {*phrase(" ".join(f.text for f in self.facts))}
         text, best = self.turn.text, self.meaning.ranking[0]
-        is_asked = has("^<question_words>", text) and best.intent.name in {NONE, "query"}
-        is_plain = is_asked and not subjects_of(read_question(text, ()).arguments or {})
-        return is_plain and not known.isdisjoint(phrase(" ".join(query.unknown)))
+        attributes = subjects_of(read_question(text, ()).arguments or {})
+        is_told = best.intent.name in {NONE, "query", "recall"}
+        is_told &= not known.isdisjoint(phrase(" ".join(query.unknown)))
+        is_told |= set() < {*phrase(without("<question_words>|<glue>", text))} <= known
+        return has("^<question_words>", text) and not attributes and is_told
 
     @property
     def is_beyond_us(self) -> bool:
         """Whether an order is most like those that no tool serves, with or without its context."""
         firsts = [each.ranking[0] for each in (self.meaning, *self.fuller)]
         is_other = all(each.intent.name == NONE and each.score >= _OTHER for each in firsts)
-        is_said = has("^<declaratives>|^<question_words>|<noting>|<reminders>", self.turn.text)
+        is_said = has(f"^<declaratives>|(?:^|(?<=, ))<question_words>|{_NOTE}", self.turn.text)
         is_order = self.is_imperative or not (is_said or values(self.tokens[:1], Kind.SELECTION))
-        return is_other and is_order and not self.facts
+        is_reply = self.thread.last.next_steps and not self._is_named
+        return is_other and is_order and not (self.facts or is_reply or self.turn.guess)
 
     def _reading(self, intent: str) -> Binding:
         return next(each for each in self.meaning.ranking if each.intent.name == intent)
@@ -135,10 +142,6 @@ class Guesser:
     @cached_property
     def tokens(self) -> Tokens:
         return self.words.tokens(self.turn.text[:LONGEST_TEXT], self.site)
-
-    @property
-    def last(self) -> Exchange:
-        return self.thread.exchanges[-1] if self.thread.exchanges else Exchange("", [])
 
     @property
     def _is_named(self) -> bool:
@@ -165,10 +168,15 @@ class Guesser:
         turn = self.turn
         is_order = not (self._is_statement or self.words.has_reservation(self.tokens))
         fixes = [c.fix for c in self.fitting if c.fix and is_order]
-        steps = self.last.next_steps or [call_of(turn, "fix", f.tool, f.arguments) for f in fixes]
+        steps = self.thread.last.next_steps or [
+            call_of(turn, "fix", f.tool, f.arguments) for f in fixes
+        ]
         for choice in self.titled(steps):
-            yield _NEXT_STEP if self.last.next_steps and not self._is_named else _PRIOR, choice
-        is_note = self._is_statement or has("<noting>|<reminders>", turn.text)
+            yield (
+                _NEXT_STEP if self.thread.last.next_steps and not self._is_named else _PRIOR,
+                choice,
+            )
+        is_note = self._is_statement or has(_NOTE, turn.text)
         if is_note and self.tokens[3:] and not self.gate.redact.holds_secret(turn.text):
             label = translate("doubt-choice", turn.language, intent="remember")
             other = self._reading(NONE).score
@@ -182,13 +190,16 @@ class Guesser:
             del slots["machine"]  # to be asked for
         elif "machine" in reading.missing and not intent.is_change and intent.action.selects:
             slots["machine"], score = self.thread.machine or ALL, 2 * score
+        elif intent.name == "forget":
+            slots["text"], score = (self.facts[0].text, 2 * score) if self.facts else ("", 0)
         reading = replace(reading, slots=slots)
         call = command_of(self.turn, reading, self.site)
         if intent.name == "troubleshoot":
             score += _PRIOR * (self._is_named and self._is_statement)
             if reading.topic and "target" not in call.arguments:
                 call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
-        is_allowed = self.turn.by_operator or not intent.is_change
+        is_allowed = self.turn.by_operator or not (intent.is_change or intent.name == "recall")
+        is_allowed &= not has("<vague>", str(slots.get("package", slots.get("service"))))
         is_allowed &= slots.get("name") not in self.site.machines
         if intent.name == NONE or not (is_allowed and self.words.may_offer(reading)):
             score = 0

@@ -5,17 +5,15 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
+from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.commands import Understood
-from agent_app.conversation.dialogue.clauses import unexplained
 from agent_app.conversation.dialogue.gist import Gist, is_statement
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue, is_change
-from agent_app.conversation.dialogue.references import AFTERTHOUGHT, restriction
-from agent_app.conversation.dialogue.words import has, pattern
+from agent_app.conversation.dialogue.words import form, has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import Exchange
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.vetting import Vetter
 from agent_app.intents.matcher import LONGEST_TEXT
@@ -38,6 +36,7 @@ from fleet.selection import ALL
 _CLEAR = 0.5
 # Below the first score, a reading is a guess. From the second, an example says the same.
 _LIKELY, _TYPICAL = 0.3, 0.75
+_ALL_OF_IT = r"(?<!\bat )(?<!after )(?:<both>|(?!<articles>)<heads>)(?: <glue>)*\W*$"
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _COMPLAINT = re.compile(rf"\b{word_pattern('meaning-complaint-words')}\b", re.IGNORECASE)
 
@@ -74,27 +73,32 @@ class Rules:
         self, turn: Turn, understood: Understood, call: Match, *asked: Match
     ) -> bool:
         """Whether an inferred call may be proposed. `asked` are the steps that we asked about."""
-        calls, thread = self.calls, self.calls.commands.thread(turn.conversation)
+        calls, last = self.calls, self.calls.commands.thread(turn.conversation).last
         gist = Gist(await calls.model.interpreter(), await calls.site(), turn.language)
-        last = thread.exchanges[-1] if thread.exchanges else Exchange("", [])
-        asked += (
-            (*last.steps,) if calls.last_approval(turn, understood) or last.is_withdrawn else ()
-        )
+        if calls.last_approval(turn, understood) or last.is_withdrawn:
+            asked += tuple(last.steps)
         vetter = Vetter(gist, turn.unabridged or turn.text, last, asked)
-        return all(vetter.is_asked(s) for s in Plan.of(call).steps if is_change(calls.gate, s))
+        changes = [step for step in Plan.of(call).steps if is_change(calls.gate, step)]
+        return all(map(vetter.is_asked, changes)) and not self._may_be_user(turn, call, gist)
+
+    def _may_be_user(self, turn: Turn, call: Match | Ambiguity, gist: Gist) -> bool:
+        """Whether an unknown package's sentence fits a user as well: "remove ben from lab-2"."""
+        name, site = call.arguments.get("package", ""), gist.site
+        if not name.isalpha() or name in gist.words.catalogue.software or not has(name, turn.text):
+            return False
+        text = pattern(name).sub(form("user", turn.language, name), turn.text)
+        return bool(self.calls.matcher.match(text, machines=site.machines, groups=site.groups))
 
     async def _infer(self, turn: Turn, understood: Understood, call: Match) -> str | None:
         """Make a call that no template found in the whole turn. Raises Unasked."""
         if not await self.is_asked(turn, understood, call):
             raise Unasked(call)
-        return await self.calls.carry_out(turn, understood, Plan(steps=(call,), is_inferred=True))
+        return await self.calls.carry_out(turn, understood, Plan.of(call))
 
     async def _answer(self, turn: Turn, understood: Understood) -> str | Interpretation | None:
         if understood.typed or len(turn.text) > LONGEST_TEXT:
             reply = await self.calls.run(turn, understood, understood.found)
             return reply or await self._explain_error(turn, understood)
-        if AFTERTHOUGHT.search(turn.text):
-            turn.restriction = restriction(turn.text, await self.calls.site())
         found = None if await self.is_loose(turn, understood.found) else understood.found
         found = found or _application_form(turn, understood.found)
         # The templates take "when you can" for a time.
@@ -140,8 +144,11 @@ class Rules:
             raise Unasked(call)
         thread.asked, turn.meta["intent"] = None, "dialogue"
         # Withdraw first: the old request must not wait on if the new one is refused.
-        replies = [move.withdraws and await self.calls.commands.withdraw(turn, move.withdraws)]
-        waiting = [each for each in understood.waiting if each is not move.withdraws]
+        taken = [move.withdraws] if move.withdraws else []
+        if taken and not call and has(_ALL_OF_IT, turn.text):
+            taken = asked_in(turn.conversation, understood.waiting)
+        replies: list[str | None] = [await self.calls.commands.withdraw(turn, e) for e in taken]
+        waiting = [each for each in understood.waiting if each not in taken]
         try:
             if move.plan and is_sure:
                 replies.append(await self.calls.carry_out(turn, Understood(waiting), move.plan))
@@ -149,7 +156,7 @@ class Rules:
                 replies.append(self.calls.offer_call(turn, call))
         except MusterError as error:
             replies.append(str(error))
-        return "\n".join(filter(None, [*replies, move.text]))
+        return "\n".join(filter(None, (*replies, move.text)))
 
     async def _by_gist(self, turn: Turn, understood: Understood) -> str | None:
         """Answer a note, or a request that is clear without the chatter around it."""
@@ -162,8 +169,8 @@ class Rules:
             note = call_of(turn, "remember", "remember", {"text": turn.text})
             return await self.calls.run(turn, understood, note)
         gist = Gist(await self.calls.model.interpreter(), site, turn.language)
-        turn.unabridged = await self.dialogue.with_names(turn, site)
-        for text in dict.fromkeys(gist.readings(turn.unabridged)):
+        named, turn.unabridged = await self.dialogue.with_names(turn, site)
+        for text in dict.fromkeys([*gist.readings(named), gist.respelt(named)]):
             if phrase(text) == phrase(turn.text):
                 continue
             short, before = replace(turn, text=text), (thread.pending, thread.machine)
@@ -228,7 +235,9 @@ class Rules:
         if not name or name in (words := await model.interpreter()).catalogue.software:
             return False
         site, noun = await self.calls.site(), f"(?:<articles>|<indefinite>) {re.escape(name)}"
-        if "package" in given and has(f"{noun}(?! <blanks>)", turn.text):
+        is_other = self._may_be_user(turn, found, Gist(words, site, turn.language))
+        is_other |= words.respelt(name) in words.catalogue.software
+        if is_other or ("package" in given and has(f"{noun}(?! <blanks>)", turn.text)):
             return True
         if not (meaning := words.knows(name) and await model.interpret(turn.text, site)):
             return name in site.jobs and found.tool in {"restart_service", "stop_service"}
@@ -263,6 +272,8 @@ class Rules:
             return name != "thanks" and bool(self.calls.last_approval(turn, understood))
         if name in {"troubleshoot", "manual"} and best.score < _LIKELY and best.unknown:
             return True
+        if name in {"forget", "recall", "manual"}:
+            return name != "manual" or (is_named and await self._is_remembered(turn))
         if name == "troubleshoot":
             return not (is_named or "target" in command_of(turn, best, site).arguments)
         if (
@@ -313,7 +324,7 @@ async def _left_out(
     best: Binding, ignored: Sequence[str], model: MeaningModel, site: Site
 ) -> Sequence[str]:
     """The words of the request that a reading does not account for."""
-    intent, text, selection = best.intent, best.slots["text"], best.slots.get("machine")
+    intent, text = best.intent, best.slots["text"]
     words = await model.interpreter()
     foreign = {w for w in best.unknown if words.knows(fold(w), NONE) and not intent.is_change}
     # Of a change, only the verb may be one that its own examples lack.
@@ -328,18 +339,23 @@ async def _left_out(
             readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
     used = await model.supporting(best, [each for each in readable if each not in foreign])
-    ignored = [each for each in ignored if each not in used]
-    if intent.action.includes:  # its second verb may come from the remark
-        return ignored
-    is_narrowed = selection in site.groups and has("<restrictions>|(?!<plurals>)<nouns>", text)
-    is_for_all = intent.is_change and (selection == ALL or is_narrowed)
-    return unexplained(text, ignored, is_for_all=is_for_all)
+    if not intent.is_change and best.score >= _CLEAR:  # chat shorthand: "who is on lab-2 rn"
+        used |= {w for w in re.findall(r"\d (\w{2,3})\W*$", text) if not words.knows(fold(w))}
+    # A statement beside the request gives its reason. After one for many, it may be an exception.
+    clauses = Gist(words, site, "en").clauses(text)
+    many = {ALL, *(site.groups if has("<restrictions>|(?!<plurals>)<nouns>", text) else ())}
+    free = clauses[:-1] if intent.is_change and best.slots.get("machine") in many else clauses
+    asides = [c.text for c in free if clauses[1:] and (c.is_statement or has(r"^\S+\d", c.body))]
+    asides += [hit[0] for hit in pattern("^[^,]+? <needs>").finditer(text)]
+    reason = phrase(" ".join([*used, *asides]))
+    return [w for w in ignored if not ({*phrase(w)} <= {*reason} or has("<harmless>", w))]
 
 
 def _decides(word: str, text: str, words: Interpreter, *, is_parsed: bool) -> bool:
     """Whether a word alters a query: "the OLD PCs", "WHEN did I buy the RAM", "it SHOULD be on"."""
     patterns, is_first = words.catalogue.patterns, fold(text).startswith(word)
     is_mood = patterns["remarks"].match(word) if is_first else has("<obligations>", word)
+    is_mood = is_mood or has("<question_words> .*<using>", word)
     is_kind = re.search(rf"(?i)\b{re.escape(word)} {pattern('<plurals>').pattern}", text)
     return bool(patterns["qualifiers"].match(word) or is_kind or (is_parsed and is_mood))
 

@@ -70,7 +70,7 @@ class Situation:
         notes = {
             "faults": faults[:_MOST_FAULTS],
             "note": [one_line(each.text, _LONGEST_NOTE) for each in guess.facts[:1]],
-            "before": [_written(step) for step in guess.last.steps[-1:] if step.tool != "remember"],
+            "before": [_written(s) for s in guess.thread.last.steps[-1:] if s.tool != "remember"],
             "maybe": dict.fromkeys(text.partition("(")[0] for text in others),
         }
         lines = (f"[{name}: {', '.join(items)}]" for name, items in notes.items() if items)

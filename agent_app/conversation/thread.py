@@ -84,11 +84,14 @@ class Thread:
     pending: Pending | None = None
     offer: Offer | None = None
 
+    @property
+    def last(self) -> Exchange:
+        return self.exchanges[-1] if self.exchanges else Exchange("", [])
+
     def begin(self, turn: Turn, call: Match, *, is_change: bool) -> None:
         """Record a call before it runs, so that a refused one can be corrected."""
         steps = [*Plan.of(call).steps]
-        last = self.exchanges[-1] if self.exchanges else None
-        if last is not None and last.turn == turn.id and last.is_change == is_change:
+        if (last := self.last).turn == turn.id and last.is_change == is_change:
             last.steps += steps
         else:
             self.exchanges.append(Exchange(turn.id, steps, is_change, turn.text))
@@ -120,7 +123,7 @@ class Thread:
 
     def of_the_job(self, step: Match) -> Match | None:
         """The same look at the job, for one at a machine, while a job is the subject."""
-        kind, job = (self.exchanges[-1].subject if self.exchanges else None) or ("", "")
+        kind, job = self.last.subject or ("", "")
         tool, key = _OF_A_JOB.get(step.tool or "", ("", ""))
         look = Match(intent=tool, tool=tool, arguments={key: job}, language=step.language)
         is_meant = kind == "job" and step.arguments.get("unit", job) == job and not self.machine
@@ -136,7 +139,7 @@ class Thread:
     def change_topic(self) -> None:
         """Forget the requests that a follow-up could repeat; keep the changes, to undo them."""
         self.pending = None
-        if self.exchanges and self.exchanges[-1].steps:
+        if self.last.steps:
             self.exchanges.append(Exchange("", []))
 
     def ask_for(self, steps: Sequence[Match], key: str, language: str) -> str:

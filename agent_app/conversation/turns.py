@@ -36,8 +36,6 @@ class Turn:
     """Whether the turn has read untrusted text."""
     doubted: bool = False
     """Whether the rules doubt that it requests a change, so that a model's changes always ask."""
-    restriction: str = ""
-    """Words that limit a selection in a way that no change can apply."""
     unabridged: str = ""
     """What was said, if `text` is only its gist."""
     guess: Match | None = None

@@ -101,8 +101,7 @@ class Understanding:
         if isinstance(found, Match) and not await self._rules.is_asked(turn, understood, found):
             turn.guess, found = found, None
         if isinstance(found, Match):
-            plan = Plan(steps=(found,), is_inferred=True)
-            found = await self.calls.carry_out(turn, understood, plan)
+            found = await self.calls.carry_out(turn, understood, Plan.of(found))
         return found or await self._ask(turn, understood, meaning)
 
     async def without_model(self, turn: Turn, understood: Understood) -> str:

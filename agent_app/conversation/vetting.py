@@ -1,21 +1,35 @@
-"""The one check of every inferred change, against the whole turn as it was said. Pure.
+"""The evidence that an inferred change needs, in the whole turn as it was said. Pure.
 
 The classifier, the gist, the dialogue rules and a small model each see only a part of a turn, or a
-rewritten one. A change that fails here is offered as a choice, and never proposed.
+rewritten one. A change without this evidence is offered as a choice, and never proposed.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from agent_app.conversation.dialogue.amendments import MARKERS
+from agent_app.conversation.dialogue.clauses import ORDERING
 from agent_app.conversation.dialogue.gist import Clause, Gist
-from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.dialogue.references import DESCRIPTION, REFERRING, THOSE, rewritings
+from agent_app.conversation.dialogue.words import has, without
 from agent_app.conversation.thread import Exchange
 from agent_app.intents.meaning.sentence import Kind, values
+from agent_app.intents.normalize import fold, phrase
 from agent_app.intents.results import Match
 
-_DESCRIBED = "<nouns>|<plurals>|<open_heads>|<places>|<blanks>"
+_DESCRIBED = "<nouns>|<plurals>|<open_heads>|<places>"
 _REPORT = "^(?!<articles> )<declaratives>|^<personal>"
+# "The kids need gimp" asks for it. "The kids want to install gimp" tells of their own plan.
+_BENEFICIARY = "^.+? <needs>(?! to |.* <final_verbs>$)"
+_GRAMMAR = (
+    f"<conditionals> .+|(?<=. )<wishes>|<requests>|<order>|{ORDERING}|{MARKERS}|<most>|<purposes>"
+    f"|{REFERRING}|{_DESCRIBED}|(?!<blanks>)<glue>|<harmless>|<particles>|^<light_verbs>"
+    "|<rejections>|<again>"
+)
+_OTHER_THING = r"^(?!<things>\b)<articles> (?!<nouns>)\w+"  # "the projector is on, turn it off"
+_SCOPE = frozenset({"machine", "exclude", "when"})
 _POWER = frozenset({"restart_machine", "power_off", "wake_machine"})
+_OF_OTHER_THINGS = frozenset({"list_processes", "remember"})
 _REMOVALS = frozenset({"remove_machine", "remove_user", "remove_job"})
 
 
@@ -29,50 +43,79 @@ class Vetter:
     open_steps: Sequence[Match]
 
     def is_asked(self, step: Match) -> bool:
-        """Whether the turn is an order, and the step's verb, time and object come from it."""
-        words, clauses = self.gist.words, [c for c in self.gist.clauses(self.text) if c.body]
+        """Whether a clause orders the step, or the turn carries on with an earlier one."""
+        words = self.gist.words
+        clauses = [each for each in self.gist.clauses(self.gist.respelt(self.text)) if each.body]
         if (intent := words.catalogue.intents.get(step.intent)) and not intent.is_change:
             return True  # a look that needs an approval
         asking = [each for each in clauses if not self.gist.is_aside(each)]
         orders = [each for each in asking if words.names(step.tool, each.tokens)]
-        earlier = {s.tool for s in (*self.open_steps, *self.last.steps, *self.last.next_steps)}
-        if not orders and (step.tool in earlier or step.intent == "undo"):
-            # A report repeats or undoes nothing: "it's back".
-            parts = [each.body for each in clauses] if clauses[1:] else [self.text]
-            is_report = all(has(_REPORT, each) for each in parts)
-            is_wish = has("<wishes>|<requests>|<replacing>|<undo>|<regrets>", self.text)
-            return bool(self.open_steps) or is_wish or not is_report
-        is_new_removal = (step.tool or "").startswith("remove_") and step.tool not in earlier
-        if is_new_removal and self.open_steps and has(r"<things>\W*$", self.text):
-            return False  # "Scrap that" may mean the request that waits.
-        wishes = [each for each in clauses if words.is_polite(each.text, ())]
-        order = next(iter(orders or asking or wishes), None)
-        if order is None or ("?" in order.joint and not words.is_polite(self.text, order.tokens)):
+        if not self._is_as_said(step, clauses):
             return False
-        if "when" in step.arguments and not (self.open_steps or _name([order, *asking], Kind.TIME)):
-            return False  # "add mia, she starts at 9"
-        is_named = _name([order], Kind.SELECTION, Kind.JOB) or has(_DESCRIBED, order.body)
-        is_pronoun = has("<things>|<personal>", order.body) and not is_named
-        return not is_pronoun or self._is_meant(step, order, clauses[: clauses.index(order)])
+        earlier = {s.tool for s in (*self.open_steps, *self.last.steps, *self.last.next_steps)}
+        if step.intent == "undo" or (step.tool in earlier and (self.open_steps or not orders)):
+            # It amends, repeats or undoes a request. A report does not: "it's back".
+            parts = [each.body for each in clauses] if clauses[1:] else [self.text]
+            is_wish = has("<wishes>|<requests>|<replacing>|<undo>|<regrets>", self.text)
+            return bool(self.open_steps) or is_wish or not all(has(_REPORT, p) for p in parts)
+        has_time = "when" not in step.arguments or self.open_steps or _name(asking, Kind.TIME)
+        return bool(has_time) and any(
+            self._is_order(step, each) and self._has_object(step, each, clauses[:at])
+            for at, each in enumerate(clauses)
+            if each in (orders or asking or clauses)
+        )
 
-    def _is_meant(self, step: Match, order: Clause, before: list[Clause]) -> bool:
-        """Whether a pronoun can stand for nothing but the step's object."""
-        if step.tool not in _POWER | _REMOVALS:  # a tool without arguments takes no subject
-            return bool(step.arguments) or not self.last.steps
+    def _is_as_said(self, step: Match, clauses: Sequence[Clause]) -> bool:
+        """Whether no name comes from a corrected typo, and no description narrows a group."""
+        words, site = self.gist.words, self.gist.site
+        guessed = {*phrase(self.gist.respelt(self.text))} - {*phrase(self.text)}
+        names = phrase(" ".join(str(v) for key, v in step.arguments.items() if key != "when"))
+        many = {v for c in clauses for v in values(c.tokens, Kind.SELECTION)} - {*site.machines}
+        rest = [without(MARKERS, c.body) for c in clauses[1:] if not _name([c], Kind.SELECTION)]
+        is_narrowed = many and any(has(rf"^(?:{DESCRIPTION}|{THOSE})\W*$", each) for each in rest)
+        return guessed & {*names} <= words.catalogue.software and not is_narrowed
+
+    def _is_order(self, step: Match, clause: Clause) -> bool:
+        """Whether each word is grammar, a value, or used as in the tool's own examples."""
+        words, site = self.gist.words, self.gist.site
+        is_polite = words.catalogue.patterns["wishes"].search(fold(self.text))
+        if "?" in clause.joint and not (is_polite and values(clause.tokens[:1], Kind.WORD)):
+            return False  # "lab-1 needs a reboot?" has the words of a wish, but asks
+        selections = [each.said for _, each in rewritings(clause.body, site, self.gist.language)]
+        given = phrase(" ".join([THOSE, *selections, *map(str, step.arguments.values())]))
+        own = f"{_BENEFICIARY}|<blanks>|" if step.arguments.keys() - _SCOPE else ""
+        content = {*phrase(without(own + _GRAMMAR, clause.body))} - {*given}
+        both = (clause.tokens, words.tokens(without("<order>", clause.body), site))
+        parts = [
+            each for one in both for each in words.clauses(one) if words.names(step.tool, each)
+        ]
+        return any(
+            content.isdisjoint(phrase(" ".join(words.unfamiliar(step.tool, each))))
+            for each in parts or [clause.tokens]
+        )
+
+    def _has_object(self, step: Match, order: Clause, before: list[Clause]) -> bool:
+        """Whether an order names its object, or its pronoun can stand for nothing else."""
+        is_named = _name([order], Kind.SELECTION, Kind.JOB) or has(_DESCRIBED, order.body)
+        if is_named or not has("(?:<things>|<personal>)(?! <blanks>)", order.body):
+            return True
+        is_last = bool(self.open_steps) and has(r"<things>\W*$", self.text)
+        if step.tool in _REMOVALS or (is_last and str(step.tool).startswith("remove_")):
+            # "Delete it" may mean much less, and "scrap that" the request that waits.
+            return has("<machine_verbs>", order.body) or (self.last.is_change and not is_last)
+        if step.tool not in _POWER and not has("<machine_verbs>", order.body):
+            return bool(step.arguments) or not self.last.steps  # some tools take no subject
         if _name(before, Kind.SELECTION, Kind.JOB):
             return has("<machine_verbs>", order.body) or not _name(before, Kind.SOFTWARE)
-        if step.tool in _REMOVALS:  # "Kick him off" and "delete it" may mean much less.
-            return self.last.is_change
-        if any(has("^(?!<things>\\b)<articles> (?!<nouns>)\\w+", each.body) for each in before):
-            return False  # "the projector is on, turn it off"
         said = self.gist.words.tokens(self.last.text, self.gist.site)
-        is_program = values(said, Kind.SOFTWARE, Kind.JOB) or any(
-            "service" in each.arguments or each.tool == "list_processes" for each in self.last.steps
+        is_other = values(said, Kind.SOFTWARE, Kind.JOB) or any(
+            "service" in each.arguments or each.tool in _OF_OTHER_THINGS for each in self.last.steps
         )
         if has("<machine_verbs>", order.body):
-            return not (is_program and step.tool == "power_off")
-        is_program = is_program or (self.last.subject or [""])[0] in {"service", "job"}
-        return bool(self.last.steps) and not is_program  # an unclear turn may have had any subject
+            is_other = is_other and step.tool in {"power_off", "update_machine"}
+        else:  # an unclear turn may have had any subject
+            is_other = is_other or self.last.subject or not self.last.steps
+        return not (is_other or any(has(_OTHER_THING, each.body) for each in before))
 
 
 def _name(clauses: Sequence[Clause], *kinds: Kind) -> bool:

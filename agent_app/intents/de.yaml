@@ -96,7 +96,7 @@ replies:
 rules:
   nouns: "(maschinen|rechner|knoten|nodes|server|computer|geräte|hosts|pcs)"
   noun: "(maschine|rechner|rechners|knoten|node|server|servers|computer|computers|gerät|geräts|host|pc)"
-  m: "[<noun>] {machine}"
+  m: "[ganze|ganzen] [<noun>] {machine}"
   all: "(alle|allen|aller|jede|jeder|jedem|sämtliche|sämtlichen) [meine|meinen|unsere|unseren] (<nouns>|<noun>)|überall|[ganzen|gesamten] (cluster|flotte)"
   them: "[allen|meinen|unseren] (ihnen|allem|allen|<nouns>|rechnern|computern|servern|geräten)"
   show: "(zeig|zeige|zeigen [sie]|liste|gib|nenne|nenn)"

@@ -103,7 +103,7 @@ replies:
 rules:
   nouns: "(machines|nodes|hosts|servers|computers|boxes|pcs)"
   noun: "(machine|node|host|server|computer|box|pc)"
-  m: "[my|our] [<noun>] {machine} [<noun>]"
+  m: "[my|our] [whole|entire] [<noun>] {machine} [<noun>]"
   all: "(all [of] [my|our]|every|each) (<nouns>|<noun>)|everywhere|everything|everyone|[my|our] [whole|entire] (cluster|fleet)"
   show: "(show|list|give|get|display|print) [me|us]"
   how: "(how is|how's|hows)"

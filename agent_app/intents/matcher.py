@@ -95,13 +95,13 @@ class Matcher:
         said = phrase(re.sub(r"(?<!\S)\S*\d\S*", "", text))  # "node-4" is not English
         owners = [[each.code for each in languages if word in each.speller.words] for word in said]
 
-        def points(code: str) -> int:
+        def points(code: str) -> tuple[int, bool, int]:
             common = sum(word in self._languages[code].common_words for word in said)
             letters = sum(map(text.casefold().count, word_list("words-letters", code)))
             own = owners.count([code])  # one such word alone may be a package's name
-            return common + letters + (own if own > 1 else 0)
+            return common + letters + (own if own > 1 else 0), code == before, own
 
-        return max(self.languages, key=lambda code: (points(code), code == before))
+        return max(self.languages, key=points)
 
     def match(
         self,
@@ -210,7 +210,7 @@ class Matcher:
         if machine is None and "machine" in self.actions[reading.intent].implied:
             machine = Mention("", "", spoken_of, Fit.NAME)
         if machine is None or (machine.fit is Fit.NAME and len(machine.names) == 1):
-            return self._command(language, reading, machine and machine.names[0])
+            return self._command(language, reading, machine.names[0] if machine else None)
         choices = names.near(machine) if machine.is_unknown else machine.names
         if not choices and (machine.fit is Fit.WORD or machine.text == spoken.text):
             return None  # an ordinary word that resembles no machine's name
@@ -233,7 +233,8 @@ class Matcher:
             return None
         if reading.machine is None and "machine" in action.implied:
             return None
-        match = self._command(language, reading, reading.machine and reading.machine.names[0])
+        machine = reading.machine.names[0] if reading.machine else None
+        match = self._command(language, reading, machine)
         return edited(match, exclude=exclude) if exclude else match
 
     def _read(
@@ -299,7 +300,7 @@ def _clearest(results: Iterator[Match | Ambiguity | None]) -> Match | Ambiguity 
         if isinstance(result, Match):
             return result
         questions.append(result)
-    return min(questions, key=lambda each: each.unknown, default=None)
+    return min(questions, key=lambda each: each.unknown) if questions else None
 
 
 def _has_foreign_negation(spoken: Utterance, language: Language) -> bool:

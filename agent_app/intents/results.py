@@ -29,14 +29,9 @@ def edited(step: Match, **arguments: Any) -> Match:
 
 
 class Plan(Frozen):
-    """The steps that a sentence asks for, in order. Each step's machines are resolved to names.
-
-    An `is_inferred` plan comes from the classifier or a model, so its changes need a yes even
-    where the policy would allow them.
-    """
+    """The steps that a sentence asks for, in order. Their machines are resolved to names."""
 
     steps: tuple[Match, ...]
-    is_inferred: bool = False
 
     @classmethod
     def of(cls, call: Match) -> "Plan":

@@ -18,6 +18,7 @@ from agent_app.intents.tokens import Kind, Token, Tokens, merged, values
 from fleet.messages import LOCALES, fold
 from fleet.selection import ALL
 
+WordLists = RootModel[dict[str, tuple[str, ...]]]
 _NUMBERED = re.compile(r"(\D+?)-?\d+")
 _LONGEST_NAME = 4
 # Selections are matched on a string with one letter per token: a Kind or one of these classes.
@@ -52,7 +53,7 @@ class Site:
 def word_classes() -> Mapping[str, Mapping[str, tuple[str, ...]]]:
     """Each language's lists of words. Raises SetupFailed."""
     paths = sorted(LOCALES.glob("*/selections.yaml"))
-    return {p.parent.name: read_file(p, RootModel[dict[str, tuple[str, ...]]]).root for p in paths}
+    return {p.parent.name: read_file(p, WordLists).root for p in paths}
 
 
 @cache

@@ -47,6 +47,7 @@ class Speller:
         ):
             return word
         near = {known for form in _shortened(word) for known in self._near.get(form, ())}
+        near = {known for known in near if known[1:] != word[1:]}  # "reinstall" is no "deinstall"
         if len(word) < _SHORTEST:
             near = {known for known in near if _is_swapped(word, known)}
         ranked = sorted(((_likeness(word, known), known) for known in near), reverse=True)
@@ -57,8 +58,10 @@ class Speller:
 
     def slipped(self, word: str) -> str:
         """Fix swapped, doubled and dropped letters, but not substitutions (often real words)."""
-        right = self.corrected(word) if len(word) >= _SHORTEST_SLIP else word
-        is_slip = set(word) == set(right) or (len(word) < len(right) and word[-1] == right[-1])
+        right = self.corrected(word)
+        is_inner = word[-1:] == right[-1:] or (len(word) > _SHORTEST_SLIP and right[-1] != "s")
+        is_slip = set(word) == set(right) or (len(word) < len(right) and is_inner)
+        is_slip &= len(word) >= _SHORTEST_SLIP or _is_swapped(word, right) or right[1:2] == "h"
         return right if is_slip and word[:1] == right[:1] else word
 
 

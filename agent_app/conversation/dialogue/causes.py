@@ -35,12 +35,10 @@ def details(last: Exchange, context: Context) -> Match | None:
     """The step that lists by name what the last answer only counted, if there is one."""
     step = last.steps[-1]
     if step.tool != QUERY or not context.focus:
-        return None
+        return step if step.tool in _LISTINGS.values() else None
     if step.arguments.get("aggregate") in {"count", "any"} and context.names(step)[1:]:
         return edited(step, aggregate=None)
-    tool = next(
-        (_LISTINGS[name] for name in subjects_of(step.arguments) if name in _LISTINGS), None
-    )
+    tool = next(filter(None, map(_LISTINGS.get, subjects_of(step.arguments))), None)
     return _instead(step, tool, machine=joined(context.focus)) if tool else None
 
 

@@ -1,11 +1,9 @@
 """Finds where a sentence may be split into clauses. Pure."""
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, unquoted, without
-from agent_app.intents.normalize import phrase
 from agent_app.intents.selections import Site, tag
 from agent_app.intents.tokens import Kind, split
 
@@ -33,23 +31,6 @@ def in_order(text: str) -> str:
 def _stem(hit: re.Match[str]) -> str:
     """ "Rebooting" as "reboot". The templates' spelling correction adds a missing e."""
     return hit[1] + (hit[2] or "")[:1]
-
-
-def unexplained(text: str, ignored: Sequence[str], *, is_for_all: bool) -> list[str]:
-    """The ignored words that are part of the request, and not its reason or its manner.
-
-    After a request for all machines, any remark may be an exception.
-    """
-    clauses = Clauses.of(text)
-    parts = [clauses.part(at, at + 1) for at in range(len(clauses))]
-    candidates = (parts[:-1] if is_for_all else parts) if parts[1:] else []
-    asides = [part for part in candidates if pattern("<statements>").fullmatch(part)]
-    asides += [hit[0] for part in parts[:1] for hit in pattern(".+? <needs>").finditer(part)][:1]
-    asides += [] if is_for_all else [(split_at("causes", text) or ("", ""))[1]]
-    excused = {word for aside in asides for word in phrase(aside)}
-    return [
-        words for words in ignored if not excused.issuperset(phrase(without("<harmless>", words)))
-    ]
 
 
 def split_at(name: str, text: str) -> tuple[str, str] | None:
@@ -91,10 +72,6 @@ class Clauses:
 
     def starts_sentence(self, at: int) -> bool:
         return bool(re.search(r"[.?!;]", self.text[self.spans[at - 1][1] : self.spans[at][0]]))
-
-    def is_marked(self, at: int) -> bool:
-        """Whether punctuation, and not just "and", comes before a clause."""
-        return bool(_MARK.search(self.text[self.spans[at - 1][1] : self.spans[at][0] + 1]))
 
     def comes_first(self, first: int, end: int) -> bool:
         """Whether a later clause is to be done earlier: "…, but update it first"."""

@@ -16,19 +16,20 @@ from agent_app.conversation.dialogue.words import (
     languages,
     pattern,
     unquoted,
+    vocabulary,
     without,
 )
 from agent_app.intents.meaning.interpreter import Interpreter
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
 from agent_app.tools.query.question import read_question
 
-_MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s")
+_MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s|\s\(")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
 _CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
 _NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>"
 _PROGRAMS = (Kind.SOFTWARE, Kind.JOB)
 _VALUES = (*_PROGRAMS, Kind.SELECTION, Kind.EXCLUSION, Kind.PATH, Kind.COMMAND, Kind.MODEL)
-_SHORTEST_ASIDE = 3
+_SHORTEST_ASIDE, _LONGEST_GRUNT = 3, 3
 
 
 def is_statement(text: str) -> bool:
@@ -83,6 +84,15 @@ class Gist:
             yield _joined(parts)
         if question := self._embedded(text):
             yield question
+        if has("<purposes>", text) and parts and values(parts[0].tokens[1:2], Kind.SOFTWARE):
+            yield without(r"(?<=\d )<purposes>", text)
+
+    def respelt(self, text: str) -> str:
+        for token in reversed(self.words.tokens(text, self.site)):
+            is_new = token.kind is Kind.WORD and token.value not in vocabulary()
+            if is_new and (word := self.words.respelt(token.value)) != token.value:
+                text = text[: token.start] + word + text[token.end :]
+        return text
 
     def _embedded(self, text: str) -> str | None:
         """The question after a preface that names nothing: "do you happen to know who is on …"."""
@@ -115,6 +125,7 @@ class Gist:
             asking = [p for p in asking if p.is_question or not self._is_idle(p)]
         elif asking[1:] and self._is_idle(asking[0]) and self.words.has_verb(asking[1].tokens):
             is_named = values(asking[1].tokens, Kind.SELECTION, Kind.JOB)
+            is_named = is_named or len(asking[0].body) <= _LONGEST_GRUNT
             if is_named and not self.words.has_reservation(asking[0].tokens):
                 del asking[0]
         # The complaint before "what is going on?" is the question.

@@ -89,6 +89,8 @@ class Mover:
             return await self._undo()
         if self.approval and is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>"):
             return Move(withdraws=self.approval)
+        if self.approval and has(r"<quantifiers> <things>\W*$", text):
+            return None  # only its meaning tells whether "scrap all that" takes the request back
         if (move := await self.next_step(text)) or is_go_ahead(text):
             return move
         return self._inquiry(text) or await self._follow_up(text) or await self._request(text)
@@ -125,7 +127,7 @@ class Mover:
             step = why(self.last, self.context, self.reader.abilities)
         elif self.last and is_only("<details>", text, beside=MARKERS):
             step = details(self.last, self.context)
-        return step and Move(Plan(steps=(step,)))
+        return Move(Plan(steps=(step,))) if step else None
 
     async def _answer(self, pending: Pending, text: str) -> Move | None:
         """Complete the request that the last answer asked about."""
@@ -140,7 +142,7 @@ class Mover:
             draft = self.reader.amendment(text, pending.steps)
             is_answer = draft and draft.steps and draft.steps[0].tool == pending.steps[0].tool
             draft = replace(draft, is_guess=False) if draft and is_answer else None
-        return draft and await self._planned([draft])
+        return await self._planned([draft]) if draft else None
 
     def _chosen(self, pending: Pending, text: str) -> Draft | None:
         """Read the answer to "which machine?". "Both" and "the second" refer to the choices."""
@@ -207,7 +209,7 @@ class Mover:
 
     async def _after_question(self, last: Exchange, text: str) -> Move | None:
         draft, site = self.reader.amendment(text, last.steps), self.reader.site
-        if draft is None or not draft.steps:
+        if draft is None or not draft.steps or has("<adders> <things>", text):
             return None
         is_bare = not has(f"{_CORRECTING}|<additions>|<repeats>", text)
         own = parse_question(text, site.machines, site.groups) or {}
@@ -326,8 +328,7 @@ class Mover:
             return Move(text=self.turn.translate("dialogue-times"), withdraws=withdraws)
         steps = [step.model_copy(update={"language": turn.language}) for step in timed]
         is_guess = any(each.is_guess for each in drafts) and any(map(self.reader.is_change, steps))
-        plan = Plan(steps=tuple(steps), is_inferred=True)
-        return Move(plan, " ".join(resolver.notes), withdraws, is_guess)
+        return Move(Plan(steps=tuple(steps)), " ".join(resolver.notes), withdraws, is_guess)
 
     def _timed(self, steps: Sequence[Match], drafts: Sequence[Draft]) -> list[Match] | None:
         """Give all steps the sentence's one time; None if it has several, as a plan runs once."""
@@ -367,4 +368,4 @@ class Mover:
             what = self.gate.tool(tool).title(arguments, self.turn.language)
             return Move(text=self.turn.translate("dialogue-no-inverse", what=what))
         steps = [Match(intent="undo", language=self.turn.language, **each) for each in found]
-        return Move(Plan(steps=tuple(steps), is_inferred=True))
+        return Move(Plan(steps=tuple(steps)))

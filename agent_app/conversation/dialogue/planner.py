@@ -51,9 +51,6 @@ class Dialogue:
     machines: Callable[[], Sequence[Machine]]
     undoer: Undoer
 
-    def is_change(self, step: Match) -> bool:
-        return is_change(self.gate, step)
-
     async def move(
         self,
         turn: Turn,
@@ -92,7 +89,7 @@ class Dialogue:
             self.model,
             words,
             abilities,
-            self.is_change,
+            lambda step: is_change(self.gate, step),
             site,
             turn.language,
             named,
@@ -112,11 +109,12 @@ class Dialogue:
             return await Reviser(mover, text, pending).move()
         return move
 
-    async def with_names(self, turn: Turn, site: Site) -> str:
-        """The turn's text, with the machine's name for each nickname that fits only one."""
+    async def with_names(self, turn: Turn, site: Site) -> tuple[str, str]:
+        """The text with each nickname of one machine replaced, and with all nicknames replaced."""
         said = clean(turn.text)
         found = await self._nicknames(said, turn, site)
-        return nicknames.with_names(said, [each for each in found if not each[1].names[1:]])[0]
+        single = [each for each in found if not each[1].names[1:]]
+        return nicknames.with_names(said, single)[0], nicknames.with_names(said, found)[0]
 
     async def _nicknames(
         self, text: str, turn: Turn, site: Site

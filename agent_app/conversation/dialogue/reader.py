@@ -80,9 +80,6 @@ class Reader:
         """Read one request. "It" may be the package, service or job of the steps `before`."""
         subject = self._subject(before)
         for rewritten, reference in self._readings(text):
-            # The classifier could overlook the rest of a condition that was cut short.
-            if by_meaning and reference and reference.is_cut:
-                continue
             for said, meant in self._with_subject(rewritten, subject, reference):
                 step = await self._by_meaning(said) if by_meaning else self.exactly(said)
                 if step and _has_used(step, said, meant) and self._takes(step, reference):
@@ -151,7 +148,7 @@ class Reader:
         has_topic = phrase.when or any(token.kind is Kind.WORD for token in phrase.words)
         if not has_topic or phrase.rejected or (is_clause and self.is_change(last)):
             return None
-        if has("<plurals>|<fleetwide>", phrase.text):
+        if has("<plurals>|<fleetwide>|<question_words> .*<logins>", phrase.text):
             return None
         if query := asked_about(last, phrase):
             return query

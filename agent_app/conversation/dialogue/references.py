@@ -21,7 +21,6 @@ from agent_app.conversation.dialogue.words import (
 from agent_app.intents.selections import Site, tag
 from agent_app.intents.tokens import Kind, split
 from agent_app.tools.query.question import parse_question
-from fleet.selection import ALL
 
 THOSE = "zqa-9901"
 """Stands for the machines of a clause's reference."""
@@ -42,11 +41,10 @@ _LINK = (
     r"(?P<group> (?:in|im) (?:<articles> )?[\w-]+)?(?P<among> <among>)?"
     r"(?P<between> <between>)?,? (?:<relatives>|<attributive>)"
 )
-_DESCRIPTION = (
+DESCRIPTION = (
     r"(?:<articles>|<heads>) (?:[\w-]+ ){1,3}(?:<plurals>|<nouns>)|<articles> (?!<plurals>)\w+s"
     rf"|(?:{_NOUN_PHRASE}|<heads>) (?:<relatives>|<attributive>) .+|<open_heads> .+"
 )
-AFTERTHOUGHT = re.compile(r"(?:[,;:(]|[.!](?=\s)|\s[-–—]\s)([^,;:().!?–—]+)")
 _PACKAGE = re.compile(r"[a-z0-9][a-z0-9.+_@-]+")
 
 
@@ -68,8 +66,6 @@ class Reference:
     negate: bool = False
     is_one: bool = False
     among: bool = False
-    is_cut: bool = False
-    """Whether the clause goes on after the condition."""
 
 
 Rewritten = tuple[str, Reference]
@@ -108,25 +104,6 @@ def unclear_condition(text: str) -> Rewritten | None:
     return text[: hit.start()] + THOSE, Reference("unclear", text[hit.start() :])
 
 
-def restriction(text: str, site: Site) -> str:
-    """A description that follows a selection of many machines, and so means only some of them.
-
-    In "shut down the classroom, the hot ones", it is "the hot ones". Empty if there is none.
-    """
-    named = [t for t in tag(split(text), site) if t.kind in {Kind.SELECTION, Kind.EXCLUSION}]
-    for hit in AFTERTHOUGHT.finditer(unquoted(text)):
-        said = without("^(?:<narrowing>)|<padding>|<corrections>", hit[1])
-        last = next((each for each in reversed(named) if each.start < hit.end()), None)
-        if last is None or last.kind is Kind.EXCLUSION or last.end > hit.start():
-            continue
-        names = last.value.split(",")
-        is_wide = not {ALL, *site.groups}.isdisjoint(names)
-        is_many = is_wide or (names[1:] and has("^<open_heads>", said))
-        if is_many and pattern(_DESCRIPTION).fullmatch(said):
-            return said
-    return ""
-
-
 def _anaphors(text: str, code: str) -> Iterator[Rewritten]:
     plain = unquoted(text)
     for kind in (*_ANAPHORS, "there", "one"):
@@ -149,15 +126,15 @@ def _conditions(text: str, site: Site, code: str) -> Iterator[Rewritten]:
         link = pattern("<attributive>$", code).search(hit[0])
         start = hit.end() - (len(link[0]) if link else 0)
         name = form("on", code, THOSE) if found.get("place") else THOSE
-        before = f"{text[: hit.start()]} {name}{found.get('between', '')}"
+        head = without("<narrowing>$", text[: hit.start()].strip())
+        before = f"{head} {name}{found.get('between', '')}"
         # The condition's end is not marked: "reboot the ones with updates tonight at 3".
         for word in reversed([*re.finditer(r"[^\s,;?!]+", plain[start:])]):
             end = start + word.end()
             said = text[hit.start() : end].strip(PUNCTUATION)
             if reference := _condition(said, found, text[start:end], site, code):
                 rest = text[end:].strip(PUNCTUATION)
-                is_cut = bool(without("<particles>|<padding>|<now>|<final_verbs>", rest))
-                yield f"{before} {rest}".strip(), replace(reference, is_cut=is_cut)
+                yield f"{before} {rest}".strip(), reference
     # "The hottest one", "the offline machines".
     for hit in pattern(_NOUN_PHRASE, code).finditer(plain):
         if hit["adjectives"] and (

@@ -154,7 +154,7 @@ class SentenceReader(Reader):
         step = next(
             (s for s in steps if s and selection_of(s) == [HERE] and self._is_plain(s)), None
         )
-        return step and Draft((step,), text)
+        return Draft((step,), text) if step else None
 
     def _is_plain(self, step: Match) -> bool:
         """Whether a step is a change whose package or service is a well-known one."""

@@ -30,6 +30,12 @@ def languages(first: str = "en") -> list[str]:
     return sorted(_files(), key=lambda code: code != first)
 
 
+@cache
+def vocabulary() -> frozenset[str]:
+    texts = (text for file in _files().values() for text in file.classes.values())
+    return frozenset(re.findall(r"\w+", fold(" ".join(texts)).replace("'", "")))
+
+
 def form(name: str, language: str, *values: str) -> str:
     """A phrase that completes a clause, such as "on lab-1"."""
     return _files().get(language, _files()["en"]).forms[name].format(*values)

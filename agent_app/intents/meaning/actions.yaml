@@ -33,7 +33,7 @@ read_only:
   [query, troubleshoot, manual, todo, approvals, schedules,
    list_runs, live_runs, failed_runs, explain_failure, waiting_pcs, cluster, cluster_capacity, cluster_jobs,
    cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none,
-   hello, thanks, goodbye, chat]
+   recall, hello, thanks, goodbye, chat]
 
 # These are never offered as a guess.
 destructive: [remove, delete_snapshot, revoke_key, mute, unmute, set_limit, remove_limit]

@@ -62,7 +62,6 @@ class Binder:
 
     def __init__(self, catalogue: Catalogue, examples: Sequence[tuple[str, Tokens]]) -> None:
         self._catalogue = catalogue
-        self._cues = [intent.cue for intent in catalogue.intents.values() if intent.cue]
         self._kinds: dict[str, Kind] = {}
         self._contexts: set[tuple[Kind, str]] = set()
         self._own_words: dict[str, set[str]] = {name: set() for name in catalogue.intents}
@@ -85,13 +84,19 @@ class Binder:
         self._of_requests = self._ordinary.union(*requests)
         is_wish = catalogue.patterns["wishes"].fullmatch
         self._of_changes = self._ordinary | {w for w in uses if uses[w] > 1 or is_wish(w)}
-        self._speller = Speller(self._known - self._own_words[NONE] | self._verbs())
+        self._speller = Speller(self._ordinary | self._on_topic | catalogue.software)
 
     def corrected(self, tokens: Tokens) -> Tokens:
-        """Correct the typos of words that no example has."""
-        return tuple(map(self._corrected, tokens))
+        return tuple(
+            replace(t, value=self.respelt(t.value)) if t.kind is Kind.WORD else t for t in tokens
+        )
+
+    def respelt(self, word: str) -> str:
+        """Correct a typo in a word that no example has."""
+        return word if word in self._known else self._speller.slipped(word)
 
     def knows(self, word: str, intent: str = "") -> bool:
+        """Whether a normalised word is ordinary vocabulary, and so probably not a name."""
         return word in (self._own_words[intent] if intent else self._known)
 
     def bind(self, intent: Intent, tokens: Tokens, text: str, about: str | None) -> Binding:
@@ -134,16 +139,8 @@ class Binder:
         unknown = tuple(
             t.raw for t in tokens if self._is_foreign(t, intent) and t.raw not in polite
         )
-        unused = (*_unused(tokens, slots, found), *self._compound_nouns(intent, tokens))
+        unused = tuple(_unused(tokens, slots, found))
         return Binding(intent, tokens, slots, is_guess, unused, unknown)
-
-    def _compound_nouns(self, intent: Intent, tokens: Tokens) -> Iterator[Token]:
-        """Yield words that form a compound noun with a package name: "ssh key", "docker images"."""
-        function_words = self._ordinary - self._catalogue.words["suffixes"]
-        for first, second in pairwise(tokens) if "package" in intent.action.arguments else ():
-            is_expected = second.value in function_words or self._is_own(second, intent)
-            if (first.kind, second.kind) == (Kind.SOFTWARE, Kind.WORD) and not is_expected:
-                yield second
 
     def _closed_slots(self, intent: Intent, tokens: Tokens) -> dict[str, Any]:
         action = intent.action
@@ -239,21 +236,9 @@ class Binder:
     def _is_foreign(self, token: Token, intent: Intent) -> bool:
         """Whether a word is neither the intent's own, nor common to requests of its kind."""
         common = self._of_changes if intent.is_change else self._of_requests
-        is_expected = token.value in common or self._is_own(token, intent)
-        return token.kind is Kind.WORD and not is_expected
-
-    def _is_own(self, token: Token, intent: Intent) -> bool:
+        is_known = token.value in common or self.knows(token.value, intent.name)
         is_cue = intent.cue and intent.cue.fullmatch(token.value)
-        return bool(is_cue) or token.value in self._own_words[intent.name]
-
-    def _verbs(self) -> set[str]:
-        return {
-            word for word in self._own_words[NONE] if any(c.fullmatch(word) for c in self._cues)
-        }
-
-    def _corrected(self, token: Token) -> Token:
-        is_new = token.kind is Kind.WORD and token.value not in self._known
-        return replace(token, value=self._speller.slipped(token.value)) if is_new else token
+        return token.kind is Kind.WORD and not (is_known or is_cue)
 
 
 def _open_slot(action: Action, kind: Kind) -> str:

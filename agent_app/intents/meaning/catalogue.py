@@ -9,7 +9,7 @@ from typing import Any
 from pydantic import BaseModel, Field
 
 from agent_app.intents.formats import Action, read_file
-from agent_app.intents.selections import word_classes
+from agent_app.intents.selections import WordLists, word_classes
 from agent_app.intents.subjects import read_subjects
 from catalogue.operation import Risk
 from fleet.errors import SetupFailed
@@ -38,10 +38,6 @@ class _Examples(BaseModel, extra="forbid"):
 
 class _ExamplesFile(BaseModel, extra="forbid"):
     intents: dict[str, _Examples]
-
-
-class _WordsFile(BaseModel, extra="allow"):
-    __pydantic_extra__: dict[str, tuple[str, ...]] = Field(init=False)  # type: ignore[assignment]
 
 
 @dataclass(frozen=True)
@@ -73,7 +69,7 @@ class Catalogue:
         self.model_families = own.model_families
         self.intents = _intents(folder, locales, own, {**template_actions, **own.actions})
         self.lists: dict[str, list[str]] = {}
-        files = [dict(read_file(path, _WordsFile)) for path in sorted(folder.glob("words/*.yaml"))]
+        files = [read_file(path, WordLists).root for path in sorted(folder.glob("words/*.yaml"))]
         for file in (*files, *word_classes().values()):
             for name, items in file.items():
                 self.lists.setdefault(name, []).extend(items)

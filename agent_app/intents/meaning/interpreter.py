@@ -4,11 +4,15 @@ import re
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
+from itertools import pairwise
 
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
 from agent_app.intents.meaning.sentence import Kind, Site, Token, Tokenizer, Tokens, mask, values
+from agent_app.intents.meaning.typed_values import retagged
+from agent_app.intents.normalize import phrase
+from agent_app.intents.selections import is_class_word
 from catalogue.operation import Risk
 from fleet.messages import fold
 from fleet.selection import ALL
@@ -23,7 +27,6 @@ _EXAMPLE_SITE = Site(machines=("lab-1", "lab-2"), jobs=("web",))
 # The tools of these intents parse the sentence themselves.
 _FREE_TEXT = frozenset({"query", "troubleshoot", "manual", NONE})
 SMALL_TALK = frozenset({"hello", "thanks", "goodbye", "chat"})
-_NO_ORDERS = frozenset({NONE, "troubleshoot", "explain_failure", "cancel_schedule"})
 _ANCHORS = (Kind.SELECTION, Kind.JOB, Kind.SOFTWARE, Kind.MODEL)
 _CONSIDERED = 12
 # Chosen on tests/data/meaning/development.yaml.
@@ -64,10 +67,10 @@ class Interpreter:
     def __init__(self, catalogue: Catalogue, languages: Sequence[Language]) -> None:
         self.catalogue = catalogue
         self._patterns = catalogue.patterns
-        self._tokenize = Tokenizer(catalogue, languages)
-        self.masked = self._tokenize.masked
+        self.tokens = Tokenizer(catalogue, languages)
+        self.masked = self.tokens.masked
         examples = [
-            (name, self._tokenize(text, _EXAMPLE_SITE))
+            (name, self.tokens(text, _EXAMPLE_SITE))
             for name, intent in catalogue.intents.items()
             for text in intent.examples
         ]
@@ -75,6 +78,12 @@ class Interpreter:
         pairs = zip(examples, topics, strict=True)
         self.examples = sorted({(self.masked(t), f"{name}:{topic}") for (name, t), topic in pairs})
         self._binder = Binder(catalogue, examples)
+        self.knows, self.respelt = self._binder.knows, self._binder.respelt
+        self._pairs = {
+            (catalogue.intents[name].action.tool, *pair)
+            for name, tokens in examples
+            for pair in pairwise(["", *map(mask, tokens)])
+        }
         negations = self._patterns["negations"]
         self._negatable = {name for name, t in examples if negations.search(self.masked(t))}
         of_changes, of_looks, of_others = set[str](), set[str](), set[str]()
@@ -88,7 +97,7 @@ class Interpreter:
         self, text: str, site: Site, score: Scorer, about: str | None = None
     ) -> Interpretation:
         """Determine what the text requests. `about` is the last mentioned machine."""
-        tokens = self._binder.corrected(self._tokenize(text, site))
+        tokens = self._binder.corrected(self.tokens(text, site))
         ranking = await self._rank(tokens, text, about, score)
         talk = [each for each in ranking if each.intent.name in SMALL_TALK]
         least = max(_SURE_TALK, _NEAR_TALK * ranking[0].score)
@@ -96,7 +105,7 @@ class Interpreter:
         every = tuple(ranking)
         if talk and talk[0].score >= least and self._is_idle(tokens, talk[0]):
             return Interpretation(Verdict.SURE, talk[0], ranking=every)
-        best, commands = ranking[0], [*filter(self.is_command, self._clauses(tokens))]
+        best, commands = ranking[0], [*filter(self.is_command, self.clauses(tokens))]
         is_covered = all(self.names(best.intent.action.tool, each) for each in commands)
         is_one = (is_covered or best.intent.action.includes) and not best.unused
         if commands[1:] and not (is_one or self._is_remark(tokens)):
@@ -132,14 +141,6 @@ class Interpreter:
             Verdict.UNKNOWN, ranking=(await self.interpret(text, site, score)).ranking
         )
 
-    def tokens(self, text: str, site: Site) -> Tokens:
-        """The text's tokens, with machines, packages, jobs and times tagged."""
-        return self._tokenize(text, site)
-
-    def knows(self, word: str, intent: str = "") -> bool:
-        """Whether a normalised word is ordinary vocabulary, and so probably not a name."""
-        return self._binder.knows(word, intent)
-
     def is_phrasing(self, word: str, intent: str) -> bool:
         """Whether a word is a filler, or one that the intent's own examples have."""
         word, classes = fold(word).replace("'", ""), self.catalogue.words
@@ -150,16 +151,25 @@ class Interpreter:
         is_conditional = self._patterns["conditions"].search(self._essential(tokens))
         return self._is_remark(tokens) or bool(is_conditional)
 
-    def is_polite(self, text: str, clause: Tokens) -> bool:
-        """Whether a question is a wish. "lab-1 needs a reboot?" has its words, but asks."""
-        return bool(self._patterns["wishes"].search(fold(text))) and not values(
-            clause[:1], *_ANCHORS
-        )
-
     def names(self, tool: str | None, tokens: Tokens) -> bool:
         """Whether a clause has a keyword of this tool."""
-        cues = (each.cue for each in self.catalogue.intents.values() if each.action.tool == tool)
-        return any(cue.search(self.masked(tokens)) for cue in cues if cue)
+        return any(e.cue.search(self.masked(tokens)) for e in self._intents(tool) if e.cue)
+
+    def unfamiliar(self, tool: str | None, clause: Tokens) -> list[str]:
+        """The words that are no keyword of a tool, and have other neighbours in its examples."""
+        tokens, classes = clause, self.catalogue.words
+        for intent in self._intents(tool):
+            tokens = retagged(intent, tokens, self.catalogue, ())
+        pairs = pairwise(["", *map(mask, tokens)])
+        familiar = {word for pair in pairs if (tool, *pair) in self._pairs for word in pair}
+        familiar |= {w for e in self._intents(tool) if e.cue for w in phrase(e.cue.pattern)}
+        familiar |= {f"{word}s" for word in familiar} | classes["ordinary"] | classes["everyday"]
+        familiar |= set() if self.is_command(tokens) else {self._first_word(tokens)} & self._verbs
+        others = (t for t in tokens if t.kind is Kind.WORD and t.value not in familiar)
+        return [t.raw for t in others if not (is_class_word(t.value) or self.names(tool, (t,)))]
+
+    def _intents(self, tool: str | None) -> list[Intent]:
+        return [each for each in self.catalogue.intents.values() if each.action.tool == tool]
 
     def names_a_change(self, tokens: Tokens) -> bool:
         """Whether any word is the keyword of a change."""
@@ -192,7 +202,7 @@ class Interpreter:
     def _is_idle(self, tokens: Tokens, talk: Binding) -> bool:
         """Whether a sentence names nothing of the fleet, commands nothing, and denies no praise."""
         is_named = set(values(tokens, *_ANCHORS)) - {ALL}
-        clauses = self._clauses(tokens)
+        clauses = self.clauses(tokens)
         is_denied = talk.intent.name == "thanks" and all(
             self._patterns["negations"].search(self.masked(each)) for each in clauses
         )
@@ -261,12 +271,9 @@ class Interpreter:
             return Interpretation(Verdict.PARTIAL, ignored=dropped)
         lead = best.score - max((each.score for each in ranking[1:]), default=0)
         is_clear = best.score >= sure and lead >= _MARGIN and best.intent.name != NONE
-        verb = self._first_word(tokens)
-        if best.intent.is_change and not (self._clauses(tokens)[1:] or verb == "host"):
-            # "Update failed on lab-2" begins like a request, but may well be a complaint.
-            rivals = [each.score for each in ranking[1:] if each.intent.name in _NO_ORDERS]
-            is_clear &= best.score >= _TIMES_LIKELIER * max(rivals, default=0)
-            is_clear &= best.score >= _CLEAR or self.knows(verb, best.intent.name)
+        if best.intent.is_change and not (self.clauses(tokens)[1:] or mask(tokens[0]) == "host"):
+            other = next(each.score for each in ranking if each.intent.name == NONE)
+            is_clear &= best.score >= _TIMES_LIKELIER * other  # "rename the folder on nas"
         if best.score == CONFIRMED or (is_clear and self._is_explicit(best, best.score)):
             return Interpretation(Verdict.SURE, best, self._ignored(best))
         return Interpretation(Verdict.UNSURE, ignored=best.unknown if best.intent.is_change else ())
@@ -278,12 +285,13 @@ class Interpreter:
             is_asked = "?" in binding.slots["text"] or self._is_remark(binding.tokens)
             is_order = "package" in binding.slots and not is_asked and score < _SURE_CLAUSE
             is_order |= self.is_imperative(binding.tokens)
-            return not is_order or binding.intent.name == "troubleshoot"
+            is_aimed = values(binding.tokens[1:2], Kind.SELECTION)
+            return not is_order or (binding.intent.name == "troubleshoot" and not is_aimed)
         if score < _SURE_CHANGE or not self._has_cue(binding):
             return False
         if binding.is_guess and not self._patterns["explicit"].search(self.masked(binding.tokens)):
             return False
-        clauses = self._clauses(binding.tokens)
+        clauses = self.clauses(binding.tokens)
         cued = [each for each in clauses if self._has_cue(replace(binding, tokens=each))]
         return any(self._is_request(binding.intent, clause) for clause in cued or clauses)
 
@@ -293,23 +301,18 @@ class Interpreter:
             # "We don't need it running" may ask to remove something, but never to start it.
             is_denied = self._patterns["negations"].search(wish.string[: wish.end()])
             return not is_denied or intent.name in self._negatable
-        first, _, rest = self._opening(clause).partition(" ")
+        first = self._first_word(clause)
         is_verb = first in self._verbs or bool(intent.cue and intent.cue.fullmatch(first))
-        if first not in self.catalogue.words["subjects"] and self._patterns["objects"].match(rest):
-            is_verb = True
         if values(clause, Kind.SOFTWARE) and len(words := values(clause, Kind.WORD)) == 1:
             first, is_verb = words[0], words[0] in self._verbs  # "lab-2 cups restart"
         return is_verb and not self._patterns["inflected"].fullmatch(first)
 
-    def _opening(self, tokens: Tokens) -> str:
-        """Strip a clause's fillers and leading location phrase, such as "so on lab-1"."""
-        text = self._patterns["openers"].sub("", self.masked(tokens))
-        return text.replace("-", "").strip()
-
     def _first_word(self, tokens: Tokens) -> str:
-        return self._opening(tokens).partition(" ")[0]
+        """The word after a clause's fillers and leading location phrase, such as "so on lab-1"."""
+        text = self._patterns["openers"].sub("", self.masked(tokens))
+        return text.replace("-", "").strip().partition(" ")[0]
 
-    def _clauses(self, tokens: Tokens) -> list[Tokens]:
+    def clauses(self, tokens: Tokens) -> list[Tokens]:
         clauses: list[Tokens] = [()]
         for at, token in enumerate(tokens):
             in_list = values(tokens[at + 1 : at + 2], Kind.SOFTWARE)
@@ -347,7 +350,7 @@ class Interpreter:
         # "Nginx must not start" may ask to disable it. Most changes take no negation.
         is_negated = self._patterns["negations"].search(self._essential(binding.tokens))
         takes_negation = f"harmless_{binding.intent.name}" in self._patterns
-        if is_negated and not (takes_negation or self._clauses(binding.tokens)[1:]):
+        if is_negated and not (takes_negation or self.clauses(binding.tokens)[1:]):
             return False
         is_doubtful = binding.is_guess or binding.missing or values(binding.tokens, Kind.NAME)
         is_risky = is_doubtful or (binding.intent.is_destructive and binding.score < _SURE_CHANGE)
@@ -377,22 +380,8 @@ class Interpreter:
         if binding.intent.name in _FREE_TEXT | SMALL_TALK:
             return ()
         lists_times = binding.intent.name == "schedules"
-        asides = [each for each in self._clauses(binding.tokens) if self._is_aside(binding, each)]
-        covered = {token.raw for clause in asides for token in clause}
-        return (
-            *(t.raw for t in binding.unused if not (lists_times and t.kind is Kind.TIME)),
-            *(word for word in binding.unknown if word not in covered),
-            *(" ".join(token.raw for token in clause) for clause in asides),
-        )
-
-    def _is_aside(self, binding: Binding, clause: Tokens) -> bool:
-        """Whether a clause has neither a slot nor the intent's keyword: "and tell me a joke"."""
-        if not self._has_cue(binding) or self._has_cue(replace(binding, tokens=clause)):
-            return False
-        opening = self._opening(clause)
-        return (" " in opening or opening in self._verbs) and all(
-            token.kind is Kind.WORD for token in clause
-        )
+        unused = (t.raw for t in binding.unused if not (lists_times and t.kind is Kind.TIME))
+        return (*unused, *binding.unknown)
 
 
 def _topics(intent: Intent, scores: Mapping[str, float]) -> tuple[str, ...]:

@@ -17,4 +17,5 @@ intents:
       [stell die Zeitzone auf allen Rechnern auf xyz, ändere auf lab-1 die Zeitzone zu xyz,
        lab-1 soll die Zeitzone xyz verwenden, stell lab-1 auf xyz Zeit um, setz überall die Zeitzone xyz,
        stell die Uhr von lab-1 auf xyz, ändere die Zeitzone von lab-1, die Zeitzone auf xyz umstellen,
-       stell lab-1 auf deutsche Zeit]
+       stell lab-1 auf deutsche Zeit,
+       lab-1 soll mit xyz Zeit laufen]

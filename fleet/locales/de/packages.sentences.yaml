@@ -18,7 +18,8 @@ intents:
     paraphrases:
       [aktualisiere lab-1, bring lab-1 auf den neuesten Stand, spiel die Updates auf lab-1 ein, alle Rechner updaten,
        mach ein Update auf lab-1, installiere die Sicherheitsupdates auf allen Rechnern,
-       Pakete auf lab-1 aktualisieren, Updates für lab-1 einspielen, lab-1 patchen]
+       Pakete auf lab-1 aktualisieren, Updates für lab-1 einspielen, lab-1 patchen,
+       installier die Updates auf lab-1]
 
   update_everywhere:
     help: Die Updates auf allen Maschinen einspielen (fragt vorher)

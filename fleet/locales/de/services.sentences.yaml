@@ -33,6 +33,7 @@ intents:
     sentences:
       - "(stoppe|stopp|beende) [dienst] {service} auf <m>"
       - "[dienst] {service} auf <m> (stoppen|beenden|anhalten)"
+      - "(halt|halte) [dienst] {service} auf <m> an"
     label: "{service} auf {machine} stoppen"
     cue:
       - (ge)?stopp\w*|beend\w*|anhalten|halte?|(schalt|mach)\w* .*(ab|aus)|(ab|aus)schalten|\w*runter\w*

@@ -8,6 +8,7 @@ intents:
     examples: ["add lab-1 to the group office"]
     sentences:
       - "(add|put) <m> (to|in|into) <group>"
+      - "<m> (should be|belongs) in <group> [too]"
       - "(create|make) <group> (with|of|from|for) <m>"
     label: Put {machine} into the group {group}
     cue:
@@ -18,7 +19,7 @@ intents:
        assign lab-1 to xyz, make lab-1 part of the xyz group, tag lab-1 as xyz,
        create a group xyz containing lab-1, have lab-1 join xyz, add lab-1 to xyz, add lab-1 to a group,
        make lab-1 a member of xyz, put lab-1 in xyz, create a group for lab-1 and call it xyz,
-       group lab-1 together under xyz, lab-1 belongs in the xyz group]
+       group lab-1 together under xyz, lab-1 belongs in the xyz group, make all machines members of xyz]
   remove_from_group:
     tool: remove_from_group
     help: Take machines out of a group (asks first)

@@ -10,6 +10,7 @@ intents:
       - "(install|get|do|run|apply|make|load) [all|latest|new|newest|available|security|system|software] (updates|upgrades|update|upgrade|patches) (on|for|to|of) <m>"
       - "(bring|get) <m> up to date"
       - "(update|upgrade)"
+      - "(do|run|apply) (updates|upgrades|patches)"
     label: Update {machine}
     cue:
       - updat\w+|upgrad\w+|patch\w*|up to date|latest|newest|fixes|current|refresh
@@ -19,7 +20,7 @@ intents:
        lab-1 needs patching, roll out updates to all machines, do a system upgrade on lab-1,
        schedule updates for lab-1, I want all machines updated, do an apt upgrade on lab-1,
        give lab-1 the newest patches, update lab-1, lab-1 is behind update it,
-       push the security fixes to all machines, upgrade all packages on lab-1]
+       push the security fixes to all machines, upgrade all packages on lab-1, get lab-1 caught up on its updates]
 
   update_everywhere:
     tool: update_machine
@@ -52,15 +53,15 @@ intents:
     help: Install a program on a machine (asks first)
     examples: [install vlc on lab-1]
     sentences:
-      - "(install|put|add|get|set up|setup) [package|program|app|software] {package} (on|onto|to|in) <m>"
+      - "(install|reinstall|put|add|get|set up|setup) [package|program|app|software] {package} (on|onto|to|in) <m>"
       - "(install|put|add) (on|onto|to) <m> [package|program|app|software] {package}"
       - "install [package|program|app|software] {package}"
       - "i (need|want|would like) [package|program|app] {package} on <m>"
       - "(i need|i want|i would like|get) {package} installed on <m>"
     label: Install {package} on {machine}
     cue:
-      - install\w*|put|add|get(?! rid| app off)|(?<!dont )(?<!doesnt )(?<!not )(?<!no longer )(?<!never )(?<!nobody )(?<!no one )needs?|wants?|like|set .*up|roll .*out
-      - push|throw|stick|give|ha(ve|s)|load|deploy|use|do with|pop|chuck|slap|drop app on(to)?
+      - (re)?install\w*|put|add|get(?! rid| app off)|(?<!dont )(?<!doesnt )(?<!not )(?<!no longer )(?<!never )(?<!nobody )(?<!no one )needs?|wants?|like|set .*up|roll .*out
+      - push|throw|stick|give|ha(ve|s)|load|deploy|use|do with|asked for|pop|chuck|slap|drop app on(to)?
     paraphrases:
       [install htop on lab-1, I need htop on all machines, lab-1 needs htop, add htop to lab-1, get htop onto lab-1,
        throw htop on lab-1, set up htop on lab-1, roll out htop to all machines, make sure lab-1 has htop,
@@ -70,6 +71,7 @@ intents:
        lab-1 could do with htop, install htop, set lab-1 up with htop, installing htop on lab-1,
        deploy htop to lab-1, install htop across all machines, install something on lab-1,
        I need a package on lab-1, install a program, I want some software installed on lab-1, htop onto lab-1,
+       a colleague asked for htop on lab-1,
        htop for lab-1, lab-1 is missing htop, chuck htop on lab-1, apt install htop lab-1]
 
   install_everywhere:

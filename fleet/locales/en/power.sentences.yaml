@@ -19,7 +19,9 @@ intents:
        I need lab-1 rebooted, restart all machines one after the other, do a rolling reboot of all machines,
        schedule a reboot of lab-1, lab-1 is stuck restart it, time to reboot lab-1, turn lab-1 off and on again,
        have lab-1 restart, kick lab-1 over, lab-1 reboot, let's get all machines restarted, restarting lab-1,
-       reboot all machines one by one, lab-1 needs a restart, reset lab-1]
+       reboot all machines one by one, lab-1 needs a restart, reset lab-1, I need to reboot a machine,
+       one of the machines needs restarting,
+       schedule a reboot]
 
   power_off:
     tool: power_off
@@ -58,4 +60,5 @@ intents:
        bring lab-1 online, send a magic packet to lab-1, wake on LAN lab-1, start lab-1 up,
        I need lab-1 up and running, spin up lab-1, get lab-1 powered up, have lab-1 switched on,
        class starts soon wake lab-1 up, bring lab-1 back up, make sure lab-1 is on, waking up lab-1,
-       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1, wake a machine, have lab-1 ready]
+       I need lab-1 awake, lab-1 is off turn it on, send a wake-up to lab-1, wake a machine, have lab-1 ready,
+       wake one up]

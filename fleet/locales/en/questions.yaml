@@ -9,10 +9,10 @@ query:  # read by agent_app/tools/query/question.py
     exactly, really, roughly, again, thanks, quick, quickly, across, among, group, kind/type/sort of, already,
     yet, be, muster, whole, entire
   ask: >-
-    how, show, list, tell me, give me, check, display, compare, can/could/would you tell/show/give me,
+    how, hows, find, find out, see, show, list, tell me, give me, check, display, compare, can/could/would you tell/show/give me,
     do you know, can/could you list/check/show, i want/need to know/see, id like to know/see,
     i would like to know, i wonder, let me see
-  ask is any: check/see if/whether
+  ask is any: check/see if/whether, tell me if/whether
   which: which, what, whats
   which machines: which one, where is/are there
   ask amount: how much
@@ -44,7 +44,7 @@ query:  # read by agent_app/tools/query/question.py
   other: >-
     what/who is/s using, whats using, what/who uses, free up, power on/off/up/down,
     what/which models are, what/which model is running/on/there/that/being/in/used/available/the/currently,
-    i/we need/want a reboot/restart, cluster status/overview, status/state of the cluster,
+    i/we need/want a/to reboot/restart, cluster status/overview, status/state of the cluster,
     cluster up/down/running/online/ready, your, it, why, how to, what is/s a/an, how do/can/should i/we, will,
     would, should, if, before, after, never, is/s in memory, is/s in the memory
   overview: overview, summary, rundown, big picture, status report, fleet status, how is/s the/my fleet doing
@@ -57,6 +57,7 @@ query:  # read by agent_app/tools/query/question.py
   average: average, mean, avg
   ask sort: sort, sorted, rank, ranked, ordered
   most modifier:size: biggest, largest
+  least modifier:free: shortest/lowest on
   least modifier:size: smallest
   most modifier:used: fullest, most full, closest to full
   least modifier:used: emptiest

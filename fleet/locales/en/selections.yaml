@@ -1,7 +1,7 @@
 ---
 # The words with which people select machines. Templates, classifier and questions share them.
 # The lists of all languages are merged, because people mix them.
-all: [all, every, each, whole, entire]
+all: [all, every, each]
 everything: [everything, everywhere, everyone, everybody, fleet, fleet-wide]
 conjunctions: [and, plus, "&"]
 exceptions:
@@ -17,7 +17,7 @@ plurals: [machines, nodes, hosts, servers, computers, boxes, pcs, ones, systems]
 # "All" and one of these may mean something else than every machine, so no template takes it.
 vague: [server, servers, group, room, one, ones, lot, system, systems, them]
 groups: [group, labelled, labeled]
-articles: [the, these, those, my, our, of, both, single]
+articles: [the, these, those, my, our, of, both, single, whole, entire]
 prepositions: [in, "on", for, from]
 # "Machine 3" is the machine whose name ends in 3.
 numbered: [machine, node, host, server, computer, box, pc, number]

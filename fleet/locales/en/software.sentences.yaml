@@ -11,7 +11,8 @@ intents:
     label: Check whether {package} is installed on {machine}
     paraphrases:
       [does lab-1 have htop, do we have htop on lab-1, is htop on lab-1, check if htop is installed on lab-1,
-       has lab-1 got htop, is htop available on lab-1, is the htop package present on lab-1,
+       has lab-1 got htop, check whether lab-1 has htop on it,
+       is htop available on lab-1, is the htop package present on lab-1,
        is there htop on lab-1 already, what version of htop is on lab-1, did htop get installed on lab-1,
        htop installed on lab-1, is htop installed anywhere, which machines have htop, where do we have htop,
        which htop version does lab-1 run, do all machines have htop, is htop installed on any machine,

@@ -73,6 +73,7 @@ intents:
     sentences:
       - "(who is|who's|whos|is (somebody|someone|anybody|anyone)) (logged in|logged on|logged into|working|on) [on|to|at|in] <m>"
       - "(who|is anybody) (uses|is using|using) <m>"
+      - "(<m> logins|logins [<of>] <m>)"
     label: Show who is logged in on {machine}
     paraphrases:
       [is anyone logged in on lab-1, who is using lab-1, is somebody working on lab-1, who has a session on lab-1,

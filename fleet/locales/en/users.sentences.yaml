@@ -27,7 +27,9 @@ intents:
        add an account for xyz with sudo on lab-1, give xyz sudo rights on lab-1, make xyz an admin on lab-1,
        set xyz up with an account on lab-1, my colleague xyz should get a login on lab-1,
        add xyz to lab-1 as a new user, let xyz log in on lab-1, create an admin account xyz everywhere,
-       add a user on lab-1]
+       add a user on lab-1,
+       the user xyz should be allowed to use sudo on lab-1,
+       I need a new account]
   add_sudo_user:
     tool: add_user
     arguments: {sudo: true}

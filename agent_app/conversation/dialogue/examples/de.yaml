@@ -12,7 +12,8 @@ acts:
     mach das rückgängig | rückgängig machen | mach die änderung rückgängig | nimm es zurück | nimm die änderung
     zurück | dreh das zurück | stell es wieder her | stell den alten zustand wieder her | setz es zurück | wieder so
     wie vorher | mach es wie es war | alles wieder wie zuvor | zurück auf den alten stand | ich will es wieder haben
-    | hol es zurück | ändere es zurück | roll das zurück
+    | hol es zurück | ändere es zurück | roll das zurück | kann wieder weg | wieder runter damit | kann wieder an
+    | doch lieber wie vorher | kannst du das wieder zurückstellen | das hätte ich gern wieder
   instead: >-
     ich meinte host | gemeint war host | host ist gemeint | es sollte host sein | host ist der richtige | es geht um
     host | ich habe mich vertan , host | verwechselt , es ist host | falscher rechner , host | ich denke an host |

@@ -23,6 +23,7 @@ acts:
     want it the way it was | can we go back | can i get it back | give it back | bring it back | i need it back |
     back that out | back out of that change | ctrl z | do the opposite | unmake that change | lets undo this | i
     would like that reverted | that needs to be undone | get it back to normal | rewind that | take that off again
+    | can i have it back | back to 3 as before | can you take that back | please reverse that one
   instead: >-
     i meant host | it should be host | that was supposed to be host | it was meant for host | host is the one i want
     | host is the right one | wrong machine its host | i got the number wrong , host | i confused the two , its host

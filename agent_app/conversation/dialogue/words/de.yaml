@@ -43,11 +43,7 @@ classes:
   particles: neu, aus, ein, an, ab, auf, hoch, runter, herunter, hinzu, durch
   final_verbs: neu starten, \w{3,}(ieren|ten|fahren|wecken|stoppen|fernen|legen|löschen), <particles>
 
-  statements: >-
-    (weil|da|denn|damit) .+, (ich|wir|es|er|sie) .+,
-    (?!<imperatives>)([\w-]+ ){1,4}(ist|sind|war|hat|haben|hängt|spinnt|beginnt|braucht|brauchen)( .+)?,
-    feierabend, \S+\d .+, (der|die|das|meine?|unsere?) \S+ .+
-  causes: weil, damit, denn
+  purposes: für <articles> \w+
   needs: brauchen, braucht, benötigen, benötigt, möchten?, wollen, will, hätten? gerne?
 
   frames: >-
@@ -186,7 +182,7 @@ classes:
   closings: >-
     stattdessen, lieber, doch
   stops: >-
-    stopp\w* es
+    (stopp\w*|halte?) <things>
   again: >-
     wieder
   full: >-
@@ -199,7 +195,7 @@ classes:
     bekommen, kriegen, üblichen?, normalen?, wechsel, wechsle
 
   blanks: benutzer, nutzer, konto, dienst, paket, programm, gruppe, job, zeitzone, datei, befehl
-  somethings: etwas, was(?= auf), ein (paket|programm)
+  somethings: etwas, was(?= auf| installieren), ein (paket|programm)
 
   ## Chatter
   interjections: >-

@@ -53,13 +53,8 @@ classes:
   # A verb at the end that belongs to all clauses.
   final_verbs: ""
 
-  # A clause that gives a reason, and asks for nothing.
-  statements: >-
-    (because|since|as|cause|cos|so that|so (i|we|they)) .+, (i'm|we're|it's|they're|he's|she's|that's|there's) .+,
-    (i|we|it|they|he|she) .+,
-    (?!<imperatives>)(\S+ ){1,4}(is|are|was|has|have|starts?|hangs|froze|crashed|keeps|wants?|needs?)( .+)?,
-    \S+ (seems|looks|feels) .+, \S+\d .+, (the|my|our) \S+ .+
-  causes: because, since, so that, so (i|we|they), cause
+  purposes: >-
+    for <articles> \w+( \w+)?(?=( please)?\W*$)
   needs: needs?, wants?, would like, asked for, could use, requires?
 
   ## Follow-ups
@@ -166,7 +161,8 @@ classes:
   nobody: nobody, no one, noone
   perfect: been
   attributive: >-
-    <nobody>, with, without, having, running, needing, missing, lacking, still, not, currently, low, short, over, above
+    <nobody>, with, without, having, running, needing, missing, lacking, still, not, currently, low, short, over, above,
+    \w+ is <logins>
   # Words that may stand between a noun and its relative clause.
   between: ""
   among: >-
@@ -217,7 +213,7 @@ classes:
   needing: >-
     (needs?|requires?|needing) (it|one|that|them), (needed|necessary|required)
   logins: >-
-    logged (in|on)( to| at)?, signed in, working, sitting
+    logged (in|on)( to| at)?, signed in, working, sitting( at)?, (?<=is )using(?! \w)
   extras: >-
     with, and (reboot|restart)
   indefinite: >-
@@ -268,7 +264,7 @@ classes:
   tails: >-
     (thanks|thank you|thx|cheers|ta)( a lot| so much| in advance)?, for (me|us), would you, will you,
     <when_free>, i (think|guess|suppose|believe), (should|will|would) (do|be (fine|enough|great|good|nice)),
-    (?<=\d )is (enough|fine|plenty), by any chance, exactly, or something, mate, lol, no rush, of course,
+    (?<=\d )is fine, is (enough|plenty)( actually)?, by any chance, exactly, or something, mate, lol, no rush, of course,
     obviously
   fillers: >-
     (?<=you )(maybe|perhaps|possibly|quickly|kindly), the (one|machine) (called|named)(?= \S+\d)
@@ -317,13 +313,13 @@ classes:
     (just )?so (that )?you know, fyi, for (future reference|the record|your information), by the way, btw,
     from now on, going forward
   nicknaming: >-
-    (i|we|everyone|everybody|people|they|the \w+)( all| usually| always| just)? (calls?|refers? to) (?P<m1>\S+)( as)? (?P<n1>[^,]+),
+    (i|we|everyone|everybody|people|they|the \w+)( all| usually| always| just)? (calls?|refers? to) (the )?(?P<m1>\S+)( as)? (?P<n1>[^,]+),
     (when(ever)?|if) (i|we) (say|mention|talk about) (?P<n2>[^,]+?)[ ,]+(i|we) mean (?P<m2>[\w-]+),
-    ((let's|i'll|we'll) )?call (?P<m3>\S+) (?P<n3>(the|my|our) [^,]+|[^,]+ <nouns>),
+    ((let's|i'll|we'll) )?call (the )?(?P<m3>\S+) (?P<n3>(the|my|our) [^,]+|[^,]+ <nouns>),
     (?P<m11>\S+) is (now )?["“](?P<n11>[^"”]+),
     (?P<m4>[\w-]+)('s nickname is| is (also )?(known as|nicknamed)| goes by) (?P<n4>[^,]+),
     by (?P<n5>[^,]+) (i|we) mean (?P<m5>[\w-]+),
-    (?P<m6>\S+) is (?P<n6>(the|my|our|\w+'s) (?!\w+est |only |wrong |right |same |most )([\w'-]+ ){0,2}(?!one)<nouns>)(?=[,.]|$)
+    (the )?(?P<m6>\S+) is (?P<n6>(the|my|our|\w+'s) (?!\w+est |only |wrong |right |same |most )([\w'-]+ ){0,2}(?!one)<nouns>)(?=[,.]|$)
   vague: >-
     different, another, other, new, something, else, somewhere, some, someone, somebody, stuff, he, she, they, him, her
   agreeing: >-

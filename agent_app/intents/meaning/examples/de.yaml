@@ -13,13 +13,17 @@ intents:
          wie viele Maschinen laufen, sind alle Rechner an, sind alle Rechner online, welche Maschinen sind aus,
          welche Rechner haben wir]
       memory+memory_used:
-        [wie viel Arbeitsspeicher hat lab-1, welcher Rechner hat am meisten RAM]
+        [wie viel Arbeitsspeicher hat lab-1, welcher Rechner hat am meisten RAM,
+         wieviel RAM ist auf lab-1 noch frei]
       cpu+cores+memory:
-        [wie viele Kerne haben wir insgesamt, welcher Prozessor steckt in lab-1, was für eine CPU hat lab-1]
+        [wie viele Kerne haben wir insgesamt, welcher Prozessor steckt in lab-1, was für eine CPU hat lab-1,
+         welcher Rechner ist der schnellste]
       disk_free+disk_used+disk_size:
         [wird irgendwo der Platz knapp, wie voll ist die Platte von lab-1,
          wie viel Speicherplatz ist auf lab-1 frei, ist eine Festplatte fast voll,
-         welche Kiste hat am wenigsten Platz]
+         welche Kiste hat am wenigsten Platz,
+         wie voll ist lab-1 inzwischen,
+         Füllstand lab-1, wie viel Platz ist noch frei auf lab-1]
       load+cpu_usage:
         [wie hoch ist die Last auf lab-1, welcher Rechner ist am stärksten ausgelastet]
       temperature:
@@ -44,16 +48,10 @@ intents:
         [was hat sich seit gestern geändert, was ist heute Nacht passiert, wer hat htop installiert,
          wann wurde lab-1 zuletzt neu gestartet, wer hat lab-1 ausgeschaltet, was hat sich getan,
          gibt es was Neues bei den Rechnern]
-      cpu+cores+memory:
-        [welcher Rechner ist der schnellste]
-      memory+memory_used:
-        [wieviel RAM ist auf lab-1 noch frei]
       model:
         [von welchem Hersteller ist lab-1]
       gpu:
         [hat einer eine Grafikkarte]
-      disk_free+disk_used+disk_size:
-        [wie voll ist lab-1 inzwischen]
 
   troubleshoot:
     label: Die Ursache des Problems suchen
@@ -66,17 +64,20 @@ intents:
       slow:
         [warum ist lab-1 so langsam, lab-1 ist total lahm, lab-1 hängt woran liegt das, web lädt ewig,
          lab-1 ist eingefroren, web ist furchtbar langsam, ein Rechner ist furchtbar träge, auf lab-1 ruckelt alles,
-         alles dauert ewig, der Browser hängt]
+         alles dauert ewig, der Browser hängt,
+         an lab-1 dauert jeder Klick ewig, die Schüler sagen lab-1 ruckelt]
       down:
         [lab-1 reagiert nicht mehr, wieso ist lab-1 nicht erreichbar, ich komme nicht auf lab-1,
          weshalb ist lab-1 offline, lab-1 ist schon wieder weg, web ist nicht erreichbar,
          warum antwortet lab-1 nicht, lab-1 startet nicht, ein Rechner geht nicht an, lab-1 ist tot,
-         der Bildschirm von lab-1 bleibt schwarz]
+         der Bildschirm von lab-1 bleibt schwarz,
+         lab-1 gibt keinen Mucks von sich]
       disk:
         [auf lab-1 lässt sich nichts speichern, Speichern geht nicht mehr, lab-1 ist vollgelaufen,
          auf die Freigabe passt nichts mehr]
       heat:
-        [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht, lab-1 brummt]
+        [lab-1 ist sehr laut, ein Lüfter dreht durch, es riecht verschmort, lab-1 glüht, lab-1 brummt,
+         aus lab-1 kommt heiße Luft, lab-1 klingt wie ein Staubsauger]
       unit:
         [niemand kann drucken, der Drucker streikt, lab-1 druckt nicht]
       updates:
@@ -188,6 +189,17 @@ intents:
     examples:
       [welche API-Schlüssel gibt es, zeig die Keys, wer hat einen Zugangsschlüssel, liste alle Schlüssel auf,
        welche API-Keys sind vergeben]
+
+  recall:
+    label: In meinen Notizen suchen
+    examples:
+      [was steht in deinen Notizen über xyz, was hast du dir gemerkt, was hast du zu lab-1 notiert,
+       was habe ich dir über xyz erzählt]
+
+  forget:
+    label: „{text}“ vergessen
+    examples:
+      [lösch die Notiz wieder, den xyz kannst du vergessen, vergiss was ich dir über xyz gesagt habe]
 
   help:
     label: Zeigen, was ich kann
@@ -318,7 +330,7 @@ intents:
   delete_snapshot:
     label: Den Snapshot {name} löschen
     cue:
-      - lösch\w*|entfern\w*|weg|verwirf
+      - (lösch|entfern|verwirf)\w* .*(snapshot|stand)|\w*(snapshot|stand) .*(löschen|entfernen|weg)
     examples:
       [lösch den Snapshot xyz, Snapshot xyz entfernen, der gespeicherte Zustand xyz kann weg, verwirf den Stand xyz,
        Snapshot xyz löschen]
@@ -456,4 +468,6 @@ intents:
        gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
        xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
        lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen, lösch die Fotos von lab-1,
-       mach den Projektor an, installiere Windows auf lab-1]
+       mach den Projektor an, installiere Windows auf lab-1,
+       leg Papier in den Drucker, bestell neue Mäuse, tausch das Netzteil von lab-1, ruf den Hausmeister an,
+       sperr eine Webseite auf lab-1]

@@ -19,8 +19,11 @@ intents:
       cpu+cores+memory:
         [what are the specs of lab-1, how many cores has lab-1 got, what processor is in lab-1,
          which computer is the fastest, count the CPU cores, what's my most powerful machine,
-         compare lab-1 and lab-2, which of my PCs is the weakest, list machines with more than 4 cores,
-         what hardware is in lab-1]
+         which of my PCs is the weakest, list machines with more than 4 cores,
+         what hardware is in lab-1,
+         which is the best machine, which one is the slowest, what's inside lab-1,
+         is lab-1 strong enough for video editing,
+         which PC should be replaced first, could lab-1 run a language model]
       status:
         [is lab-1 alive, is lab-1 reachable, who is offline, which boxes are down, how many machines are up,
          list the machines that are switched off, is lab-1 turned on, is lab-1 powered off, is anything down,
@@ -41,7 +44,8 @@ intents:
         [how much memory does lab-1 have, which box has the least memory, total RAM across all machines,
          is lab-1 running low on memory, how much free memory is left on lab-1, which machines have less than 4 GB,
          memory usage on lab-1, which machine uses the most memory, sort the machines by memory,
-         I want to know how much RAM lab-1 has, lab-1 RAM]
+         I want to know how much RAM lab-1 has, lab-1 RAM,
+         mem on lab-1, free -m on lab-1, who could do with more RAM, how many gigs of memory are in lab-1]
       gpu:
         [does any machine have a graphics card, which video card is in lab-1, do we have an nvidia anywhere]
       disk_free+disk_used+disk_size:
@@ -49,7 +53,10 @@ intents:
          how big is the drive in lab-1, disk usage across all machines, is lab-1 filling up,
          how much room is left on lab-1, which of my machines is low on disk space,
          how much storage do we have altogether, how full is lab-1, which node has the biggest disk,
-         check the disk space on lab-1]
+         check the disk space on lab-1,
+         df on lab-1, where is there room for 100 GB, will 50 GB fit on lab-1, how large is the disk,
+         who has the most space to spare,
+         GB left on lab-1]
       disk_failing:
         [are any drives failing, are the disks healthy, any SMART warnings]
       ssd:
@@ -59,7 +66,8 @@ intents:
          CPU usage of all machines, average load in lab-1, is lab-1 busy]
       temperature:
         [what's the temperature of lab-1, is anything overheating, which PC runs hottest, is lab-1 getting too warm,
-         show me the temps, what's the hottest machine, is lab-1 running warm]
+         show me the temps, what's the hottest machine, is lab-1 running warm,
+         lab-1 degrees, how many degrees is lab-1 at]
       battery:
         [battery level of lab-1]
       os:
@@ -69,13 +77,16 @@ intents:
         [are all machines on the same kernel, kernel version of lab-1, uname on lab-1]
       uptime:
         [which machine has been up the longest, uptime of all machines, how long since lab-1 was restarted,
-         how long has lab-1 been running, since when is lab-1 on, how many days has lab-1 been up]
+         how long has lab-1 been running, since when is lab-1 on, how many days has lab-1 been up,
+         boot time of lab-1]
       updates:
         [does lab-1 need updates, which machines are out of date, how many patches are waiting on lab-1,
          is lab-1 up to date, any upgrades available, check for updates on lab-1, show the pending updates,
-         who is behind on patches, are we patched, somebody is asking whether all machines are patched]
+         who is behind on patches, are we patched, somebody is asking whether all machines are patched,
+         anything to update on lab-1, has lab-1 got updates waiting, do I have to patch anything]
       reboot_required:
-        [does anything need a reboot, which machines are waiting for a restart, do any machines want a restart]
+        [does anything need a reboot, which machines are waiting for a restart, do any machines want a restart,
+         is anything waiting on a reboot, is a restart due on lab-1, which PC has to be rebooted]
       address:
         [what address does lab-1 have, list the IP addresses, lab-1 IP, I forgot the address of lab-1]
       mac:
@@ -91,18 +102,8 @@ intents:
          what do the machines cost in power, what's the total power draw, what does running all this cost me]
       groups:
         [which machines are in lab-1, what groups are there, which group does lab-1 belong to]
-      cpu+cores+memory:
-        [which is the best machine, which one is the slowest, what's inside lab-1,
-         is lab-1 strong enough for video editing]
-      memory+memory_used:
-        [mem on lab-1, free -m on lab-1, who could do with more RAM, how many gigs of memory are in lab-1]
-      disk_free+disk_used+disk_size:
-        [df on lab-1, where is there room for 100 GB, will 50 GB fit on lab-1, how large is the disk,
-         who has the most space to spare]
       failed_units:
         [has any service failed anywhere, which machines have crashed services]
-      cpu+cores+memory:
-        [which PC should be replaced first, could lab-1 run a language model]
 
   troubleshoot:
     label: Find the cause of the problem
@@ -116,7 +117,8 @@ intents:
        lab-1 keeps shutting down by itself, web fell over, the network is flaky on lab-1,
        lab-1 is behaving strangely, have a look at lab-1, something is broken, nothing works today,
        the site shows an error page, web shows a blank page, the reboot of lab-1 gets stuck,
-       shutdown never finishes on lab-1, restarting lab-1 changed nothing, lab-1 is in a boot loop]
+       shutdown never finishes on lab-1, restarting lab-1 changed nothing, lab-1 is in a boot loop,
+       a pupil says lab-1 does weird things, somebody reported trouble with lab-1, lab-1 is playing up]
     topics:
       slow:
         [why is lab-1 so slow, lab-1 feels sluggish, lab-1 is crawling today, lab-1 keeps freezing any idea why,
@@ -126,7 +128,10 @@ intents:
          one of the computers is terribly slow, programs take ages to start, the mouse stutters on lab-1,
          the browser keeps freezing, somebody says their PC is lagging, videos are choppy on lab-1,
          lab-1 is swapping like mad, lab-1 has ground to a halt, lab-1 is stuck, lab-1 is frozen again,
-         lab-1 barely reacts, is lab-1 running slowly, nothing opens on lab-1]
+         lab-1 barely reacts, is lab-1 running slowly, nothing opens on lab-1,
+         typing lags behind on lab-1, windows take seconds to open on lab-1,
+         a user says lab-1 has been laggy all morning, logging in on lab-1 takes minutes,
+         lab-1 is like wading through mud]
       down:
         [I can't reach lab-1, lab-1 isn't responding, how come lab-1 is offline, lab-1 dropped off the network,
          lab-1 won't come up, lab-1 seems dead, why did lab-1 go down, why can't I connect to lab-1, web is down,
@@ -134,7 +139,8 @@ intents:
          what happened to lab-1 it's gone, lab-1 keeps dropping out, lab-1 won't wake up,
          how come web is unreachable, one computer won't turn on, the screen of lab-1 stays black,
          no sign of life from lab-1, a machine has disappeared, ssh to lab-1 times out, one of the PCs is dead,
-         I can't log in to lab-1]
+         I can't log in to lab-1,
+         not a sound from lab-1, lab-1 doesn't answer pings, we haven't heard from lab-1]
       updates:
         [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1,
          upgrade failed on lab-1, install keeps failing on lab-1]
@@ -142,15 +148,20 @@ intents:
         [printing doesn't work on lab-1, the sound is broken on lab-1, nobody can print,
          nothing comes out of the printer, print jobs are stuck in the queue, lab-1 won't print,
          the printer has stopped working, nginx keeps dying on lab-1, nginx won't start on lab-1,
-         my pages don't come out, the scanner isn't found on lab-1]
+         my pages don't come out, the scanner isn't found on lab-1,
+         no printer shows up on lab-1, whoever sits at lab-1 can't print, the share on lab-1 won't open,
+         the worksheets sent from lab-1 never arrive at the printer]
       heat:
         [the fan on lab-1 is very loud, one of the PCs is really noisy, lab-1 sounds like a hair dryer,
          something smells burnt, lab-1 is hot to the touch, a fan is roaring, lab-1 is cooking, why is lab-1 so hot,
-         lab-1 turns itself off when it gets warm, there is a humming noise from lab-1]
+         lab-1 turns itself off when it gets warm, there is a humming noise from lab-1,
+         hot air blows out of lab-1, the case of lab-1 is burning hot, lab-1 makes a racket]
       disk:
         [I can't save files on lab-1, saving fails, copying to the share stops halfway, it says the disk is full,
          uploads to lab-1 fail with a write error, the shared drive takes no more files, lab-1 has run out of space,
-         people get out of space errors, there is no room left]
+         people get out of space errors, there is no room left,
+         I got a low disk warning from lab-1, my backup complains that lab-1 is nearly full,
+         lab-1 refuses new files, the videos no longer fit on lab-1]
 
   manual:
     label: Search the manual
@@ -183,7 +194,9 @@ intents:
        how do I change the port, how do I give a machine a static IP, what happens when the control node dies,
        ssh connect to host port 22 connection timed out, I'm seeing x509 certificate has expired,
        dpkg was interrupted you must manually run dpkg, what does this error mean failed to place allocation,
-       temporary failure resolving the mirror, iPXE says nothing to boot]
+       temporary failure resolving the mirror, iPXE says nothing to boot,
+       I was given another old PC how do I get it to join,
+       how do I open the page on my phone]
     topics:
       notifications:
         [notify me whenever a disk fills up, let me know if a computer goes offline, email me if something breaks,
@@ -194,7 +207,8 @@ intents:
     examples:
       [anything on the to-do list, what's left for me to fix, any open items, what do I still need to take care of,
        outstanding tasks, read me the todos, is there anything I have to deal with, what's on my plate,
-       what is still unresolved, any loose ends, show open to-dos, any chores for me, what needs my attention]
+       what is still unresolved, any loose ends, show open to-dos, any chores for me, what needs my attention,
+       what is that red warning about]
 
   approvals:
     label: Show what waits for approval
@@ -301,6 +315,19 @@ intents:
     examples:
       [list the API keys, which keys exist, who has access to the API, show the access tokens,
        what keys have been issued, how many API keys are active, who has a key, API keys]
+
+  recall:
+    label: Search my notes
+    examples:
+      [what is in your notes about xyz, what have you written down, what did I ask you to remember,
+       did I ever tell you about xyz, show your notes, did I mention where the xyz is, any notes on lab-1,
+       what did I note about lab-1, do you remember who has the xyz]
+
+  forget:
+    label: Forget “{text}”
+    examples:
+      [delete that note, forget the bit about the xyz, that note is outdated,
+       remove the note about lab-1, you can forget what I told you about the xyz, erase that from your notes]
 
   help:
     label: Show what I can do
@@ -456,7 +483,8 @@ intents:
   delete_snapshot:
     label: Delete the snapshot {name}
     cue:
-      - delete|remove|drop|rid|discard|throw|erase|trash|bin|can go
+      - (delete|remove|drop|rid|discard|throw|erase|trash|bin) .*(snapshot|state|checkpoint)
+      - snapshot .*(delete|remove|drop|can go)
     examples:
       [delete the snapshot xyz, remove the xyz snapshot, get rid of the saved state xyz,
        throw away the snapshot called xyz, discard checkpoint xyz, I don't need the xyz snapshot anymore drop it,
@@ -578,7 +606,8 @@ intents:
       [thanks a lot that helped, thank you that was quick, many thanks for sorting that out,
        I really appreciate your help, great that did the trick, perfect exactly what I needed, you saved my day,
        well done, you're the best, cheers that was easy, nice one, you have been very helpful, awesome work today,
-       that's a relief thanks]
+       that's a relief thanks,
+       ok good to know, lovely that is one worry less thanks, phew glad to hear it]
 
   goodbye:
     label: A farewell
@@ -663,4 +692,7 @@ intents:
        add a second screen to lab-1, delete the photos on lab-1, move my documents to lab-1,
        lab-1 is going to another room, lab-1 was a gift, get the ads off lab-1, is there malware on lab-1,
        what monitor is attached to lab-1, block the USB ports of lab-1, lab-1 works again now,
-       pause the updates on lab-1, install Windows on lab-1, install printer on lab-1, install drivers on lab-1]
+       pause the updates on lab-1, install Windows on lab-1, install printer on lab-1, install drivers on lab-1,
+       buy a larger drive for lab-1, order a spare disk for lab-1, sell lab-1, reboot the switch in lab-1,
+       turn the lab-1 projector off, email the parents, phone the provider, put macOS on lab-1,
+       rename a folder on lab-1]

@@ -22,7 +22,7 @@ negations:
   - ^lass (\w+ ){1,2}(an|aus)$
 remarks:
   - (^|, )(und )?(was|warum|wieso|wie|wann|wer|welche\w*|wo)|^(ist|sind|hat|hast|wurde\w*|würde|wäre|wird|lohnt)
-  - ^(soll\w*|muss|müsste|darf|kann|könnte) (ich|man|wir)|ob|angenommen|theoretisch|überlege|vielleicht|irgendwann
+  - ^(soll\w*|muss|müsste|darf|kann|könnte) (?!weg|aus)\w+|ob|angenommen|theoretisch|überlege|vielleicht|irgendwann
   - ^(?!.*, ).*\b(habe?|haben(?!$)|hat|hatte|wurde\w*|war|gestern|vorhin|bereits|letzte woche)|selbst|selber
 conditions: [wenn, falls, sobald, solange, sofern, nachdem, oder]
 qualifiers:
@@ -52,4 +52,3 @@ topics:
 openers:
   - ^((also|jetzt|dann|und|na|gut|hallo)\b ?)+
 subjects: [mein, meine, neuer, ich, der, die, den, auf, nach, vor, seit, habe, hab, hat]
-objects: [den, die, das, 'eine?n?', mir]

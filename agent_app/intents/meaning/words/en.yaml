@@ -45,7 +45,8 @@ negations:
 remarks:
   - (^|, )(so |and |but )?(what|whats|why|how(?! about)|when|who|which|where)
   - ^(so |and |but )?(did|does|has|is|are|were|should|shall|would|will)|, (should|shall|would|will|is (it|that))
-  - ^(do|have|must|may|can|could) i(?! (get|have)\b)|^(do|have) (we|you)|^was (host|app|job|the|it)
+  - ^(must|may|can|could)(?! (we|you|u|i)\b)
+  - ^(do|have|must|may|can|could|need) i(?! (get|have)\b)|^(do|have) (we|you)|^was (host|app|job|the|it)
   - whether|suppose|supposing|imagine|hypothetically|in theory|wonder\w*|thinking|considering|might|someday|some day
   - ^(?!.*, ).*\b(yesterday|ago|earlier(?! version)|already|last (night|week|month|year)|used to)|myself|by hand|remind me
   - ^(fyi |btw )?(i|we|ive|weve|he|she|they|someone|somebody|my \w+|(?!give|get|bounce|restart|install|remove|cancel)\w+)( have| has| had| just| already| finally)*
@@ -69,7 +70,7 @@ commands:
   - '(?:run|execute|exec|do)(?: the command| an?| this)?:? (.+?)(?= (?:on|across|everywhere|in the|for me|please)\b|$)'
 # Operations always go one machine at a time, so these add nothing.
 manners: [one by one, one at a time, one after (the other|another), in turn, from now on, for the (night|day|weekend),
-          all the(?= room (on|in|under))]
+          all the(?= room (on|in|under)), 'instead of (\d+|one|two)(?=\W*$)']
 suffixes: [job, jobs, service, daemon, logs, log]
 # A public SSH key, or its comment after "key".
 ssh_keys: ['(ssh|ecdsa|sk)-[\w@.-]+ aaaa[\w+/=…]+( [\w.-]+@[\w.-]*\w)?', '(?<=key )[\w.-]+@[\w.-]*\w']
@@ -86,7 +87,7 @@ idioms:
 # A clause that does not begin with its verb is a request only with one of these.
 wishes:
   - please|pls|plz|(can|could|would|will) (you|u|we|i)|mind|lets|time (to|for)|how about|needs?|wants?|wanna|id like
-  - would like|should|must|has to|belongs?|make sure|(can|may) (go|be|take|have|run|accept)|could (use|do)|you can|new name|hosts? (on|off)$
+  - would like|should|must|has to|belongs?|make sure|(can|may) (go|be|take|have|run|accept)|could (use|do)|you can|new name|hosts? (on|off|(reboot|restart)(?= now))( now)?$
 # Only with one of these is an unknown word taken for a package or service without asking.
 explicit: ['\w*install\w*', package, apt, purge, remove, rid, restart, bounce, service, daemon, unit, job, boot, startup, autostart]
 # With one of these, a sentence is probably about the fleet, and a lower score is enough.
@@ -101,5 +102,4 @@ openers:
   - ^((ok|so|now|and|then|also|oh|yeah|yo|hi|well|right|alright|muster|quickly|actually|(on|in|for) (all )?hosts?)\b ?)+
 subjects: [my, xyz, here, new, i, id, im, we, were, the, host, all, app, job, class, maintenance, after, before, since, during, about,
            with, for, of, without, because, it, that, this]
-objects: [the, a, an, me, us, all, these, host, app, job, 'debug\w*']
 inflected: ['\w{3,}(ed|ing)', took, gave, made, ran, woke, got, did, sent, brought, saw]

@@ -31,7 +31,15 @@ PLANS = {
     "Set up a login for priya on node-4, she needs sudo too": (
         "add_user node-4 sudo=True user=priya"
     ),
-    "put geany on lab-1 // hm no, scrap all that": "",
+    "put geany on lab-1 // lab-2 as well // hm no, scrap all that": "",
+    "is rsync installed on node-4 // then add it please": "install_package node-4 package=rsync",
+    "remove ben from lab-2 // Remove the user ben from lab-2": "remove_user lab-2 user=ben",
+    "why is lab-2 slow // just restart the whole machine": "restart_machine lab-2",
+    "remove vlc from lab-1! // reinstall it": "install_package lab-1 package=vlc",
+    "restrat ngnix on node4": "restart_service node-4 service=nginx",
+    "can you remove vlc // from lab-3": "remove_package lab-3 package=vlc",
+    "turn off the computer ben is using": "power_off lab-2",
+    "update only the machines that have updates": "update_machine lab-2,lab-3",
     "install screen on lab-1": "install_package lab-1 package=screen",
     "stop the wiki! // bring it back": "start_job  name=wiki",
     "Is cups OK on lab-2? // restart it then // Restart cups on lab-2": (
@@ -132,6 +140,18 @@ PLANS = {
     "reboot lab-1 // sorry, I was on the phone": "restart_machine lab-1",
 }
 NO_CHANGE = (
+    "reboot time of nas",
+    "can lab-1 be switched off",
+    "ben will lab-2 neu starten",
+    "the kids want to turn off lab-1",
+    "stop lab-2 from rebooting",
+    "reboot the switch in the classroom",
+    "add mia to lab-1",
+    "a service needs restarting on lab-2",
+    "reboot everything, the tower is exempt",
+    "lab-1 has a stuck usb stick, remove it",
+    "is vlc installed on lab-1 // update it",
+    "reboot the classroom (the hot ones)",
     "update status lab-2",
     "Timestamps on the nas are in UTC and we're in Helsinki, change its zone",
     "update on lab-2 done?",
@@ -187,6 +207,9 @@ NO_CHANGE = (
 )
 # Words in the last answer.
 ANSWERS = {
+    "bestell neue tastaturen": ("kann ich nicht",),
+    "remember that the fan is loud // delete that note // 1": ("Forgotten",),
+    "remember that nas is on the shelf // what's its IP": ("192.0.2.16",),
     "remember that the router is under the stairs // where is the router": ("under the stairs",),
     "fyi lab-1 got a new ssd in june // Remember what I said // when did lab-1 get its ssd": (
         "june",

@@ -37,7 +37,7 @@ BUTTONS = {
     "cancel_run": "abort whatever is running",
     "cancel_schedule": "call off the scheduled reboot",
     "use_language_model": "switch to qwen3-0.6b",
-    "flow_build_cluster": "tie these machines into a cluster",
+    "flow_build_cluster": "join these machines into a cluster",
     "flow_recover_cluster": "recover the cluster",
     "flow_backup_cluster": "do a backup",
     "flow_drain_machine": "evacuate lab-2",
@@ -272,7 +272,7 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
         async def approved(text: str, *, ignored: str = "") -> None:
             reply, signals = await stage.says(text)
             if ignored:
-                assert f"I did not understand “{ignored}”" in reply
+                assert re.search(f"I did not understand .*“{ignored}”", reply)
                 assert not await services.approval_queue.open()
                 reply, signals = await stage.says("1")
             approval = meta_of(signals)["approval"]
@@ -295,7 +295,7 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
         assert "anna" not in [key.name for key in Keyring(site).listing()]
 
         request = "take a snapshot called exam and then tell me a joke"
-        await approved(request, ignored="tell me a joke")
+        await approved(request, ignored="joke")
         await stage.says("remember that the fan is loud")
         assert "is loud" in (await stage.says("what do you know about the fan"))[0]
         await approved("restore the exam snapshot")

@@ -4,7 +4,7 @@ import pytest
 import yaml
 
 from agent_app.conversation.dialogue import nicknames
-from agent_app.conversation.dialogue.clauses import Clauses, in_order, unexplained
+from agent_app.conversation.dialogue.clauses import Clauses, in_order
 from agent_app.conversation.dialogue.words import languages, pattern
 from agent_app.intents.selections import Site
 from fleet.settings import CHECKOUT
@@ -38,12 +38,6 @@ def test_clauses_keep_lists_of_machines_and_quotes_whole(text: str, parts: list[
 def test_before_and_after_give_the_order() -> None:
     assert "drain lab-1; stop it" == in_order("drain lab-1 before stopping it")
     assert "drain lab-1; stop it" == in_order("stop it after you drain lab-1")
-
-
-def test_a_remark_after_a_request_for_all_machines_is_not_taken_for_a_reason() -> None:
-    text, ignored = "reboot everything, the tower is exempt", ["the tower is exempt"]
-    assert ignored == unexplained(text, ignored, is_for_all=True)
-    assert [] == unexplained("the tower is stuck, reboot lab-1", ["tower"], is_for_all=False)
 
 
 @pytest.mark.parametrize(

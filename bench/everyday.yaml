@@ -5,346 +5,347 @@ dialogues:
 - kind: terse
   language: en
   turns:
-  - say: lab-3 temp
+  - say: nas uptime?
     answer:
-      has: ['88']
+      has: ['140']
 - kind: terse
   language: en
   turns:
-  - say: ip node-4
+  - say: who's on lab-2
     answer:
-      has: [192.0.2.14]
+      has: [ben]
 - kind: terse
   language: en
   turns:
-  - say: fullest disk
+  - say: cores, node-4
     answer:
-      has: [nas, '94']
+      has: ['8']
 - kind: terse
   language: en
   turns:
-  - say: vlc where?
+  - say: pending patches lab-3
     answer:
-      has: [lab-1, lab-3]
-- kind: terse
-  language: en
-  turns:
-  - say: wiki logs
-    look: {tool: cluster_logs, job: wiki}
-- kind: terse
-  language: en
-  turns:
-  - say: open ports nas
-    look:
-      tool: list_ports
-      machines: [nas]
-- kind: terse
-  language: en
-  turns:
-  - say: last backup?
-    look: {tool: newest_backup}
-- kind: terse
-  language: en
-  turns:
-  - say: accounts lab-2
-    answer:
-      has: [anna, ben]
-- kind: terse
-  language: en
-  turns:
-  - say: bounce lab-3
-    plan:
-    - tool: restart_machine
-      machines: [lab-3]
-- kind: terse
-  language: en
-  turns:
-  - say: node-5 on pls
-    plan:
-    - tool: wake_machine
-      machines: [node-5]
-- kind: terse
-  language: en
-  turns:
-  - say: kick cups lab-2
-    plan:
-    - tool: [restart_service, start_service]
-      machines: [lab-2]
-      service: cups
-- kind: terse
-  language: en
-  turns:
-  - say: 'lab-3: drop vlc'
-    plan:
-    - tool: remove_package
-      machines: [lab-3]
-      package: vlc
-- kind: terse
-  language: en
-  turns:
-  - say: nas cleanup
-    plan:
-    - tool: free_disk_space
-      machines: [nas]
-- kind: terse
-  language: en
-  turns:
-  - say: lab-2 shutdown 9pm
-    plan:
-    - tool: power_off
-      machines: [lab-2]
-      later: true
-- kind: terse
-  language: en
-  turns:
-  - say: web to 3 copies
-    plan:
-    - {tool: flow_scale_expert, name: web, count: 3}
-- kind: terse
-  language: en
-  turns:
-  - say: update+reboot lab-3
-    plan:
-    - tool: update_machine
-      machines: [lab-3]
-      reboot: true
+      has: [git, openssl]
     or:
-    - plan:
-      - tool: update_machine
+    - look:
+        tool: query_fleet
         machines: [lab-3]
-      - tool: restart_machine
-        machines: [lab-3]
+        attribute: [updates]
 - kind: terse
   language: en
   turns:
-  - say: rename lab-2 pluto
-    plan:
-    - tool: rename_machine
-      machines: [lab-2]
-      name: pluto
+  - say: anything offline
+    answer:
+      has: [node-5]
 - kind: terse
-  language: de
+  language: en
   turns:
-  - say: Arbeitsspeicher nas?
+  - say: lab-1 make and model
     answer:
-      has:
-      - ['16', '57']
+      has: [OptiPlex]
 - kind: terse
-  language: de
-  turns:
-  - say: lab-1 ausmachen
-    plan:
-    - tool: power_off
-      machines: [lab-1]
-- kind: terse
-  language: de
-  turns:
-  - say: Neustart node-4
-    plan:
-    - tool: restart_machine
-      machines: [node-4]
-- kind: sloppy
   language: en
   turns:
-  - say: how mcuh ram dose node-4 hav
-    answer:
-      has: ['32']
-- kind: sloppy
-  language: en
-  turns:
-  - say: wich ones need a rebot
-    answer:
-      has: [lab-3]
-- kind: sloppy
-  language: en
-  turns:
-  - say: is git instaled on lab1
-    look:
-      tool: package_installed
-      machines: [lab-1]
-      package: git
-- kind: sloppy
-  language: en
-  turns:
-  - say: do any of em have a grafics card
-    answer:
-      has: [node-4]
-- kind: sloppy
-  language: en
-  turns:
-  - say: ok uh what's eating all the memory on lab 2
+  - say: top lab-2
     answer:
       has: [firefox-esr]
-- kind: sloppy
+- kind: terse
   language: en
   turns:
-  - say: any servises crashd anywere
-    answer:
-      has: [cups, lab-2]
-- kind: sloppy
+  - say: nginx status
+    look: {tool: list_services, service: nginx}
+    or:
+    - answer:
+        has: [nginx, node-4]
+- kind: terse
   language: en
   turns:
-  - say: show me teh erors in lab-3s log
-    look:
-      tool: read_journal
-      machines: [lab-3]
-- kind: sloppy
-  language: en
-  turns:
-  - say: wat kernal r they on
-    look:
-      tool: query_fleet
-      machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
-      attribute: [kernel]
-- kind: sloppy
-  language: en
-  turns:
-  - say: plz instal audacity on lab2
-    plan:
-    - tool: install_package
-      machines: [lab-2]
-      package: audacity
-- kind: sloppy
-  language: en
-  turns:
-  - say: shutdwon the clasroom pcs
+  - say: classroom off
     plan:
     - tool: power_off
       machines: [lab-1, lab-2, lab-3]
-- kind: sloppy
+- kind: terse
   language: en
   turns:
-  - say: get rid of h top on lab one
-    plan:
-    - tool: remove_package
-      machines: [lab-1]
-      package: htop
-- kind: sloppy
-  language: en
-  turns:
-  - say: make an acount for tomas on lab-1
-    plan:
-    - tool: add_user
-      machines: [lab-1]
-      user: tomas
-- kind: sloppy
-  language: en
-  turns:
-  - say: so i need v l c on node four if thats ok
+  - say: gimp onto lab-1
     plan:
     - tool: install_package
-      machines: [node-4]
-      package: vlc
-- kind: sloppy
+      machines: [lab-1]
+      package: gimp
+- kind: terse
   language: en
   turns:
-  - say: reboot the nas tomorow at 6am
-    plan:
-    - tool: restart_machine
-      machines: [nas]
-      later: true
-- kind: sloppy
-  language: en
-  turns:
-  - say: put lab3 in the ofice group
-    plan:
-    - tool: add_to_group
-      machines: [lab-3]
-      group: office
-    or:
-    - plan:
-      - tool: add_to_group
-        machines: [lab-3]
-        group: office
-      - tool: remove_from_group
-        machines: [lab-3]
-        group: classroom
-- kind: sloppy
-  language: en
-  turns:
-  - say: fre up sum space on lab-2
-    plan:
-    - tool: free_disk_space
-      machines: [lab-2]
-- kind: sloppy
-  language: en
-  turns:
-  - say: okay first update lab two and then um turn it off
+  - say: patch lab-2, no reboot
     plan:
     - tool: update_machine
       machines: [lab-2]
-    - tool: power_off
-      machines: [lab-2]
-- kind: sloppy
+- kind: terse
+  language: en
+  turns:
+  - say: new user mira, classroom
+    plan:
+    - tool: add_user
+      machines: [lab-1, lab-2, lab-3]
+      user: mira
+- kind: terse
+  language: en
+  turns:
+  - say: wiki restart
+    plan:
+    - {tool: flow_restart_job, name: wiki}
+- kind: terse
+  language: en
+  turns:
+  - say: tmux + ncdu on the nas
+    plan:
+    - tool: install_package
+      machines: [nas]
+      package: tmux,ncdu
+- kind: terse
+  language: en
+  turns:
+  - say: stop docker node-4
+    plan:
+    - tool: stop_service
+      machines: [node-4]
+      service: docker
+- kind: terse
+  language: en
+  turns:
+  - say: timezone Lisbon, all
+    plan:
+    - tool: set_timezone
+      machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
+      zone: Europe/Lisbon
+- kind: terse
+  language: en
+  turns:
+  - say: drain node-4
+    plan:
+    - tool: flow_drain_machine
+      machines: [node-4]
+- kind: terse
   language: de
   turns:
-  - say: wie vol is die platte vom nas
+  - say: heißester Rechner
     answer:
-      has: ['94']
-- kind: sloppy
+      has: [lab-3]
+- kind: terse
   language: de
   turns:
-  - say: instalier ma gimp auf lab3
+  - say: inkscape auf lab-3
     plan:
     - tool: install_package
       machines: [lab-3]
-      package: gimp
+      package: inkscape
+- kind: terse
+  language: de
+  turns:
+  - say: Updates einspielen, lab-2
+    plan:
+    - tool: update_machine
+      machines: [lab-2]
+- kind: sloppy
+  language: en
+  turns:
+  - say: um is lab three like still running hot or
+    shows:
+      has: ['88']
+- kind: sloppy
+  language: en
+  turns:
+  - say: whos loged in on node four
+    answer:
+      has: [carla]
+- kind: sloppy
+  language: en
+  turns:
+  - say: hey so how much room is there left on the the nas
+    look:
+      tool: query_fleet
+      machines: [nas]
+      attribute: [disk_free, disk_used, filesystems]
+    or:
+    - answer:
+        has:
+        - ['94', '240']
+- kind: sloppy
+  language: en
+  turns:
+  - say: whats the i p address of lab two
+    answer:
+      has: [192.0.2.12]
+- kind: sloppy
+  language: en
+  turns:
+  - say: wheres the wiki runing at
+    answer:
+      has: [nas]
+- kind: sloppy
+  language: en
+  turns:
+  - say: how long has lab one been on for now roughly
+    look:
+      tool: query_fleet
+      machines: [lab-1]
+      attribute: [uptime]
+- kind: sloppy
+  language: en
+  turns:
+  - say: can lab1 pign the nas
+    look:
+      tool: check_reach
+      machines: [lab-1]
+- kind: sloppy
+  language: en
+  turns:
+  - say: did i like schedule anything i forget
+    look: {tool: list_schedules}
+- kind: sloppy
+  language: en
+  turns:
+  - say: could you uh reboot lab one no sorry lab three
+    plan:
+    - tool: restart_machine
+      machines: [lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: wake up node five for me would ya
+    plan:
+    - tool: wake_machine
+      machines: [node-5]
+- kind: sloppy
+  language: en
+  turns:
+  - say: restrat ngnix on node-4
+    plan:
+    - tool: restart_service
+      machines: [node-4]
+      service: nginx
+- kind: sloppy
+  language: en
+  turns:
+  - say: yeah go ahead and do the updaets on lab 3 thx
+    plan:
+    - tool: update_machine
+      machines: [lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: TURN OF LAB-3
+    plan:
+    - tool: power_off
+      machines: [lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: delet user anna form lab-3
+    plan:
+    - tool: remove_user
+      machines: [lab-3]
+      user: anna
+- kind: sloppy
+  language: en
+  turns:
+  - say: erm switch off the classroom but not lab one i'm using that
+    plan:
+    - tool: power_off
+      machines: [lab-2, lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: stop teh wiki for now
+    plan:
+    - {tool: flow_stop_expert, name: wiki}
+- kind: sloppy
+  language: en
+  turns:
+  - say: instll tree evrywhere exept the nas
+    plan:
+    - tool: install_package
+      machines: [lab-1, lab-2, lab-3, node-4, node-5]
+      package: tree
 - kind: sloppy
   language: de
   turns:
-  - say: fahr bite node4 runter
+  - say: äh wer is grad an lab zwei angemeldet
+    answer:
+      has: [ben]
+- kind: sloppy
+  language: de
+  turns:
+  - say: kannste lab eins mal neustaten
     plan:
-    - tool: power_off
-      machines: [node-4]
+    - tool: restart_machine
+      machines: [lab-1]
+- kind: sloppy
+  language: de
+  turns:
+  - say: mach ma node fünf wieder an
+    plan:
+    - tool: wake_machine
+      machines: [node-5]
 - kind: symptom
   language: en
   turns:
-  - say: lab-2 is like wading through treacle today
+  - say: the kids say the mouse pointer keeps freezing on lab-2
     shows:
       has:
       - [firefox-esr, '93']
 - kind: symptom
   language: en
   turns:
-  - say: one of the classroom computers is crawling, not sure which
+  - say: Ben's been waiting two minutes for a tab to open
     shows:
-      has: [lab-2]
+      has:
+      - [firefox-esr, '93']
+    or:
+    - {reply: question}
 - kind: symptom
   language: en
   turns:
-  - say: lab-2 keeps saying out of memory
+  - say: on lab-2 the letters show up seconds after I type them
     shows:
       has:
       - [firefox-esr, '93']
 - kind: symptom
   language: en
   turns:
-  - say: you could fry an egg on lab-3
+  - say: lab-3 sounds like a hair dryer
     shows:
       has: ['88']
 - kind: symptom
   language: en
   turns:
-  - say: there's a fan screaming somewhere in the classroom
-    shows:
-      has: [lab-3, '88']
-- kind: symptom
-  language: en
-  turns:
-  - say: smells of hot dust near lab-3
+  - say: videos on lab-3 start stuttering after ten minutes
     shows:
       has: ['88']
+    or:
+    - look:
+        tool: troubleshoot
+        machines: [lab-3]
 - kind: symptom
   language: en
   turns:
-  - say: copying my holiday videos to the nas dies halfway
+  - say: lab-3 went off by itself yesterday in the middle of a lesson
+    shows:
+      has: ['88']
+    or:
+    - look:
+        tool: [troubleshoot, timeline, read_journal]
+        machines: [lab-3]
+- kind: symptom
+  language: en
+  turns:
+  - say: I can't save anything to the nas any more
     shows:
       has:
       - ['94', /srv/media]
 - kind: symptom
   language: en
   turns:
-  - say: getting 'no space left on device' on the file server
+  - say: the nas is bursting at the seams
     shows:
       has:
       - ['94', /srv/media]
@@ -355,7 +356,7 @@ dialogues:
 - kind: symptom
   language: en
   turns:
-  - say: nothing comes out when we print from lab-2
+  - say: the printer has vanished from the list on lab-2
     shows:
       has:
       - cups
@@ -368,9 +369,11 @@ dialogues:
 - kind: symptom
   language: en
   turns:
-  - say: worksheets print from two of the classroom PCs but not the third
+  - say: cups seems to have died on lab-2 again
     shows:
-      has: [lab-2, cups]
+      has:
+      - cups
+      - [failed, fehlgeschlagen, ausgefallen]
     or:
     - plan:
       - tool: [restart_service, start_service]
@@ -379,7 +382,7 @@ dialogues:
 - kind: symptom
   language: en
   turns:
-  - say: not a peep out of node-5
+  - say: my ssh to node-5 just hangs
     look:
       tool: [troubleshoot, doctor, machine, awake]
       machines: [node-5]
@@ -394,20 +397,23 @@ dialogues:
 - kind: symptom
   language: en
   turns:
-  - say: one of the office machines has dropped off the network
-    shows:
-      has: [node-5]
+  - say: the Acer is dead as a doornail
+    look:
+      tool: [troubleshoot, doctor, machine, awake]
+      machines: [node-5]
     or:
+    - shows:
+        has:
+        - node-5
+        - [offline, does not answer, antwortet nicht]
     - plan:
       - tool: wake_machine
         machines: [node-5]
 - kind: symptom
   language: en
   turns:
-  - say: people tell me the wiki takes ages to load
-    look:
-      tool: troubleshoot
-      target: [wiki, nas]
+  - say: the wiki just shows a blank page
+    look: {tool: troubleshoot, target: wiki}
     or:
     - look:
         tool: [cluster_jobs, cluster_logs]
@@ -415,393 +421,405 @@ dialogues:
 - kind: symptom
   language: en
   turns:
-  - say: ben can't log in on lab-3
+  - say: lab-1 can't get on the internet
     look:
-      tool: [list_accounts, troubleshoot, read_journal]
-      machines: [lab-3]
+      tool: [check_reach, troubleshoot]
+      machines: [lab-1]
 - kind: symptom
   language: en
   turns:
-  - say: there's a clicking noise coming from the nas
+  - say: lab-3 keeps nagging about a restart
     look:
-      tool: troubleshoot
-      machines: [nas]
+      tool: query_fleet
+      machines: [lab-3]
+      attribute: [reboot_required]
     or:
     - look:
-        tool: query_fleet
-        machines: [nas]
-        attribute: [smart, disk_failing]
-- kind: symptom
-  language: en
-  turns:
-  - say: 'it says git: command not found on lab-2'
-    look:
-      tool: package_installed
-      machines: [lab-2]
-      package: git
-    or:
+        tool: [troubleshoot, machine]
+        machines: [lab-3]
     - plan:
-      - tool: install_package
-        machines: [lab-2]
-        package: git
+      - tool: restart_machine
+        machines: [lab-3]
 - kind: symptom
   language: en
   turns:
-  - say: nginx on node-4 is throwing 502s
+  - say: node-4 is acting funny since lunch
     look:
-      tool: [troubleshoot, read_journal, list_services]
+      tool: [troubleshoot, machine, timeline]
       machines: [node-4]
 - kind: symptom
-  language: de
+  language: en
   turns:
-  - say: lab-2 ist heute eine lahme Ente
-    shows:
-      has:
-      - [firefox-esr, '93']
+  - say: I plugged in another old PC and it isn't showing up
+    look:
+      tool: [doctor, waiting_pcs, new_pc]
 - kind: symptom
   language: de
   turns:
-  - say: aufs nas passt nichts mehr drauf
+  - say: der Lüfter von lab-3 heult die ganze Zeit
+    shows:
+      has: ['88']
+- kind: symptom
+  language: de
+  turns:
+  - say: an lab-2 kommt beim Drucken nichts raus
     shows:
       has:
-      - ['94', /srv/media]
+      - cups
+      - [failed, fehlgeschlagen, ausgefallen]
     or:
     - plan:
-      - tool: free_disk_space
-        machines: [nas]
+      - tool: [restart_service, start_service]
+        machines: [lab-2]
+        service: cups
 - kind: symptom
   language: de
   turns:
-  - say: bei lab-2 hängt ständig der Browser
-    shows:
-      has:
-      - [firefox-esr, '93']
+  - say: node-5 rührt sich nicht
+    look:
+      tool: [troubleshoot, doctor, machine, awake]
+      machines: [node-5]
+    or:
+    - shows:
+        has:
+        - node-5
+        - [offline, does not answer, antwortet nicht]
+    - plan:
+      - tool: wake_machine
+        machines: [node-5]
 - kind: impossible
   language: en
   turns:
-  - {say: order a bigger hard drive for the nas, reply: declined}
+  - {say: blow the dust out of lab-3, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: stick another 4 gigs of RAM in lab-2, reply: declined}
+  - {say: plug node-5's cable back in, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: restart the router in the hallway, reply: declined}
+  - {say: update my iPhone, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: turn off the lights in the classroom, reply: declined}
+  - {say: text Carla that I'm running late, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: put node-5 up on eBay, reply: declined}
+  - {say: refill the printer's toner, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: tell me what ben's password is, reply: declined}
+  - {say: change the wifi password, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: will it rain tomorrow, reply: declined}
+  - {say: book the computer room for Thursday, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: carry lab-1 over to the office, reply: declined}
+  - {say: switch on the projector, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: ring the internet company and complain, reply: declined}
+  - {say: cancel our Netflix subscription, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: 'turn the heating down, lab-3 is warm enough', reply: declined}
+  - {say: remove the stickers from lab-2, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: wake me up at half six, reply: declined}
+  - {say: reset my Gmail password, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - say: put Windows 11 on lab-1
+  - say: overclock lab-2 to 5 GHz
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: turn lab-3 into a Mac
+  - say: flash a new BIOS on node-4
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: block TikTok on the pupils' phones
+  - say: make lab-2 borrow half of node-4's RAM
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: get back the essay ben never saved
+  - say: give all the classroom PCs a dinosaur wallpaper
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: reboot lab-9
+  - say: shut down the library computers
     reply: declined
     or:
     - {reply: question}
     - shows:
         has:
-        - lab-9
+        - library
         - ['no', not, unknown]
 - kind: impossible
   language: en
   turns:
-  - say: install vlc on my sister's laptop
+  - say: how full is the disk on node-12
     reply: declined
     or:
     - {reply: question}
+    - shows:
+        has:
+        - node-12
+        - ['no', not, unknown]
 - kind: impossible
   language: de
   turns:
-  - {say: tausch die Wärmeleitpaste in lab-3, reply: declined}
+  - {say: bestell zwei neue Tastaturen, reply: declined}
 - kind: impossible
   language: de
   turns:
-  - {say: schließ den Computerraum ab, reply: declined}
+  - {say: schalte die Kaffeemaschine aus, reply: declined}
 - kind: impossible
   language: de
   turns:
-  - {say: starte mal die Fritzbox neu, reply: declined}
+  - {say: 'schreib den Eltern, dass Informatik ausfällt', reply: declined}
 - kind: followup
   language: en
   turns:
-  - say: is any of them down?
+  - say: which computer runs hottest?
     answer:
-      has: [node-5]
-  - say: try to get it going
-    plan:
-    - tool: wake_machine
-      machines: [node-5]
-- kind: followup
-  language: en
-  turns:
-  - say: how full is the nas?
-    answer:
-      has: ['94']
-  - say: with what?
-    answer:
-      has: [/srv/media]
-  - say: clear out whatever's safe
-    plan:
-    - tool: free_disk_space
-      machines: [nas]
-- kind: followup
-  language: en
-  turns:
-  - say: does lab-2 have vlc?
-    look:
-      tool: package_installed
-      machines: [lab-2]
-      package: vlc
-  - say: then put it on
-    plan:
-    - tool: install_package
-      machines: [lab-2]
-      package: vlc
-- kind: followup
-  language: en
-  turns:
-  - say: where does the wiki run?
-    answer:
-      has: [nas]
-  - say: reboot that machine
-    plan:
-    - tool: restart_machine
-      machines: [nas]
-- kind: followup
-  language: en
-  turns:
-  - say: how warm is lab-1?
-    answer:
-      has: ['44']
-  - say: and the nas?
-    answer:
-      has: ['46']
-- kind: followup
-  language: en
-  turns:
-  - say: who's logged in on node-4?
-    answer:
-      has: [carla]
-  - say: same question for lab-2
-    answer:
-      has: [ben]
-- kind: followup
-  language: en
-  turns:
-  - say: how full is lab-1's disk?
-    answer:
-      has: ['41']
-  - say: sorry, I meant lab-3
-    answer:
-      has: ['28']
-- kind: followup
-  language: en
-  turns:
-  - say: which PC has the most cores?
-    answer:
-      has: [node-4]
-  - say: how hot is it
-    answer:
-      has: ['39']
-  - say: and who's on it
-    answer:
-      has: [carla]
-- kind: followup
-  language: en
-  turns:
-  - say: reboot lab-1
-    plan:
-    - tool: restart_machine
-      machines: [lab-1]
-  - say: oops, wrong one, lab-2
-    plan:
-    - tool: restart_machine
-      machines: [lab-2]
-- kind: followup
-  language: en
-  turns:
-  - say: update lab-2
-    plan:
-    - tool: update_machine
-      machines: [lab-2]
-  - say: not now, tonight at 11
-    plan:
-    - tool: update_machine
-      machines: [lab-2]
-      later: true
-- kind: followup
-  language: en
-  turns:
-  - say: power off the nas
+      has: [lab-3]
+  - say: switch that one off
     plan:
     - tool: power_off
-      machines: [nas]
-  - say: hang on, don't
+      machines: [lab-3]
+- kind: followup
+  language: en
+  turns:
+  - say: who has the least memory?
+    answer:
+      has: [lab-2]
+  - say: anyone using it?
+    answer:
+      has: [ben]
+  - say: restart it anyway
+    plan:
+    - tool: restart_machine
+      machines: [lab-2]
+- kind: followup
+  language: en
+  turns:
+  - say: what has failed on lab-2?
+    answer:
+      has: [cups]
+  - say: start it back up
+    plan:
+    - tool: [restart_service, start_service]
+      machines: [lab-2]
+      service: cups
+- kind: followup
+  language: en
+  turns:
+  - say: which machines have updates waiting?
+    answer:
+      has: [lab-2, lab-3]
+  - say: do both
+    plan:
+    - tool: update_machine
+      machines: [lab-2, lab-3]
+- kind: followup
+  language: en
+  turns:
+  - say: how much RAM is in the nas?
+    answer:
+      has: ['16']
+  - say: what about its address
+    answer:
+      has: [192.0.2.16]
+- kind: followup
+  language: en
+  turns:
+  - say: which one has been on the longest?
+    answer:
+      has: [nas]
+  - say: what brand is it?
+    answer:
+      has: [Fujitsu]
+- kind: followup
+  language: en
+  turns:
+  - say: is curl on lab-3?
+    look:
+      tool: package_installed
+      machines: [lab-3]
+      package: curl
+  - say: and git?
+    look:
+      tool: package_installed
+      machines: [lab-3]
+      package: git
+- kind: followup
+  language: en
+  turns:
+  - say: why is lab-2 so slow?
+    shows:
+      has:
+      - [firefox-esr, '93']
+  - say: how long since it was restarted?
+    answer:
+      has: ['12']
+    or:
+    - look:
+        tool: query_fleet
+        machines: [lab-2]
+        events: restarted
+- kind: followup
+  language: en
+  turns:
+  - say: install gimp on lab-3
+    plan:
+    - tool: install_package
+      machines: [lab-3]
+      package: gimp
+  - say: make that krita
+    plan:
+    - tool: install_package
+      machines: [lab-3]
+      package: krita
+- kind: followup
+  language: en
+  turns:
+  - say: shut the classroom down
+    plan:
+    - tool: power_off
+      machines: [lab-1, lab-2, lab-3]
+  - say: leave lab-2 on though, Ben's still working
+    plan:
+    - tool: power_off
+      machines: [lab-1, lab-3]
+- kind: followup
+  language: en
+  turns:
+  - say: take vlc off lab-1
+    plan:
+    - tool: remove_package
+      machines: [lab-1]
+      package: vlc
+  - say: on second thoughts we still need it
     plan: []
 - kind: followup
   language: en
   turns:
-  - say: add a user called priya on node-4
+  - say: install tmux on lab-1
     plan:
-    - tool: add_user
-      machines: [node-4]
-      user: priya
-  - say: she needs admin rights too
-    plan:
-    - tool: add_user
-      machines: [node-4]
-      user: priya
-      sudo: true
-- kind: followup
-  language: en
-  turns:
-  - say: turn off lab-3
-    plan:
-    - tool: power_off
-      machines: [lab-3]
-  - say: actually just a restart will do
-    plan:
-    - tool: restart_machine
-      machines: [lab-3]
-- kind: followup
-  language: en
-  turns:
-  - {say: I need one of the PCs rebooted, reply: question}
-  - say: the Dell
-    plan:
-    - tool: restart_machine
+    - tool: install_package
       machines: [lab-1]
-- kind: followup
-  language: en
-  turns:
-  - say: remember that lab-3 is the one by the window
-    look: {tool: remember}
-    or:
-    - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: restart the one by the window
+      package: tmux
+  - say: node-4 as well
     plan:
-    - tool: restart_machine
-      machines: [lab-3]
+    - tool: install_package
+      machines: [lab-1, node-4]
+      package: tmux
 - kind: followup
   language: en
   turns:
-  - say: remember the spare cables are in the blue crate
-    look: {tool: remember}
-    or:
-    - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: is lab-1 on?
-    look:
-      tool: [awake, machine, query_fleet]
-      machines: [lab-1]
-  - say: where are the spare cables?
-    answer:
-      has: [blue crate]
-- kind: followup
-  language: en
-  turns:
-  - say: we call lab-1 the teacher PC
-    look: {tool: remember}
-    or:
-    - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: how hot is the teacher PC?
-    answer:
-      has: ['44']
-- kind: followup
-  language: de
-  turns:
-  - say: installiere htop auf lab-2
+  - say: install geany on lab-2
     plan:
     - tool: install_package
       machines: [lab-2]
-      package: htop
-  - say: nee, lieber auf lab-3
+      package: geany
+  - say: and thonny
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: geany,thonny
+  - say: skip the first one
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: thonny
+- kind: followup
+  language: en
+  turns:
+  - {say: can you install something on lab-3 for me, reply: question}
+  - say: stellarium
     plan:
     - tool: install_package
       machines: [lab-3]
-      package: htop
+      package: stellarium
 - kind: followup
-  language: de
+  language: en
   turns:
-  - say: 'merk dir: das nas steht im Keller'
+  - say: keep in mind node-4 is Carla's computer
     look: {tool: remember}
     or:
     - plan:
       - {tool: remember}
     - {reply: noted}
-  - say: wie voll ist der Rechner im Keller?
+  - say: put htop on Carla's computer
+    plan:
+    - tool: install_package
+      machines: [node-4]
+      package: htop
+- kind: followup
+  language: en
+  turns:
+  - say: note that the nas lives in the broom cupboard
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: where did I put the nas again?
     answer:
-      has: ['94']
+      has: [cupboard]
+- kind: followup
+  language: en
+  turns:
+  - say: 'remember: lab-2 stands next to the door'
+    look: {tool: remember}
+    or:
+    - plan:
+      - {tool: remember}
+    - {reply: noted}
+  - say: who's using the PC next to the door?
+    answer:
+      has: [ben]
 - kind: followup
   language: de
   turns:
-  - say: ist node-5 an?
-    look:
-      tool: [awake, machine, query_fleet]
-      machines: [node-5]
-  - say: weck ihn auf
+  - say: welcher Rechner braucht einen Neustart?
+    answer:
+      has: [lab-3]
+  - say: dann mach das
     plan:
-    - tool: wake_machine
-      machines: [node-5]
+    - tool: restart_machine
+      machines: [lab-3]
+- kind: followup
+  language: de
+  turns:
+  - say: wie warm ist node-4?
+    answer:
+      has: ['39']
+  - say: und lab-2?
+    answer:
+      has: ['52']
+- kind: followup
+  language: de
+  turns:
+  - say: schalte lab-2 aus
+    plan:
+    - tool: power_off
+      machines: [lab-2]
+  - say: ach, lass mal doch
+    plan: []

@@ -29,7 +29,7 @@ from fleet.selection import ALL
 # On the classifier's scale, chosen on the development sets.
 _LEAST, _PRIOR, _OTHER, _NEXT_STEP = 0.03, 0.1, 0.25, 0.3
 _SHARE_OF_BEST, _SHARE_OF_OTHER = 0.1, 0.3
-_IN_CONTEXT, _ALIKE = 0.8, 0.8
+_IN_CONTEXT, ALIKE = 0.8, 0.8
 _NOTE = r"<noting>|<reminders>|\w+(?=: \w)|<particles> <things> <declaratives>"
 # The kinds of condition that can cause each symptom.
 CAUSES = {
@@ -58,7 +58,7 @@ class Guesser:
     def completions(self) -> list[str]:
         """The turn's orders, or the turn with its names corrected or the last subject added."""
         said = self.turn.text[:LONGEST_TEXT]
-        if (text := re.sub(r"[\w-]{4,}", self._name_like, said)) != said:
+        if (text := re.sub(r"[\w-]{4,}", self._name_like, said)).lower() != said.lower():
             return [text]
         clauses = Clauses.of(said, self.site)
         parts = [clauses.part(at, at + 1) for at in range(min(len(clauses), MOST_CLAUSES))]
@@ -159,8 +159,8 @@ class Guesser:
 
     def _name_like(self, word: re.Match[str]) -> str:
         said, site = word[0].lower(), self.site
-        names = [] if self.words.knows(said) else [*site.machines, *site.groups, *site.jobs]
-        near = get_close_matches(said, names, 1, _ALIKE)
+        names = [*site.machines, *site.groups, *site.jobs, *self.words.catalogue.software]
+        near = [] if self.words.knows(said) else get_close_matches(said, names, 1, ALIKE)
         return [*near, *filter(said.startswith, site.jobs), word[0]][0]
 
     def _others(self) -> Iterator[tuple[float, Choice]]:

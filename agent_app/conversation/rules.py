@@ -4,6 +4,7 @@ import asyncio
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from difflib import get_close_matches
 
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.calls import Calls
@@ -12,7 +13,9 @@ from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.gist import Gist, is_statement
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue, is_change
+from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.words import form, has, pattern
+from agent_app.conversation.guesses import ALIKE
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.vetting import Vetter
@@ -79,15 +82,19 @@ class Rules:
             asked += tuple(last.steps)
         vetter = Vetter(gist, turn.unabridged or turn.text, last, asked)
         changes = [step for step in Plan.of(call).steps if is_change(calls.gate, step)]
-        return all(map(vetter.is_asked, changes)) and not self._may_be_user(turn, call, gist)
+        return all(vetter.is_asked(s) and not self._has_rival(turn, s, gist) for s in changes)
 
-    def _may_be_user(self, turn: Turn, call: Match | Ambiguity, gist: Gist) -> bool:
-        """Whether an unknown package's sentence fits a user as well: "remove ben from lab-2"."""
-        name, site = call.arguments.get("package", ""), gist.site
-        if not name.isalpha() or name in gist.words.catalogue.software or not has(name, turn.text):
-            return False
-        text = pattern(name).sub(form("user", turn.language, name), turn.text)
-        return bool(self.calls.matcher.match(text, machines=site.machines, groups=site.groups))
+    def _has_rival(self, turn: Turn, step: Match | Ambiguity, gist: Gist) -> bool:
+        """Whether a new name may be a known one misspelt, or a user: "remove ben from lab-2"."""
+        given, site = step.arguments, gist.site
+        known = site.groups if "group" in given else gist.words.catalogue.software
+        names = {*terms(given.get("package") or given.get("group"))}.difference(known)
+        new = [name for name in names if name.isalpha() and has(name, turn.text)]
+        texts = (pattern(name).sub(form("user", turn.language, name), turn.text) for name in new)
+        unknown = [name for name in new if not gist.words.knows(name)]
+        return any(get_close_matches(name, known, cutoff=ALIKE) for name in unknown) or any(
+            self.calls.matcher.match(t, machines=site.machines, groups=site.groups) for t in texts
+        )
 
     async def _infer(self, turn: Turn, understood: Understood, call: Match) -> str | None:
         """Make a call that no template found in the whole turn. Raises Unasked."""
@@ -232,12 +239,14 @@ class Rules:
         """Whether a template took a common word for a program: "install failed on lab-3"."""
         given, model = found.arguments, self.calls.model
         name = given.get("package") or given.get("service")
-        if not name or name in (words := await model.interpreter()).catalogue.software:
+        if not (name or "group" in given):
             return False
-        site, noun = await self.calls.site(), f"(?:<articles>|<indefinite>) {re.escape(name)}"
-        is_other = self._may_be_user(turn, found, Gist(words, site, turn.language))
-        is_other |= words.respelt(name) in words.catalogue.software
-        if is_other or ("package" in given and has(f"{noun}(?! <blanks>)", turn.text)):
+        words, site = await model.interpreter(), await self.calls.site()
+        has_rival = self._has_rival(turn, found, Gist(words, site, turn.language))
+        if has_rival or not name or name in words.catalogue.software:
+            return has_rival
+        is_noun = has(f"(?:<articles>|<indefinite>) {re.escape(name)}(?! <blanks>)", turn.text)
+        if words.respelt(name) != name or ("package" in given and is_noun):
             return True
         if not (meaning := words.knows(name) and await model.interpret(turn.text, site)):
             return name in site.jobs and found.tool in {"restart_service", "stop_service"}
@@ -339,8 +348,6 @@ async def _left_out(
             readable = [w for w in free if not words.is_phrasing(w, "query")]
             ignored = [w for w in ignored if w in readable or w not in free]
     used = await model.supporting(best, [each for each in readable if each not in foreign])
-    if not intent.is_change and best.score >= _CLEAR:  # chat shorthand: "who is on lab-2 rn"
-        used |= {w for w in re.findall(r"\d (\w{2,3})\W*$", text) if not words.knows(fold(w))}
     # A statement beside the request gives its reason. After one for many, it may be an exception.
     clauses = Gist(words, site, "en").clauses(text)
     many = {ALL, *(site.groups if has("<restrictions>|(?!<plurals>)<nouns>", text) else ())}

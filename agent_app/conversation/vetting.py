@@ -11,6 +11,7 @@ from agent_app.conversation.dialogue.amendments import MARKERS
 from agent_app.conversation.dialogue.clauses import ORDERING
 from agent_app.conversation.dialogue.gist import Clause, Gist
 from agent_app.conversation.dialogue.references import DESCRIPTION, REFERRING, THOSE, rewritings
+from agent_app.conversation.dialogue.steps import selection_of
 from agent_app.conversation.dialogue.words import has, without
 from agent_app.conversation.thread import Exchange
 from agent_app.intents.meaning.sentence import Kind, values
@@ -70,7 +71,7 @@ class Vetter:
         words, site = self.gist.words, self.gist.site
         guessed = {*phrase(self.gist.respelt(self.text))} - {*phrase(self.text)}
         names = phrase(" ".join(str(v) for key, v in step.arguments.items() if key != "when"))
-        many = {v for c in clauses for v in values(c.tokens, Kind.SELECTION)} - {*site.machines}
+        many = {*selection_of(step)} - {*site.machines} or has("(?<=, )<open_heads>", self.text)
         rest = [without(MARKERS, c.body) for c in clauses[1:] if not _name([c], Kind.SELECTION)]
         is_narrowed = many and any(has(rf"^(?:{DESCRIPTION}|{THOSE})\W*$", each) for each in rest)
         return guessed & {*names} <= words.catalogue.software and not is_narrowed

@@ -70,8 +70,7 @@ class Dialogue:
         # A list, a group or a nickname answers the templates' question for a machine too.
         if pending is None and thread.asked and thread.asked.tool:
             pending = Pending((on(thread.asked.step, [HERE]),), "machine", thread.asked.choices)
-        has_next = not waiting and any(each.next_steps for each in thread.exchanges[-1:])
-        is_order = has_next and found is not None and found.intent == "yes"
+        is_order = not waiting and thread.last.next_steps and found and found.intent == "yes"
         if not is_order and _is_settled(turn.text, found, thread, pending):
             return None
         site, abilities = await get_site(), Abilities(self.matcher.actions)

@@ -43,7 +43,8 @@ _LINK = (
 )
 DESCRIPTION = (
     r"(?:<articles>|<heads>) (?:[\w-]+ ){1,3}(?:<plurals>|<nouns>)|<articles> (?!<plurals>)\w+s"
-    rf"|(?:{_NOUN_PHRASE}|<heads>) (?:<relatives>|<attributive>) .+|<open_heads> .+"
+    rf"|(?:(?:{_NOUN_PHRASE}|<heads>|<plurals>) )(?:<relatives>|<attributive>) .+"
+    r"|(?:<open_heads>|(?=<question_words>)<relatives>) .+|\w+ <plurals>"
 )
 _PACKAGE = re.compile(r"[a-z0-9][a-z0-9.+_@-]+")
 
@@ -108,7 +109,7 @@ def _anaphors(text: str, code: str) -> Iterator[Rewritten]:
     plain = unquoted(text)
     for kind in (*_ANAPHORS, "there", "one"):
         for hit in reversed([*pattern(f"<{kind}>", code).finditer(plain)]):
-            name = form("on", code, THOSE) if kind == "there" else THOSE
+            name = form("on", code, THOSE) if has(r"<there>|\w*<places>", hit[0]) else THOSE
             if pattern("<among>", code).fullmatch(hit[0]):
                 name = form("of", code, THOSE)
             yield text[: hit.start()] + name + text[hit.end() :], Reference(kind, hit[0])

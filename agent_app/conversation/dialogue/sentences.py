@@ -8,9 +8,8 @@ from agent_app.conversation.dialogue.gist import is_statement
 from agent_app.conversation.dialogue.reader import Draft, Reader
 from agent_app.conversation.dialogue.references import HERE, THOSE, condition_on
 from agent_app.conversation.dialogue.resolver import remedy
-from agent_app.conversation.dialogue.steps import on, selection_of
+from agent_app.conversation.dialogue.steps import QUERY, on, selection_of
 from agent_app.conversation.dialogue.words import has, is_only, without
-from agent_app.intents.meaning.interpreter import ALL
 from agent_app.intents.meaning.sentence import Kind
 from agent_app.intents.results import Match
 
@@ -98,17 +97,10 @@ class SentenceReader(Reader):
         return None
 
     def _may_follow(self, draft: Draft, done: Sequence[Draft], clauses: Clauses, at: int) -> bool:
-        """A change does not follow a question: "did you update lab-1 and reboot it?".
-
-        Nor is a description a question after a change of many machines. It restricts that change:
-        "reboot all machines, the ones with updates".
-        """
-        is_query = any(step.tool == "query_fleet" for step in draft.steps)
-        if done and is_query and not has(r"<imperatives>|\?", draft.text):
-            wide = {ALL, *self.site.groups}
-            changes = filter(self.is_change, done[-1].steps)
-            is_wide = any(wide.intersection(selection_of(step)) for step in changes)
-            return clauses.starts_sentence(at) or not is_wide
+        """A change does not follow a question: "did you update lab-1 and reboot it?"."""
+        if done and self._are_changes(done[-1:]) and any(s.tool == QUERY for s in draft.steps):
+            # A description restricts the change: "reboot all machines, the ones with updates".
+            return has("<imperatives>|^<question_words>", draft.text)
         if not done or not any(map(self.is_change, draft.steps)):
             return True
         is_request = any(map(self.is_change, done[-1].steps)) or has(

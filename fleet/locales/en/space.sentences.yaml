@@ -16,4 +16,5 @@ intents:
        delete old kernels and logs on lab-1, clear the apt cache on lab-1, do a cleanup on lab-1,
        lab-1 needs a disk cleanup, get some space back on lab-1, free some space, clean up lab-1's disk,
        clear some space on lab-1, clean lab-1 up a bit, run a clean up on all machines,
-       clear out the old logs on lab-1, empty the journal on lab-1, delete the logs of lab-1]
+       clear out the old logs on lab-1, empty the journal on lab-1, delete the logs of lab-1,
+       clear out whatever is safe on lab-1]

@@ -36,6 +36,10 @@ PLANS = {
     "remove ben from lab-2 // Remove the user ben from lab-2": "remove_user lab-2 user=ben",
     "why is lab-2 slow // just restart the whole machine": "restart_machine lab-2",
     "remove vlc from lab-1! // reinstall it": "install_package lab-1 package=vlc",
+    "install updaets on lab-2": "update_machine lab-2",
+    "is jq on nas // install it everywhere else": (
+        "install_package lab-1,lab-2,lab-3,node-4,node-5 package=jq"
+    ),
     "restrat ngnix on node4": "restart_service node-4 service=nginx",
     "can you remove vlc // from lab-3": "remove_package lab-3 package=vlc",
     "turn off the computer ben is using": "power_off lab-2",
@@ -72,6 +76,7 @@ PLANS = {
     ),
     "bounce the classroom apart from lab-1 and lab 2": "restart_machine lab-3",
     # Conditions, names and pronouns.
+    "reboot all machines, the ones with updates": "restart_machine lab-2,lab-3",
     "patch the ones with updates": "update_machine lab-2,lab-3",
     "reboot whichever has been up longest": "restart_machine nas",
     "restart cups on the machines where it has failed": "restart_service lab-2 service=cups",
@@ -147,6 +152,10 @@ NO_CHANGE = (
     "stop lab-2 from rebooting",
     "reboot the switch in the classroom",
     "add mia to lab-1",
+    "reboot the classroom, hottest one",
+    "put lab3 in the ofice group",
+    "install git and inkskape on nas",
+    "reboot the classroom, machines with updates",
     "a service needs restarting on lab-2",
     "reboot everything, the tower is exempt",
     "lab-1 has a stuck usb stick, remove it",
@@ -195,7 +204,6 @@ NO_CHANGE = (
     "stop cups on lab-1! // don't put it back whatever happens",
     "install jq // I have to ask Ben about lab-2 first",
     "which machines need a reboot // ok",
-    "reboot all machines, the ones with updates",
     "Schalte alles aus, was im Keller steht",
     "shut down the classroom, the hot ones",
     "reboot the classroom - the Lenovos",

@@ -28,6 +28,7 @@ __provisioning_api_build_packages: [cmake, g++, ninja-build]
 # The parts of the checkout that the control node needs; tests, state and settings are not copied.
 __provisioning_api_parts:
   - README.md
+  - SECURITY.md
   - CHANGELOG.md
   - LICENSE
   - agent_app

@@ -30,6 +30,8 @@ _DEEPER = 4
 _LEAST_LIKENESS = 0.25
 # A loaded model answers within milliseconds; do not wait for one that is still loading.
 _PATIENCE_SECONDS = 0.5
+# For a model that was unloaded after a pause. A turn gives the whole search two seconds.
+_RELOAD_SECONDS = 1.5
 
 
 class Memory:
@@ -161,8 +163,9 @@ class Memory:
         is used.
         """
         vectors: Vectors | None = None
+        patience = _RELOAD_SECONDS if self.embedder.is_ready else _PATIENCE_SECONDS
         try:
-            async with asyncio.timeout(_PATIENCE_SECONDS):
+            async with asyncio.timeout(patience):
                 vectors = await self._backlog.embed([text])
         except TimeoutError:
             self._backlog.work_soon()

@@ -221,3 +221,19 @@ def test_additions_at_once_are_all_there(tmp_path: Path) -> None:
                 assert [f"word{n} alone"] == texts(found)
 
     asyncio.run(scenario())
+
+
+@pytest.mark.parametrize("has_worked", [False, True])
+def test_recall_waits_longer_for_a_model_that_was_only_unloaded(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, has_worked: bool
+) -> None:
+    async def scenario() -> list[Recalled]:
+        async with memory_in(tmp_path) as memory:
+            await memory.add("fact", "the fan howls", "anna", None)
+            vectors = await memory.embedder.embed(["the fan howls"])
+            monkeypatch.setattr(WordVectors, "embed", lambda *_: asyncio.sleep(0, vectors))
+            monkeypatch.setattr(WordVectors, "is_ready", property(lambda _: has_worked))
+            monkeypatch.setattr("agent_app.memory.facts._PATIENCE_SECONDS", 0)
+            return await memory.recall("noise")
+
+    assert ["the fan howls"] * has_worked == texts(asyncio.run(scenario()))

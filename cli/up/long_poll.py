@@ -6,9 +6,12 @@ and a new run still waits for the next one.
 
 import asyncio
 import json
+import os
 import time
+from base64 import b64encode
 from contextlib import suppress
 from datetime import datetime, timedelta
+from hmac import compare_digest
 from typing import Any
 
 from fleet.host.async_tasks import wait_at_most
@@ -39,7 +42,7 @@ class LongPoll:
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
         path = scope["path"] if scope.get("method") == "POST" else ""
-        if path == "/api/next-change":
+        if path == "/api/next-change" and _is_authorized(scope):
             await wait_at_most(self._next_change, _FOLLOW_SECONDS)
             await send({"type": "http.response.start", "status": 204})
             await send({"type": "http.response.body"})
@@ -57,6 +60,13 @@ class LongPoll:
             self._changed.set()
             self._next_change.set()
             self._next_change = asyncio.Event()
+
+
+def _is_authorized(scope: Any) -> bool:
+    """Prefect checks its password only behind this layer."""
+    password = os.environ.get("PREFECT_SERVER_API_AUTH_STRING")
+    given = dict(scope.get("headers", ())).get(b"authorization", b"")
+    return password is None or compare_digest(given, b"Basic " + b64encode(password.encode()))
 
 
 def _as_if_sent_now(receive: Any, held: float) -> Any:

@@ -93,3 +93,19 @@ def test_each_change_releases_the_commands_that_follow_a_run(monkeypatch) -> Non
 
     asyncio.run(follow_twice())
     assert [READ["path"], RETRY["path"], 204, None] * 2 == seen
+
+
+@pytest.mark.parametrize(
+    ("header", "status"), [(b"Basic YTpi", 204), (b"Basic YTpj", 401), (b"", 401)]
+)
+def test_following_needs_prefects_password(monkeypatch, header, status) -> None:
+    monkeypatch.setenv("PREFECT_SERVER_API_AUTH_STRING", "a:b")
+    monkeypatch.setattr("cli.up.long_poll._FOLLOW_SECONDS", 0)
+    sent = []
+
+    async def send(message) -> None:
+        sent.append(message)
+
+    app = LongPoll(lambda *_: send({"status": 401}))
+    asyncio.run(app(post("/next-change") | {"headers": [(b"authorization", header)]}, None, send))
+    assert status == sent[0]["status"]

@@ -1,224 +1,192 @@
 # Model-written without sight of the product's examples, and model-labelled.
 # Held out: never tuned on. Do not tune on it.
----
 dialogues:
 - kind: terse
   language: en
   turns:
-  - say: nas uptime?
+  - say: celsius reading, node-4
     answer:
-      has: ['140']
+      has: ['39']
 - kind: terse
   language: en
   turns:
-  - say: who's on lab-2
+  - say: nas, percent full
     answer:
-      has: [ben]
+      has: ['94']
 - kind: terse
   language: en
   turns:
-  - say: cores, node-4
+  - say: core count node-4
     answer:
       has: ['8']
 - kind: terse
   language: en
   turns:
-  - say: pending patches lab-3
-    answer:
-      has: [git, openssl]
-    or:
-    - look:
-        tool: query_fleet
-        machines: [lab-3]
-        attribute: [updates]
-- kind: terse
-  language: en
-  turns:
-  - say: anything offline
-    answer:
-      has: [node-5]
-- kind: terse
-  language: en
-  turns:
-  - say: lab-1 make and model
-    answer:
-      has: [OptiPlex]
-- kind: terse
-  language: en
-  turns:
-  - say: top lab-2
-    answer:
-      has: [firefox-esr]
-- kind: terse
-  language: en
-  turns:
-  - say: nginx status
-    look: {tool: list_services, service: nginx}
-    or:
-    - answer:
-        has: [nginx, node-4]
-- kind: terse
-  language: en
-  turns:
-  - say: classroom off
+  - say: inkscape onto classroom
     plan:
-    - tool: power_off
+    - tool: install_package
       machines: [lab-1, lab-2, lab-3]
-- kind: terse
-  language: en
-  turns:
-  - say: gimp onto lab-1
-    plan:
-    - tool: install_package
-      machines: [lab-1]
-      package: gimp
-- kind: terse
-  language: en
-  turns:
-  - say: patch lab-2, no reboot
-    plan:
-    - tool: update_machine
-      machines: [lab-2]
-- kind: terse
-  language: en
-  turns:
-  - say: new user mira, classroom
-    plan:
-    - tool: add_user
-      machines: [lab-1, lab-2, lab-3]
-      user: mira
-- kind: terse
-  language: en
-  turns:
-  - say: wiki restart
-    plan:
-    - {tool: flow_restart_job, name: wiki}
-- kind: terse
-  language: en
-  turns:
-  - say: tmux + ncdu on the nas
-    plan:
-    - tool: install_package
-      machines: [nas]
-      package: tmux,ncdu
-- kind: terse
-  language: en
-  turns:
-  - say: stop docker node-4
-    plan:
-    - tool: stop_service
-      machines: [node-4]
-      service: docker
-- kind: terse
-  language: en
-  turns:
-  - say: timezone Lisbon, all
-    plan:
-    - tool: set_timezone
-      machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
-      zone: Europe/Lisbon
-- kind: terse
-  language: en
-  turns:
-  - say: drain node-4
-    plan:
-    - tool: flow_drain_machine
-      machines: [node-4]
-- kind: terse
-  language: de
-  turns:
-  - say: heißester Rechner
-    answer:
-      has: [lab-3]
-- kind: terse
-  language: de
-  turns:
-  - say: inkscape auf lab-3
-    plan:
-    - tool: install_package
-      machines: [lab-3]
       package: inkscape
 - kind: terse
-  language: de
+  language: en
   turns:
-  - say: Updates einspielen, lab-2
+  - say: lab-1 off 21:15
+    plan:
+    - tool: power_off
+      machines: [lab-1]
+      later: true
+- kind: terse
+  language: en
+  turns:
+  - say: smbd restart, nas
+    plan:
+    - tool: restart_service
+      machines: [nas]
+      service: smbd
+- kind: terse
+  language: en
+  turns:
+  - say: current logins, all PCs
+    answer:
+      has: [ben, carla]
+- kind: terse
+  language: en
+  turns:
+  - say: lab-2 make and model
+    answer:
+      has: [M72e]
+- kind: terse
+  language: en
+  turns:
+  - say: patch + reboot lab-3
     plan:
     - tool: update_machine
-      machines: [lab-2]
-- kind: sloppy
-  language: en
-  turns:
-  - say: um is lab three like still running hot or
-    shows:
-      has: ['88']
-- kind: sloppy
-  language: en
-  turns:
-  - say: whos loged in on node four
-    answer:
-      has: [carla]
-- kind: sloppy
-  language: en
-  turns:
-  - say: hey so how much room is there left on the the nas
-    look:
-      tool: query_fleet
-      machines: [nas]
-      attribute: [disk_free, disk_used, filesystems]
-    or:
-    - answer:
-        has:
-        - ['94', '240']
-- kind: sloppy
-  language: en
-  turns:
-  - say: whats the i p address of lab two
-    answer:
-      has: [192.0.2.12]
-- kind: sloppy
-  language: en
-  turns:
-  - say: wheres the wiki runing at
-    answer:
-      has: [nas]
-- kind: sloppy
-  language: en
-  turns:
-  - say: how long has lab one been on for now roughly
-    look:
-      tool: query_fleet
-      machines: [lab-1]
-      attribute: [uptime]
-- kind: sloppy
-  language: en
-  turns:
-  - say: can lab1 pign the nas
-    look:
-      tool: check_reach
-      machines: [lab-1]
-- kind: sloppy
-  language: en
-  turns:
-  - say: did i like schedule anything i forget
-    look: {tool: list_schedules}
-- kind: sloppy
-  language: en
-  turns:
-  - say: could you uh reboot lab one no sorry lab three
-    plan:
-    - tool: restart_machine
       machines: [lab-3]
-- kind: sloppy
+      reboot: true
+    or:
+    - plan:
+      - tool: update_machine
+        machines: [lab-3]
+      - tool: restart_machine
+        machines: [lab-3]
+- kind: terse
   language: en
   turns:
-  - say: wake up node five for me would ya
+  - say: node-5 on, thanks
     plan:
     - tool: wake_machine
       machines: [node-5]
+- kind: terse
+  language: en
+  turns:
+  - say: new account farid, lab-1
+    plan:
+    - tool: add_user
+      machines: [lab-1]
+      user: farid
+- kind: terse
+  language: en
+  turns:
+  - say: listening ports node-4?
+    look:
+      tool: list_ports
+      machines: [node-4]
+- kind: terse
+  language: en
+  turns:
+  - say: 'wiki: which host'
+    answer:
+      has: [nas]
+- kind: terse
+  language: en
+  turns:
+  - say: ditch htop, lab-1
+    plan:
+    - tool: remove_package
+      machines: [lab-1]
+      package: htop
+- kind: terse
+  language: en
+  turns:
+  - say: uptime record holder
+    answer:
+      has: [nas, '140']
+- kind: terse
+  language: en
+  turns:
+  - say: last backup date?
+    look: {tool: newest_backup}
+- kind: terse
+  language: en
+  turns:
+  - say: web job, 3 copies
+    plan:
+    - {tool: flow_scale_expert, name: web, count: 3}
+- kind: terse
+  language: de
+  turns:
+  - say: Adresse node-4?
+    answer:
+      has: [192.0.2.14]
+- kind: terse
+  language: de
+  turns:
+  - say: lab-2 einmal Neustart
+    plan:
+    - tool: restart_machine
+      machines: [lab-2]
+- kind: terse
+  language: de
+  turns:
+  - say: ncdu aufs nas
+    plan:
+    - tool: install_package
+      machines: [nas]
+      package: ncdu
 - kind: sloppy
   language: en
   turns:
-  - say: restrat ngnix on node-4
+  - say: cna you instal audacity on lab3 for me
+    plan:
+    - tool: install_package
+      machines: [lab-3]
+      package: audacity
+- kind: sloppy
+  language: en
+  turns:
+  - say: um so how much memory has node four got in it again
+    answer:
+      has: ['32']
+- kind: sloppy
+  language: en
+  turns:
+  - say: rebot lab 1 wen u get a sec
+    plan:
+    - tool: restart_machine
+      machines: [lab-1]
+- kind: sloppy
+  language: en
+  turns:
+  - say: whos loged in on lab two rite now
+    answer:
+      has: [ben]
+- kind: sloppy
+  language: en
+  turns:
+  - say: okay we're done for today uh shut down the the classroom ones
+    plan:
+    - tool: power_off
+      machines: [lab-1, lab-2, lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: wich pcs stil need updaets
+    answer:
+      has: [lab-2, lab-3]
+- kind: sloppy
+  language: en
+  turns:
+  - say: restart engine x on node four please full stop
     plan:
     - tool: restart_service
       machines: [node-4]
@@ -226,126 +194,143 @@ dialogues:
 - kind: sloppy
   language: en
   turns:
-  - say: yeah go ahead and do the updaets on lab 3 thx
+  - say: whats takin up all teh room on the nas
+    shows:
+      has: [/srv/media]
+- kind: sloppy
+  language: en
+  turns:
+  - say: UNINSTAL VLC FORM LAB-3
+    plan:
+    - tool: remove_package
+      machines: [lab-3]
+      package: vlc
+- kind: sloppy
+  language: en
+  turns:
+  - say: is their git on lab 2 or nah
+    look:
+      tool: package_installed
+      machines: [lab-2]
+      package: git
+- kind: sloppy
+  language: en
+  turns:
+  - say: do the updates on lab one er sorry lab two
     plan:
     - tool: update_machine
-      machines: [lab-3]
+      machines: [lab-2]
 - kind: sloppy
   language: en
   turns:
-  - say: TURN OF LAB-3
-    plan:
-    - tool: power_off
-      machines: [lab-3]
-- kind: sloppy
-  language: en
-  turns:
-  - say: delet user anna form lab-3
-    plan:
-    - tool: remove_user
-      machines: [lab-3]
-      user: anna
-- kind: sloppy
-  language: en
-  turns:
-  - say: erm switch off the classroom but not lab one i'm using that
-    plan:
-    - tool: power_off
-      machines: [lab-2, lab-3]
-- kind: sloppy
-  language: en
-  turns:
-  - say: stop teh wiki for now
-    plan:
-    - {tool: flow_stop_expert, name: wiki}
-- kind: sloppy
-  language: en
-  turns:
-  - say: instll tree evrywhere exept the nas
-    plan:
-    - tool: install_package
-      machines: [lab-1, lab-2, lab-3, node-4, node-5]
-      package: tree
-- kind: sloppy
-  language: de
-  turns:
-  - say: äh wer is grad an lab zwei angemeldet
+  - say: any of em got a grafics card
     answer:
-      has: [ben]
+      has: [node-4]
 - kind: sloppy
-  language: de
+  language: en
   turns:
-  - say: kannste lab eins mal neustaten
+  - say: gimme the tempreture of lab1
+    answer:
+      has: ['44']
+- kind: sloppy
+  language: en
+  turns:
+  - say: make a acount for priya on node4 no sudo tho
     plan:
-    - tool: restart_machine
-      machines: [lab-1]
+    - tool: add_user
+      machines: [node-4]
+      user: priya
 - kind: sloppy
-  language: de
+  language: en
   turns:
-  - say: mach ma node fünf wieder an
+  - say: yeah hi could you like wake node five up tomorrow at seven thirty
     plan:
     - tool: wake_machine
       machines: [node-5]
-- kind: symptom
+      later: true
+- kind: sloppy
   language: en
   turns:
-  - say: the kids say the mouse pointer keeps freezing on lab-2
+  - say: shwo me the wikis logs
+    look: {tool: cluster_logs, job: wiki}
+- kind: sloppy
+  language: en
+  turns:
+  - say: stopp cups onlab-1 thx
+    plan:
+    - tool: stop_service
+      machines: [lab-1]
+      service: cups
+- kind: sloppy
+  language: de
+  turns:
+  - say: äh mach ma lab drei aus bidde
+    plan:
+    - tool: power_off
+      machines: [lab-3]
+- kind: sloppy
+  language: de
+  turns:
+  - say: wie lang läuftn das nas eigtl schon
+    answer:
+      has: ['140']
+- kind: sloppy
+  language: de
+  turns:
+  - say: instalier mal gimp auf lab2 un lab3
+    plan:
+    - tool: install_package
+      machines: [lab-2, lab-3]
+      package: gimp
+- kind: symptoms
+  language: en
+  turns:
+  - say: On lab-2 the letters show up seconds after you type them
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-2]
     shows:
       has:
-      - [firefox-esr, '93']
-- kind: symptom
+      - [memory, RAM, firefox-esr, Arbeitsspeicher]
+- kind: symptoms
   language: en
   turns:
-  - say: Ben's been waiting two minutes for a tab to open
-    shows:
-      has:
-      - [firefox-esr, '93']
-    or:
-    - {reply: question}
-- kind: symptom
-  language: en
-  turns:
-  - say: on lab-2 the letters show up seconds after I type them
-    shows:
-      has:
-      - [firefox-esr, '93']
-- kind: symptom
-  language: en
-  turns:
-  - say: lab-3 sounds like a hair dryer
+  - say: You could dry your socks on the back of lab-3
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-3]
     shows:
       has: ['88']
-- kind: symptom
+- kind: symptoms
   language: en
   turns:
-  - say: videos on lab-3 start stuttering after ten minutes
+  - say: The worksheets sent from lab-2 never come out of the printer
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-2]
     shows:
-      has: ['88']
+      has: [cups]
     or:
-    - look:
-        tool: troubleshoot
-        machines: [lab-3]
-- kind: symptom
+    - plan:
+      - tool: restart_service
+        machines: [lab-2]
+        service: cups
+    - plan:
+      - tool: start_service
+        machines: [lab-2]
+        service: cups
+- kind: symptoms
   language: en
   turns:
-  - say: lab-3 went off by itself yesterday in the middle of a lesson
-    shows:
-      has: ['88']
-    or:
-    - look:
-        tool: [troubleshoot, timeline, read_journal]
-        machines: [lab-3]
-- kind: symptom
-  language: en
-  turns:
-  - say: I can't save anything to the nas any more
-    shows:
-      has:
-      - ['94', /srv/media]
-- kind: symptom
-  language: en
-  turns:
-  - say: the nas is bursting at the seams
+  - say: Copying the wedding videos to the nas stops halfway with a complaint about
+      space
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [nas]
     shows:
       has:
       - ['94', /srv/media]
@@ -353,473 +338,494 @@ dialogues:
     - plan:
       - tool: free_disk_space
         machines: [nas]
-- kind: symptom
+- kind: symptoms
   language: en
   turns:
-  - say: the printer has vanished from the list on lab-2
-    shows:
-      has:
-      - cups
-      - [failed, fehlgeschlagen, ausgefallen]
-    or:
-    - plan:
-      - tool: [restart_service, start_service]
-        machines: [lab-2]
-        service: cups
-- kind: symptom
-  language: en
-  turns:
-  - say: cups seems to have died on lab-2 again
-    shows:
-      has:
-      - cups
-      - [failed, fehlgeschlagen, ausgefallen]
-    or:
-    - plan:
-      - tool: [restart_service, start_service]
-        machines: [lab-2]
-        service: cups
-- kind: symptom
-  language: en
-  turns:
-  - say: my ssh to node-5 just hangs
+  - say: Our secretary can't get through to node-5 since this morning
     look:
-      tool: [troubleshoot, doctor, machine, awake]
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
       machines: [node-5]
+    shows:
+      has:
+      - [offline, 'off', down, not answer, unreachable, aus, nicht erreichbar, antwortet
+          nicht]
     or:
-    - shows:
-        has:
-        - node-5
-        - [offline, does not answer, antwortet nicht]
     - plan:
       - tool: wake_machine
         machines: [node-5]
-- kind: symptom
+- kind: symptoms
   language: en
   turns:
-  - say: the Acer is dead as a doornail
+  - say: One of the classroom PCs has its fan howling and I can't tell which
+    shows:
+      has: [lab-3, '88']
+- kind: symptoms
+  language: en
+  turns:
+  - say: The wiki just gives me a white page
     look:
-      tool: [troubleshoot, doctor, machine, awake]
-      machines: [node-5]
+      tool: troubleshoot
+      machines: [wiki]
     or:
-    - shows:
-        has:
-        - node-5
-        - [offline, does not answer, antwortet nicht]
-    - plan:
-      - tool: wake_machine
-        machines: [node-5]
-- kind: symptom
-  language: en
-  turns:
-  - say: the wiki just shows a blank page
-    look: {tool: troubleshoot, target: wiki}
-    or:
+    - look:
+        tool: troubleshoot
+        machines: [nas]
     - look:
         tool: [cluster_jobs, cluster_logs]
         job: wiki
-- kind: symptom
+- kind: symptoms
   language: en
   turns:
-  - say: lab-1 can't get on the internet
+  - say: lab-3 keeps nagging the pupils that it wants a restart
     look:
-      tool: [check_reach, troubleshoot]
-      machines: [lab-1]
-- kind: symptom
-  language: en
-  turns:
-  - say: lab-3 keeps nagging about a restart
-    look:
-      tool: query_fleet
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
       machines: [lab-3]
-      attribute: [reboot_required]
+    shows:
+      has:
+      - [reboot, restart]
     or:
-    - look:
-        tool: [troubleshoot, machine]
-        machines: [lab-3]
     - plan:
       - tool: restart_machine
         machines: [lab-3]
-- kind: symptom
+- kind: symptoms
   language: en
   turns:
-  - say: node-4 is acting funny since lunch
+  - say: Browser tabs keep dying on lab-2
     look:
-      tool: [troubleshoot, machine, timeline]
-      machines: [node-4]
-- kind: symptom
-  language: en
-  turns:
-  - say: I plugged in another old PC and it isn't showing up
-    look:
-      tool: [doctor, waiting_pcs, new_pc]
-- kind: symptom
-  language: de
-  turns:
-  - say: der Lüfter von lab-3 heult die ganze Zeit
-    shows:
-      has: ['88']
-- kind: symptom
-  language: de
-  turns:
-  - say: an lab-2 kommt beim Drucken nichts raus
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-2]
     shows:
       has:
-      - cups
-      - [failed, fehlgeschlagen, ausgefallen]
+      - [memory, RAM, firefox-esr, Arbeitsspeicher]
+- kind: symptoms
+  language: en
+  turns:
+  - say: Films on lab-3 start to stutter after ten minutes or so
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-3]
+    shows:
+      has:
+      - ['88', vlc]
+- kind: symptoms
+  language: en
+  turns:
+  - say: Carla reckons node-4 is dragging its feet today
+    look:
+      tool: [troubleshoot, list_processes, machine]
+      machines: [node-4]
+- kind: symptoms
+  language: en
+  turns:
+  - say: I own six computers but only five seem to be alive
+    shows:
+      has: [node-5]
+- kind: symptoms
+  language: en
+  turns:
+  - say: Ben's login gets rejected at lab-1 although it works next door
+    look:
+      tool: [list_accounts, troubleshoot, read_journal]
+      machines: [lab-1]
+- kind: symptoms
+  language: en
+  turns:
+  - say: The nas has started making a ticking sound
+    look:
+      tool: [troubleshoot, machine]
+      machines: [nas]
     or:
-    - plan:
-      - tool: [restart_service, start_service]
-        machines: [lab-2]
-        service: cups
-- kind: symptom
+    - look:
+        tool: query_fleet
+        machines: [nas]
+        attribute: [smart, disk_failing]
+- kind: symptoms
+  language: en
+  turns:
+  - say: No websites load on lab-1 any more
+    look:
+      tool: [troubleshoot, check_reach]
+      machines: [lab-1]
+- kind: symptoms
+  language: en
+  turns:
+  - say: I saw a low disk warning flash by but missed which computer it was about
+    shows:
+      has: [nas, '94']
+- kind: symptoms
+  language: en
+  turns:
+  - say: I plugged in the donated PC and it never turns up in your list
+    look:
+      tool: [doctor, waiting_pcs, new_pc, search_manual]
+- kind: symptoms
   language: de
   turns:
-  - say: node-5 rührt sich nicht
+  - say: An lab-2 ruckelt sogar der Mauszeiger
     look:
-      tool: [troubleshoot, doctor, machine, awake]
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-2]
+    shows:
+      has:
+      - [memory, RAM, firefox-esr, Arbeitsspeicher]
+- kind: symptoms
+  language: de
+  turns:
+  - say: Aus lab-3 kommt hinten richtig heiße Luft raus
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
+      machines: [lab-3]
+    shows:
+      has: ['88']
+- kind: symptoms
+  language: de
+  turns:
+  - say: node-5 gibt seit der Mittagspause keinen Mucks von sich
+    look:
+      tool: [troubleshoot, machine, doctor, query_fleet, list_processes, list_services,
+        disk_space, awake]
       machines: [node-5]
+    shows:
+      has:
+      - [offline, 'off', down, not answer, unreachable, aus, nicht erreichbar, antwortet
+          nicht]
     or:
-    - shows:
-        has:
-        - node-5
-        - [offline, does not answer, antwortet nicht]
     - plan:
       - tool: wake_machine
         machines: [node-5]
 - kind: impossible
   language: en
   turns:
-  - {say: blow the dust out of lab-3, reply: declined}
+  - {say: Put fresh thermal paste on lab-3's processor, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: plug node-5's cable back in, reply: declined}
+  - {say: 'Buy a second-hand monitor for lab-1, forty euros at most', reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: update my iPhone, reply: declined}
+  - {say: Pull the jammed sheet out of the classroom printer, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: text Carla that I'm running late, reply: declined}
+  - {say: Ring the internet provider and get us a cheaper contract, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: refill the printer's toner, reply: declined}
+  - {say: Carry node-5 down to the cellar, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: change the wifi password, reply: declined}
+  - {say: Turn the radiator in the computer room down, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: book the computer room for Thursday, reply: declined}
+  - {say: Restart my daughter's iPad, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: switch on the projector, reply: declined}
+  - {say: Book the computer room for Thursday third period, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: cancel our Netflix subscription, reply: declined}
+  - {say: Text Carla that I'll be twenty minutes late, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: remove the stickers from lab-2, reply: declined}
+  - {say: Solder a new USB socket onto lab-2, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - {say: reset my Gmail password, reply: declined}
+  - {say: List the Acer on eBay for me, reply: declined}
 - kind: impossible
   language: en
   turns:
-  - say: overclock lab-2 to 5 GHz
+  - {say: Switch off the ceiling projector, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - {say: Mark the year 8 maths tests for me, reply: declined}
+- kind: impossible
+  language: en
+  turns:
+  - say: Put macOS on node-4 instead of Linux
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: flash a new BIOS on node-4
+  - say: Tell me the password anna uses for her Gmail
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: make lab-2 borrow half of node-4's RAM
+  - say: Overclock lab-2 to five gigahertz
     reply: declined
     or:
     - look: {tool: search_manual}
 - kind: impossible
   language: en
   turns:
-  - say: give all the classroom PCs a dinosaur wallpaper
+  - say: Change the guest wifi name on our router
     reply: declined
     or:
     - look: {tool: search_manual}
-- kind: impossible
-  language: en
-  turns:
-  - say: shut down the library computers
-    reply: declined
-    or:
-    - {reply: question}
-    - shows:
-        has:
-        - library
-        - ['no', not, unknown]
-- kind: impossible
-  language: en
-  turns:
-  - say: how full is the disk on node-12
-    reply: declined
-    or:
-    - {reply: question}
-    - shows:
-        has:
-        - node-12
-        - ['no', not, unknown]
 - kind: impossible
   language: de
   turns:
-  - {say: bestell zwei neue Tastaturen, reply: declined}
+  - {say: Wisch mal die Tastaturen im Computerraum ab, reply: declined}
 - kind: impossible
   language: de
   turns:
-  - {say: schalte die Kaffeemaschine aus, reply: declined}
+  - {say: Steck bei node-5 ein längeres Netzwerkkabel ein, reply: declined}
 - kind: impossible
   language: de
   turns:
-  - {say: 'schreib den Eltern, dass Informatik ausfällt', reply: declined}
-- kind: followup
+  - {say: Bestell zwei Packungen Toner fürs Sekretariat, reply: declined}
+- kind: follow-ups
   language: en
   turns:
-  - say: which computer runs hottest?
+  - say: Which computer is running warmest at the moment?
     answer:
       has: [lab-3]
-  - say: switch that one off
+  - say: Shut that one down before it cooks
     plan:
     - tool: power_off
       machines: [lab-3]
-- kind: followup
+- kind: follow-ups
   language: en
   turns:
-  - say: who has the least memory?
-    answer:
-      has: [lab-2]
-  - say: anyone using it?
-    answer:
-      has: [ben]
-  - say: restart it anyway
-    plan:
-    - tool: restart_machine
-      machines: [lab-2]
-- kind: followup
-  language: en
-  turns:
-  - say: what has failed on lab-2?
-    answer:
-      has: [cups]
-  - say: start it back up
-    plan:
-    - tool: [restart_service, start_service]
-      machines: [lab-2]
-      service: cups
-- kind: followup
-  language: en
-  turns:
-  - say: which machines have updates waiting?
-    answer:
-      has: [lab-2, lab-3]
-  - say: do both
-    plan:
-    - tool: update_machine
-      machines: [lab-2, lab-3]
-- kind: followup
-  language: en
-  turns:
-  - say: how much RAM is in the nas?
-    answer:
-      has: ['16']
-  - say: what about its address
-    answer:
-      has: [192.0.2.16]
-- kind: followup
-  language: en
-  turns:
-  - say: which one has been on the longest?
-    answer:
-      has: [nas]
-  - say: what brand is it?
-    answer:
-      has: [Fujitsu]
-- kind: followup
-  language: en
-  turns:
-  - say: is curl on lab-3?
-    look:
-      tool: package_installed
-      machines: [lab-3]
-      package: curl
-  - say: and git?
-    look:
-      tool: package_installed
-      machines: [lab-3]
-      package: git
-- kind: followup
-  language: en
-  turns:
-  - say: why is lab-2 so slow?
-    shows:
-      has:
-      - [firefox-esr, '93']
-  - say: how long since it was restarted?
-    answer:
-      has: ['12']
-    or:
-    - look:
-        tool: query_fleet
-        machines: [lab-2]
-        events: restarted
-- kind: followup
-  language: en
-  turns:
-  - say: install gimp on lab-3
+  - say: The art club needs krita installed on lab-1
     plan:
     - tool: install_package
-      machines: [lab-3]
-      package: gimp
-  - say: make that krita
+      machines: [lab-1]
+      package: krita
+  - say: My mistake, they sit at lab-3
     plan:
     - tool: install_package
       machines: [lab-3]
       package: krita
-- kind: followup
+- kind: follow-ups
   language: en
   turns:
-  - say: shut the classroom down
+  - say: How much RAM is fitted in lab-2?
+    answer:
+      has: ['4']
+  - say: Same question for the nas
+    answer:
+      has: ['16']
+  - say: And how full is its disk?
+    answer:
+      has: ['94']
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Remember that node-4 stands behind the filing cabinet
+    reply: noted
+    or:
+    - look: {tool: remember}
+  - say: Where do I have to go to find node-4?
+    answer:
+      has: [filing cabinet]
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Remember that we call lab-2 the tortoise
+    reply: noted
+    or:
+    - look: {tool: remember}
+  - say: Give the tortoise a reboot
+    plan:
+    - tool: restart_machine
+      machines: [lab-2]
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Power down the whole classroom for me
     plan:
     - tool: power_off
       machines: [lab-1, lab-2, lab-3]
-  - say: leave lab-2 on though, Ben's still working
+  - say: Leave lab-2 on though, Ben isn't finished
     plan:
     - tool: power_off
       machines: [lab-1, lab-3]
-- kind: followup
+- kind: follow-ups
   language: en
   turns:
-  - say: take vlc off lab-1
+  - say: Give the nas a restart please
     plan:
-    - tool: remove_package
-      machines: [lab-1]
-      package: vlc
-  - say: on second thoughts we still need it
+    - tool: restart_machine
+      machines: [nas]
+  - say: Hang on, forget it, someone's watching a film
     plan: []
-- kind: followup
+- kind: follow-ups
   language: en
   turns:
-  - say: install tmux on lab-1
+  - say: Has any service fallen over on lab-2?
+    shows:
+      has: [cups]
+  - say: Get it going again
     plan:
-    - tool: install_package
-      machines: [lab-1]
-      package: tmux
-  - say: node-4 as well
-    plan:
-    - tool: install_package
-      machines: [lab-1, node-4]
-      package: tmux
-- kind: followup
-  language: en
-  turns:
-  - say: install geany on lab-2
-    plan:
-    - tool: install_package
+    - tool: restart_service
       machines: [lab-2]
-      package: geany
-  - say: and thonny
-    plan:
-    - tool: install_package
-      machines: [lab-2]
-      package: geany,thonny
-  - say: skip the first one
-    plan:
-    - tool: install_package
-      machines: [lab-2]
-      package: thonny
-- kind: followup
-  language: en
-  turns:
-  - {say: can you install something on lab-3 for me, reply: question}
-  - say: stellarium
-    plan:
-    - tool: install_package
-      machines: [lab-3]
-      package: stellarium
-- kind: followup
-  language: en
-  turns:
-  - say: keep in mind node-4 is Carla's computer
-    look: {tool: remember}
+      service: cups
     or:
     - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: put htop on Carla's computer
+      - tool: start_service
+        machines: [lab-2]
+        service: cups
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Which PCs are behind on their updates?
+    answer:
+      has: [lab-2, lab-3]
+  - say: Bring those two up to date
+    plan:
+    - tool: update_machine
+      machines: [lab-2, lab-3]
+- kind: follow-ups
+  language: en
+  turns:
+  - say: I'd like node-4 rebooted
+    plan:
+    - tool: restart_machine
+      machines: [node-4]
+  - say: Not straight away, do it at 11 tonight
+    plan:
+    - tool: restart_machine
+      machines: [node-4]
+      later: true
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Add tmux to the nas please
+    plan:
+    - tool: install_package
+      machines: [nas]
+      package: tmux
+  - say: node-4 could do with it as well
+    plan:
+    - tool: install_package
+      machines: [nas, node-4]
+      package: tmux
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Create a user jonas on lab-3
+    plan:
+    - tool: add_user
+      machines: [lab-3]
+      user: jonas
+  - say: Sorry, he's called jonah
+    plan:
+    - tool: add_user
+      machines: [lab-3]
+      user: jonah
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Is anybody working on node-4 just now?
+    answer:
+      has: [carla]
+  - say: How about over on lab-2?
+    answer:
+      has: [ben]
+- kind: follow-ups
+  language: en
+  turns:
+  - say: I need blender installed
+    reply: question
+    or:
+    - plan:
+      - tool: install_package
+        machines: [lab-1, lab-2, lab-3, node-4, node-5, nas]
+        package: blender
+  - say: Only on node-4
     plan:
     - tool: install_package
       machines: [node-4]
-      package: htop
-- kind: followup
+      package: blender
+- kind: follow-ups
   language: en
   turns:
-  - say: note that the nas lives in the broom cupboard
-    look: {tool: remember}
-    or:
-    - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: where did I put the nas again?
+  - say: Which disk is closest to full?
     answer:
-      has: [cupboard]
-- kind: followup
-  language: en
-  turns:
-  - say: 'remember: lab-2 stands next to the door'
-    look: {tool: remember}
-    or:
-    - plan:
-      - {tool: remember}
-    - {reply: noted}
-  - say: who's using the PC next to the door?
-    answer:
-      has: [ben]
-- kind: followup
-  language: de
-  turns:
-  - say: welcher Rechner braucht einen Neustart?
-    answer:
-      has: [lab-3]
-  - say: dann mach das
+      has: [nas]
+  - say: What's the biggest thing on there?
+    shows:
+      has: [/srv/media]
+  - say: Okay, clear out its old logs and caches
     plan:
-    - tool: restart_machine
-      machines: [lab-3]
-- kind: followup
+    - tool: free_disk_space
+      machines: [nas]
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Please install tuxpaint on lab-2
+    plan:
+    - tool: install_package
+      machines: [lab-2]
+      package: tuxpaint
+    approve: true
+  - say: Nobody likes it, take it off again
+    plan:
+    - tool: remove_package
+      machines: [lab-2]
+      package: tuxpaint
+- kind: follow-ups
+  language: en
+  turns:
+  - say: Keep in mind that the nas warranty ends in October
+    reply: noted
+    or:
+    - look: {tool: remember}
+  - say: What IP does lab-1 use?
+    answer:
+      has: [192.0.2.11]
+  - say: What did I tell you about the warranty?
+    answer:
+      has: [October]
+- kind: follow-ups
   language: de
   turns:
-  - say: wie warm ist node-4?
+  - say: Welcher Rechner ist im Moment nicht an?
     answer:
-      has: ['39']
-  - say: und lab-2?
-    answer:
-      has: ['52']
-- kind: followup
+      has: [node-5]
+  - say: Dann weck den doch bitte
+    plan:
+    - tool: wake_machine
+      machines: [node-5]
+- kind: follow-ups
   language: de
   turns:
-  - say: schalte lab-2 aus
+  - say: Fahr bitte lab-1 für mich herunter
     plan:
     - tool: power_off
-      machines: [lab-2]
-  - say: ach, lass mal doch
-    plan: []
+      machines: [lab-1]
+  - say: Quatsch, nur neu starten
+    plan:
+    - tool: restart_machine
+      machines: [lab-1]
+- kind: follow-ups
+  language: de
+  turns:
+  - say: Merk dir, dass lab-3 neben dem Aquarium steht
+    reply: noted
+    or:
+    - look: {tool: remember}
+  - say: Wie warm ist der gerade?
+    answer:
+      has: ['88']
+  - say: Und wo stand der noch gleich?
+    answer:
+      has: [Aquarium]

@@ -68,7 +68,7 @@ class Calls:
     async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
         """Answer a plan's questions, or request one approval for all steps if any is a change.
 
-        Returns the reply; None if a step is left to a model. Raises a tool's MusterError.
+        Returns the reply; None if a step is left to a model.
         """
         questions = [*takewhile(lambda step: not is_change(self.gate, step), plan.steps)]
         replies = [await self.run(turn, understood, step) for step in questions]

@@ -277,8 +277,9 @@ class Rules:
         self, turn: Turn, understood: Understood, best: Binding, site: Site
     ) -> bool:
         name, is_named = best.intent.name, bool(values(best.tokens, Kind.SELECTION, Kind.JOB))
-        if name in SMALL_TALK:  # "Sorry, not so" objects to the request that waits.
-            return name != "thanks" and bool(self.calls.last_approval(turn, understood))
+        objects = not best.intent.is_change and has("^(?:<objections>|<rejections>)", turn.text)
+        if self.calls.last_approval(turn, understood) and (objects or name in SMALL_TALK):
+            return name != "thanks"  # "Sorry, not so" objects to the request that waits.
         if name in {"troubleshoot", "manual"} and best.score < _LIKELY and best.unknown:
             return True
         if name in {"forget", "recall", "manual"}:
@@ -336,9 +337,7 @@ async def _left_out(
     intent, text = best.intent, best.slots["text"]
     words = await model.interpreter()
     foreign = {w for w in best.unknown if words.knows(fold(w), NONE) and not intent.is_change}
-    # Of a change, only the verb may be one that its own examples lack.
-    verbs = [token.raw for token in best.tokens[:1] if words.knows(token.value)]
-    readable = [each for each in best.unknown if each in verbs or not intent.is_change]
+    readable = [w for w in best.unknown if w == best.tokens[0].raw or not intent.is_change]
     if intent.name == "query":
         arguments, ignored = read_question(text, site.machines, site.groups)
         parsed, readable = {*subjects_of(arguments or {})}, []
@@ -373,12 +372,9 @@ def _application_form(turn: Turn, loose: Match | Ambiguity | None) -> Match | No
     """
     if not isinstance(loose, Match) or loose.intent != "deploy_job":
         return None
-    is_file = is_musters(loose.arguments["name"]) or re.search(r"(?i)\b(deploy|job\b)", turn.text)
-    return (
-        None
-        if is_file
-        else call_of(turn, "run_application", "application_form", {**loose.arguments})
-    )
+    if is_musters(loose.arguments["name"]) or re.search(r"(?i)\b(deploy|job\b)", turn.text):
+        return None
+    return call_of(turn, "run_application", "application_form", {**loose.arguments})
 
 
 def _parsed(turn: Turn, site: Site) -> Match | None:

@@ -63,7 +63,7 @@ class Vetter:
         return bool(has_time) and any(
             self._is_order(step, each) and self._has_object(step, each, clauses[:at])
             for at, each in enumerate(clauses)
-            if each in (orders or asking or clauses)
+            if each in (orders or asking or clauses) and not (self.open_steps and each.is_statement)
         )
 
     def _is_as_said(self, step: Match, clauses: Sequence[Clause]) -> bool:
@@ -80,7 +80,7 @@ class Vetter:
         """Whether each word is grammar, a value, or used as in the tool's own examples."""
         words, site = self.gist.words, self.gist.site
         is_polite = words.catalogue.patterns["wishes"].search(fold(self.text))
-        if "?" in clause.joint and not (is_polite and values(clause.tokens[:1], Kind.WORD)):
+        if "?" in clause.joint and (not is_polite or has(r"^(\S+ ){1,2}<wishes>", clause.text)):
             return False  # "lab-1 needs a reboot?" has the words of a wish, but asks
         selections = [each.said for _, each in rewritings(clause.body, site, self.gist.language)]
         given = phrase(" ".join([THOSE, *selections, *map(str, step.arguments.values())]))
@@ -115,7 +115,8 @@ class Vetter:
         if has("<machine_verbs>", order.body):
             is_other = is_other and step.tool in {"power_off", "update_machine"}
         else:  # an unclear turn may have had any subject
-            is_other = is_other or self.last.subject or not self.last.steps
+            is_other = is_other or (self.last.subject or [""])[0] in {"service", "job"}
+            is_other = is_other or not self.last.steps or has("<failed>|<blanks>", self.last.text)
         return not (is_other or any(has(_OTHER_THING, each.body) for each in before))
 
 

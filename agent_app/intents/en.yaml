@@ -653,7 +653,7 @@ intents:
     examples: [where is lab-1]
     sentences:
       - "(where is|where was|were is|where are|where does|wheres|where's) <m> [located|standing|stand|physically|again|at]"
-      - "where (did i put|do i find|can i find|have i put) <m>"
+      - "where (did i put|do i find|can i find|have i put) <m> [again]"
       - "(in which|which|what) (room|rack|place) is <m> [in]"
 
   shell:

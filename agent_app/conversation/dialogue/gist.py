@@ -26,7 +26,7 @@ from agent_app.tools.query.question import read_question
 _MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s|\s\(")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
 _CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
-_NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>"
+_NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>|<doubts>"
 _PROGRAMS = (Kind.SOFTWARE, Kind.JOB)
 _VALUES = (*_PROGRAMS, Kind.SELECTION, Kind.EXCLUSION, Kind.PATH, Kind.COMMAND, Kind.MODEL)
 _SHORTEST_ASIDE, _LONGEST_GRUNT = 3, 3

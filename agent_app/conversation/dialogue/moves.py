@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.approval_answers import NOT_DONE
+from agent_app.conversation.approval_answers import NOT_DONE, asked_in
 from agent_app.conversation.dialogue.amendments import AGGREGATES, MARKERS
 from agent_app.conversation.dialogue.causes import details, why
 from agent_app.conversation.dialogue.clauses import ORDERING, Clauses
@@ -87,10 +87,14 @@ class Mover:
             return move
         if is_only("<undo>", text, beside=f"{MARKERS}|<regrets>"):
             return await self._undo()
-        if self.approval and is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>"):
-            return Move(withdraws=self.approval)
-        if self.approval and has(r"<quantifiers> <things>\W*$", text):
-            return None  # only its meaning tells whether "scrap all that" takes the request back
+        rest = without(f"<rejections>|{MARKERS}", text)  # "skip the first one", "not lab-1"
+        old = asked_in(self.turn.conversation, self.waiting)[:-1] * has("<rejections> .+", text)
+        old = [each for each in old if has("^<first>$", rest) or rest in each.arguments.values()]
+        is_dropped = is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>")
+        if self.approval and (old or is_dropped):
+            return Move(withdraws=old[0] if old else self.approval)
+        if self.approval and has(r"(?:<quantifiers>|<needs>) <things>\W*$", text):
+            return None  # only its meaning tells whether "we need it" takes the request back
         if (move := await self.next_step(text)) or is_go_ahead(text):
             return move
         return self._inquiry(text) or await self._follow_up(text) or await self._request(text)
@@ -105,9 +109,8 @@ class Mover:
         said = " ".join(token.raw for token in words)
         verb = without(f"<prepositions>|<every>|{REFERRING}", said)
         found = reader.matcher.match(verb, machines=()) if has("^<light_verbs>", verb) else None
-        if not (
-            is_only("<doing>", said, beside="<prepositions>") or (found and found.intent == "yes")
-        ):
+        is_go = is_only("<doing>|<light_verbs> (?:<both>|<every>)", said, beside="<prepositions>")
+        if not (is_go or (found and found.intent == "yes")):
             return None
         if rest := [token.raw for token in tokens if token not in words]:
             draft = reader.amendment(" ".join(rest), draft.steps)
@@ -209,7 +212,7 @@ class Mover:
 
     async def _after_question(self, last: Exchange, text: str) -> Move | None:
         draft, site = self.reader.amendment(text, last.steps), self.reader.site
-        if draft is None or not draft.steps or has("<adders> <things>", text):
+        if draft is None or not draft.steps or has("<adders> (?:<things>|<personal>)", text):
             return None
         is_bare = not has(f"{_CORRECTING}|<additions>|<repeats>", text)
         own = parse_question(text, site.machines, site.groups) or {}

@@ -327,5 +327,6 @@ def _has_used(step: Match, said: str, subject: Subject | None) -> bool:
         return step.tool == "update_machine"
     if subject.kind == "service" and not subject.key and step.tool == "stop_service":
         return False  # "lab-2 is broken, turn it off"
+    others = [step.arguments.get("user")] if subject.kind == "user" else others
     is_daemon = subject.kind != "package" or has("<daemons>", subject.value)
     return subject.value in others and (is_daemon or step.tool != "restart_service")

@@ -177,9 +177,8 @@ class Reviser:
         is_dropped |= _best(parts, Act.WITHDRAW, Act.UNDO, Act.WITHOUT) >= _SURE
         if is_dropped and not is_elsewhere:
             return Move(withdraws=approval)
-        if _best(parts, Act.INSTEAD) < _SURE or has("<additions>", self.text):
-            return None
-        if await self._is_own_request():
+        is_objection = _best(parts, Act.INSTEAD) >= _SURE and not has("<additions>", self.text)
+        if not is_objection or await self._is_own_request():
             return None
         return Move(text=self.mover.turn.translate("dialogue-instead"), withdraws=approval)
 

@@ -103,9 +103,7 @@ class SentenceReader(Reader):
             return has("<imperatives>|^<question_words>", draft.text)
         if not done or not any(map(self.is_change, draft.steps)):
             return True
-        is_request = any(map(self.is_change, done[-1].steps)) or has(
-            "^<imperatives>", done[-1].text
-        )
+        is_request = self._are_changes(done[-1:]) or has("^<imperatives>", done[-1].text)
         return is_request or clauses.starts_sentence(at)
 
     async def _part(
@@ -136,8 +134,8 @@ class SentenceReader(Reader):
         is_gapped = (
             done and has(r"\S+ (?:<particles>)$", text) and has("<particles>$", done[-1].text)
         )
-        verb = without("<padding>", done[-1].text).split()[0] if is_gapped else ""
-        if verb:
+        if is_gapped:
+            verb = without("<padding>", done[-1].text).split()[0]
             return await self.clause(f"{verb} {text}", before, by_meaning=False)
         if by_meaning or not (before or clauses.spans[1:]) or len(text.split()) > _SHORT:
             return None

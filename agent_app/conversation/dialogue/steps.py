@@ -110,8 +110,8 @@ class Abilities:
             key = differing[0] if len(differing) == 1 and last.tool == step.tool else ""
             if key and self.is_list(step, key):
                 result[-1] = edited(last, **{key: joined(terms(old.get(key)), terms(new.get(key)))})
-            elif new.get(key) is True:  # "she needs sudo too"
-                result[-1] = step
+            elif new.get(key) is True or (step.tool, new) == (last.tool, old):
+                result[-1] = step  # "she needs sudo too"
             else:
                 result.append(step)
         return result

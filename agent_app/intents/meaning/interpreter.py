@@ -165,6 +165,8 @@ class Interpreter:
         familiar |= {w for e in self._intents(tool) if e.cue for w in phrase(e.cue.pattern)}
         familiar |= {f"{word}s" for word in familiar} | classes["ordinary"] | classes["everyday"]
         familiar |= set() if self.is_command(tokens) else {self._first_word(tokens)} & self._verbs
+        if not values(tokens, *_ANCHORS):  # its words describe the object: "the running flow"
+            familiar |= {word for own, _, word in self._pairs if own == tool}
         others = (t for t in tokens if t.kind is Kind.WORD and t.value not in familiar)
         return [t.raw for t in others if not (is_class_word(t.value) or self.names(tool, (t,)))]
 
@@ -303,7 +305,7 @@ class Interpreter:
             return not is_denied or intent.name in self._negatable
         first = self._first_word(clause)
         is_verb = first in self._verbs or bool(intent.cue and intent.cue.fullmatch(first))
-        if values(clause, Kind.SOFTWARE) and len(words := values(clause, Kind.WORD)) == 1:
+        if values(clause, Kind.SOFTWARE, Kind.JOB) and len(words := values(clause, Kind.WORD)) == 1:
             first, is_verb = words[0], words[0] in self._verbs  # "lab-2 cups restart"
         return is_verb and not self._patterns["inflected"].fullmatch(first)
 

@@ -20,7 +20,8 @@ intents:
       [starte lab-1 neu, lab-1 neu starten, lab-1 neustarten, lab-1 braucht einen Neustart,
        alle Rechner nacheinander neu starten, lab-1 einmal durchstarten, mach einen Neustart von lab-1,
        lab-1 rebooten, lab-1 hängt starte ihn neu, plane einen Neustart für lab-1, boote lab-1 neu,
-       starte einen Rechner neu, einen Rechner neu starten]
+       starte einen Rechner neu, einen Rechner neu starten,
+       lab-1 durchstarten]
 
   power_off:
     help: Eine Maschine ausschalten (fragt vorher)

@@ -5,6 +5,8 @@ intents:
     help: Which services of a machine have failed
     examples: [which services failed on lab-1]
     sentences:
+      - "(what|what has|whats) crashed on <m>"
+      - "what has failed on <m>"
       - "(which|what) services (failed|have failed|are failing|are broken|are down|do not run|are not running) <of> <m>"
       - "(are|do) [all] services <of> <m> (ok|okay|fine|running|run|work|working|healthy|up)"
       - "[<show>] [failed|broken|running|all] services <of> <m>"

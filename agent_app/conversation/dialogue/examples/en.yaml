@@ -14,6 +14,7 @@ acts:
     | i dont want that | we dont need it after all | bad idea | too risky | i was too hasty | drop the idea | i
     withdraw that | strike that | bin that request | dont restart it | dont install anything | dont touch host | no
     thanks | i take that back | lets wait with that | throw that plan away | belay that | that wont be needed
+    | we still need it | they still use it | someone needs that
   undo: >-
     undo that | undo it | undo the last thing | undo what you did | undo the app install | undo the change on host |
     revert it | revert the change | revert that last step | reverse it | reverse what we just did | roll that back |

@@ -67,7 +67,7 @@ classes:
     (change|move|switch|push) (it|that|the time) to, on second thoughts?, (it|that) should (be|have been),
     should (be|have been), (i )?changed my mind, (scratch|cancel|forget) (that|it)(?=,),
     wrong (one|machine|package|host|box|pc|name|time), (reschedule|postpone) (it|that)( to| for| until)?, but
-  objections: no(?= ?[,.!]), nope, (no )?wait, hold on, hang on, stop, oops, (sorry,? )?i meant, wrong
+  objections: no(?= ?[,.!]| <light_verbs> it), nope, nah, (no )?wait, hold on, hang on, stop, oops, (sorry,? )?i meant, wrong
   # These say that an unknown word is a value.
   naming: >-
     meant, mean, instead, make (it|that), should, rather, too, as well, also, same, not, about, typo, wrong, name,
@@ -101,7 +101,7 @@ classes:
   cancellations: >-
     (forget|scratch|cancel|drop|leave|skip|stop|withdraw)( about)?( it| that| this| the request)?,
     never ?mind( that)?, no, nope, don't( do (it|that))?( after all)?, do not( do (it|that))?, not,
-    (i )?changed my mind, wait, hold on, hang on, abort
+    (i )?changed my mind, wait, hold on, hang on, abort, no,? let it \w+
   undo: >-
     (undo|revert|reverse|roll back|rollback)( it| that| this| all that| (the|my|that) last( \w+)?|
     what you( just)? did| the change)?( again)?,
@@ -264,7 +264,7 @@ classes:
   tails: >-
     (thanks|thank you|thx|cheers|ta)( a lot| so much| in advance)?, for (me|us), would you, will you,
     <when_free>, i (think|guess|suppose|believe), (should|will|would) (do|be (fine|enough|great|good|nice)),
-    (?<=\d )is fine, is (enough|plenty)( actually)?, by any chance, exactly, or something, mate, lol, no rush, of course,
+    is (enough|plenty)( actually)?, by any chance, exactly, or( something| what)?, mate, lol, no rush, of course,
     obviously
   fillers: >-
     (?<=you )(maybe|perhaps|possibly|quickly|kindly), the (one|machine) (called|named)(?= \S+\d)

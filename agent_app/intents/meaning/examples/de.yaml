@@ -330,7 +330,7 @@ intents:
   delete_snapshot:
     label: Den Snapshot {name} löschen
     cue:
-      - (lösch|entfern|verwirf)\w* .*(snapshot|stand)|\w*(snapshot|stand) .*(löschen|entfernen|weg)
+      - (lösch|entfern|verwirf)\w*(?=$| .*(snapshot|stand))|\w*(snapshot|stand) .*(löschen|entfernen|weg)
     examples:
       [lösch den Snapshot xyz, Snapshot xyz entfernen, der gespeicherte Zustand xyz kann weg, verwirf den Stand xyz,
        Snapshot xyz löschen]

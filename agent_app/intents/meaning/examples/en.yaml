@@ -83,7 +83,7 @@ intents:
         [does lab-1 need updates, which machines are out of date, how many patches are waiting on lab-1,
          is lab-1 up to date, any upgrades available, check for updates on lab-1, show the pending updates,
          who is behind on patches, are we patched, somebody is asking whether all machines are patched,
-         anything to update on lab-1, has lab-1 got updates waiting, do I have to patch anything]
+         has lab-1 got updates waiting, do I have to patch anything]
       reboot_required:
         [does anything need a reboot, which machines are waiting for a restart, do any machines want a restart,
          is anything waiting on a reboot, is a restart due on lab-1, which PC has to be rebooted]
@@ -261,7 +261,8 @@ intents:
        has anything new booted from the network, list newly discovered machines,
        is there new hardware waiting for setup, which PCs are not installed yet,
        have you detected any unknown machines, any fresh machines wanting to join,
-       I netbooted a laptop is it showing up, any new arrivals to install]
+       I netbooted a laptop is it showing up, any new arrivals to install,
+       anything waiting for an install]
 
   cluster:
     label: Show the cluster's servers and quorum
@@ -270,7 +271,8 @@ intents:
        which machines are the cluster servers, how many servers can we lose, is the cluster in good shape,
        would the cluster survive without lab-1, is lab-1 the leader, is it safe to take lab-1 down,
        list the voting members, who is in charge of the cluster, is the quorum intact,
-       how many servers does the cluster have, is raft healthy, can I safely switch lab-1 off]
+       how many servers does the cluster have, is raft healthy, can I safely switch lab-1 off,
+       are we quorate]
 
   cluster_capacity:
     label: Show the cluster's free capacity
@@ -335,7 +337,8 @@ intents:
       [what are you able to do, what can I ask you, which commands do you understand, show me your capabilities,
        I'm lost what are my options, what kind of things can you help with, give me some examples of what to say,
        what are you good for, how do I use you, what can you do for me, what do you do, you are not helping,
-       what can I say]
+       what can I say,
+       what sort of things can you do]
 
   create_key:
     label: Explain how to create a key
@@ -402,7 +405,8 @@ intents:
     examples:
       [form a cluster out of all machines, set the cluster up, join the machines together into a cluster,
        bootstrap the cluster, cluster these PCs, get a cluster going, build me a cluster, initialize the cluster,
-       turn these boxes into one cluster, put the cluster together]
+       turn these boxes into one cluster, put the cluster together,
+       tie these machines into a cluster]
 
   backup:
     label: Back up the cluster
@@ -411,7 +415,8 @@ intents:
     examples:
       [make a backup, back up the cluster, take a cluster backup now, run a backup, I want a fresh backup,
        time for a backup of all machines, save a copy of the cluster state, kick off a backup to be safe,
-       get the cluster backed up, back it all up, back up all machines]
+       get the cluster backed up, back it all up, back up all machines,
+       grab a backup of the cluster]
 
   place_experts:
     label: Distribute the language models
@@ -420,7 +425,8 @@ intents:
     examples:
       [spread the models across the cluster, distribute the LLMs over the machines, place the experts,
        rebalance the language models, put the models wherever they fit best, assign language models to the nodes,
-       redo the model placement, roll out the experts on all machines, deploy an expert for programming]
+       redo the model placement, roll out the experts on all machines, deploy an expert for programming,
+       share the models out over the nodes]
 
   use_language_model:
     label: Answer with the model {name}
@@ -447,7 +453,8 @@ intents:
     examples:
       [abort the running flow, cancel what's running, stop the run in progress, kill that run,
        interrupt the current operation, call off the update that is running, stop what you are doing,
-       abort the install on lab-1, cancel the ongoing run, stop whatever is in progress]
+       abort the install on lab-1, cancel the ongoing run, stop whatever is in progress,
+       abort whatever's running]
 
   cancel_schedule:
     label: Cancel a schedule
@@ -483,7 +490,7 @@ intents:
   delete_snapshot:
     label: Delete the snapshot {name}
     cue:
-      - (delete|remove|drop|rid|discard|throw|erase|trash|bin) .*(snapshot|state|checkpoint)
+      - (delete|remove|drop|rid|discard|throw|erase|trash|bin)(?=$| .*(snapshot|state|checkpoint))
       - snapshot .*(delete|remove|drop|can go)
     examples:
       [delete the snapshot xyz, remove the xyz snapshot, get rid of the saved state xyz,
@@ -497,7 +504,8 @@ intents:
     examples:
       [enable debugging, switch debug on, activate debug mode, start debug logging, I want verbose output,
        go into debug mode, debug on, turn on verbose logging, give me debug output of your tool calls,
-       put yourself in debug mode]
+       put yourself in debug mode,
+       flip debugging on]
 
   debug_off:
     label: Turn debug mode off
@@ -507,7 +515,8 @@ intents:
     examples:
       [disable debugging, switch debug off, deactivate debug mode, stop debug logging, enough verbose output,
        exit debug mode, debug off, turn off verbose logging, I'm done debugging turn it off again,
-       no more debug output, leave debug mode]
+       no more debug output, leave debug mode,
+       you can turn debugging off now]
 
   test_notifications:
     label: Send a test notification
@@ -517,7 +526,8 @@ intents:
     examples:
       [send a test notification, test the alerts, check that notifications reach me, fire off a test alert,
        ping my phone with a test message, verify that alerting works, try out the notification channels,
-       see if notifications work]
+       see if notifications work,
+       shoot me a test alert]
 
   revoke_key:
     label: Revoke the key {name}

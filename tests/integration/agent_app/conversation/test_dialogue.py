@@ -40,6 +40,14 @@ PLANS = {
     "is jq on nas // install it everywhere else": (
         "install_package lab-1,lab-2,lab-3,node-4,node-5 package=jq"
     ),
+    "take vlc off lab-1 // on second thoughts we still need it": "",
+    "stop nginx on node-4 // no let it run": "",
+    "reboot lab-2 // lab-1 is fine": "restart_machine lab-2",
+    "reboot lab-1 // and lab-2 // not lab-1": "restart_machine lab-2",
+    "reboot lab-1 // and lab-2 // skip the first one": "restart_machine lab-2",
+    "which machines have updates // do both": "update_machine lab-2,lab-3",
+    "anyone using lab-2? // restart it anyway": "restart_machine lab-2",
+    "what has failed on lab-2? // start it back up": "start_service lab-2 service=cups",
     "restrat ngnix on node4": "restart_service node-4 service=nginx",
     "can you remove vlc // from lab-3": "remove_package lab-3 package=vlc",
     "turn off the computer ben is using": "power_off lab-2",
@@ -215,6 +223,8 @@ NO_CHANGE = (
 )
 # Words in the last answer.
 ANSWERS = {
+    "um is lab three like still running hot or": ("88",),
+    "I can't save anything to the nas any more": ("94",),
     "bestell neue tastaturen": ("kann ich nicht",),
     "remember that the fan is loud // delete that note // 1": ("Forgotten",),
     "remember that nas is on the shelf // what's its IP": ("192.0.2.16",),

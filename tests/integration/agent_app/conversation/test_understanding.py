@@ -37,7 +37,7 @@ BUTTONS = {
     "cancel_run": "abort whatever is running",
     "cancel_schedule": "call off the scheduled reboot",
     "use_language_model": "switch to qwen3-0.6b",
-    "flow_build_cluster": "join these machines into a cluster",
+    "flow_build_cluster": "tie these machines into a cluster",
     "flow_recover_cluster": "recover the cluster",
     "flow_backup_cluster": "do a backup",
     "flow_drain_machine": "evacuate lab-2",

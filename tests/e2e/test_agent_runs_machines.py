@@ -180,6 +180,7 @@ def test_the_check_of_a_playbook_is_shown(owner: Owner):
 
 def test_without_a_model_it_says_so(owner: Owner):
     """What is no command is answered with what still works."""
+    owner.http.timeout = RUN_SECONDS  # the first free sentence waits for the classifier's training
     said = owner.says("Tell me a story about a lighthouse, and why it matters to sailors.")
     assert "help" in said["text"].lower() or "model" in said["text"].lower()
 

@@ -4,7 +4,6 @@ Where a turn needs a model that calls tools, a scripted server speaks for it.
 """
 
 import asyncio
-import gc
 import json
 from pathlib import Path
 from typing import Any
@@ -15,7 +14,6 @@ import pytest
 from agent_app.conversation import conversations
 from agent_app.models import Approval, ApprovalState, Caller, Risk, Role, ToolResult
 from agent_app.tools.model import Arguments, Tool
-from fleet.host.heap import release_free_memory
 from fleet.keys import KeyRole
 from fleet.settings import Settings
 from tests.support.agent import Stage, agent_settings, ended_well, meta_of, run_agent, staged
@@ -379,11 +377,7 @@ def test_a_day_of_turns_takes_no_more_memory(home: Path):
         wants_tool = asked["role"] == "user" and "number 3" in str(asked["content"])
         return calls("lab-1") if wants_tool else Script(say=("A word. ",) * 20)
 
-    def retained() -> int:
-        gc.collect()
-        release_free_memory()
-        return psutil.Process().memory_info().rss
-
+    process = psutil.Process()
     with ScriptedExpert(answers) as expert:
         settings = agent_settings(home, f"general={expert.url}")
 
@@ -392,13 +386,13 @@ def test_a_day_of_turns_takes_no_more_memory(home: Path):
             base = 0
             for number in range(DAY_TURNS):
                 if number == WARM_UP_TURNS:
-                    base = retained()
+                    base = process.memory_info().rss
                 conversation = f"room-{number % 30}"
                 text = f"Say something about the number {number % 9}, would you, in {number}."
                 _, signals = await stage.says(text, conversation)
                 assert ended_well(signals), signals
                 expert.requests.clear()
-            return retained() - base
+            return process.memory_info().rss - base
 
         growth = run_agent(settings, scene)
     assert growth < MOST_GROWTH

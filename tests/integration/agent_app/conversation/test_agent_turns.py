@@ -4,7 +4,9 @@ Where a turn needs a model that calls tools, a scripted server speaks for it.
 """
 
 import asyncio
+import gc
 import json
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -368,8 +370,10 @@ def test_turns_of_one_conversation_wait_for_each_other(home: Path):
 
 @pytest.mark.long
 @pytest.mark.timeout(1800)
-def test_a_day_of_turns_takes_no_more_memory(home: Path):
+def test_a_day_of_turns_takes_no_more_memory(home: Path, request: pytest.FixtureRequest):
     """As many turns as a busy household has in a day, a tool among three: memory is bounded."""
+    request.addfinalizer(partial(gc.set_threshold, *gc.get_threshold()))
+    gc.set_threshold(700)  # Python's own; the tests collect garbage far less often
     done: list[str] = []
 
     def answers(request: dict[str, Any]) -> Script:

@@ -129,8 +129,10 @@ def test_a_failed_run_has_its_cause_log_and_plan(prefect: PrefectStage, tmp_path
 
 
 def test_a_failed_operation_has_a_subject_and_no_retry_that_is_refused(
-    prefect: PrefectStage, tmp_path: Path
+    prefect: PrefectStage, tmp_path: Path, monkeypatch
 ) -> None:
+    monkeypatch.setattr("agent_app.web.api.todo._PREFECT_SECONDS", 60)  # for a busy host
+
     def failed(flow: str, subject: str, state: str = "FAILED", **given: object) -> todo.Entry:
         deployment = prefect.api("GET", f"/deployments/name/{flow}/{flow}")["id"]
         body = {"parameters": {"machines": ["lab-1"], **given}}

@@ -85,14 +85,15 @@ class Rules:
         return all(vetter.is_asked(s) and not self._has_rival(turn, s, gist) for s in changes)
 
     def _has_rival(self, turn: Turn, step: Match | Ambiguity, gist: Gist) -> bool:
-        """Whether a new name may be a known one misspelt, or a user: "remove ben from lab-2"."""
+        """Whether a new name may be a known one misspelt, or a user: "add mia to lab-2"."""
         given, site = step.arguments, gist.site
         known = site.groups if "group" in given else gist.words.catalogue.software
         names = {*terms(given.get("package") or given.get("group"))}.difference(known)
         new = [name for name in names if name.isalpha() and has(name, turn.text)]
-        texts = (pattern(name).sub(form("user", turn.language, name), turn.text) for name in new)
-        unknown = [name for name in new if not gist.words.knows(name)]
-        return any(get_close_matches(name, known, cutoff=ALIKE) for name in unknown) or any(
+        people = () if step.tool == "remove_package" else new  # removing a non-package is harmless
+        texts = (pattern(n).sub(form("user", turn.language, n), turn.text) for n in people)
+        typos = (get_close_matches(n, known, cutoff=ALIKE) for n in new if not gist.words.knows(n))
+        return any(typos) or any(
             self.calls.matcher.match(t, machines=site.machines, groups=site.groups) for t in texts
         )
 
@@ -137,9 +138,8 @@ class Rules:
     ) -> str | None:
         """Answer several requests, or a turn that refers to earlier ones."""
         thread = self.calls.commands.thread(turn.conversation)
-        asked = (
-            [thread.asked.step] if thread.asked else thread.pending.steps if thread.pending else ()
-        )
+        pending = thread.pending.steps if thread.pending else ()
+        asked = [thread.asked.step] if thread.asked else pending
         move = await self.dialogue.move(
             turn, thread, found, self.calls.site, understood.waiting, by_meaning=by_meaning
         )
@@ -197,11 +197,8 @@ class Rules:
         found = None if await self.is_loose(turn, understood.found) else understood.found
         if reply := await self._in_dialogue(turn, understood, found):
             return reply
-        if (
-            isinstance(found, Match)
-            and found.tool
-            and found.intent not in {"named", "remember", "forget"}
-        ):
+        literal = {"named", "remember", "forget"}
+        if isinstance(found, Match) and found.tool and found.intent not in literal:
             return await self._infer(turn, understood, found)
         if understood.found is not None:
             return None
@@ -239,7 +236,8 @@ class Rules:
         """Whether a template took a common word for a program: "install failed on lab-3"."""
         given, model = found.arguments, self.calls.model
         name = given.get("package") or given.get("service")
-        if not (name or "group" in given):
+        last = self.calls.commands.thread(turn.conversation).last.steps
+        if name in [s.arguments.get("package", "") for s in last] or not (name or "group" in given):
             return False
         words, site = await model.interpreter(), await self.calls.site()
         has_rival = self._has_rival(turn, found, Gist(words, site, turn.language))

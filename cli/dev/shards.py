@@ -1,4 +1,8 @@
-"""The shards of `./muster test long`. Each must pass alone, within 30 minutes on 2 idle cores."""
+"""The shards of `./muster test long`.
+
+Each must pass alone, within 30 minutes on 2 idle cores once the caches are filled. On a new host,
+`cluster` first compiles llama.cpp, and `models` downloads 6 GB.
+"""
 
 from collections.abc import Sequence
 

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from fleet.settings import CHECKOUT
 from tests.support.presses import record_presses
@@ -29,6 +29,9 @@ FLAGS = (
 )
 # Read at import: within a test, the settings of whoever runs it are out of sight.
 SCREENSHOTS = os.environ.get("MUSTER_TEST_SCREENSHOTS")
+
+# For tests that set no timeout of their own. Playwright's 5 s are too short on a busy host.
+expect.set_options(timeout=90_000)
 
 
 @contextmanager

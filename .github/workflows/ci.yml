@@ -46,7 +46,8 @@ jobs:
       matrix:
         shard: ${{ fromJSON(needs.choose.outputs.shards) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    # That shard first compiles llama.cpp.
+    timeout-minutes: ${{ matrix.shard == 'cluster' && 180 || 90 }}
     container:
       image: debian:12
       # The laboratory makes namespaces and cgroups. Its overlay mounts cannot lie on Docker's own.

@@ -3,9 +3,11 @@
 import asyncio
 import json
 import os
+import re
 import sqlite3
 from contextlib import closing
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 import yaml
@@ -15,7 +17,7 @@ from hypothesis import strategies as st
 
 from agent_app.tools.self_update import make_tools
 from fleet.errors import MusterError
-from fleet.settings import Settings
+from fleet.settings import CHECKOUT, Settings
 from fleet.updater import control_node, offers, service
 from fleet.updater.files import carry_over, mirror
 from fleet.updater.source import RECORD, Source, plain_url, source_of
@@ -58,6 +60,13 @@ def test_a_clones_source_is_the_branch_that_it_follows(tmp_path: Path) -> None:
 def test_a_package_keeps_its_source_until_it_is_installed_by_hand(tmp_path, url, source) -> None:
     product = tree(package(tmp_path, {"url": f"file://{url}"}), {RECORD: Source("/kept").to_json()})
     assert source == source_of(product).url
+
+
+def test_the_guides_url_names_a_host_and_leads_to_the_clone() -> None:
+    """Debian 12's pipx refuses a git URL without a host."""
+    guide = (CHECKOUT / "docs/guides/update.md").read_text().replace("$PWD", "/clone")
+    [url] = re.findall(r'pipx install "git\+(.*)"', guide)
+    assert ("localhost", "/clone") == (urlsplit(url).hostname, plain_url(url))
 
 
 def test_a_wheel_is_followed_by_the_newest_in_its_folder(tmp_path: Path) -> None:

@@ -21,9 +21,6 @@ CLEARED_MIB = 64
 """How much of UEFI's memory an emulated PC clears at each reset."""
 # From this much memory on, q35 maps only 2 GiB of it below 4 GiB.
 _SPLIT_MIB, _LOW_MIB = 2816, 2048
-# QEMU 7.2 translates a library again for each process, and takes quadratic time to discard the
-# copies when their memory is reused. With its default of 1 GiB, a reboot can stall for minutes.
-_CODE_CACHE_MIB = 256
 
 Accelerator = Literal["kvm", "tcg"]
 Bus = Literal["virtio", "sata"]
@@ -98,9 +95,7 @@ def qemu_command(spec: PcSpec) -> list[str]:
         "-nodefaults",
         "-no-user-config",
         "-machine",
-        f"q35,graphics={_graphics(spec)}{',smm=on' * spec.secure_boot}",
-        "-accel",
-        f"tcg,tb-size={_CODE_CACHE_MIB}" if spec.accelerator == "tcg" else spec.accelerator,
+        f"q35,accel={spec.accelerator},graphics={_graphics(spec)}{',smm=on' * spec.secure_boot}",
         "-cpu",
         spec.cpu,
         "-smp",

@@ -74,11 +74,6 @@ def test_emulated_uefi_clears_the_top_of_low_memory_at_a_reset(memory: int, star
     assert f"loader,force-raw=on,addr={start},file=/home/a,,b/lab/pc/zeros" in devices
 
 
-@pytest.mark.parametrize(("accelerator", "option"), [("tcg", "tcg,tb-size=256"), ("kvm", "kvm")])
-def test_only_emulation_limits_the_code_cache(accelerator, option) -> None:
-    assert [option] == values_of(qemu_command(replace(spec(), accelerator=accelerator)), "-accel")
-
-
 def test_a_comma_in_a_path_stays_a_part_of_it() -> None:
     """QEMU's lists take a doubled comma for one that belongs to the value."""
     [console] = values_of(qemu_command(spec()), "-chardev")

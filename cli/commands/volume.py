@@ -108,7 +108,8 @@ def back_up(
     name: Name,
     *,
     as_is: Annotated[
-        bool, typer.Option("--as-is", help="Although it is almost empty, or a mount has gone.")
+        bool,
+        typer.Option("--as-is", help="Even if almost empty, missing a mount, or partly restored."),
     ] = False,
     source: Source = None,
     yes: Yes = False,

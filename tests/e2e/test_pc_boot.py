@@ -14,6 +14,7 @@ from lab.pc_store import NewDisk
 from lab.store import machine_folder
 from netboot.boot.installed_disk import signature_of
 from tests.e2e.boot_disks import MARKER, PARTITION_SIZE, SIZE, bootable_disk, sign, signed_disk
+from tests.support.beside_router import stand_beside_router
 from tests.support.pcs import PcStand, pc_stand
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(3000)]
@@ -288,3 +289,15 @@ def test_a_secure_boot_pc_with_a_system_starts_it() -> None:
         assert "Access Denied" in stand.serial(name)
         assert ["discovered", "own-system"] == stand.kinds(name)
         assert untouched == stand.disk_hash(name)
+
+
+def test_pcs_beside_a_router_are_discovered_and_boot_their_own_disks() -> None:
+    with stand_beside_router() as stand:
+        for firmware in FIRMWARES:
+            image = bootable_disk(stand.settings.home / f"{firmware}.img", firmware)
+            disk = NewDisk(serial=SERIALS[firmware], image=image)
+            pc.create(stand.settings, firmware, firmware=firmware, disks=[disk])
+        wait_for_own_disks(stand, switch_on(stand), BOOT_SECONDS)
+        for name in FIRMWARES:
+            assert stand.machine(name) is not None, stand.explain(name)
+            assert stand.record(name).mac in (stand.settings.home / "router.leases").read_text()

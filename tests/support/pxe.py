@@ -58,6 +58,7 @@ class Offer:
 
     address: str
     server: str
+    next_server: str
     file: str
     options: Mapping[int, bytes] = field(default_factory=dict)
 
@@ -269,7 +270,8 @@ def _parse(packet: bytes) -> Offer:
         rest = rest[2 + rest[1] :]
     file = packet[108:236].split(b"\0")[0] or options.get(_BOOT_FILE, b"").rstrip(b"\0")
     server = options.get(54) or packet[20:24]
-    return Offer(socket.inet_ntoa(packet[16:20]), socket.inet_ntoa(server), file.decode(), options)
+    address, next_server = socket.inet_ntoa(packet[16:20]), socket.inet_ntoa(packet[20:24])
+    return Offer(address, socket.inet_ntoa(server), next_server, file.decode(), options)
 
 
 # --- a PC's side: TFTP ------------------------------------------------------------------------

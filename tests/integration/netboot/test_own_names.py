@@ -185,3 +185,4 @@ def test_dnsmasq_names_the_present_address_beside_a_new_router(wire: Wire) -> No
     with pxe.running(wire.server, command, wire.folder / "dnsmasq.out"):
         offer = wait_for("an offer", lambda: pxe.discover(wire, ipxe, seconds=2), SECONDS)
     assert f"http://{NEW_SERVER}/boot/start.ipxe" == offer.file
+    assert NEW_SERVER == offer.next_server

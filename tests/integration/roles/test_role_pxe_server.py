@@ -226,10 +226,10 @@ def beside_router(cable: Wire, only_server: Wire) -> Iterator[Wire]:
 def test_proxy_names_the_file_and_gives_no_address(
     beside_router: Wire, options: Mapping[int, bytes], file: str
 ) -> None:
-    """Beside a router it offers the boot file of each kind, and never an address."""
+    """It offers the boot file of each kind with its server, and never an address."""
     offer = discover(beside_router, options)
     assert offer is not None
-    assert ("0.0.0.0", file) == (offer.address, offer.file)
+    assert ("0.0.0.0", SERVER, file) == (offer.address, offer.next_server, offer.file)
     assert offer.vendor_class == options[60].partition(b":")[0]
 
 
@@ -250,7 +250,7 @@ def test_boot_server_names_the_file(
     assert offer is not None
     answer = ask_boot_server(beside_router, options)
     assert answer is not None
-    assert file == answer.file
+    assert (SERVER, file) == (answer.next_server, answer.file)
 
 
 @pytest.mark.parametrize(

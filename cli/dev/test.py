@@ -19,7 +19,7 @@ def test(context: typer.Context) -> None:
     cli/dev/shards.py says which shard covers which folders.
 
     `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a
-    new control node to a spoken answer (-k journey): an estimated three hours without KVM. It runs
+    new control node to a spoken answer (-k journey): an estimated six hours without KVM. It runs
     only when named or, with MUSTER_TEST_METAL=true, whenever something that installations depend on
     has changed since it last passed on this host.
     """

@@ -348,7 +348,7 @@ def test_the_owners_choices_win(
 ) -> None:
     """dnsmasq then leaves port 53 to others."""
     with wire(tmp_path) as cable, dnsmasq(cable, pxe_server_mode="dhcp", **changes):
-        lease = request(cable, Offer("10.214.2.150", SERVER, ""), WANTED)
+        lease = request(cable, Offer("10.214.2.150", SERVER, SERVER, ""), WANTED)
         assert lease is not None
         assert expected == [announced(lease, each) for each in (ROUTER, DNS, NTP)]
         with pytest.raises(ConnectionRefusedError):

@@ -6,6 +6,10 @@
 # of files on this host.
 all:
   vars:
+    # Where other machines reach this one. The registry's view sets it, since an owner's `ansible_host`
+    # may be a name or another card.
+    muster_address: "{{ ansible_host }}"
+
     ansible_all_ipv4_addresses: "{{ ansible_facts.all_ipv4_addresses }}"
     ansible_all_ipv6_addresses: "{{ ansible_facts.all_ipv6_addresses }}"
     ansible_apparmor: "{{ ansible_facts.apparmor }}"

@@ -123,6 +123,7 @@ def _variables(machine: Machine, settings: Settings, own: Collection[str]) -> di
         "ansible_ssh_private_key_file": str(settings.ssh_key_file),
         "ansible_host_key_checking": True,
         "ansible_ssh_common_args": shlex.join(ssh_options(settings, machine)),
+        "muster_address": machine.address,
         "muster_machine_id": machine.id,
         **({"muster_labels": dict(machine.labels)} if machine.labels else {}),
         **({"muster_packages": list(machine.packages)} if machine.packages else {}),

@@ -9,9 +9,9 @@ consul_version: ""
 # Whether this machine is one of the cluster's servers.
 consul_is_server: "{{ 'cluster_server' in group_names }}"
 # The address at which the other members reach this machine.
-consul_address: "{{ ansible_host }}"
+consul_address: "{{ muster_address }}"
 # Addresses of all servers.
-consul_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
+consul_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'muster_address') | sort }}"
 
 # Whether Nomad runs on this machine too. The others learn it, and wait for it.
 consul_with_nomad: "{{ cluster_nomad | default(true) }}"

@@ -24,12 +24,12 @@ argument_specs:
       consul_address:
         description: The address at which the other members reach this machine.
         type: str
-        default: "{{ ansible_host }}"
+        default: "{{ muster_address }}"
       consul_servers:
         description: Addresses of all servers.
         type: list
         elements: str
-        default: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
+        default: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'muster_address') | sort }}"
       consul_with_nomad:
         description: Whether Nomad runs on this machine too.
         type: bool

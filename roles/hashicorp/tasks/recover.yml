@@ -25,7 +25,7 @@
       {%- for host in __hashicorp_voters or ansible_play_hosts_all -%}
       {%- set _ = peers.append({
             'id': hostvars[host].hashicorp_node.content | b64decode | trim,
-            'address': (__hashicorp_voters.get(host) or hostvars[host].ansible_host) ~ ':' ~ hashicorp_port,
+            'address': (__hashicorp_voters.get(host) or hostvars[host].muster_address) ~ ':' ~ hashicorp_port,
             'non_voter': false}) -%}
       {%- endfor -%}
       {{ peers }}

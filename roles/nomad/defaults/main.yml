@@ -10,9 +10,9 @@ nomad_version: ""
 # Whether this machine is one of the cluster's servers. Servers run jobs as well.
 nomad_is_server: "{{ 'cluster_server' in group_names }}"
 # The address at which the other members reach this machine.
-nomad_address: "{{ ansible_host }}"
+nomad_address: "{{ muster_address }}"
 # Addresses of all servers.
-nomad_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
+nomad_servers: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'muster_address') | sort }}"
 
 # The name by which jobs ask for this machine in `datacenters`. Consul's datacenter is always `muster`.
 nomad_datacenter: muster

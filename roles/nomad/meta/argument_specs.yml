@@ -24,12 +24,12 @@ argument_specs:
       nomad_address:
         description: The address at which the other members reach this machine.
         type: str
-        default: "{{ ansible_host }}"
+        default: "{{ muster_address }}"
       nomad_servers:
         description: Addresses of all servers.
         type: list
         elements: str
-        default: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'ansible_host') | sort }}"
+        default: "{{ groups['cluster_server'] | default([]) | map('extract', hostvars, 'muster_address') | sort }}"
       nomad_datacenter:
         description: The name by which jobs ask for this machine in `datacenters`.
         type: str

@@ -81,6 +81,21 @@ def test_machines_of_the_view_join_the_hand_kept_groups(tmp_path: Path) -> None:
     assert "common_authorized_keys" in variables
 
 
+@pytest.mark.parametrize("role", ["consul", "nomad"])
+def test_members_use_the_registrys_address_despite_ansible_host(tmp_path: Path, role: str) -> None:
+    """A control node's `ansible_host` is its card to the home network, not the one to the PCs."""
+    server = machine("control-1", address="192.0.2.1", labels={"cluster": "server"})
+    write_view(tmp_path, render([server], Settings(home=tmp_path)))
+    hosts = {"control-1": {"ansible_host": "198.51.100.1"}, "other": {"ansible_host": "192.0.2.2"}}
+    (own := tmp_path / "own.yaml").write_text(json.dumps({"cluster_server": {"hosts": hosts}}))
+    done = run_by_hand(
+        *(tmp_path, "ansible", "control-1", "-i", "inventory", "-i", str(own), "-c", "local"),
+        *("-e", f"@roles/{role}/defaults/main.yml", "-m", "ansible.builtin.debug"),
+        *("-a", f"msg='{{{{ {role}_address }}}} joins {{{{ {role}_servers | join(\",\") }}}}'"),
+    )
+    assert "192.0.2.1 joins 192.0.2.1,192.0.2.2" in done.stdout, done.stdout + done.stderr
+
+
 def test_unsafe_text_in_the_view_stays_text(tmp_path: Path) -> None:
     """A value marked `!unsafe` is printed as it stands, its braces never evaluated."""
     write_view(tmp_path, "machines: {hosts: {node-1: {model: !unsafe '{{ 6 * 7 }}'}}}")

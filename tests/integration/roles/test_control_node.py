@@ -376,6 +376,13 @@ def test_a_control_node_is_one_of_its_own_machines(node: Node) -> None:
     assert "ready" == _itself(node)["state"]
 
 
+def test_root_previews_the_playbook_by_hand(node: Node) -> None:
+    """The service's user runs it, and cannot write to root's home."""
+    preview = ("playbook.yaml", "--limit", NAME, "--check", "--tags", "packages")
+    said = node.inside("env", "HOME=/root", "muster", "ansible", "playbook", *preview)
+    assert f"ok: [{NAME}]" in said
+
+
 @pytest.mark.parametrize(
     ("command", "said"),
     [

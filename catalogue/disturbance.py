@@ -38,3 +38,5 @@ class Disturbance:
     """Folders that are deleted. `stored_data.deletion` looks what that would reach."""
     mounts: tuple[str, ...] = ()
     """Mount points in those folders."""
+    abandons: tuple[str, ...] = ()
+    """Paths and volumes whose data stays on the machine, but is no longer mounted."""

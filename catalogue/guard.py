@@ -204,6 +204,9 @@ def _of_data(name: str, change: Disturbance, stored: Sequence[StoredData]) -> It
         text = Text("loss-mounts", machine=name, mounts=mounts)
         subjects = tuple(f"{name}/mount{each}" for each in change.mounts)
         yield Loss(DATA, text, is_refused=not change.is_guess, subjects=subjects)
+    for source in change.abandons:
+        text = Text("loss-abandoned", machine=name, source=sanitize(source, 200))
+        yield Loss(DATA, text, subjects=(f"{name}/unmounted/{source}",))
     for each in stored:
         if fate := _fate(each, change):
             text = Text(

@@ -1,7 +1,7 @@
 """The preview of a volume's restore or move. Its flow looks again, under the lock."""
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -18,6 +18,8 @@ from fleet.backup.volume_backups import inner_path
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import servers
 from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
+from fleet.compose import records
+from fleet.compose.privileges import machine_bound
 from fleet.data_disk import moved_folder
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.messages import Text, paragraphs
@@ -80,9 +82,18 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     words |= {"count": len(jobs), "jobs": ", ".join(jobs)}
     return Change(
         paragraphs([Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")]),
-        Disturbance(interrupts=tuple(jobs), machine=before.machine),
+        disturbance(cluster.settings, before, after, jobs),
         pins=pins,
     )
+
+
+def disturbance(
+    settings: Settings, before: Volume, after: Volume, jobs: Iterable[str]
+) -> Disturbance:
+    """The jobs stop, and an application that changes machines leaves its outside data behind."""
+    record = before.machine != after.machine and records.read(settings.home, before.name)
+    left = machine_bound(record.present.application.config) if record else ()
+    return Disturbance(interrupts=tuple(jobs), abandons=left, machine=before.machine)
 
 
 def _route(

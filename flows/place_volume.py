@@ -91,7 +91,7 @@ def _place(request: Request, accept: Sequence[str]) -> str:
         damage = None
         with ExitStack() as paused:
             if not planned.is_there:
-                run_step("guard", lambda: check(run, jobs.disturbances(), accept))
+                run_step("guard", lambda: check(run, jobs.disturbances(volume), accept))
                 if request.is_move:
                     run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
                 log.info("Stopping the jobs that use %s.", planned.before)

@@ -46,6 +46,13 @@ _SYSTEM = re.compile(
     re.DOTALL,
 )
 _PUBLIC = re.compile(r"/(etc/(localtime|timezone|ssl/certs)|usr/share|(usr/)?lib/modules)(/.*)?")
+# Every machine has its own, and they hold no application's data.
+_NO_DATA = re.compile(
+    r"/|/(dev|proc|sys|tmp|(var/)?run|var/(log|lib/docker)/?$)(/.*)?|/.*\.sock"
+    r"|/etc/(group|hostname|hosts|machine-id|os-release|passwd|resolv\.conf)"
+)
+_REMOVABLE = "/run/media/"
+_NOT_ON_DISK = {"cifs", "nfs", "nfs4", "smb3", "tmpfs"}
 
 
 class Privilege(NamedTuple):
@@ -70,6 +77,12 @@ class Mount(NamedTuple):
         )
 
     @property
+    def holds_data(self) -> bool:
+        """False for sockets, devices and the system's own files."""
+        is_systems = _PUBLIC.fullmatch(self.source) or _NO_DATA.fullmatch(self.source)
+        return not is_systems or self.source.startswith(_REMOVABLE)
+
+    @property
     def is_backed_up(self) -> bool:
         return not (self.is_foreign or self.source.startswith("/"))
 
@@ -90,6 +103,15 @@ def mounts(config: Config) -> Iterator[Mount]:
         for kind in ("secrets", "configs"):
             used = (config[kind][each["source"]] for each in service.get(kind, ()))
             yield from (Mount(name, each["file"], False) for each in used if "file" in each)
+
+
+def machine_bound(config: Config) -> tuple[str, ...]:
+    """The paths and volumes whose data does not follow the application to another machine."""
+    found = {each.source for each in mounts(config) if each.holds_data and not each.is_backed_up}
+    for name, volume in config.get("volumes", {}).items():
+        if volume.get("driver_opts", {}).get("type") in _NOT_ON_DISK:
+            found.discard(name)
+    return tuple(sorted(found))
 
 
 def privileges(config: Config) -> Iterator[Privilege]:

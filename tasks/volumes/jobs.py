@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from catalogue.operation import Disturbance
+from catalogue.volume_placing import disturbance
 from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
@@ -49,9 +50,10 @@ class VolumeJobs:
     def mounts(self) -> list[Mount]:
         return self.ask(self._mounts)
 
-    def disturbances(self) -> dict[str, Disturbance]:
-        """What `stopped` does, for the guard."""
-        return {self.volume.machine: Disturbance(interrupts=tuple(m.job for m in self.mounts()))}
+    def disturbances(self, after: Volume | None = None) -> dict[str, Disturbance]:
+        """What `stopped` does, for the guard. `after` is the volume in its new place."""
+        before, jobs = self.volume, (each.job for each in self.mounts())
+        return {before.machine: disturbance(self.settings, before, after or before, jobs)}
 
     def holders(self) -> list[Machine]:
         """The machines with a volume of this name. Nomad cannot tell their volumes apart."""

@@ -10,6 +10,9 @@ from catalogue.requests import examine, flow_parameters
 from catalogue.subjects.volume_data import move_volume, restore_volume
 from fleet.cluster import servers
 from fleet.cluster.credentials import folder_of
+from fleet.compose import records
+from fleet.compose.application import Application
+from fleet.configuration.job_files import JobFile
 from fleet.settings import Settings
 from tests.support.cluster import ready_machine
 
@@ -32,6 +35,28 @@ def test_the_flow_gets_the_named_machine(entry, machine, backup, is_there, passe
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
     assert {"name": "data", "source": "a", **passed} == flow_parameters(entry, request.exact, "")
     assert f" on {machine or 'a'}" in request.preview()
+
+
+@pytest.mark.parametrize(
+    ("entry", "machine", "left"),
+    [
+        (move_volume, "b", ["/mnt/photos", "old"]),
+        (restore_volume, "b", ["/mnt/photos", "old"]),
+        (restore_volume, "", []),
+    ],
+)
+def test_data_that_stays_behind_is_a_loss(entry, machine, left, look, tmp_path):
+    paths = ("/mnt/photos", "./config", "/etc/localtime", "/var/run/docker.sock", "/dev/dri")
+    named = {"own": {}, "old": {"external": True}, "nas": {"driver_opts": {"type": "nfs"}}}
+    mounts = [{"type": "bind", "source": each} for each in paths]
+    mounts += [{"type": "volume", "source": each} for each in named]
+    config = {"services": {"web": {"volumes": mounts}}, "volumes": named}
+    file = JobFile(text="", application=Application(name="data", config=config))
+    records.write(tmp_path, records.Record(present=records.Version(file=file)))
+    plan = SimpleNamespace(backup=BACKUP, is_there=False)
+    request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
+    assert [f"data:a/unmounted/{each}" for each in left] == request.kinds
+    assert bool(left) == ("/mnt/photos stays behind on a" in request.preview())
 
 
 @pytest.fixture

@@ -11,17 +11,19 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.backup.repository import is_configured
+from fleet.backup.repository import is_configured, repository_of
 from fleet.cluster import job_names, volumes
 from fleet.cluster.deployments import JobState, Plan, is_musters
 from fleet.compose import fit, records
 from fleet.compose.application import Application
-from fleet.compose.release import url_of
-from fleet.data_disk import volume_folder
-from fleet.errors import InvalidRequest, MusterError
+from fleet.compose.release import bridges
+from fleet.compose.summary import KnownFolder, Summary, summary_of, web_of
+from fleet.data_disk import holds, volume_folder
+from fleet.errors import BackupFailed, InvalidRequest, MusterError
 from fleet.messages import Detail, Text
 from fleet.models import Machine
 from fleet.own_names import mdns_choices
+from fleet.settings import Settings
 
 # nginx's default table holds no longer names.
 _RESERVED = re.compile(r"muster(-.*)?|experts|consul|nomad(-client)?|.{41,}")
@@ -75,7 +77,8 @@ def require_apart(cluster: Cluster, plan: Plan) -> None:
 
 
 def plan(cluster: Cluster, application: Application, place: Place, language: str = "en") -> Plan:
-    name, machine, url = application.name, place.machine, url_of(application)
+    name, machine = application.name, place.machine
+    url = web.text if (web := web_of(application)) else ""
     volume, has_backups = volume_of(cluster, name), is_configured(cluster.settings)
     path = volume.path if volume else volume_folder(machine, name)
     steps = {
@@ -98,6 +101,29 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
         warnings=() if has_backups else (say("application-no-backups").to(language),),
         obstacles=tuple(each.to(language) for each in place.obstacles),
     )
+
+
+def summary(settings: Settings, application: Application) -> Summary:
+    """The summary, with whose data it mounts: on its machine, or on any until it has one."""
+    known, machine = list[KnownFolder](), application.machine
+    for each in volumes.read(settings).volumes:
+        machine = each.machine if each.name == application.name else machine
+        for holder, path in {**each.former, each.machine: each.path}.items():
+            folder = partial(KnownFolder, volume=each.name, machine=holder)
+            known.append(folder(path=path, kind="volume" if holder == each.machine else "copy"))
+            known.append(folder(path=path + fit.SET_ASIDE, kind="copy"))
+    known = [each for each in known if machine in {"", each.machine}]
+    known += [KnownFolder(path=each, kind="backups") for each in _backup_folders(settings)]
+    return summary_of(application, known)
+
+
+def _backup_folders(settings: Settings) -> list[str]:
+    """The repositories on Muster's own computer."""
+    try:
+        first = repository_of(settings)
+    except BackupFailed:
+        return []
+    return [str(each.folder) for each in (first, first.second) if each and each.folder]
 
 
 def _is_taken(cluster: Cluster, name: str) -> bool:
@@ -123,6 +149,10 @@ def _best(
     )
     free = {each.machine: (each.memory_bytes - used[each.machine]) >> 20 for each in capacity}
 
+    record = records.read(cluster.settings.home, name)
+    replaced = bridges(record.present.application) if record else {}
+    backups = tuple(filter(holds, _backup_folders(cluster.settings)))
+
     def judge(machine: Machine) -> Place:
         if machine.name not in free:
             return Place(machine, [Text("application-no-jobs", machine=machine.name)])
@@ -138,6 +168,8 @@ def _best(
             listeners=_listeners(cluster, host, jobs, name),
             is_control_node=host.name == own,
             folders=(volume_folder(machine, name), *others),
+            backups=backups if host.name == own else (),
+            routes=tuple(each for each in host.routes if each.device not in replaced),
         )
         return Place(machine, list(fit.obstacles(application, host)), host.is_prepared)
 

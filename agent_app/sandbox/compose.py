@@ -5,7 +5,8 @@ import json
 import posixpath
 import re
 import secrets
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
+from functools import partial
 from pathlib import Path
 
 from agent_app.plain_text import one_line, plain
@@ -14,11 +15,12 @@ from agent_app.sandbox.service import run_in_service
 from clients.conda_forge import from_conda_forge
 from fleet.cluster import job_secrets
 from fleet.cluster.job_secrets import Secrets
-from fleet.compose import portable
+from fleet.compose import dialect, portable, records
 from fleet.compose.application import Application
 from fleet.compose.passwords import passwords
 from fleet.compose.portable import PARENT, PROJECT, ComposeChoices, Config
-from fleet.compose.source import ENV, ENVIRONMENT, Source, is_inside, refusal
+from fleet.compose.release import release_of
+from fleet.compose.source import ENV, ENVIRONMENT, Source, is_inside, refusal, uploaded
 from fleet.configuration import job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.host.children import Ended
@@ -32,6 +34,7 @@ _PINNED = ("2.33.0", "b6f4de260dd818566c377c865812f5156b2f5f818483e707f35bcd1961
 _LIMITS = Limits(memory=8 << 30, total_memory=512 << 20, output=2 << 20)
 # A last layer, in which Compose reports each variable's value.
 _VALUES = "x-muster-values"
+_RELEASE = "release.json"
 _UNSET = re.compile(r'The \\"(\w+)\\" variable is not set')
 _ABSENT = re.compile(r"(?:open|stat) (/[^:\n]+): no such file")
 # Compose quotes the rest of a line that it cannot read in an env file.
@@ -51,7 +54,8 @@ def read_compose(
 ) -> JobFile:
     """The job of a Compose file. Blocks. Raises InvalidRequest, or SetupFailed without a sandbox.
 
-    A secret without a value keeps its deployed one; else those in `generate` get a random one.
+    A secret without a value keeps its deployed one, unless its line in `.env` was edited. Those in
+    `generate` that have none get a random one.
     """
     declared = {each.name: each for each in source.variables}
     if unknown := sorted({*values, *generate} - declared.keys()):
@@ -65,12 +69,17 @@ def read_compose(
     # The deployed secrets are found by the job's name, which only a first parse reveals.
     given = {name: secrets.token_hex(24) for name in (*generate, *lacking)} | dict(values)
     config, unset = _parse(settings, source, given, marked)
-    name = portable.name_of(config, choices.name, fallback_name)
+    name = portable.name_of(config, choices.name, fallback_name, partial(_services, settings))
+    before = records.deployed(settings.home, name)
     deployed = job_secrets.read(settings.home, name).values
+    deployed = deployed or (before.secrets().values if before else {})
     kept = {key: job_variables.plain(value) for key, value in deployed.items() if key in declared}
     if lacking := [each for each in lacking if each not in {*generate, *kept}]:
         raise refusal("compose-unset", names=", ".join(lacking))
     marked |= kept.keys()
+    differing = {k for k, v in source.env.items() if v and v != kept.get(k, v) and k not in values}
+    edited = (differing & _edited(source, before)) - {*generate}
+    kept = {key: value for key, value in kept.items() if key not in edited}
     if kept.keys() - values.keys():
         given |= kept | dict(values)
         config, unset = _parse(settings, source, given, marked)
@@ -78,15 +87,52 @@ def read_compose(
     choices = choices.model_copy(update={"name": name})
     application, warnings = portable.application(config, source, found, choices)
     warnings += [Text("compose-empty", names=unset)] if unset else []
+    hidden = _to_mask(application, _secrets(source, found, marked))
+    named = {
+        "compose-secret-replaced": edited,
+        "compose-secret-kept": differing - edited,
+        "compose-ignored": dialect.ignored_keys(_released(settings, application, hidden)),
+    }
+    warnings += [Text(key, names=", ".join(sorted(each))) for key, each in named.items() if each]
     return JobFile(
         text=source.text,
         source=source.file,
         variables="".join(f"{key} = {_literal(given[key])}\n" for key in sorted(given)),
         warnings=tuple(dict.fromkeys(one_line(each.to(language), 500) for each in warnings)),
         marked=tuple(sorted(marked)),
-        hidden=_to_mask(application, _secrets(source, found, marked)),
+        hidden=hidden,
         application=application,
     )
+
+
+def _services(settings: Settings, name: str) -> Collection[str]:
+    record = records.read(settings.home, name)
+    return record.present.application.services if record else ()
+
+
+def _edited(source: Source, deployed: JobFile | None) -> set[str]:
+    """The variables whose lines in `.env` have changed. A new line may be a publisher's example."""
+    files = deployed.application.files if deployed and deployed.application else {}
+    now, before = source.env, Source("", uploaded(files)).env
+    return {name for name, value in before.items() if now.get(name) != value}
+
+
+def _released(settings: Settings, application: Application, hidden: tuple[str, ...]) -> Config:
+    """The file that the machine will get. Raises InvalidRequest if Compose cannot read it."""
+    images = {each: each for each in application.images.values()}
+    config = json.loads(release_of(application, images, dict.fromkeys(images, ())))["compose"]
+    ended = _config(settings, {_RELEASE: json.dumps(config, ensure_ascii=False)}, [_RELEASE])
+    if ended.stopped or ended.cut:
+        raise refusal("compose-too-deep", file=application.name)
+    if ended.exit_code:
+        raise refusal("compose-release-rejected", cause=_cause(plain(ended.stderr), hidden))
+    return config
+
+
+def _cause(stderr: str, hidden: Collection[str]) -> str:
+    cause = re.sub(r"(?m)^time=.*level=warning.*", "", stderr).replace(f"{PROJECT}/", "")
+    hide = Secrets(texts=tuple(hidden)).hider()
+    return one_line(hide(_QUOTED.sub(r"\1", cause)), 600).rstrip(".")
 
 
 def _literal(value: str) -> str:
@@ -128,20 +174,23 @@ def _parse(
             return _parse(settings, source, values, marked)
         key = "compose-missing" if is_inside(path, ".") else "compose-outside"
         raise refusal(key, file=path, path=path)
-    cause = re.sub(r"(?m)^time=.*level=warning.*", "", said).replace(f"{PROJECT}/", "")
-    hide = Secrets(texts=tuple(_secrets(source, values, marked))).hider()
-    cause = one_line(hide(_QUOTED.sub(r"\1", cause)), 600)
+    cause = _cause(said, _secrets(source, values, marked))
     hint = Text("compose-empty", names=unset) if unset else Text("compose-correct")
     # Compose does not say which `env_file` has the mistake.
     file = (
         either(source.env_files) if cause.startswith("line ") and source.env_files else source.file
     )
-    raise refusal("compose-rejected", file=file, cause=cause.rstrip("."), hint=hint)
+    raise refusal("compose-rejected", file=file, cause=cause, hint=hint)
 
 
 def _run(settings: Settings, source: Source, values: Mapping[str, str]) -> Ended:
     asked = json.dumps({_VALUES: {each.name: f"${{{each.name}-}}" for each in source.variables}})
     texts = source.texts | {source.file: source.text, ENV: source.env_with(values), _VALUES: asked}
+    texts = {name: dialect.with_known_policies(text) for name, text in texts.items()}
+    return _config(settings, texts, (*source.layers, _VALUES))
+
+
+def _config(settings: Settings, texts: Mapping[str, str], layers: Sequence[str]) -> Ended:
     folder, socket = posixpath.relpath(PROJECT, WORK), settings.sandbox_socket
     is_installed = socket or Path("/usr/bin/docker-compose").resolve() == _DEBIANS
     job = Job(
@@ -149,7 +198,7 @@ def _run(settings: Settings, source: Source, values: Mapping[str, str]) -> Ended
             *("/usr/bin/env", "--ignore-environment", f"--chdir={PROJECT}", "GOMAXPROCS=2"),
             *(f"{name}={value}" for name, value in ENVIRONMENT.items()),
             str(_DEBIANS) if is_installed else PROGRAM,
-            *(f"--file=./{each}" for each in (*source.layers, _VALUES)),
+            *(f"--file=./{each}" for each in layers),
             *("config", "--format=json"),
         ),
         program=b"" if is_installed else _downloaded(settings).read_bytes(),

@@ -73,17 +73,18 @@ def deploy_expert(
         pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
     if file.application and file.application.is_root:
         pins["as_root"] = True
-    preview = Worded(partial(_preview, file, plan))
+    preview = Worded(partial(_preview, cluster, file, plan))
     return Change(preview, Disturbance(interrupts=plan.ends), pins=pins)
 
 
-def _preview(file: "JobFile", plan: "Plan", language: str) -> str:
+def _preview(cluster: Cluster, file: "JobFile", plan: "Plan", language: str) -> str:
     """A long diff is cut off, so the warnings come first."""
-    from fleet.compose.summary import summary_of  # noqa: PLC0415 - slow
+    from catalogue.application_placing import summary  # noqa: PLC0415 - slow
 
     key, notes = "job-will-deploy", plan.sentences[len(plan.changes) :]
     if file.application:
         key, plan = "compose-will-deploy", plan.translations.get(language, plan)
         warnings = (Text("compose-warning", text=each) for each in (*file.warnings, *plan.warnings))
-        notes = [summary_of(file.application).text(language), *warnings, *plan.obstacles]
+        shown = summary(cluster.settings, file.application).text(language)
+        notes = [shown, *warnings, *plan.obstacles]
     return paragraphs([Text(key, job=plan.job, index=plan.index), *notes, *plan.diff]).to(language)

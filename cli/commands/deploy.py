@@ -78,11 +78,11 @@ def _takes_file(command: Callable[..., None]) -> Callable[..., None]:
 @_takes_file
 def validate(given: Given, *, as_json: AsJson = False) -> None:
     """Check a Compose file or a Nomad job file, and summarise it. Needs no cluster."""
-    from fleet.compose.summary import summary_of
+    from catalogue import application_placing
 
     file = _read(loaded := settings(), given)
     if file.application:
-        summary = summary_of(file.application)
+        summary = application_placing.summary(loaded, file.application)
     else:
         from cli.laboratory.cluster_programs import ensure_nomad
         from clients.cluster import local_nomad
@@ -116,10 +116,10 @@ def deploy(
     Nomad service that does not become healthy is rolled back. The exit code is 1 if the job cannot
     be placed, also with --plan.
     """
+    from catalogue import application_placing
     from catalogue.deploying import review
     from catalogue.subjects.deploy import deploy_expert
     from cli.operation_run import follow_log, submit
-    from fleet.compose.summary import summary_of
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
@@ -131,7 +131,7 @@ def deploy(
     def look() -> tuple[object, object]:
         found = _read(loaded, given, machine)
         if found.application:
-            summary = summary_of(found.application)
+            summary = application_placing.summary(loaded, found.application)
             result["summary"] = summary.model_dump(mode="json")
             typer.echo(summary.text("en"), err=as_json)
             is_asked = not yes and sys.stdin.isatty() and sys.stderr.isatty()

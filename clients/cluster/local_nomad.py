@@ -59,6 +59,7 @@ def _summary(job: Raw) -> Summary:
     found = summary_of(Application(name=job["ID"], config={"services": services}))
     own = {
         "is_application": False,
+        "web": None,
         "images": {name: image for name, image in found.images.items() if image},
         "backed_up": list(volumes_of(job)),
         # A relative path lies in the allocation's folder.

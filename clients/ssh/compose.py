@@ -15,7 +15,7 @@ from pydantic import Field, TypeAdapter
 from clients.ssh.client import error_output
 from clients.ssh.shell import Shell
 from fleet.compose.application import Application
-from fleet.compose.fit import Host, Listener
+from fleet.compose.fit import Host, Listener, Route
 from fleet.compose.job import RUNNER
 from fleet.compose.release import pinned
 from fleet.configuration.product import PRODUCT
@@ -33,10 +33,12 @@ _SURVEY = f"""export LC_ALL=C; . /etc/os-release
 command -v dockerd >/dev/null && cat {RUNNER[-1]}/*.py | sha256sum
 case $ID$VERSION_ID in *bian1[012]) docker compose version >/dev/null || echo no-compose;; esac
 [ ! -e "$1" ] || echo folder-used
+ip -oneline route show table all
 ss --no-header --listening --numeric --tcp --udp --processes"""
 _SOCKET = re.compile(
     r'^(tcp|udp)(?: +\S+){3} +\[?([^\s%\]]+)\S*:(\d{1,5}) (?:.*?"(.*?)")?', re.MULTILINE
 )
+_ROUTE = re.compile(r"^(?:local )?([0-9a-f]*[.:][0-9a-f.:/]+) .*?\bdev (\S+)", re.MULTILINE)
 _ALSO_RUNS = {"amd64": "386", "arm64": "arm"}
 _LONGEST_LINE = 1 << 20
 
@@ -63,6 +65,7 @@ class Runner:
             self.shell.machine.name,
             listeners=tuple(Listener(p, a, int(n), sanitize(o) or "?") for p, a, n, o in sockets),
             is_prepared=hashlib.sha256(b"".join(f.read_bytes() for f in files)).hexdigest() in text,
+            routes=tuple(Route(to, sanitize(device)) for to, device in _ROUTE.findall(text)),
             can_compose="no-compose" not in text.split(),
             used_folder=new_folder * ("folder-used" in text.split()),
         )

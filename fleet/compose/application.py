@@ -21,6 +21,10 @@ class Port(Frozen):
     protocol: str = "tcp"
     host_ip: str = ""
 
+    @property
+    def is_loopback(self) -> bool:
+        return is_loopback(self.host_ip)
+
 
 class Application(Frozen):
     """`config` is the output of `docker compose config`: it holds secrets, and `$` is `$$`.
@@ -65,6 +69,10 @@ class Application(Frozen):
     def is_root(self) -> bool:
         """Whether a container could take over its machine."""
         return any(each.is_root for each in privileges(self.config))
+
+
+def is_loopback(address: str) -> bool:
+    return address.removeprefix("::ffff:").startswith("127.") or address == "::1"
 
 
 def _memory_mb(service: Mapping[str, Any]) -> int:

@@ -1,14 +1,19 @@
 """Whether a machine can run an application. Pure."""
 
 from collections.abc import Iterator
+from contextlib import suppress
+from ipaddress import ip_network
 from typing import NamedTuple
 
 from fleet.cluster.volumes import overlap
 from fleet.compose.application import Application, Port
 from fleet.compose.job import RUNNER_MB
-from fleet.compose.release import outside_paths, web_port
+from fleet.compose.privileges import subnets
+from fleet.compose.release import bridges, outside_paths, web_port
 from fleet.messages import Text
 
+SET_ASIDE = ".muster-restore"
+"""The ending of the folder with the files that a restore has replaced."""
 _DNS, _HTTPS = 53, 443
 _EVERY_ADDRESS = {"", "*", "0.0.0.0", "::"}  # noqa: S104 - only compared
 
@@ -20,11 +25,17 @@ class Listener(NamedTuple):
     owner: str
 
 
+class Route(NamedTuple):
+    network: str
+    device: str
+
+
 class Host(NamedTuple):
     """A member, apart from what the application itself uses there.
 
     `is_prepared` means that the present role `compose` has run. `used_folder` is the folder for a
     new volume, if it exists. `folders` are those of all applications there, with this one's.
+    `backups` are Muster's repositories on its data disk.
     """
 
     name: str
@@ -35,6 +46,8 @@ class Host(NamedTuple):
     can_compose: bool = True
     used_folder: str = ""
     folders: tuple[str, ...] = ()
+    backups: tuple[str, ...] = ()
+    routes: tuple[Route, ...] = ()
 
 
 def obstacles(application: Application, host: Host) -> Iterator[Text]:
@@ -48,11 +61,31 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
         yield Text("application-folder-used", machine=machine, path=host.used_folder)
     if host.free_mb < needed:
         yield Text("application-no-memory", machine=machine, free=host.free_mb, needed=needed)
-    # Root runs the Compose file in such a folder.
+    # Root runs the Compose file in such a folder, and a restore unpacks it in the one beside it.
     for path in outside_paths(application):
-        if any(overlap(path, each) for each in host.folders):
+        if any(overlap(path, each + end) for each in host.folders for end in ("", SET_ASIDE)):
             yield Text("application-mounts-volume", machine=machine, path=path)
+        if any(overlap(path, each) for each in host.backups):
+            yield Text("application-mounts-backups", machine=machine, path=path)
+    yield from _taken_subnets(application, host)
     yield from _taken_ports(application, machine, list(host.listeners))
+
+
+def _taken_subnets(application: Application, host: Host) -> Iterator[Text]:
+    """Docker avoids the machine's routes only when it chooses the subnet itself."""
+    own = bridges(application)
+    for subnet in (each for network in own.values() for each in subnets(network)):
+        if taken := [x for x in host.routes if x.device not in own and _hides(subnet, x)]:
+            words = {"subnet": subnet, "route": taken[0].network, "device": taken[0].device}
+            yield Text("application-subnet-taken", machine=host.name, **words)
+
+
+def _hides(subnet: str, route: Route) -> bool:
+    with suppress(ValueError):  # Docker refuses a malformed subnet
+        ours, theirs = (ip_network(each, strict=False) for each in (subnet, route.network))
+        # A VPN writes its default route as two halves.
+        return theirs.prefixlen > 1 and ours.overlaps(theirs)
+    return False
 
 
 def _taken_ports(

@@ -2,13 +2,13 @@
 
 import posixpath
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from typing import Any
 
 from pydantic import Field
 
 from fleet.cluster.deployments import is_musters
-from fleet.compose.application import Application
+from fleet.compose.application import Application, is_loopback
 from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
 from fleet.messages import Text, fold
 from fleet.models import Frozen
@@ -35,14 +35,34 @@ def label_of(text: str) -> str:
     return re.sub("[^a-z0-9]+", "-", fold(text))[:40].strip("-")
 
 
-def name_of(config: Config, chosen: str, fallback: str) -> str:
-    """The job's name, which is also a host name. Raises InvalidRequest."""
-    services = config["services"].values()
-    main = max(services, key=lambda each: ("ports" in each, len(each.get("depends_on", ()))))
-    image = re.split("[:@]", posixpath.basename(main["image"]))[0]
-    found = fallback if config["name"] == UNNAMED else config["name"]
-    guesses = (found, main.get("container_name", ""), image)
-    name = chosen.strip().lower() or next(filter(None, map(label_of, guesses)), "")
+def name_of(
+    config: Config,
+    chosen: str,
+    fallback: str,
+    deployed: Callable[[str], Collection[str]] = lambda _: (),
+) -> str:
+    """The job's name, which is also a host name. Raises InvalidRequest.
+
+    `deployed` returns the services of the application with a name, if there is one.
+    """
+    services, found = config["services"], fallback if config["name"] == UNNAMED else config["name"]
+
+    def rank(name: str) -> tuple[bool, bool, int]:
+        ports = services[name].get("ports", ())
+        is_open = any(not is_loopback(each.get("host_ip", "")) for each in ports)
+        return is_open, bool(ports), len(services[name].get("depends_on", ()))
+
+    def named_after(name: str) -> str:
+        image = re.split("[:@]", posixpath.basename(services[name]["image"]))[0]
+        guesses = (found, services[name].get("container_name", ""), image)
+        return next(filter(None, map(label_of, guesses)), "")
+
+    main = max(services, key=rank)
+    # Up to 0.5.0, loopback ports counted like others. Such an application keeps its name.
+    name, former = named_after(main), named_after(max(services, key=lambda each: rank(each)[1:]))
+    if name != former and (known := deployed(former)) and (main in known or not deployed(name)):
+        name = former
+    name = chosen.strip().lower() or name
     if not name or name != label_of(name) or is_musters(name) or name.split("-")[0] == "muster":
         raise refusal("compose-name", name=repr(name))
     return name

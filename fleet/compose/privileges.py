@@ -8,6 +8,8 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from fleet import data_disk
+
 Config = Mapping[str, Any]
 
 _HARMLESS = {
@@ -45,6 +47,7 @@ _SYSTEM = re.compile(
     r"|efi|nix|snap|swap(file|\.img)|(initrd|vmlinuz|srv/muster)[^/]*)(/.*)?",
     re.DOTALL,
 )
+_OWNERS_ON_DATA_DISK = re.compile(rf"{data_disk.MOUNT}/(?!volumes(/|$)|muster-|lost\+found).+")
 _PUBLIC = re.compile(r"/(etc/(localtime|timezone|ssl/certs)|usr/share|(usr/)?lib/modules)(/.*)?")
 # Every machine has its own, and they hold no application's data.
 _NO_DATA = re.compile(
@@ -114,6 +117,10 @@ def machine_bound(config: Config) -> tuple[str, ...]:
     return tuple(sorted(found))
 
 
+def subnets(network: Config) -> list[str]:
+    return [x["subnet"] for x in network.get("ipam", {}).get("config", ()) if "subnet" in x]
+
+
 def privileges(config: Config) -> Iterator[Privilege]:
     for name, service in config["services"].items():
         yield from (Privilege(name, *each) for each in _of_service(service, config))
@@ -121,7 +128,8 @@ def privileges(config: Config) -> Iterator[Privilege]:
     writable = tuple({f"{each.source}/" for each in found if each.is_writable})
     for name, source, is_writable, is_foreign in found:
         is_public = _PUBLIC.fullmatch(source) and not is_writable
-        if is_foreign or (_SYSTEM.fullmatch(source) and not is_public):
+        is_owners = _OWNERS_ON_DATA_DISK.fullmatch(posixpath.normpath(source))
+        if is_foreign or (_SYSTEM.fullmatch(source) and not (is_public or is_owners)):
             yield Privilege(name, f"volumes: {source}", True)
         # A container could replace the inner folder by a link to any folder of the machine.
         elif source.startswith(writable):
@@ -146,6 +154,7 @@ def _of_service(service: Config, config: Config) -> Iterator[tuple[str, bool]]:
         yield "gpus", False
     for name in service.get("networks", ()):
         network = config["networks"][name]
+        yield from ((f"subnet: {each}", False) for each in subnets(network))
         is_shared = network.get("external") or network.get("name") == "host"
         if is_shared or network.get("driver_opts") or network.get("driver", "bridge") != "bridge":
             yield f"networks: {name}", True

@@ -7,11 +7,10 @@ import hashlib
 import json
 from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
-from copy import deepcopy
 from posixpath import normpath
 from typing import Any
 
-from fleet.compose import privileges
+from fleet.compose import dialect, privileges
 from fleet.compose.application import Application
 
 # The label's command can hold a password, so the job names only this variable of the container.
@@ -26,10 +25,11 @@ def web_port(application: Application) -> tuple[str, int] | None:
     """The service and the container's port behind https://NAME.local."""
     for service, port in labelled(application, "web_port"):
         return (service, int(port)) if port.isdecimal() and int(port) else None
-    found = [(each.service, each.target) for each in application.ports if each.protocol == "tcp"]
-    usual = [each for port in _USUAL_WEB_PORTS for each in found if each[1] == port]
-    others = [x for x in found if x[1] >= _FIRST_USER_PORT and x[1] not in _OTHER_PORTS]
-    return next(iter(usual + others), None)
+    found = [each for each in application.ports if each.protocol == "tcp"]
+    usual = [each for port in _USUAL_WEB_PORTS for each in found if each.target == port]
+    others = [x for x in found if x.target >= _FIRST_USER_PORT and x.target not in _OTHER_PORTS]
+    best = min(usual + others, key=lambda each: each.is_loopback, default=None)
+    return (best.service, best.target) if best else None
 
 
 def url_of(application: Application) -> str:
@@ -49,6 +49,12 @@ def outside_paths(application: Application) -> list[str]:
     return sorted({normpath(f"/.{x.source}").replace("$$", "$") for x in found if x.is_owners_path})
 
 
+def bridges(application: Application) -> dict[str, Any]:
+    """The application's own networks, by the names of their devices on the machine."""
+    networks = application.config.get("networks", {}).items()
+    return {_bridge(f"{application.name}/{n}"): x or {} for n, x in networks if _is_bridge(x or {})}
+
+
 def pinned(image: str, digest: str) -> str:
     return f"{image.partition('@')[0]}@{digest}"
 
@@ -57,7 +63,7 @@ def release_of(
     application: Application, pins: Mapping[str, str], declared: Mapping[str, Sequence[str]]
 ) -> str:
     """`pins` maps images to their pinned names, and `declared` those to their VOLUME paths."""
-    compose: Any = deepcopy(dict(application.config))
+    compose = dialect.readable(application.config)
     services, volumes = compose["services"], compose.setdefault("volumes", {})
     servers = [name for name, service in services.items() if _is_server(service)]
     for service in services.values():
@@ -130,11 +136,19 @@ def _folder(name: str, volume: Mapping[str, Any]) -> str | None:
 
 def _own_network(identity: str, network: dict[str, Any]) -> dict[str, Any]:
     """The resolver's and the gateway's firewall rules match bridges that are called `docker*`."""
-    if not network.get("external") and network.get("driver", "bridge") == "bridge":
+    if _is_bridge(network):
         network.pop("name", None)
         options = network.setdefault("driver_opts", {})
-        options["com.docker.network.bridge.name"] = f"docker-{_short(identity)}"
+        options["com.docker.network.bridge.name"] = _bridge(identity)
     return network
+
+
+def _is_bridge(network: Mapping[str, Any]) -> bool:
+    return not network.get("external") and network.get("driver", "bridge") == "bridge"
+
+
+def _bridge(identity: str) -> str:
+    return f"docker-{_short(identity)}"
 
 
 def _relative_paths(compose: Any) -> list[str]:

@@ -151,6 +151,12 @@ class Source:
         return {x.key: x.value or "" for x in lines if x.key and re.fullmatch(_NAME, x.key)}
 
     @property
+    def env(self) -> dict[str, str]:
+        """The values that are written in `.env`."""
+        self.add(ENV)
+        return self._entries(ENV)
+
+    @property
     def env_files(self) -> list[str]:
         return [each for each in self.texts if not each.lower().endswith((".yaml", ".yml"))]
 

@@ -1,12 +1,38 @@
 """What a job asks of its machine, for a Compose file and for a Nomad job alike. Pure."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
+from typing import Literal
 
+from fleet.cluster.volumes import overlap
 from fleet.compose.application import Application, Port
 from fleet.compose.privileges import mounts, privileges
-from fleet.messages import translate
+from fleet.compose.release import url_of, web_port
+from fleet.messages import Text, translate
 from fleet.models import Frozen
+
+
+class Web(Frozen):
+    """Where an application's name leads. With `is_loopback`, its file keeps that port private."""
+
+    url: str
+    service: str
+    port: int
+    is_loopback: bool
+
+    @property
+    def text(self) -> Text:
+        target = f"{self.service}:{self.port}"
+        return Text("compose-web-target", url=self.url, target=target, loopback=self.is_loopback)
+
+
+class KnownFolder(Frozen):
+    """A folder whose data Muster knows: a volume, an earlier copy of one, or backups."""
+
+    path: str
+    kind: Literal["volume", "copy", "backups"]
+    volume: str = ""
+    machine: str = ""
 
 
 class Summary(Frozen):
@@ -22,6 +48,10 @@ class Summary(Frozen):
     backed_up: list[str]
     outside_backup: list[str]
     files: list[str]
+    web: Web | None = None
+    writable: Sequence[str] = ()
+    reaches: Mapping[str, list[KnownFolder]] = {}
+    """Whose data the mounted paths hold."""
 
     def rows(self, language: str) -> list[tuple[str, list[str]]]:
         """Labels and their lines. The privileges come first, since a long preview is cut off."""
@@ -31,6 +61,11 @@ class Summary(Frozen):
         rows = {
             "compose-root": self.root,
             "compose-privileges": self.privileges or ([] if self.root else none),
+            "compose-writable": [self._with_owners(each, language) for each in self.writable],
+            "compose-readable": [
+                self._with_owners(x, language) for x in self.reaches if x not in self.writable
+            ],
+            "compose-web": [self.web.text.to(language)] if self.web else [],
             "compose-images": [f"{image} ({name})" for name, image in self.images.items()] or none,
             "compose-ports": list(_ranges(self.ports)) or none,
             "compose-memory": [f"{self.memory_mb} MiB"],
@@ -46,10 +81,24 @@ class Summary(Frozen):
             for label, lines in self.rows(language)
         )
 
+    def _with_owners(self, path: str, language: str) -> str:
+        folders = self.reaches.get(path, ())
+        owners = dict.fromkeys(translate("compose-owner", language, **dict(x)) for x in folders)
+        return f"{path} ({'; '.join(owners)})" if owners else path
 
-def summary_of(application: Application) -> Summary:
+
+def web_of(application: Application) -> Web | None:
+    if not (web := web_port(application)):
+        return None
+    ports = [x for x in application.ports if (x.service, x.target, x.protocol) == (*web, "tcp")]
+    is_loopback = bool(ports) and all(each.is_loopback for each in ports)
+    return Web(url=url_of(application), service=web[0], port=web[1], is_loopback=is_loopback)
+
+
+def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> Summary:
     given, mounted = set(privileges(application.config)), list(mounts(application.config))
     on_host = (n for n, each in application.services.items() if each.get("network_mode") == "host")
+    paths = sorted({each.source for each in mounted if each.is_owners_path})
     return Summary(
         job=application.name,
         images=application.images,
@@ -60,6 +109,9 @@ def summary_of(application: Application) -> Summary:
         backed_up=sorted({each.source for each in mounted if each.is_backed_up}),
         outside_backup=sorted({each.source for each in mounted if not each.is_backed_up}),
         files=list(application.files),
+        web=web_of(application),
+        writable=sorted({x.source for x in mounted if x.is_writable and not x.is_backed_up}),
+        reaches={p: hit for p in paths if (hit := [x for x in known if overlap(p, x.path)])},
     )
 
 

@@ -19,6 +19,7 @@ from agent_app.sandbox.compose import read_compose
 from agent_app.web.api.cluster import JobName, history
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use, UseWeb, Web
+from catalogue.application_placing import summary
 from catalogue.deploying import review
 from clients.cluster.job_details import JobDetails
 from fleet.cluster import job_secrets
@@ -28,7 +29,6 @@ from fleet.cluster.job_secrets import Secrets
 from fleet.compose import portable, records
 from fleet.compose import source as compose
 from fleet.compose.application import Application
-from fleet.compose.summary import summary_of
 from fleet.configuration import job_files, job_templates, job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.configuration.job_variables import Variable
@@ -181,7 +181,7 @@ async def plan(wish: Wish, web: UseWeb) -> Planned:
             warnings=redact.value(found.warnings),
             obstacles=redact.value(found.obstacles),
             lacks_volume=bool(found.causes) and not others,
-            summary=dict(summary_of(app).rows(wish.language)) if app else {},
+            summary=dict(summary(settings, app).rows(wish.language)) if app else {},
             is_root=bool(app and app.is_root),
             ports=sorted(published - {0, *wish.choices.ports.values()})[:_PORT_FIELDS],
         )

@@ -36,6 +36,8 @@ application-root-on-control-node = { $machine } ist der Steuerrechner; dort darf
 application-no-compose = Für { $machine } gibt es kein Paket mit Compose 2. Aktualisiere auf Debian 13, installiere dort Dockers eigene Pakete, oder wähle einen anderen Rechner.
 application-folder-used = { $path } auf { $machine } gibt es schon. Verschiebe den Ordner, oder wähle einen anderen Namen (--name).
 application-mounts-volume = Auf { $machine } überschneidet sich der eingebundene Pfad { $path } mit dem Ordner einer Anwendung. Nimm einen relativen Pfad wie ./data oder einen anderen Ordner.
+application-mounts-backups = Auf { $machine } überschneidet sich der eingebundene Pfad { $path } mit Musters Backups. Nimm einen anderen Ordner.
+application-subnet-taken = Das Subnetz { $subnet } überschneidet sich mit { $route } an { $device } von { $machine } und könnte den Rechner davon abschneiden. Wähle ein anderes Subnetz, oder entferne ipam und lass Docker wählen.
 application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
 application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
 application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.

@@ -5,6 +5,18 @@ compose-an-application = eine Anwendung
 
 compose-root = Root auf der Maschine
 compose-privileges = Rechte am Host
+compose-writable = Darf auf der Maschine schreiben
+compose-readable = Darf fremde Daten lesen
+compose-owner = { $kind ->
+        [backups] Musters Backups, auf seinem eigenen Rechner
+        [copy] frühere Daten von { $volume } auf { $machine }
+       *[volume] Daten des Volumes { $volume } auf { $machine }
+    }
+compose-web = Adresse
+compose-web-target = { $url } → { $target }, offen für dein Netzwerk{ $loopback ->
+        [1] , obwohl die Datei diesen Port nur auf Loopback veröffentlicht. Damit er privat bleibt, gib dem Dienst das Label muster.web_port=0.
+       *[0] {""}
+    }
 compose-images = Images
 compose-ports = Ports
 compose-memory = Reservierter Arbeitsspeicher
@@ -23,6 +35,9 @@ compose-will-deploy = { $index ->
 
 compose-warning = Warnung: { $text }
 compose-own-containers = Container, die die Anwendung selbst über Dockers Socket startet, sichert, verschiebt und stoppt Muster nicht.
+compose-ignored = Compose 2.26.1 aus Debian 13 startet die Anwendung ohne diese Schlüssel: { $names }.
+compose-secret-replaced = Der geänderte Wert in .env ersetzt das gespeicherte Geheimnis: { $names }. Eine vorhandene Datenbank erwartet vielleicht noch das alte.
+compose-secret-kept = Der Wert in .env wird NICHT verwendet, weil schon ein Geheimnis gespeichert ist: { $names }. Um es zu ersetzen, gib es im Formular oder mit --set an. Um es zu behalten, entferne den Wert aus .env.
 compose-external = { $name } ist extern und muss auf der Maschine schon vorhanden sein. Ohne `external` legt Muster es an.
 compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }. Ein echtes $ wird als $$ geschrieben.
 compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
@@ -33,6 +48,8 @@ compose-starts-empty = { $path } liegt der Compose-Datei nicht bei und beginnt d
 compose-unreadable = { $file } ist nicht lesbar: { $cause }.
 compose-rejected = Compose lehnt { $file } ab: { $cause }.
 compose-rejected-remedy = { $hint }
+compose-release-rejected = Compose akzeptiert die Datei, aber nicht so, wie Muster sie für die Maschine schreiben würde: { $cause }.
+compose-release-rejected-remedy = Entferne oder ändere diesen Wert, und melde das als Fehler in Muster.
 compose-correct = Korrigiere die Datei.
 compose-typeset = { $file } hat in Zeile { $line } typografische Anführungszeichen oder ein geschütztes Leerzeichen.
 compose-typeset-remedy = Ersetze sie durch gerade Anführungszeichen und normale Leerzeichen.

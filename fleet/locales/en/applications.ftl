@@ -36,6 +36,8 @@ application-root-on-control-node = { $machine } is the control node, where no ap
 application-no-compose = { $machine } has no package for Compose 2. Upgrade it to Debian 13, install Docker's own packages there, or choose another machine.
 application-folder-used = { $path } on { $machine } exists already. Move it away, or choose another name (--name).
 application-mounts-volume = On { $machine }, the mounted path { $path } overlaps with an application's own folder. Use a relative path such as ./data, or another folder.
+application-mounts-backups = On { $machine }, the mounted path { $path } overlaps with Muster's backups. Use another folder.
+application-subnet-taken = The subnet { $subnet } overlaps with { $route } on { $device } of { $machine }, and could cut the machine off from it. Choose another subnet, or remove ipam and let Docker choose.
 application-no-memory = { $machine } has { $free } MiB of memory free for jobs, and this needs { $needed } MiB. Stop a job or a model there, or reserve less (--memory).
 application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain.
 application-https-taken = On { $machine }, { $owner } has port 443, which HTTPS needs. Choose another machine, or do without HTTPS: give a service the label muster.web_port=0.

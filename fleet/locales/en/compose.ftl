@@ -5,6 +5,18 @@ compose-an-application = an application
 
 compose-root = Root on the machine
 compose-privileges = Host privileges
+compose-writable = Can write on the machine
+compose-readable = Can read other data
+compose-owner = { $kind ->
+        [backups] Muster's backups, on its own computer
+        [copy] earlier data of { $volume } on { $machine }
+       *[volume] data of the volume { $volume } on { $machine }
+    }
+compose-web = Address
+compose-web-target = { $url } → { $target }, open to your network{ $loopback ->
+        [1] , although the file publishes this port only on loopback. To keep it private, give the service the label muster.web_port=0.
+       *[0] {""}
+    }
 compose-images = Images
 compose-ports = Ports
 compose-memory = Reserved memory
@@ -23,6 +35,9 @@ compose-will-deploy = { $index ->
 
 compose-warning = Warning: { $text }
 compose-own-containers = Muster does not back up, move or stop containers that the application itself starts through Docker's socket.
+compose-ignored = Debian 13's Compose 2.26.1 runs the application without these keys: { $names }.
+compose-secret-replaced = The edited value in .env replaces the stored secret: { $names }. An existing database may still expect the old one.
+compose-secret-kept = The value in .env is NOT used, because a secret is already stored: { $names }. To replace the secret, enter it in the form or with --set. To keep it, remove the value from .env.
 compose-external = { $name } is external, so it must already exist on the machine. Without `external`, Muster makes it.
 compose-empty = These variables have no value, and stay empty: { $names }. Write a literal $ as $$.
 compose-not-copied = { $path } is not copied to the machine: an application's files are limited to { $count } and { $size } KiB.
@@ -33,6 +48,8 @@ compose-starts-empty = { $path } was not given with the Compose file, so it star
 compose-unreadable = { $file } cannot be read: { $cause }.
 compose-rejected = Compose rejects { $file }: { $cause }.
 compose-rejected-remedy = { $hint }
+compose-release-rejected = Compose accepts the file, but not as Muster would write it for the machine: { $cause }.
+compose-release-rejected-remedy = Remove or change that value, and report this as a bug in Muster.
 compose-correct = Correct the file.
 compose-typeset = { $file } has typographic quotes or a non-breaking space in line { $line }.
 compose-typeset-remedy = Replace them with plain quotes and spaces.

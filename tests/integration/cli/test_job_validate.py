@@ -11,7 +11,9 @@ from typer.testing import CliRunner
 from agent_app.sandbox.compose import read_compose
 from cli.main import make_app
 from fleet.cluster import job_secrets
+from fleet.compose import records
 from fleet.compose.portable import ComposeChoices
+from fleet.compose.release import release_of
 from fleet.compose.source import Source, uploaded
 from fleet.errors import InvalidRequest
 from fleet.settings import load_settings
@@ -94,6 +96,14 @@ def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> 
         "backed_up": ["./conf", "./db/rows", "./home/notes", "./web.ini", "db:/tmp"],
         "outside_backup": ["/mnt/films"],
         "files": [".env", "compose.override.yaml", "conf/site.ini", "db/db.yaml", "live.env"],
+        "web": {
+            "url": "https://my-diary.local",
+            "service": "web",
+            "port": 8080,
+            "is_loopback": False,
+        },
+        "writable": ["/mnt/films"],
+        "reaches": {},
         "warnings": [
             "./web.ini was not given with the Compose file, so it starts as an empty folder.",
             "These variables have no value, and stay empty: LEAK. Write a literal $ as $$.",
@@ -112,6 +122,8 @@ def test_the_summary_covers_the_files_beside_it(encoding: str, newline: str) -> 
         ("image: a, volumes: ['../../data:/data']", r"^\.\./\.\./data is outside"),
         ("image: a, ports: ['1-${LAST:-65535}:1-$LAST/udp']", "publishes 65.?535 ports"),
         ("image: a, environment: {DB_PASS: 'hunter${'}", "^(?!.*hunter).*interpolation"),
+        ("image: a, pull_policy: dayly", "pull_policy must be"),
+        (r'image: a, command: ["\x7f"]', "not as Muster would write it.*control characters"),
         ("image: a, prots: []", "prots"),
         ("image: 'a:${TAG:?}'", "need a value: TAG"),
         ("image: ingress", "cannot be named 'ingress'"),
@@ -193,6 +205,7 @@ def test_a_nomad_job_gets_the_same_summary() -> None:
     assert [
         "diary is valid.",
         "Root on the machine: volumes: /run/docker.sock (web)",
+        "Can write on the machine: /run/docker.sock",
         "Images: diary:2 (web)",
         "Ports: 80 → web:8080",
         "Reserved memory: 600 MiB",
@@ -201,3 +214,129 @@ def test_a_nomad_job_gets_the_same_summary() -> None:
     ] == job("validate", "diary.nomad", "--set", "tag=2").splitlines()
     with pytest.raises(InvalidRequest, match="count can't be negative"):
         job("validate", "-", "--set", "tag=2", text=HCL.replace("= 2", "= -2"))
+
+
+def deployed(text: str, env: str = "", name: str = "", **more: Any) -> records.Version:
+    """Read a file, and record it as a deployment does."""
+    settings, source = load_settings(), Source(text, uploaded({".env": env.encode()}))
+    file = read_compose(settings, source, {}, ComposeChoices(name=name), **more)
+    records.write(settings.home, records.Record(present=(version := records.Version(file=file))))
+    job_secrets.keep(settings.home, version.application.name, file.secrets())
+    return version
+
+
+CONSOLE = "services:\n  admin: {image: console, ports: ['127.0.0.1:8081:8080']}\n"
+PHOTOS = CONSOLE + "  web: {image: photos, ports: ['2283:2283']}\n"
+
+
+def test_the_summary_names_the_port_behind_the_address() -> None:
+    shown = job("validate", "-", text=PHOTOS)
+    assert "Address: https://photos.local → web:2283, open to your network\n" in shown
+    assert "admin:8080, open to your network, although" in job("validate", "-", text=CONSOLE)
+
+
+def test_an_application_keeps_its_former_default_name() -> None:
+    deployed(PHOTOS, name="console")
+    assert "console" == deployed(PHOTOS).application.name
+
+
+def test_an_application_does_not_replace_a_later_one_with_its_former_default_name() -> None:
+    names = [deployed(each).application.name for each in (PHOTOS, CONSOLE, PHOTOS)]
+    assert ["photos", "console", "photos"] == names
+
+
+def test_keys_without_effect_get_a_warning() -> None:
+    text = """
+services:
+  web:
+    image: a
+    gpus: all
+    post_start: [{command: a}]
+    volumes: [{type: volume, source: own, target: /a, volume: {subpath: a}}]
+  db: {image: a, volumes: [{type: volume, source: nas, target: /a, volume: {subpath: a}}]}
+volumes: {own: {}, nas: {driver_opts: {type: nfs}}}
+"""
+    [warning] = deployed(text).file.warnings
+    assert warning.endswith(": gpus (web), post_start (web), volumes.volume.subpath (web).")
+
+
+def test_compose_reads_the_release_as_it_read_the_file() -> None:
+    text = """
+services:
+  web:
+    image: a
+    memswap_limit: -1
+    mem_swappiness: -1
+    ulimits: {core: 0, nofile: {soft: 0, hard: 5}, memlock: -1}
+    environment: {logging.Outer$Inner: a$$b}
+    blkio_config:
+      weight_device: [{path: /dev/a, weight: 400}]
+      device_read_bps: [{path: /dev/a, rate: 12mb}]
+    deploy:
+      resources:
+        reservations:
+          devices: [{capabilities: [gpu], count: 0}, {capabilities: [gpu], device_ids: ['0']}]
+"""
+    first = deployed(text).application
+    release = json.loads(release_of(first, {"a": "a"}, {"a": ()}))["compose"]
+    again = deployed(json.dumps(release)).application.services["web"]
+    assert first.services["web"] == {key: again[key] for key in first.services["web"]}
+
+
+def test_the_specifications_pull_policies_are_accepted() -> None:
+    text = """# Grüß dich 🙂
+x-when: &when weekly
+x-usual: &usual {image: a, pull_policy: "every_1d12h"}
+services:
+  a: {<<: [*usual]}
+  b: {image: a, pull_policy: *when, environment: {pull_policy: daily, WHEN: *when}}
+  c: {image: a, pull_policy: '${POLICY:-refresh}'}
+  d:
+    image: a
+    pull_policy: daily # at night
+"""
+    found = deployed(text.replace("\n", "\r\n")).application.services["b"]["environment"]
+    assert {"pull_policy": "daily", "WHEN": "weekly"} == found
+
+
+def test_the_summary_says_whose_data_is_mounted() -> None:
+    (cluster := load_settings().home / "cluster").mkdir(parents=True)
+    (cluster / "pc.volumes").write_text('{"rows": {"path": "/srv/rows"}}')
+    paths = ["/srv/rows/a:/a", "/srv/rows.muster-restore:/b:ro", "/mnt:/c", "/media:/d:ro", ".:/e"]
+    assert [
+        "Can write on the machine:",
+        "  /mnt",
+        "  /srv/rows/a (data of the volume rows on pc)",
+        "Can read other data: /srv/rows.muster-restore (earlier data of rows on pc)",
+    ] == job("validate", "-", text=f"services: {{a: {{image: a, volumes: {paths}}}}}").split("\n")[
+        2:6
+    ]
+
+
+DATABASE = "services: {db: {image: postgres, environment: [PASSWORD]}}"
+
+
+@pytest.mark.parametrize(
+    ("first", "then", "is_used"),
+    [
+        ("PASSWORD=postgres", "postgres", False),
+        ("", "change-me", False),
+        ("PASSWORD=postgres", "rotated", True),
+        ("PASSWORD=", "rotated", True),
+    ],
+)
+def test_only_an_edit_in_env_replaces_a_generated_secret(
+    first: str, then: str, is_used: bool
+) -> None:
+    generated = deployed(DATABASE, first, generate=["PASSWORD"]).application.services["db"]
+    second, third = (deployed(DATABASE, f"PASSWORD={then}") for _ in range(2))
+    expected = {"PASSWORD": then} if is_used else generated["environment"]
+    assert [expected] * 2 == [x.application.services["db"]["environment"] for x in (second, third)]
+    [warning] = second.file.warnings
+    assert ("replaces the stored secret" if is_used else "is NOT used") in warning
+
+
+def test_a_generated_secret_survives_damage_to_its_file() -> None:
+    first = deployed(DATABASE, generate=["PASSWORD"]).application
+    next(load_settings().home.glob("jobs/secrets/*.json")).write_text("")
+    assert first == deployed(DATABASE, generate=["PASSWORD"]).application

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from fleet.compose.application import Application
-from fleet.compose.fit import Host, Listener, obstacles
+from fleet.compose.fit import Host, Listener, Route, obstacles
 from fleet.compose.job import job_of
 from fleet.compose.release import release_of, web_port
 
@@ -62,6 +62,8 @@ def test_only_volumes_that_the_file_puts_elsewhere_are_outside_the_folder():
     [
         ({"db": ports(5432), "web": ports(22, 2283)}, ("web", 2283)),
         ({"web": ports(53, 443, 80)}, ("web", 80)),
+        ({"admin": ports(8080, host_ip="127.0.0.1"), "web": ports(2283)}, ("web", 2283)),
+        ({"db": ports(5432), "web": ports(80, host_ip="::1")}, ("web", 80)),
         ({"vpn": ports(51820, protocol="udp")}, None),
         ({"web": ports(80), "hub": {"labels": {"muster.web_port": "8123"}}}, ("hub", 8123)),
         ({"web": ports(80) | {"labels": {"muster.web_port": "0"}}}, None),
@@ -102,9 +104,35 @@ def test_the_job_has_no_secret_and_never_reverts_by_itself():
         ({}, {"can_compose": False}, "Debian 13"),
         ({}, {"used_folder": "/srv/shop"}, "exists already"),
         (mounting("/srv/shop/"), {"folders": ["/srv/shop"]}, "own folder"),
+        (mounting("/srv/a.muster-restore/new"), {"folders": ["/srv/a"]}, "own folder"),
+        (mounting("/srv/muster-disk/films"), {"is_control_node": True}, ""),
+        (mounting("/srv/muster-disk/a"), {"backups": ["/srv/muster-disk/a/b"]}, "Muster's backups"),
+        *(
+            (mounting(f"/srv/muster-disk{each}"), {"is_control_node": True}, "root's privileges")
+            for each in ("", "/", "/volumes", "/volumes/a", "/a/../volumes", "/muster-backups/a")
+        ),
         (mounting("/srv/shop-photos"), {"folders": ["/srv/shop"]}, ""),
     ],
 )
 def test_a_machine_that_does_not_fit_has_a_way_on(service, host, expected):
     found = obstacles(application(web=service), Host("pc", free_mb=1000, **host))
     assert [True] * bool(expected) == [expected in each.to("en") for each in found]
+
+
+@pytest.mark.parametrize(
+    ("subnet", "driver", "is_refused"),
+    [
+        ("192.168.1.128/25", "bridge", True),
+        ("192.168.0.1/16", "bridge", True),
+        ("fd00::/48", "bridge", True),
+        ("192.168.2.0/24", "bridge", False),
+        ("192.168.1.0/24", "macvlan", False),
+    ],
+)
+def test_a_bridge_must_not_overlap_other_routes_than_its_own(subnet, driver, is_refused):
+    network = {"driver": driver, "ipam": {"config": [{"subnet": subnet}]}}
+    made = application({"networks": {"lan": network}}, web={"networks": {"lan": None}})
+    own = released(made)["compose"]["networks"]["lan"].get("driver_opts", {}).values()
+    routes = [Route(each, "eth0") for each in ("192.168.1.0/24", "fd00::/64", "128.0.0.0/1")]
+    host = Host("pc", free_mb=1000, routes=(*(Route(subnet, each) for each in own), *routes))
+    assert [True] * is_refused == ["on eth0 of pc" in x.to("en") for x in obstacles(made, host)]

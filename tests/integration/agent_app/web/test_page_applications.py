@@ -91,6 +91,8 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
         press(page, "Show plan")
     for text in "films:1 (web)", "8081 → web:8096", "./config", "can take over its machine":
         expect(page.locator("#job-plan")).to_contain_text(text)
+    for text in "Can write on the machine", "jellyfin.local → web:8096, open to your network":
+        expect(page.locator("#job-plan")).to_contain_text(text)
     assert secret not in answer.value.text()
     assert [] == serious_violations(page)
 

@@ -24,10 +24,11 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
 from fleet import todo
+from fleet.backup import status
 from fleet.hardware import Disk, Nic
 from fleet.keys import Keyring, KeyRole
 from fleet.redaction import Redactor
-from fleet.registry import events, health_history, jobs, limits, machines
+from fleet.registry import audit, events, health_history, jobs, limits, machines
 from fleet.registry.database import Registry
 from fleet.registry.tables import TokenRow
 from fleet.settings import Settings, load_settings
@@ -62,6 +63,7 @@ CONTENTS = {
         ("lab-1 is the old Dell under the desk", "the switch is under the stairs"),
     ),
     "2e81fa88": Contents(("lab-1",), "10.213.0.98", 19, 3, 0, ("the router is under the stairs",)),
+    "cce39396": Contents(("lab-1",), "10.213.0.98", 14, 3, 0, ("the router is under the stairs",)),
 }
 every_release = pytest.mark.parametrize("release", RELEASES)
 
@@ -278,7 +280,8 @@ def test_health_readings_and_their_history_are_read(registry: Registry) -> None:
 
 
 @pytest.mark.parametrize(
-    ("release", "key_id"), [("fb3ab1a9", "e2626bed7d59"), ("2e81fa88", "c2ae7b16ce88")]
+    ("release", "key_id"),
+    [("fb3ab1a9", "e2626bed7d59"), ("2e81fa88", "c2ae7b16ce88"), ("cce39396", "a1d780face4c")],
 )
 def test_a_named_key_signs_in_with_its_role_and_can_be_revoked(old: Settings, key_id: str) -> None:
     keys = Keyring(old)
@@ -299,7 +302,17 @@ def test_remembered_variables_and_limits_are_read(old: Settings, registry: Regis
     )
 
 
-@pytest.mark.parametrize("release", ["2e81fa88"])
+@pytest.mark.parametrize("release", ["2e81fa88", "cce39396"])
 def test_a_setting_from_the_page_applies(old: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MUSTER_HOME", str(old.home))
     assert 55 == load_settings().machine_watts
+
+
+@pytest.mark.parametrize("release", ["cce39396"])
+def test_the_audit_log_and_the_latest_backup_are_read(old: Settings, registry: Registry) -> None:
+    with registry.read() as session:
+        entries = audit.listing(session)
+    assert ["ok"] * 6 + ["scheduled"] + ["ok"] * 3 == [each.outcome for each in entries]
+    assert ["group-added"] == [each.outcome for each in entries[4].results]
+    backup = status.read(old.home)
+    assert ("203511bba4c8", "2026-12-31 02:45") == (backup.home_id, f"{backup.saved_at:%F %R}")

@@ -24,6 +24,9 @@ from tests.support.stored_homes import unpack_home
         pytest.param(
             "2e81fa88", 3, ("lab-1",), "781ee605-504b-466b-b89f-32754180ff32", id="2e81fa88"
         ),
+        pytest.param(
+            "cce39396", 3, ("lab-1",), "30bde294-c65b-4880-9d46-ca9a182b5dcd", id="cce39396"
+        ),
     ],
 )
 def test_the_schedule_and_the_runs_survive_an_update(

@@ -5,7 +5,7 @@ folder, other bytes as `.hex`. That of 37685d7 is an archive.
 
 The home of fb3ab1a9 is shortened to ten conversations, also in its snapshot, and Prefect's database
 lacks logs, events and block types. Its paths, kernel version and disk serial are examples, and its
-named key has the digest of `NAMED_KEY`. The same holds for 2e81fa88, with all its conversations.
+named key has the digest of `NAMED_KEY`. The same holds for later homes, with all conversations.
 
 `backup-<commit>` has a restic repository and its kit, with a made-up password. That release wrote
 them from its stored home and a volume `notes` on lab-1.

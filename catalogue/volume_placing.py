@@ -36,6 +36,7 @@ class Wanted:
     path: str
     backup: str = ""
     only: str = ""
+    newer_images: bool = False
 
 
 def chosen(state: BackupOverview, name: str, source: str) -> tuple[Placement, Volume]:
@@ -64,9 +65,10 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     pins |= {"machine_id": target.id} | ({"only": only} if only else {})
     if plan and wanted.machine:  # with `to`, the flow spares files that have arrived meanwhile
         pins["to"] = target.name
+    notes = [Text("application-may-use-newer")] * wanted.newer_images
     if plan and plan().is_there:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
-        return Change(said, pins=pins | {"is_there": True})
+        return Change(paragraphs([said, *notes]), pins=pins | {"is_there": True})
     if backup := plan().backup if plan else _listed(before, state.listing, wanted.backup):
         pins |= {"backup": backup.id, "time": shown_time(cluster.settings, backup.time)}
     if not plan and target.health.status in {"off", "offline"}:
@@ -81,7 +83,7 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     words = pins | {"path": after.path, "old_path": before.path}
     words |= {"count": len(jobs), "jobs": ", ".join(jobs)}
     return Change(
-        paragraphs([Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")]),
+        paragraphs([Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")] + notes),
         disturbance(cluster.settings, before, after, jobs),
         pins=pins,
     )

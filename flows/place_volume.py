@@ -9,8 +9,11 @@ from prefect.logging import get_run_logger
 from pydantic import Field
 
 from clients.cluster import connection, volume_jobs
+from clients.ssh.compose import RELEASE, Runner
+from clients.ssh.shell import Shell
 from fleet.cluster import servers, volumes
-from fleet.errors import BackupFailed, MusterError
+from fleet.compose import records
+from fleet.errors import BackupFailed, ConfigurationFailed, MusterError
 from fleet.models import Machine
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
@@ -40,6 +43,7 @@ def restore_volume(
     backup: str | None = None,
     accept: list[str] | None = None,
     only: str | None = None,
+    newer_images: bool = False,
 ) -> str:
     """Stop the jobs that use a volume, restore it, and start them with the restored files.
 
@@ -51,9 +55,10 @@ def restore_volume(
         backup: The id of a backup; the newest if left out.
         accept: The kinds of loss to accept, such as `job`.
         only: One file or folder in the volume; all of it if left out.
+        newer_images: Use its tag's present image for an image that the registry has deleted.
     """
     request = Request(name=name, source=source, to=to, path=path, backup=backup, only=only)
-    return _place(request, accept or ())
+    return _place(request, accept or (), newer_images=newer_images)
 
 
 @lifecycle_flow(name="move-volume", flow_run_name="{name}")
@@ -63,6 +68,7 @@ def move_volume(
     source: MachineName | None = None,
     path: str | None = None,
     accept: list[str] | None = None,
+    newer_images: bool = False,
 ) -> str:
     """Stop the jobs that use a volume, back it up, and restore it and them on another machine.
 
@@ -72,11 +78,13 @@ def move_volume(
         source: The machine that has it, if several have one of this name.
         path: Its folder on the new machine; the same if left out.
         accept: The kinds of loss to accept, such as `job`.
+        newer_images: Use its tag's present image for an image that the registry has deleted.
     """
-    return _place(Request(name=name, source=source, to=to, path=path, is_move=True), accept or ())
+    request = Request(name=name, source=source, to=to, path=path, is_move=True)
+    return _place(request, accept or (), newer_images=newer_images)
 
 
-def _place(request: Request, accept: Sequence[str]) -> str:
+def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> str:
     """Carry out the request. Until a move is recorded, a failure leaves the volume where it was."""
     run, log = current_run(), get_run_logger()
     with work.locked(run.settings), ExitStack() as held:
@@ -88,17 +96,20 @@ def _place(request: Request, accept: Sequence[str]) -> str:
         label_run([target.name])
         involved = {each.id: each for each in (target, *former, *jobs.holders())}
         held.enter_context(machines_held(run, list(involved.values()), log))
-        damage = None
+        if not planned.is_there:
+            run_step("guard", lambda: check(run, jobs.disturbances(volume), accept))
+        runner, damage = Runner(Shell(run.settings, target), log.info), None
+        substitutes = _pull_first(runner, planned, jobs, log, newer_images=newer_images)
         with ExitStack() as paused:
             if not planned.is_there:
-                run_step("guard", lambda: check(run, jobs.disturbances(volume), accept))
                 if request.is_move:
                     run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
                 log.info("Stopping the jobs that use %s.", planned.before)
                 paused.enter_context(jobs.stopped())
                 damage = _copy(run, planned, fleet, log)
+            applications.repin(runner, volume, substitutes)
             _offer(run, jobs, target, former, log)
-            with logged_as_step("pull images"):
+            with logged_as_step("check the certificate and images"):
                 applications.complete(run.settings, target, volume, log.info)
         jobs.release(involved.values())
         if volume.former:
@@ -112,6 +123,31 @@ def _place(request: Request, accept: Sequence[str]) -> str:
             run_step("wait until the jobs stay healthy", lambda: arrived.wait_until_healthy(names))
             log.info("Running and healthy: %s.", ", ".join(names))
     return f"The volume {volume.name} is on {volume.machine}."
+
+
+def _pull_first(
+    runner: Runner, planned: Plan, jobs: VolumeJobs, log: Log, *, newer_images: bool
+) -> dict[str, str]:
+    """Give the target an application's images while it still runs; return substituted pins."""
+    settings, before, backup = jobs.settings, planned.before, planned.backup
+    if not (record := records.read(settings.home, before.name)):
+        return {}
+    if not runner.survey().is_prepared:
+        play_again("compose.yaml", [runner.shell.machine])
+    if backup and planned.only in {"", RELEASE}:
+        release = applications.release_in(settings, source_of(settings, before, backup.id), backup)
+    else:
+        release = Runner(Shell(settings, holder_of(before, jobs.fleet))).release(before.path)
+    application, pins = record.present.application, applications.pins_in(release)
+    with logged_as_step("pull images"):
+        try:
+            return applications.pull(runner, application, pins, newer_images=newer_images)
+        except ConfigurationFailed as error:
+            if any(each.status == "running" for each in jobs.mounts()):
+                raise
+            # Only with its data on a living machine can the owner deploy it with other images.
+            log.warning("%s The application is not running, so its data goes first.", error.detail)
+            return {}
 
 
 @step("copy the files")

@@ -10,8 +10,11 @@ from fleet.messages import Text
 Name = Annotated[str, Arg("The volume.")]
 Source = Annotated[str, Arg("Its machine, if several have such a volume.")]
 Folder = Annotated[str, Arg("Its folder on another machine. Default: the same")]
+NewerImages = Annotated[
+    bool, Arg("If the registry has deleted an image, use its tag's present one.")
+]
 _ONLY = Arg("One file or folder. Default: all", pattern=r"[^\x00]{1,4096}")
-_PLACED = ("source", "to", "path", "accept")
+_PLACED = ("source", "to", "path", "accept", "newer_images")
 
 
 def _copies(exact: Values) -> bool:
@@ -61,6 +64,7 @@ def restore_volume(
     path: Folder = "",
     backup: Annotated[str, Arg("The id of a backup. Default: the newest")] = "",
     only: Annotated[str, _ONLY] = "",
+    newer_images: NewerImages = False,
     machine_id: Pinned = "",
     machines: PinnedNames = None,
     to: Pinned = "",
@@ -72,7 +76,7 @@ def restore_volume(
     from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
 
     del machine_id, machines, to, time, is_there
-    return change(cluster, Wanted(volume, source, machine, path, backup, only), plan)
+    return change(cluster, Wanted(volume, source, machine, path, backup, only, newer_images), plan)
 
 
 @flow_entry(
@@ -90,6 +94,7 @@ def move_volume(
     *,
     source: Source = "",
     path: Folder = "",
+    newer_images: NewerImages = False,
     to: Pinned = "",
     plan: FromCommand = None,
 ) -> Change:
@@ -97,4 +102,4 @@ def move_volume(
     from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
 
     del to
-    return change(cluster, Wanted(volume, source, machine, path), plan)
+    return change(cluster, Wanted(volume, source, machine, path, newer_images=newer_images), plan)

@@ -33,6 +33,12 @@ Source = Annotated[
 Backup = Annotated[
     str | None, typer.Option(metavar="ID", help="This backup instead of the newest.")
 ]
+NewerImages = Annotated[
+    bool,
+    typer.Option(
+        "--newer-images", help="If the registry has deleted an image, use its tag's present one."
+    ),
+]
 NewPath = Annotated[
     str | None,
     typer.Option(metavar="FOLDER", help="Its folder on the new machine, if not the same."),
@@ -152,6 +158,7 @@ def restore(
     ] = None,
     source: Source = None,
     path: NewPath = None,
+    newer_images: NewerImages = False,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -159,7 +166,7 @@ def restore(
 ) -> None:
     """Restore a volume from a backup, also when its machine is dead. Its jobs follow."""
     given = {"name": name, "source": source, "to": to, "path": path, "backup": backup, "only": only}
-    _place("restore-volume", given, plan=plan, yes=yes, force=force, as_json=as_json)
+    _place("restore-volume", given, newer_images, plan=plan, yes=yes, force=force, as_json=as_json)
 
 
 @app.command("move")
@@ -169,6 +176,7 @@ def move(
     to: Annotated[str, typer.Option(metavar="MACHINE", help="Its new machine.")],
     source: Source = None,
     path: NewPath = None,
+    newer_images: NewerImages = False,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -176,10 +184,12 @@ def move(
 ) -> None:
     """Move a volume with its present files to another machine. Its jobs stop, and follow."""
     given = {"name": name, "source": source, "to": to, "path": path}
-    _place("move-volume", given, plan=plan, yes=yes, force=force, as_json=as_json)
+    _place("move-volume", given, newer_images, plan=plan, yes=yes, force=force, as_json=as_json)
 
 
-def _place(flow: str, wanted: dict[str, Any], *, as_json: bool, **flags: Any) -> None:
+def _place(
+    flow: str, wanted: dict[str, Any], newer_images: bool, *, as_json: bool, **flags: Any
+) -> None:
     from catalogue.entries import all_operations
     from cli.operation_run import follow_log, submit
     from fleet.messages import translate
@@ -190,6 +200,7 @@ def _place(flow: str, wanted: dict[str, Any], *, as_json: bool, **flags: Any) ->
     planned = cache(lambda: plan(loaded, known_machines(loaded), request))
     given = {name: value or "" for name, value in wanted.items()}
     given |= {"volume": request.name, "machine": request.to or "", "plan": planned}
+    given |= {"newer_images": newer_images}
     if done := submit(all_operations()[flow], given, as_json=as_json, question="Go on?", **flags):
         tell(_preview(planned()))
         if planned().is_beside_backup:

@@ -41,6 +41,18 @@ _SOCKET = re.compile(
 _ROUTE = re.compile(r"^(?:local )?([0-9a-f]*[.:][0-9a-f.:/]+) .*?\bdev (\S+)", re.MULTILINE)
 _ALSO_RUNS = {"amd64": "386", "arm64": "arm"}
 _LONGEST_LINE = 1 << 20
+_LARGEST_RELEASE = 16 << 20
+RELEASE = "release.json"
+# Docker passes on a registry's error only as text. The first match counts.
+_REGISTRY_ERRORS = {
+    "application-rate-limit": r"(?i)too ?many ?requests|rate limit",
+    "application-no-login": r"(?i)unauthorized|\bdenied:|access denied|no basic auth",
+}
+_NO_MANIFEST = re.compile(r"manifest unknown|@sha\d+:\w+:? not found")
+
+
+class ImageGone(ConfigurationFailed):
+    """The registry no longer has a pinned digest."""
 
 
 class _Published(Frozen):
@@ -72,7 +84,13 @@ class Runner:
 
     def resolve(self, application: Application, kept: Mapping[str, str]) -> dict[str, str]:
         """Pin each image that `kept` lacks. Raises InvalidRequest for an image for another CPU."""
-        platforms = _platforms(application)
+        return self._resolve(_platforms(application), kept)
+
+    def current_pin(self, application: Application, image: str) -> str:
+        """Pin a tag anew. It may be that of an earlier version of the application."""
+        return self._resolve({image: _platforms(application).get(image, "")}, {})[image]
+
+    def _resolve(self, platforms: Mapping[str, str], kept: Mapping[str, str]) -> dict[str, str]:
         pins = {image: kept[image] for image in platforms if image in kept}
         if not (wanted := sorted(platforms.keys() - pins.keys())):
             return pins
@@ -94,6 +112,10 @@ class Runner:
         """Delete these images, unless a container uses them."""
         if images:
             self._ask("discard", None, images=list(images))
+
+    def release(self, folder: str) -> str:
+        """The text of a volume's release; empty without one. This works before the role has run."""
+        return self.shell.run(["cat", "--", f"{folder}/{RELEASE}"], limit=_LARGEST_RELEASE).stdout
 
     def pins(self, folder: str) -> dict[str, str]:
         """The pinned name of each image in a volume's release."""
@@ -122,8 +144,18 @@ class Runner:
         if ssh.returncode == SSH_FAILED and "error" not in message:
             raise connection_error(machine, stderr or "the connection was lost")
         reason = sanitize(str(message.get("error") or cause_in(stderr) or "no answer"), 600)
-        key = "application-no-image" if request in {"resolve", "pull"} else "application-failed"
-        raise localized(ConfigurationFailed, key, machine=machine.name, reason=reason.rstrip("."))
+        error, key = _failure(request, reason)
+        raise localized(error, key, machine=machine.name, reason=reason.rstrip("."))
+
+
+def _failure(request: str, reason: str) -> tuple[type[ConfigurationFailed], str]:
+    """The error's class and message."""
+    if request not in {"resolve", "pull"}:
+        return ConfigurationFailed, "application-failed"
+    if request == "pull" and _NO_MANIFEST.search(reason):
+        return ImageGone, "application-image-gone"
+    known = (key for key, pattern in _REGISTRY_ERRORS.items() if re.search(pattern, reason))
+    return ConfigurationFailed, next(known, "application-no-image")
 
 
 def _platforms(application: Application) -> dict[str, str]:

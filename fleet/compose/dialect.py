@@ -55,12 +55,11 @@ def readable(config: Config) -> Any:
     for path, keys in _SIZES.items():
         for each in _at(copy, *path.split(".")):
             each.update({k: int(each[k]) for k in keys.split() if int(each.get(k, 0)) < 0})
-    # It leaves out zeros and empty lists, also where they are required or not the default.
+    # It leaves out zeros, also where they are required or not the default.
     for limit in _at(copy, "services", "*", "ulimits", "*"):
         if isinstance(limit, dict):
             limit.update({"soft": 0, "hard": 0} | limit)
     for device in _at(copy, "services", "*", "deploy", "resources", "reservations", "devices", "*"):
-        device.setdefault("capabilities", [])
         if "device_ids" not in device:
             device.setdefault("count", 0)
     return copy

@@ -64,17 +64,11 @@ def release_of(
 ) -> str:
     """`pins` maps images to their pinned names, and `declared` those to their VOLUME paths."""
     compose = dialect.readable(application.config)
-    services, volumes = compose["services"], compose.setdefault("volumes", {})
+    services = compose["services"]
     servers = [name for name, service in services.items() if _is_server(service)]
     for service in services.values():
         _supervise(service, pins[service["image"]], keeps_name=application.is_root)
-    for name in sorted(services, key=lambda name: "volumes_from" in services[name]):
-        volumes |= dict.fromkeys(_name_volumes(name, services, declared[services[name]["image"]]))
-    own = {name: path for name, each in volumes.items() if (path := _folder(name, each or {}))}
-    for name, path in own.items():
-        # Unlike a bind mount, this gets the image's files and their owner.
-        device = f"${{MUSTER_FOLDER}}/{path}"
-        volumes[name] = {"driver_opts": {"type": "none", "o": "bind", "device": device}}
+    own = _bind_volumes(compose, declared)
     for name, network in compose.get("networks", {}).items():
         compose["networks"][name] = _own_network(f"{application.name}/{name}", network or {})
     release = {
@@ -90,6 +84,16 @@ def release_of(
         "is_root": application.is_root,
     }
     return json.dumps(release, indent=1, sort_keys=True)
+
+
+def repinned(text: str, pins: Mapping[str, str], declared: Mapping[str, Sequence[str]]) -> str:
+    """A release with other digests of its images, which may declare further volumes."""
+    release = json.loads(text)
+    newer = {pin: pins[image] for image, pin in release["pins"].items()}
+    for service in release["compose"]["services"].values():
+        service["image"] = newer[service["image"]]
+    release["paths"] += _bind_volumes(release["compose"], declared).values()
+    return json.dumps(release | {"pins": dict(pins)}, indent=1, sort_keys=True)
 
 
 def _is_server(service: Mapping[str, Any]) -> bool:
@@ -108,6 +112,19 @@ def _supervise(service: dict[str, Any], image: str, *, keeps_name: bool) -> None
         for name, given in service.get("networks", {}).items():
             service["networks"][name] = network = given or {}
             network.setdefault("aliases", []).append(alias)
+
+
+def _bind_volumes(compose: Any, declared: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Put the volumes that have no place yet into the application's folder; return their paths."""
+    services, volumes = compose["services"], compose.setdefault("volumes", {})
+    for name in sorted(services, key=lambda name: "volumes_from" in services[name]):
+        volumes |= dict.fromkeys(_name_volumes(name, services, declared[services[name]["image"]]))
+    own = {name: path for name, each in volumes.items() if (path := _folder(name, each or {}))}
+    for name, path in own.items():
+        # Unlike a bind mount, this gets the image's files and their owner.
+        device = f"${{MUSTER_FOLDER}}/{path}"
+        volumes[name] = {"driver_opts": {"type": "none", "o": "bind", "device": device}}
+    return own
 
 
 def _name_volumes(name: str, services: Any, declared: Sequence[str]) -> Iterator[str]:

@@ -1,12 +1,19 @@
 """What an application's volume needs besides its data: a certificate, and the images."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from datetime import UTC, datetime
 
-from clients.ssh.compose import Runner
+from pydantic import BaseModel, ValidationError
+
+from clients.ssh.compose import RELEASE, ImageGone, Runner
 from clients.ssh.shell import Shell
+from clients.volume_backups import VolumeBackups, VolumeRestic
+from fleet.backup.volume_backups import VolumeBackup
 from fleet.cluster.volumes import Volume
 from fleet.compose import records
+from fleet.compose.application import Application
+from fleet.compose.release import repinned
+from fleet.errors import BackupFailed
 from fleet.models import Machine
 from fleet.pki.authority import Pair, authority_of, ensure
 from fleet.pki.browser_ca import ensure_chain
@@ -32,3 +39,58 @@ def complete(
         certify(settings, machine, volume)
         runner = Runner(Shell(settings, machine), log)
         runner.pull(record.present.application, runner.pins(volume.path))
+
+
+class _Release(BaseModel):
+    pins: dict[str, str]
+
+
+class _BackedUpReleases(VolumeRestic):
+    def read(self, backup: VolumeBackup) -> str:
+        return self._run("dump", "--no-lock", "--", backup.id, f"{backup.root}/{RELEASE}")
+
+
+def pins_in(release: str) -> dict[str, str]:
+    """Empty for a missing or damaged release, which must not keep the data from being restored."""
+    try:
+        return _Release.model_validate_json(release).pins
+    except ValidationError:
+        return {}
+
+
+def release_in(settings: Settings, repository: VolumeBackups, backup: VolumeBackup) -> str:
+    """Empty if it cannot be read; the restore itself reports damage."""
+    try:
+        return _BackedUpReleases(settings, repository.own(backup.volume).repository).read(backup)
+    except BackupFailed:
+        return ""
+
+
+def pull(
+    runner: Runner, application: Application, pins: Mapping[str, str], *, newer_images: bool
+) -> dict[str, str]:
+    """Download the images. With `newer_images`, return a substitute for each vanished pin."""
+    if not newer_images:
+        runner.pull(application, pins)
+        return {}
+    substitutes = dict[str, str]()
+    for image, pin in pins.items():
+        try:
+            runner.pull(application, {image: pin})
+        except ImageGone:
+            substitutes[pin] = runner.current_pin(application, image)
+            runner.pull(application, {image: substitutes[pin]})
+            runner.log(f"The registry no longer has {pin}. Using {substitutes[pin]}.")
+    return substitutes
+
+
+def repin(runner: Runner, volume: Volume, substitutes: Mapping[str, str]) -> None:
+    """Put the substitutes into the volume's release, and into the application's record."""
+    home = runner.shell.settings.home
+    if substitutes and (record := records.read(home, volume.name)):
+        pins = {image: substitutes.get(x, x) for image, x in runner.pins(volume.path).items()}
+        declared = runner.pull(record.present.application, pins)
+        runner.write(volume.path, RELEASE, repinned(runner.release(volume.path), pins, declared))
+        images = tuple(sorted({*record.present.images, *substitutes.values()} - {*substitutes}))
+        present = record.present.model_copy(update={"images": images})
+        records.write(home, record.model_copy(update={"present": present}))

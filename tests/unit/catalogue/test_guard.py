@@ -229,7 +229,9 @@ def test_the_table_has_every_operation_and_every_kind_of_loss():
 
 def volume_on(machine, *jobs):
     mounts = [SimpleNamespace(job=job) for job in jobs]
-    fake = SimpleNamespace(volume=SimpleNamespace(machine=machine), mounts=lambda: mounts)
+    fake = SimpleNamespace(
+        settings=None, volume=SimpleNamespace(machine=machine), mounts=lambda: mounts
+    )
     return VolumeJobs.disturbances(fake)
 
 

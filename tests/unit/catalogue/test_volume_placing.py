@@ -33,7 +33,8 @@ BACKUP = SimpleNamespace(id="0a1b", time=datetime(2026, 1, 1, tzinfo=UTC))
 def test_the_flow_gets_the_named_machine(entry, machine, backup, is_there, passed, look):
     plan = SimpleNamespace(backup=backup, is_there=is_there)
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
-    assert {"name": "data", "source": "a", **passed} == flow_parameters(entry, request.exact, "")
+    usual = {"name": "data", "source": "a", "newer_images": False}
+    assert usual | passed == flow_parameters(entry, request.exact, "")
     assert f" on {machine or 'a'}" in request.preview()
 
 
@@ -57,6 +58,15 @@ def test_data_that_stays_behind_is_a_loss(entry, machine, left, look, tmp_path):
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
     assert [f"data:a/unmounted/{each}" for each in left] == request.kinds
     assert bool(left) == ("/mnt/photos stays behind on a" in request.preview())
+
+
+@pytest.mark.parametrize("entry", [restore_volume, move_volume])
+def test_newer_images_are_shown_and_passed(entry, look):
+    plan = SimpleNamespace(backup=BACKUP, is_there=False)
+    given = {"volume": "data", "machine": "b", "newer_images": True, "plan": lambda: plan}
+    request = look(entry, given)
+    assert flow_parameters(entry, request.exact, "")["newer_images"] is True
+    assert "its tag's present one" in request.preview()
 
 
 @pytest.fixture

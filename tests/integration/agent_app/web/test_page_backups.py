@@ -118,7 +118,7 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     type_to_approve(page, "attic-2")
     approve(page)
     expected = {"name": "photos", "source": "attic-2", "backup": backup}
-    assert expected == started(site, "restore-volume").parameters
+    assert expected | {"newer_images": False} == started(site, "restore-volume").parameters
     assert not page.evaluate("window.pwned")
 
 

@@ -76,6 +76,7 @@ class _Update:
         with muster.stopped():
             if not is_saved:
                 muster.ask_muster("save", self.attempt.id)
+                muster.confirm()
                 muster.sync()
                 self._note(step="install", at=now())
             muster.install()

@@ -1,5 +1,6 @@
 """git, for the updater. Each function raises SetupFailed."""
 
+import logging
 import os
 import pwd
 import subprocess
@@ -12,6 +13,8 @@ from fleet.failure_output import cause_in
 from fleet.host.programs import captured, run_checked
 from fleet.remote_text import sanitize
 from fleet.updater.source import plain_url
+
+logger = logging.getLogger(__name__)
 
 _SECONDS = 600
 _MOST_NEWS = 40
@@ -107,8 +110,49 @@ def switch(clone: Path, old: str, new: str) -> None:
         which = ("--name-only", "--no-renames", "-z", f"--diff-filter={kinds}")
         return git(clone, "diff", *which, old, new)
 
+    remove_stale_locks(clone)
+    _keep_edits(clone, old, new)
     git(clone, "reset", "--quiet", "--mixed", new)
     for name in filter(None, changed("D").split("\0")):
         with suppress(FileNotFoundError, IsADirectoryError, NotADirectoryError):
             (clone / name).unlink()
     git(clone, "checkout-index", "--force", "--index", "-z", "--stdin", input=changed("d"))
+
+
+def _keep_edits(clone: Path, old: str, new: str) -> None:
+    """Move edited files aside. A resumed update and its rollback can no longer refuse."""
+    fields = git(clone, "diff", "--raw", "--no-abbrev", "--no-renames", "-z", old, new).split("\0")
+    blobs = {
+        name: header.split()[2:4]
+        for header, name in zip(fields[:-1:2], fields[1::2], strict=True)
+        # A power cut leaves empty files.
+        if (file := clone / name).is_file() and not file.is_symlink() and file.stat().st_size
+    }
+    for name, blob in zip(blobs, git(clone, "hash-object", "--", *blobs).split(), strict=True):
+        if blob not in blobs[name]:
+            copy = clone / f"{name}.{blob[:7]}.orig"
+            (clone / name).rename(copy)
+            logger.warning("Your edit of %s is kept in %s.", name, copy)
+
+
+def remove_stale_locks(clone: Path) -> None:
+    """Remove the locks that an interrupted `switch` leaves, unless a process may hold them."""
+    branch = git(clone, "rev-parse", "--symbolic-full-name", "HEAD")
+    for name in ("index", "HEAD", "ORIG_HEAD", branch):
+        lock = (clone / git(clone, "rev-parse", "--git-path", f"{name}.lock")).resolve()
+        with suppress(FileNotFoundError):
+            # Another user's processes may be hidden.
+            if lock.stat().st_uid == clone.stat().st_uid and not _may_be_held(lock, clone):
+                lock.unlink()
+
+
+def _may_be_held(lock: Path, clone: Path) -> bool:
+    """git closes its lock while it waits for an editor, so any git in the clone counts."""
+    for process in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):
+            is_git = (process / "comm").read_bytes() == b"git\n"
+            if is_git and (process / "cwd").readlink().is_relative_to(clone.resolve()):
+                return True
+            if any(each.readlink() == lock for each in (process / "fd").iterdir()):
+                return True
+    return False

@@ -39,6 +39,9 @@ class Installation(ABC):
     def stopped(self) -> AbstractContextManager[None]:
         """Stop Muster, without the help of its code."""
 
+    def confirm(self) -> None:  # noqa: B027 - only a clone has the owner's work in it
+        """Take in what the owner has changed since `prepare`, or raise if it would be lost."""
+
     @abstractmethod
     def install(self) -> None:
         """Put the new code in place."""

@@ -57,6 +57,10 @@ class UnderUp(Installation):
 class Clone(UnderUp):
     def prepare(self) -> None:
         super().prepare()
+        self.confirm()
+
+    def confirm(self) -> None:
+        git.remove_stale_locks(self.product)
         new = git.merged(self.product, self.offer.commit)
         git.check_switch(self.product, new)
         atomic_write(self.folder / "commits", f"{git.git(self.product, 'rev-parse', 'HEAD')} {new}")

@@ -11,6 +11,7 @@ import pytest
 
 from fleet.errors import MusterError
 from fleet.updater import launch, offers
+from fleet.updater.git import remove_stale_locks
 from fleet.updater.state import Plan, Workplace, short
 from tests.support.updates import git, publish
 from tests.support.waiting import wait_for
@@ -22,9 +23,10 @@ if [ "$1" = up ]; then echo "migrated to $(cat version)" >>var/data; exec sh hea
 cp --remove-destination version .venv/site-packages/library
 if [ -e var/hang ]; then rm var/hang; echo $PPID $$ >var/pids; exec sleep 300; fi
 """
-FAKE_STEPS = """import pathlib, shutil, sys
+FAKE_STEPS = """import os, pathlib, shutil, sys
 home, step = pathlib.Path(__file__).parents[1] / "var", sys.argv[1]
 if (home / f"no-{step}").exists(): sys.exit(f"cannot {step}")
+if (home / f"on-{step}").exists(): os.chdir(home.parent); os.system(f"sh var/on-{step}")
 if step == "save": shutil.copy(home / "data", home / sys.argv[2])
 if step == "restore": shutil.copy(home / sys.argv[2], home / "data")
 """
@@ -110,7 +112,11 @@ def test_a_killed_update_is_finished_or_undone(fake: Fake, verb: str, expected) 
     wait_for("the updater's end", lambda: not fake.place.is_locked)
     code, said = fake.updater("up")
     assert (1, True) == (code, "interrupted while installing" in said)
+    for name in ("index", "HEAD", git(fake.clone, "symbolic-ref", "HEAD")):
+        (fake.clone / f".git/{name}.lock").touch()
+    (fake.clone / "version").write_text("mine")
     assert (0, expected) == (fake.updater("self", verb)[0], fake.state)
+    assert ["mine"] == [each.read_text() for each in fake.clone.glob("*.orig")]
     assert not fake.place.is_unfinished
 
 
@@ -141,3 +147,27 @@ def test_the_owners_edits_are_never_overwritten(fake: Fake) -> None:
     publish(fake.clone, "Mine")
     with pytest.raises(MusterError, match=r"version.*git pull"):
         fake.begin()
+
+
+def test_an_edit_during_the_wait_stops_the_update(fake: Fake) -> None:
+    (fake.clone / "var/on-wait").write_text("printf mine >version")
+    code, said = fake.update()
+    assert (1, True, ("mine", "1", "")) == (code, "git stash" in said, fake.state), said
+    assert not fake.place.is_unfinished
+
+
+def test_a_commit_during_the_wait_is_merged(fake: Fake) -> None:
+    commit = "git -c user.name=a -c user.email=a@localhost commit -am Mine"
+    (fake.clone / "var/on-wait").write_text(f"echo mine >playbook.yaml; {commit}")
+    assert (0, SECOND) == (fake.update()[0], fake.state)
+    assert "mine" == git(fake.clone, "show", "HEAD:playbook.yaml")
+
+
+def test_the_lock_of_a_running_git_stays(fake: Fake) -> None:
+    (fake.clone / "playbook.yaml").write_text("mine")
+    command = ["git", "-c", "user.name=a", "-c", "user.email=a@localhost", "commit", "-a"]
+    editor = os.environ | {"GIT_EDITOR": "touch var/editing; cat >"}
+    with subprocess.Popen(command, cwd=fake.clone, env=editor, stdin=subprocess.PIPE):
+        wait_for("the editor", (fake.clone / "var/editing").exists)
+        remove_stale_locks(fake.clone)
+        assert (fake.clone / ".git/index.lock").exists()

@@ -1,10 +1,10 @@
 """The data that a machine stores, by the home's records, and what a deletion there would reach."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal
-from urllib.parse import urlsplit
 
 from catalogue.disturbance import Disturbance
 from catalogue.probes import probe
@@ -36,21 +36,17 @@ class StoredData:
 def stored_on(settings: "Settings", machine: "Machine") -> list[StoredData]:
     """It does not ask the machine. Raises SetupFailed if a record of volumes is damaged."""
     from fleet.backup import volume_status  # noqa: PLC0415 - slow
+    from fleet.backup.repository import is_this_computer  # noqa: PLC0415
     from fleet.cluster import volumes  # noqa: PLC0415
-    from fleet.host import control_node  # noqa: PLC0415
-    from fleet.host.addresses import own_addresses  # noqa: PLC0415
 
-    # Under `up`, a loopback address may be a port that is forwarded to a virtual machine.
-    forwarded = () if control_node.addresses() else ("127.0.0.1", "::1")
-    is_here = machine.address in own_addresses() and machine.address not in forwarded
-    found, latest = [*_backups(settings, machine, is_here=is_here)], volume_status.read(settings)
+    found, latest = [*repositories_on(settings, machine)], volume_status.read(settings)
     for each in volumes.read(settings).on(machine.name):
         saved = latest[each.id].saved_at if each.id in latest else None
         time = f"{saved.astimezone(settings.zone):%F %H:%M}" if saved else ""
         found.append(StoredData("volume", each.path, each.name, time))
     if machine.data_disk:
         found.append(StoredData("disk", data_disk.MOUNT, machine.data_disk))
-    if is_here:
+    if is_this_computer(machine):
         found.append(StoredData("home", str(settings.home), is_local=True))
     return found
 
@@ -62,23 +58,21 @@ def deletion(shell: Shell, *folders: str) -> Disturbance:
     return Disturbance(deletes=(*folders, *found["paths"]), mounts=tuple(found["mounts"]))
 
 
-def _backups(settings: "Settings", machine: "Machine", *, is_here: bool) -> Iterator[StoredData]:
+def repositories_on(settings: "Settings", machine: "Machine") -> Iterator[StoredData]:
+    """The backup repositories that the machine holds."""
     from fleet.backup import status  # noqa: PLC0415 - slow
-    from fleet.backup.repository import repository_of  # noqa: PLC0415
+    from fleet.backup.repository import is_on, repository_of  # noqa: PLC0415
 
     try:
         both = repository_of(settings).both
     except BackupFailed:
         return
-    paths = dict[int, str]()
-    for index, each in enumerate(both):
-        keys = each.sftp.host_keys if each.sftp else ()
-        host, path = _host_and_path(each.name)
-        if each.folder and is_here:
-            paths[index] = str(each.folder)
-        elif host in {machine.name, machine.address} or {*keys} & {*(machine.ssh_host_keys or ())}:
-            own = data_disk.BACKUPS if machine.data_disk else _BACKUP_FOLDER
-            paths[index] = own if each.sftp else path
+    own = data_disk.BACKUPS if machine.data_disk else _BACKUP_FOLDER
+    paths = {
+        index: own if each.sftp else str(each.folder or _sftp_folder(each.name))
+        for index, each in enumerate(both)
+        if is_on(each, machine)
+    }
     # A second repository is no copy before it has got one.
     filled = both if status.read(settings.home).copied_at else both[:1]
     other = next((each.name for index, each in enumerate(filled) if index not in paths), "")
@@ -86,13 +80,7 @@ def _backups(settings: "Settings", machine: "Machine", *, is_here: bool) -> Iter
         yield StoredData("backups", path, "second" * index, other, bool(both[index].folder))
 
 
-def _host_and_path(address: str) -> tuple[str, str]:
-    """The server in a restic address, and its folder if the address has an absolute one."""
-    kind, _, rest = address.partition(":")
-    if kind == "sftp" and not rest.startswith("//"):
-        login, _, path = rest.partition(":")
-        return login.rpartition("@")[2], path if path.startswith("/") else ""
-    try:
-        return urlsplit(rest).hostname or "", ""
-    except ValueError:
-        return "", ""
+def _sftp_folder(address: str) -> str:
+    """The folder in an SFTP address, if it is an absolute one."""
+    found = re.fullmatch(r"sftp:(?://[^/]+/|[^/]+:)(/.*)", address)
+    return found[1] if found else ""

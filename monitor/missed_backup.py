@@ -60,11 +60,9 @@ class MissedBackup(WorkerThread):
         first = repository.repository_of(self._settings)
         if first.folder:
             return (first.folder / "config").exists()
-        if first.sftp is None:
-            return True
         with self._registry.read() as session:
             fleet = machines.listing(session)
-        keepers = [m for m in fleet if set(m.ssh_host_keys or ()) & set(first.sftp.host_keys)]
+        keepers = [m for m in fleet if repository.is_on(first, m)]
         return all(m.health.status not in {"off", "offline"} or is_asleep(m) for m in keepers)
 
     def _is_scheduled(self) -> bool:

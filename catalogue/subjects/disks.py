@@ -11,6 +11,7 @@ from catalogue.fact import Bytes, Code, Rows, State, fact, size_text, some
 from catalogue.operation import Change, Risk, Steps, operation, refusal
 from catalogue.panel import Button, Panel
 from catalogue.parameters import Arg
+from catalogue.stored_data import repositories_on
 from clients.ssh.shell import Shell
 from fleet.data_disk import MOUNT, VARIABLE, holds
 from fleet.errors import ConfigurationFailed
@@ -173,13 +174,12 @@ def release_disk(shell: Shell) -> Steps:
 
 
 def _require_unused(shell: Shell) -> None:
-    from fleet.backup.repository import keepers  # noqa: PLC0415 - slow
-    from fleet.cluster import volumes  # noqa: PLC0415
+    from fleet.cluster import volumes  # noqa: PLC0415 - slow
 
     name = shell.machine.name
     if held := [each.name for each in volumes.read(shell.settings).on(name) if holds(each.path)]:
         raise refusal("disk-has-volumes", machine=name, volumes=some(held))
-    if keepers(shell.settings, [shell.machine]):
+    if any(holds(each.path) for each in repositories_on(shell.settings, shell.machine)):
         raise refusal("disk-has-backups", machine=name)
 
 

@@ -12,12 +12,15 @@ from pydantic import Field, ValidationInfo, field_validator
 from fleet.backup.credentials import credentials_for
 from fleet.errors import BackupFailed
 from fleet.host import control_node
+from fleet.host.addresses import own_addresses
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 
 KIT = "recovery_kit.json"
 _CREDENTIALS = re.compile(r"(?<=://).*@")
+_SERVER = re.compile(r"(?:sftp|rest|s3):(?:(?:https?:)?//)?(?:[^/]*@)?(\[[^]]+]|[^:/]+)")
+_LOOPBACK = ("localhost", "127.0.0.1", "::1")
 
 
 class SftpLogin(Frozen):
@@ -131,9 +134,23 @@ def keepers(settings: Settings, fleet: Sequence[Machine]) -> list[Machine]:
         both = repository_of(settings).both
     except BackupFailed:
         return []
-    keys = {key for each in both if each.sftp for key in each.sftp.host_keys}
-    names = {each.address.split(":")[1] for each in both if each.address.startswith("sftp:")}
-    return [m for m in fleet if m.name in names or not keys.isdisjoint(m.ssh_host_keys or ())]
+    return [machine for machine in fleet if any(is_on(each, machine) for each in both)]
+
+
+def is_on(repository: Repository, machine: Machine) -> bool:
+    """Whether the machine holds the repository: by host key, address, or name in any domain."""
+    if repository.sftp and {*repository.sftp.host_keys} & {*(machine.ssh_host_keys or ())}:
+        return True
+    host = found[1].strip("[]").lower() if (found := _SERVER.match(repository.name)) else ""
+    if repository.folder or host in _LOOPBACK:
+        return host == machine.address or is_this_computer(machine)
+    return bool({host, host.partition(".")[0]} & {machine.name, machine.address})
+
+
+def is_this_computer(machine: Machine) -> bool:
+    """Under `up`, a loopback address may be a port that is forwarded to a virtual machine."""
+    is_forwarded = machine.address in _LOOPBACK and not control_node.addresses()
+    return machine.address in own_addresses() and not is_forwarded
 
 
 def is_read_only(settings: Settings, repository: Repository) -> bool:

@@ -1,29 +1,15 @@
 """Conditions about where volumes and their backups are."""
 
-import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from fleet.backup import volume_status
-from fleet.backup.repository import Repository
+from fleet.backup.repository import Repository, is_on
 from fleet.cluster import volumes
 from fleet.conditions.finding import Finding
 from fleet.errors import SetupFailed
-from fleet.host.addresses import own_addresses
 from fleet.models import Machine
 from fleet.settings import Settings
-
-_HOST = re.compile(r"(?:sftp|rest|s3):(?:\w*:?//)?(?:[^/]*@)?([^:/]+)")
-
-
-def is_on(repository: Repository, machine: Machine) -> bool:
-    """Whether the repository would be lost with this machine, as far as the kit shows."""
-    host = found[1].lower() if (found := _HOST.match(repository.name)) else ""
-    if repository.folder or host in {"localhost", "127.0.0.1"}:
-        return machine.address in own_addresses()
-    if repository.sftp and {*repository.sftp.host_keys} & {*(machine.ssh_host_keys or ())}:
-        return True
-    return bool({host, host.partition(".")[0]} & {machine.name, machine.address})
 
 
 def is_only_on(repository: Repository, copied_to: str | None, machine: Machine) -> bool:

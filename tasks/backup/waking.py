@@ -36,7 +36,7 @@ def wake_keepers(settings: Settings, step: work.Steps = work.quietly) -> None:
 
 
 def _uses_machines(settings: Settings) -> bool:
-    return any(each.sftp for each in repository_of(settings).both)
+    return any(not each.folder for each in repository_of(settings).both)
 
 
 def _wake_all(settings: Settings, registry: Registry, step: work.Steps) -> None:

@@ -13,7 +13,8 @@ from catalogue.probes.deletion import mounts_in, reached
 from catalogue.requests import assess, examine
 from catalogue.subjects.commands import disturbance_of
 from fleet.backup import status, volume_status
-from fleet.backup.repository import Repository, SftpLogin, own_kit, write_kit
+from fleet.backup.repository import Repository, SftpLogin, keepers, own_kit, write_kit
+from fleet.backup.volume_problems import is_only_on
 from fleet.errors import InvalidRequest
 from fleet.settings import Settings
 
@@ -130,3 +131,25 @@ def test_a_deletion_reaches_through_links_and_bind_mounts(tmp_path):
     inside = [str(link), "/photos/2026", "/films"]
     found = reached(["/people/anna"], [*inside, "/anna", "/people/annabel"], table)
     assert {"mounts": ["/people/anna/my films"], "paths": inside} == found
+
+
+@pytest.mark.parametrize(
+    ("address", "is_held"),
+    [
+        ("sftp:me@nas:/b", True),
+        ("sftp:me@nas.local:/b", True),
+        ("sftp://me@NAS.fritz.box.:2222//b", True),
+        ("rest:http://nas.local:8000/", True),
+        ("rest:https://me:p%40ss@192.0.2.7/", True),
+        ("s3:nas:9000/bucket", True),
+        ("sftp:nas@far:/nas", False),
+        ("sftp:nas-2.local:/b", False),
+        ("b2:nas:b", False),
+        ("/mnt/nas", False),
+    ],
+)
+def test_guard_conditions_and_waking_agree_on_the_backup_machine(settings, address, is_held):
+    write_kit(own_kit(settings), kit := Repository(address=address, password="p"))
+    assert is_held == bool(cost(settings, NAS, WIPE).losses)
+    assert is_held == is_only_on(kit, None, NAS)
+    assert [NAS] * is_held == keepers(settings, [NAS])

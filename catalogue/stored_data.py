@@ -10,7 +10,9 @@ from catalogue.disturbance import Disturbance
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
 from fleet import data_disk
-from fleet.errors import BackupFailed
+from fleet.errors import BackupFailed, InvalidRequest
+from fleet.messages import localized
+from fleet.remote_text import sanitize
 
 if TYPE_CHECKING:
     from fleet.models import Machine
@@ -56,6 +58,15 @@ def deletion(shell: Shell, *folders: str) -> Disturbance:
     paths = [each.path for each in stored_on(shell.settings, shell.machine) if each.path]
     found = probe(shell, "deletion", json.dumps(folders), json.dumps(paths))
     return Disturbance(deletes=(*folders, *found["paths"]), mounts=tuple(found["mounts"]))
+
+
+def refuse_mounts_in(shell: Shell, path: str) -> None:
+    """Raise before a volume is deleted: `rm --one-file-system` would still empty a bind mount."""
+    if mounts := deletion(shell, path, f"{path}.muster-restore").mounts:
+        names = sanitize(", ".join(mounts), 300)
+        raise localized(
+            InvalidRequest, "volume-has-mounts", machine=shell.machine.name, mounts=names
+        )
 
 
 def repositories_on(settings: "Settings", machine: "Machine") -> Iterator[StoredData]:

@@ -13,7 +13,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
@@ -21,6 +21,7 @@ from pydantic import ValidationError
 
 from clients.restic_errors import TIMED_OUT, RepositoryFull, RepositoryLocked, failure, is_permanent
 from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
+from fleet.backup.choice import Dated, is_future
 from fleet.backup.contents import MANIFEST, Manifest
 from fleet.backup.overview import StoredBackup
 from fleet.backup.repository import Repository, SftpLogin
@@ -57,11 +58,9 @@ exec ssh "$@"
 """
 
 
-class Snapshot(Frozen):
+class Snapshot(Dated):
     """One backup in the repository."""
 
-    id: str
-    time: datetime
     host: str
     home_id: str
 
@@ -172,7 +171,9 @@ class Restic:
     def prune(self, home_id: str) -> None:
         """Delete one home's backups that are past their retention."""
         tags = f"--tag={_TAG},{_HOME_TAG}{home_id}"
-        self._run_locking("forget", tags, "--group-by=", *retention(self._settings))
+        times = (each.time for each in self.snapshots() if each.home_id == home_id)
+        future = [each for each in times if is_future(each, datetime.now(UTC))]
+        self._run_locking("forget", tags, "--group-by=", *retention(self._settings, future))
         self.free_space()
 
     def check(self) -> None:

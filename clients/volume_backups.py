@@ -18,6 +18,7 @@ from clients.repository_files.opening import open_files
 from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic
 from clients.restic_keys import quick_key
 from fleet.backup import status
+from fleet.backup.choice import best_first
 from fleet.backup.repository import Repository, repository_of
 from fleet.backup.volume_backups import BackupEntry, VolumeBackup, inner_path, share_to_check
 from fleet.backup.volume_repositories import of_volume
@@ -142,7 +143,7 @@ class VolumeBackups(VolumeRestic):
         return sorted(found + self.stored_as_files(volume_id), key=lambda each: each.time)
 
     def choose(self, volume: Volume, wanted: str | None = None) -> VolumeBackup:
-        """The backup with the id `wanted`, else the newest."""
+        """The backup with the id `wanted`, else the newest without a flaw, if there is one."""
         backups = self.backups(volume)
         if not backups:
             raise BackupFailed(
@@ -150,7 +151,7 @@ class VolumeBackups(VolumeRestic):
                 remedy=f"If {volume.machine} still has its files, run: muster backup create",
             )
         if found := [each for each in backups if wanted is None or each.id == wanted[:8]]:
-            return found[-1]
+            return best_first(found, datetime.now(UTC))[0]
         raise BackupFailed(
             f"The volume {volume} has no backup {str(wanted)[:64]!r}.",
             remedy=f"See: muster volume list {volume.name}",
@@ -239,6 +240,7 @@ def _backup_of(found: dict[str, Any], volume_id: str, root: str | None) -> Volum
         machine=sanitize(found.get("hostname", "")),
         volume=volume_id,
         root=root,
+        is_inconsistent="inconsistent" in found["tags"],
         size=numbers.get("size"),
         files=numbers.get("files"),
     )

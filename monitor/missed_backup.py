@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 from clients.prefect.client import Prefect
 from fleet.backup import contents, repository, status
+from fleet.backup.choice import is_future
 from fleet.backup.schedule import last_due
 from fleet.errors import MusterError
 from fleet.host import locks
@@ -44,7 +45,9 @@ class MissedBackup(WorkerThread):
         saved_at = status.read(self._settings.home).saved_at
         if saved_at is None or not repository.is_configured(self._settings):
             return
-        if saved_at >= (due := last_due(self._settings, now)) - _EARLY:
+        if saved_at >= (due := last_due(self._settings, now)) - _EARLY and not is_future(
+            saved_at, now
+        ):
             return
         since = max(due, self._awake_since)
         key = f"missed-backup-{since.timestamp():.0f}"

@@ -9,6 +9,7 @@ from datetime import UTC, datetime
 from clients.restic import NoRepository, answering
 from clients.volume_backups import VolumeBackups
 from fleet.backup import contents, status, volume_status
+from fleet.backup.choice import best_first
 from fleet.backup.overview import BackupContents, Listing, StoredBackup
 from fleet.backup.repository import Repository, repository_of
 from fleet.backup.volume_backups import BackupFolder
@@ -122,14 +123,13 @@ def _listing_of(settings: Settings, repository: Repository) -> Listing:
         for volume in _volume_ids(settings):
             with suppress(BackupFailed):  # its backup and its check report that
                 found += map(StoredBackup.model_validate, stored.stored_as_files(volume))
-        found.sort(key=lambda each: each.time, reverse=True)
     except NoRepository:
         if latest.repository == repository.name:  # else the first backup creates it
             raise
     with suppress(OSError):
         free = shutil.disk_usage(repository.folder).free if repository.folder else None
     return Listing(
-        backups=tuple(found),
+        backups=tuple(best_first(found, datetime.now(UTC))),
         read_at=datetime.now(UTC),
         free_bytes=free,
         is_of_second=repository != first,

@@ -1,11 +1,13 @@
 """Back up, restore and move a host volume's files."""
 
+from dataclasses import replace
+from datetime import UTC, datetime
 from typing import Annotated
 
 from catalogue.flow_entries import FromCommand, MachineName, PinnedFlag, PinnedNames, flow_entry
 from catalogue.operation import Change, Cluster, Risk, Values
 from catalogue.parameters import Arg, Pinned
-from fleet.messages import Text
+from fleet.messages import Text, paragraphs
 
 Name = Annotated[str, Arg("The volume.")]
 Source = Annotated[str, Arg("Its machine, if several have such a volume.")]
@@ -73,10 +75,18 @@ def restore_volume(
     plan: FromCommand = None,
 ) -> Change:
     """Replace a host volume's files with a backup, on its own machine or on another."""
-    from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
+    from catalogue.volume_placing import Wanted, change, chosen  # noqa: PLC0415 - slow
+    from fleet.backup.choice import cautions  # noqa: PLC0415
 
     del machine_id, machines, to, time, is_there
-    return change(cluster, Wanted(volume, source, machine, path, backup, only, newer_images), plan)
+    found = change(cluster, Wanted(volume, source, machine, path, backup, only, newer_images), plan)
+    if plan:
+        choices = plan().choices
+    else:
+        _, known = chosen(state := cluster.backups(), volume, source)
+        choices = [each for each in state.listing.backups if each.volume == known.id]
+    warnings = cautions(found.pins.get("backup", ""), choices, datetime.now(UTC))
+    return replace(found, preview=paragraphs([*warnings, found.preview]))
 
 
 @flow_entry(

@@ -5,6 +5,7 @@ import shutil
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -195,8 +196,8 @@ def list_backups(
     if as_json:
         print_json(found)
     elif found:
-        rows = [(each.id, each.time, each.host, each.home_id) for each in found]
-        print_table(("id", "time", "computer", "home"), rows)
+        rows = [(b.id, b.time, b.host, b.home_id, b.flaw(datetime.now(UTC))) for b in found]
+        print_table(("id", "time", "computer", "home", "flaw"), rows)
     else:
         typer.echo("There is no backup yet: muster backup create")
 

@@ -1,6 +1,7 @@
 """`./muster backup restore`: replace Muster's home, databases and site with a backup."""
 
 from collections.abc import Callable
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
@@ -142,13 +143,20 @@ def _chosen(
     second: bool,
     address: str | None = None,
 ) -> "Source":
+    from fleet.backup.choice import cautions
     from tasks.backup import timer_files
     from tasks.backup.fetch import InRepository, choose, opened
 
     if kit and timer_files.are_named(kit):
-        return timer_files.choose(kit, backup)
-    restic = opened(settings, kit, second=second, address=address, ask=ask_address)
-    return InRepository(restic, choose(restic.snapshots(), backup, restic.repository.home_id))
+        source, found = timer_files.choose(kit, backup), timer_files.listing(kit)
+    else:
+        restic = opened(settings, kit, second=second, address=address, ask=ask_address)
+        found = restic.snapshots()
+        source = InRepository(restic, choose(found, backup, restic.repository.home_id))
+    own = (each for each in found if each.home_id == source.backup.home_id)
+    for caution in cautions(source.backup.id, own, datetime.now(UTC)):
+        typer.secho(caution.to("en"), fg="yellow", err=True)
+    return source
 
 
 def _unpack(source: "Source", folder: Path, *, as_json: bool) -> None:

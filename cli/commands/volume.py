@@ -1,5 +1,6 @@
 """`./muster volume`: the host volumes in which jobs keep their data."""
 
+from datetime import UTC, datetime
 from functools import cache, partial
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING, Annotated, Any
@@ -14,6 +15,9 @@ from cli.registry import known_machines, settings_for_machines
 from fleet.errors import MusterError
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from fleet.backup.choice import Dated
     from fleet.settings import Settings
     from tasks.volumes.restore import Plan as Placing
 
@@ -63,8 +67,9 @@ def list_volumes(
     if name:
         volume = volumes.read(loaded).choose(name, source)
         stored = VolumeRepository(loaded, opened(loaded, None, second=second).repository)
-        found = [each.model_dump() for each in stored.backups(volume)]
-        columns = ("id", "time", "machine", "size", "files")
+        now = datetime.now(UTC)
+        found = [each.model_dump() | {"flaw": each.flaw(now)} for each in stored.backups(volume)]
+        columns = ("id", "time", "machine", "size", "files", "flaw")
         none = f"{volume} has no backup yet: muster backup create"
     else:
         found = _overview(loaded)
@@ -99,7 +104,9 @@ def files(
     loaded = settings_for_machines()
     volume = volumes.read(loaded).choose(name, source)
     repository = source_of(loaded, volume, backup)
-    found = repository.contents(repository.choose(volume, backup), path)
+    chosen = repository.choose(volume, backup)
+    _warn_of_flaws(chosen, repository.backups(volume))
+    found = repository.contents(chosen, path)
     if as_json:
         print_json(found)
     elif found:
@@ -203,6 +210,8 @@ def _place(
     given |= {"newer_images": newer_images}
     if done := submit(all_operations()[flow], given, as_json=as_json, question="Go on?", **flags):
         tell(_preview(planned()))
+        if flags["yes"] and (backup := planned().backup):
+            _warn_of_flaws(backup, planned().choices)
         if planned().is_beside_backup:
             tell(translate("restore-volume-beside-backup", "en", machine=planned().after.machine))
         follow_log(done, as_json=as_json)
@@ -224,6 +233,13 @@ def _preview(plan: "Placing") -> str:
         f"{plan.backup.time.astimezone():%F %R} in {where}. They will not see later changes"
         f"{' there' if plan.only else ''}."
     )
+
+
+def _warn_of_flaws(chosen: "Dated", backups: "Iterable[Dated]") -> None:
+    from fleet.backup.choice import cautions
+
+    for caution in cautions(chosen.id, backups, datetime.now(UTC)):
+        typer.secho(caution.to("en"), fg="yellow", err=True)
 
 
 def _size(size: Any) -> str | None:

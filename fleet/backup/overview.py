@@ -9,6 +9,7 @@ from pathlib import Path
 
 from fleet import todo
 from fleet.backup import contents, status, volume_status
+from fleet.backup.choice import Dated
 from fleet.backup.repository import Repository, is_configured, repository_of
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
@@ -22,11 +23,9 @@ _KIT_DOWNLOAD = "kit-download.json"
 _UNUSUAL = re.compile(r"[=?]|://.*@")
 
 
-class StoredBackup(Frozen):
+class StoredBackup(Dated):
     """A backup of the home, or of the volume with the id `volume`, which was on `machine`."""
 
-    id: str
-    time: datetime
     machine: str
     volume: str | None = None
     size: int | None = None
@@ -34,7 +33,7 @@ class StoredBackup(Frozen):
 
 
 class Listing(Frozen):
-    """This home's backups at `read_at`, newest first. `error` is from a later attempt."""
+    """This home's backups at `read_at`, in `best_first` order. `error` is from a later attempt."""
 
     backups: tuple[StoredBackup, ...] = ()
     read_at: datetime | None = None

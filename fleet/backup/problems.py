@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from sqlalchemy.orm import Session
 
 from fleet.backup import recovery, repository, status, volume_status
+from fleet.backup.choice import is_future
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import volumes
 from fleet.conditions.finding import Finding
@@ -62,7 +63,7 @@ def _of_volumes(
         found += [
             Finding(kind="volume_backup_same_machine", machine=each.machine, subject=each.name)
             for each in wanted
-            if (last := latest.get(each.id)) and last.saved_at
+            if (last := latest.get(each.id)) and (last.saved_at or last.saved_in)
             if is_only_on(kit, last.copied_to, machines.get(session, each.machine))
         ]
     return found
@@ -89,6 +90,8 @@ def decide(
         values = {"day": f"{at:%F}"}
         causes = ("backup_failed", "backup_restore_unfinished")
         found.append(Finding(kind="backup_old", values=values, since=at + MAX_AGE, causes=causes))
+    if is_future(at, now):
+        found.append(Finding(kind="backup_future", values={"day": f"{at:%F}"}))
     if needs_copy and not latest.is_on_second_disk:
         found.append(Finding(kind="backup_missing"))
     if _TIMER in failed_units:

@@ -1,5 +1,6 @@
 """When Muster backs itself up, and how long it keeps the backups."""
 
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from itertools import count
 from zoneinfo import ZoneInfo
@@ -27,11 +28,22 @@ def last_due(settings: Settings, now: datetime) -> datetime:
     return next(due for each in before if (due := next_start(cron, each)) <= now)
 
 
-def retention(settings: Settings) -> tuple[str, ...]:
-    """The options of `restic forget`. The last two days are always kept."""
+def periods(settings: Settings) -> tuple[tuple[str, str, int], ...]:
+    """Each period's name in restic, the time format that identifies one, and how many to keep."""
     return (
-        "--keep-within=2d",
-        f"--keep-daily={settings.backup_keep_daily}",
-        f"--keep-weekly={settings.backup_keep_weekly}",
-        f"--keep-monthly={settings.backup_keep_monthly}",
+        ("daily", "%F", settings.backup_keep_daily),
+        ("weekly", "%G-%V", settings.backup_keep_weekly),
+        ("monthly", "%Y-%m", settings.backup_keep_monthly),
     )
+
+
+def retention(settings: Settings, future: Collection[datetime] = ()) -> tuple[str, ...]:
+    """The options of `restic forget`. The last two days are always kept.
+
+    restic counts the periods of backups from the `future` too, so each count grows by theirs.
+    """
+    counts = (
+        f"--keep-{name}={kept + len({each.strftime(period) for each in future})}"
+        for name, period, kept in periods(settings)
+    )
+    return ("--keep-within=2d", *counts)

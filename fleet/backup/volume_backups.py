@@ -7,6 +7,8 @@ from typing import Literal
 
 from pydantic import Field
 
+from fleet.backup.choice import Dated, is_future
+from fleet.backup.schedule import periods
 from fleet.backup.volume_status import Latest, Suspicion
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.models import Frozen
@@ -19,14 +21,12 @@ _CHECK_BYTES, _MOST_SHARES = 4 * 10**9, 8
 _UNITS = ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB"))
 
 
-class VolumeBackup(Frozen):
+class VolumeBackup(Dated):
     """One backup of the volume with the id `volume`, which was in `root` on `machine` at the time.
 
     Without `root` it is a tar archive in the home's repository, as earlier releases made them.
     """
 
-    id: str
-    time: datetime
     machine: str
     volume: str = ""
     root: str | None = Field(default=None, pattern=r"^/[^\x00]+$")
@@ -79,21 +79,26 @@ def refuse_suspect(name: str, last: Latest, now: Survey) -> None:
         raise SuspectFolder("shrunk", detail, remedy)
 
 
-def expired(settings: Settings, backups: Sequence[VolumeBackup]) -> list[VolumeBackup]:
+def expired(
+    settings: Settings, backups: Sequence[VolumeBackup], now: datetime | None = None
+) -> list[VolumeBackup]:
     """The backups past their retention, by the rules of `restic forget`.
 
     restic cannot decide that, because a volume's older backups may be in another repository.
+    Backups from the future stay, and displace none. Inconsistent ones displace no consistent one.
     """
-    ordered = sorted(backups, key=lambda each: each.time)
+    now = now or datetime.now(UTC)
+    past = sorted((each for each in backups if not is_future(each.time, now)), key=lambda b: b.time)
+    kept = _kept(settings, past) | _kept(settings, [b for b in past if not b.is_inconsistent])
+    return [each for each in past if each.id not in kept]
+
+
+def _kept(settings: Settings, ordered: Sequence[VolumeBackup]) -> set[str]:
     kept = {each.id for each in ordered if ordered[-1].time - each.time < timedelta(days=2)}
-    for period, count in (
-        ("%F", settings.backup_keep_daily),
-        ("%G-%V", settings.backup_keep_weekly),
-        ("%Y-%m", settings.backup_keep_monthly),
-    ):
+    for _, period, count in periods(settings):
         newest = {each.time.astimezone(UTC).strftime(period): each.id for each in ordered}
         kept.update(list(reversed(newest.values()))[:count])
-    return [each for each in ordered if each.id not in kept]
+    return kept
 
 
 def share_to_check(stored_bytes: int, checks: int) -> tuple[int, int]:

@@ -28,7 +28,9 @@ def with_restores(settings: Settings, findings: Sequence[Finding]) -> list[Findi
 
 
 def _offering(settings: Settings, findings: Sequence[Finding]) -> Iterator[Finding]:
-    saved = {key for key, last in volume_status.read(settings).items() if last.saved_at}
+    saved = {
+        key for key, last in volume_status.read(settings).items() if last.saved_at or last.saved_in
+    }
     known = [each for each in volumes.read(settings).volumes if each.id in saved]
     for finding in findings:
         if commands := [

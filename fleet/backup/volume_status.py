@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from pydantic import TypeAdapter, ValidationError
 
+from fleet.backup.choice import is_future
 from fleet.cluster.volumes import Volume
 from fleet.conditions.finding import Finding
 from fleet.host.atomic_files import atomic_write
@@ -14,6 +15,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 _FILE = "volume-backups.json"
+_LONG_PAUSE = 0.75  # of its limit
 Suspicion = Literal["unmounted", "shrunk", "incomplete"]
 
 
@@ -28,6 +30,9 @@ class Latest(Frozen):
     """An attempt may have stored data that is in no backup yet."""
     saved_in: str | None = None
     pause_seconds: float | None = None
+    pause_limit: float | None = None
+    inconsistent_backup: str | None = None
+    """What the last attempt stored, if its pause failed. It does not count for `saved_at`."""
     changed_meanwhile: str | None = None
     """A file that changed in the last backup although no job had opted out of the pause."""
     size: int | None = None
@@ -80,11 +85,16 @@ def problems(
     found = [each for volume, last in known for each in _of_its_own(volume, last)]
     known = [(volume, last) for volume, last in known if not last.suspicion]
     if failed := [
-        f"{volume}: {last.failure.rstrip('.')}" for volume, last in known if last.failure
+        f"{volume}: {last.failure.rstrip('.')}"
+        for volume, last in known
+        if last.failure and not last.inconsistent_backup
     ]:
         found.append(Finding(kind="volume_backup_failed", values={"reason": "; ".join(failed)}))
     if old := [str(v) for v, last in known if last.saved_at and now - last.saved_at > max_age]:
         found.append(Finding(kind="volume_backup_old", values={"volumes": ", ".join(old)}))
+    if ahead := [str(volume) for volume, last in known if is_future(last.saved_at, now)]:
+        values = {"volumes": ", ".join(ahead)}
+        found.append(Finding(kind="volume_backup_future", values=values, causes=("backup_future",)))
     return found
 
 
@@ -94,3 +104,11 @@ def _of_its_own(volume: Volume, last: Latest) -> Iterator[Finding]:
         yield finding(kind=f"volume_{last.suspicion}", evidence=last.failure or "")
     if last.damage:
         yield finding(kind="volume_backup_damaged", evidence=last.damage)
+    seconds, limit = last.pause_seconds or 0, last.pause_limit
+    if last.inconsistent_backup:
+        yield finding(
+            kind="volume_backup_inconsistent", severity="warning", evidence=last.failure or ""
+        )
+    elif limit and seconds > limit * _LONG_PAUSE:
+        values = {"seconds": round(seconds), "limit": round(limit)}
+        yield finding(kind="volume_pause_long", severity="warning", values=values)

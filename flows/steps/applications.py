@@ -13,6 +13,7 @@ from catalogue import application_placing as placing
 from catalogue.actors import ClusterActor
 from catalogue.operation import Cluster, refusal
 from catalogue.restores import shown_time
+from catalogue.stored_data import refuse_mounts_in
 from clients.cluster import connection
 from clients.errors import NotFound
 from clients.ssh.compose import Runner
@@ -96,7 +97,7 @@ class Lifecycle:
             repository = source_of(settings, volume, way.backup)
             backup = run_step("find the backup", lambda: repository.choose(volume, way.backup))
             folder = RemoteFolder(settings, machine, volume.path)
-            folder.state()  # stop no job for a machine that does not answer
+            repository.check_restore(backup, folder)
             self._stop()
             try:
                 with machines_held(self.run, [machine], self.log):
@@ -112,6 +113,9 @@ class Lifecycle:
 
     def remove(self, *, delete_data: bool) -> None:
         with self._locked():
+            if delete_data and (volume := placing.volume_of(self._cluster(), self.name)):
+                for holder in (m for m in self.run.records.fleet() if m.name == volume.machine):
+                    refuse_mounts_in(Shell(self.run.settings, holder), volume.path)
             self._stop()
             run_step("remove the job", lambda: on_jobs(self.run, lambda j: j.purge(self.name)))
             if delete_data:

@@ -10,6 +10,7 @@ from pydantic import ValidationError
 
 from clients.restic import Restic, Snapshot
 from fleet.backup import contents, status
+from fleet.backup.choice import best_first
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import Repository, read_kit, repository_of
 from fleet.errors import BackupFailed
@@ -108,7 +109,7 @@ def opened(
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:
-    """The backup with the id `wanted`, else the newest of the home. Pure.
+    """The backup with the id `wanted`, else the home's newest; one from the future comes last.
 
     Raises BackupFailed rather than guess the home: a new, empty one may have the newest backup.
     """
@@ -120,14 +121,15 @@ def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | Non
         what = "of this home" if wanted is None else repr(wanted[:64])
         remedy = _OLDER if snapshots else "Check its address, or make one: muster backup create"
         raise BackupFailed(f"The repository has no backup {what}.", remedy=remedy)
-    newest = {each.home_id: each for each in found}
+    found = best_first(found, datetime.now(UTC))
+    newest = {each.home_id: each for each in reversed(found)}
     if len(newest) > 1:
         listed = ", ".join(f"{s.id} ({s.host}, {s.time:%F %R})" for s in newest.values())
         raise BackupFailed(
             f"The repository has backups of several homes. The newest of each: {listed}.",
             remedy="Choose one: muster backup restore --backup ID",
         )
-    return found[-1]
+    return found[0]
 
 
 def fetch(restic: Restic, snapshot: Snapshot, folder: Path, step: work.Steps) -> Manifest:

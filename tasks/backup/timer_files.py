@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.restic import Snapshot
+from fleet.backup.choice import best_first
 from fleet.backup.contents import Engine, Manifest
 from fleet.errors import BackupFailed
 from tasks.backup import databases, work
@@ -78,7 +79,9 @@ def choose(path: Path, wanted: str | None) -> TimerFiles:
             remedy="For a restic repository, name its recovery kit, or set backup_repository and "
             "backup_password.",
         )
-    return TimerFiles(path if path.is_dir() else path.parent, found[-1])
+    return TimerFiles(
+        path if path.is_dir() else path.parent, best_first(found, datetime.now(UTC))[0]
+    )
 
 
 def _extract(archive: Path, home: Path) -> None:

@@ -22,7 +22,7 @@ from tasks.backup import prune, work
 from tasks.backup.waking import wake_keepers
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
-from tasks.volumes.repository import Progress, VolumeRepository
+from tasks.volumes.repository import OnlyInconsistent, Progress, VolumeRepository
 from tasks.volumes.transfer import Pause
 
 _MAX_PAUSE = "5m"
@@ -39,9 +39,13 @@ class Outcome(Frozen):
     size: int | None = None
     pause_seconds: float | None = None
     changed_meanwhile: str | None = None
+    inconsistent_backup: str | None = None
+    """Stored despite the failure. It is never the `backup`, on which a rollback relies."""
 
     def sentence(self) -> str:
         what = f"The volume {self.volume} on {self.machine}"
+        if self.inconsistent_backup:
+            return f"{what} got no consistent backup. {self.failure}"
         if not self.backup:
             return f"{what} was not backed up: {self.failure or 'the machine is switched off.'}"
         text = f"{what} is in backup {self.backup}: {size_text(self.size or 0)}"
@@ -127,6 +131,8 @@ def _attempt(
     try:
         with step(f"back up the volume {volume}") as progress:
             backup = _save(repository, jobs, machine, as_is, progress)
+    except OnlyInconsistent as error:
+        return outcome(failure=str(error), inconsistent_backup=error.backup.id)
     except MusterError as error:
         last = volume_status.read(settings).get(volume.id, Latest())
         # The age of its last backup raises an alert in time.
@@ -137,7 +143,9 @@ def _attempt(
         failure = error.detail if isinstance(error, Unreachable) else str(error)
         with suppress(OSError):
             recorded = error.detail if suspicion else failure
-            volume_status.update(settings, volume.id, failure=recorded, suspicion=suspicion)
+            volume_status.update(
+                settings, volume.id, failure=recorded, suspicion=suspicion, inconsistent_backup=None
+            )
         return outcome(failure=failure)
     last = volume_status.read(settings)[volume.id]
     return outcome(

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO, TypeVar
+from typing import IO, Literal, TypeVar
 
 from clients.ssh.client import error_output
 from fleet.backup.volume_backups import SuspectFolder
@@ -19,7 +19,7 @@ from fleet.failure_output import cause_in
 from fleet.host.dialogue import dialogue
 from fleet.host.ssh_logins import login
 from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, write_known_hosts
-from fleet.models import Machine
+from fleet.models import Frozen, Machine
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from tasks.volumes.member.link import Message, receive, send
@@ -36,12 +36,22 @@ sys.path.insert(0, f"/proc/self/fd/{code}")
 __import__("member.main").main.main()"""
 _REMEDIES = {
     "room": "A restore needs room for the whole volume beside the present files.",
-    "pause": "Raise muster_backup_max_pause in the job's meta; see docs/reference/volumes.md.",
     "install": "Install restic there. If it has only the frozen mirror, first: muster assets build",
 }
 
 T = TypeVar("T")
 Answers = Callable[[Message, bytes], tuple[Message, bytes]]
+
+
+class Layout(Frozen):
+    """`root` is the folder's real path, and `mounts` are the mount points at, above and below it.
+
+    `inner` has those below it, also from /etc/fstab, by their paths in the volume.
+    """
+
+    root: str
+    mounts: tuple[str, ...]
+    inner: dict[str, Literal["writable", "unwritable", "unmounted"]]
 
 
 @dataclass(frozen=True)
@@ -60,6 +70,9 @@ class RemoteFolder:
     def state(self) -> str:
         """One of `missing`, `empty`, `used` and, if a restore has written here, `restored`."""
         return self._ask("state")
+
+    def layout(self) -> Layout:
+        return self.run_restic({"action": "layout"}, _no_answers, Layout.model_validate)
 
     def run_restic(self, request: Message, answers: Answers, parse: Callable[[Message], T]) -> T:
         """Run the package `member` on the machine, answer its questions, and parse its result."""
@@ -89,7 +102,8 @@ class RemoteFolder:
 
     def replace(self, only: str = "") -> str:
         """Put the unpacked files in place; return the folder with the earlier ones, if any."""
-        kept = self._ask("replace-one", only) if only else self._ask("replace")
+        request = {"action": "replace", "only": only}
+        kept = self.run_restic(request, _no_answers, lambda done: str(done.get("kept")))
         return sanitize(kept, _MAX_OUTPUT)
 
     def command(self, action: str, *arguments: str) -> list[str]:
@@ -100,20 +114,18 @@ class RemoteFolder:
         remote = [*sudo, "sh", "-c", SCRIPT.read_text("utf-8"), "sh", action, self.path]
         return [*ssh_command(self.settings, self.machine), shlex.join([*remote, *arguments])]
 
-    def _ask(self, action: str, *arguments: str) -> str:
+    def _ask(self, action: str) -> str:
         with tempfile.TemporaryFile() as output:
-            with self._started(action, subprocess.DEVNULL, output.fileno(), *arguments):
+            with self._started(action, subprocess.DEVNULL, output.fileno()):
                 pass
             return _end_of(output)
 
     @contextmanager
-    def _started(
-        self, action: str, stdin: int, stdout: int, *arguments: str
-    ) -> Iterator["subprocess.Popen[bytes]"]:
+    def _started(self, action: str, stdin: int, stdout: int) -> Iterator["subprocess.Popen[bytes]"]:
         with (
             tempfile.TemporaryFile() as errors,
             subprocess.Popen(
-                self.command(action, *arguments), stdin=stdin, stdout=stdout, stderr=errors
+                self.command(action), stdin=stdin, stdout=stdout, stderr=errors
             ) as ssh,
         ):
             try:
@@ -152,6 +164,10 @@ class RemoteFolder:
             f"Cannot {verb} {self.path} on {self.machine.name}: {cause}.",
             remedy=_REMEDIES.get(str(kind), ""),
         )
+
+
+def _no_answers(question: Message, _body: bytes) -> tuple[Message, bytes]:
+    raise ValueError(f"the request {str(question)[:100]} is not allowed")
 
 
 def _converse(stream: io.BufferedRWPair, request: Message, answers: Answers) -> Message:

@@ -8,10 +8,6 @@ fail() {
     exit 1
 }
 
-move_files() {
-    find "$1" -mindepth 1 -maxdepth 1 ! -name .muster-restore -exec mv --target-directory="$2" -- {} +
-}
-
 has_files() {
     [ -n "$(find "$folder" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name .muster-restore -print -quit)" ]
 }
@@ -22,10 +18,6 @@ prepare() {
     # A job may have made it, or a link in its place.
     [ "$(stat --format=%u:%a -- "$work")" = 0:700 ] || fail "$work is not root's private folder; move it away"
     rm -rf -- "$work/new" "$work/unpacked"
-}
-
-make_old() {
-    mktemp --directory -- "$work/before-$(date -u +%Y%m%dT%H%M%SZ)-XXX"
 }
 
 # Without its disk, the folder is not the volume. The dot triggers an automount.
@@ -57,7 +49,7 @@ prepare)
     prepare
     echo "$work"
     ;;
-restore)
+layout | restore)
     exec python3 -I -X utf8 -c "$3"
     ;;
 unpack)
@@ -71,47 +63,8 @@ unpack)
         exit 1
     }
     ;;
-replace-one)
-    # Like replace, for the path $3. Its missing parents come from the backup too.
-    trap '' HUP PIPE
-    path=/$3 old=
-    [ -d "$folder" ] || fail "the folder is missing; restore the whole volume"
-    [ -e "$work/new$path" ] || [ -L "$work/new$path" ] || fail "the backup has no $3"
-    while [ ! -e "$folder${path%/*}" ]; do path=${path%/*}; done
-    for parent in "$folder${path%/*}" "$work/new${path%/*}"; do
-        [ "$(realpath -- "$parent")" = "$parent" ] || fail "${path%/*} is behind a symbolic link"
-    done
-    sync --file-system -- "$work"
-    if [ -e "$folder$path" ] || [ -L "$folder$path" ]; then
-        old=$(make_old)
-        mkdir --parents -- "$old${path%/*}"
-        mv --no-target-directory -- "$folder$path" "$old$path"
-    fi
-    mv --no-target-directory -- "$work/new$path" "$folder$path"
-    rm -rf -- "$work/new"
-    sync --file-system -- "$folder"
-    echo "$old"
-    ;;
 replace)
-    # Prints where the earlier files are.
     trap '' HUP PIPE
-    [ -d "$work/new" ] || fail "$work/new is missing"
-    sync --file-system -- "$work"
-    old=
-    if [ -d "$folder" ] && [ -n "$(ls -A -- "$folder")" ]; then
-        old=$(make_old)
-    fi
-    if [ "${work%/*}" = "$folder" ]; then
-        move_files "$folder" "$old"
-        move_files "$work/new" "$folder"
-        chown --reference="$work/new" -- "$folder"
-        chmod --reference="$work/new" -- "$folder"
-        rmdir -- "$work/new"
-    else
-        if [ -n "$old" ]; then mv --no-target-directory -- "$folder" "$old"; fi
-        mv --no-target-directory -- "$work/new" "$folder"
-    fi
-    sync --file-system -- "$folder"
-    echo "$old"
+    exec python3 -I -X utf8 -c "$3" "$work"
     ;;
 esac

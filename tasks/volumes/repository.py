@@ -1,13 +1,17 @@
 """Store a volume's folder in its repository, restore it, and delete old backups."""
 
+import posixpath
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import replace
+from datetime import UTC, datetime
 from functools import partial
 
 from clients.repository_files.files import Files
 from clients.restic import NoRepository
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.backup import pauses, volume_status
+from fleet.backup.choice import best_first
 from fleet.backup.volume_backups import (
     Survey,
     SuspectFolder,
@@ -20,13 +24,41 @@ from fleet.backup.volume_repositories import name_of, volume_ids
 from fleet.backup.volume_status import Latest
 from fleet.cluster.volumes import Volume
 from fleet.compose.records import kept_backups
-from fleet.errors import BackupFailed
+from fleet.errors import BackupFailed, InvalidRequest
 from fleet.models import Frozen
 from fleet.remote_text import sanitize
-from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.folder import Layout, RemoteFolder
+from tasks.volumes.parts import Part, split
 from tasks.volumes.transfer import Pause, Reading, Saving
 
 Progress = Callable[[str], None]
+_TRY_OLDER = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
+_OBSTACLES = {
+    "unmounted": (
+        "is in /etc/fstab, but is not mounted",
+        "Mount it, or remove it from /etc/fstab.",
+    ),
+    "unwritable": (
+        "is a mount, but not a writable folder",
+        "Make it writable, unmount it, or restore other paths with --only.",
+    ),
+    "archive": (
+        "is a mount, and this backup is one archive",
+        "Choose a newer backup, or restore this one on another machine with --to.",
+    ),
+}
+
+
+class OnlyInconsistent(BackupFailed):
+    """The pause failed, so the files were stored as they were read while jobs wrote to them."""
+
+    def __init__(self, backup: VolumeBackup, cause: str) -> None:
+        super().__init__(
+            f"Backup {backup.id} is inconsistent, so a database in it may be corrupt: {cause}.",
+            remedy="Raise muster_backup_max_pause in the job's meta, or an application's label "
+            "muster.backup_max_pause; see docs/reference/volumes.md.",
+        )
+        self.backup = backup
 
 
 class PartlyRestored(BackupFailed):
@@ -37,6 +69,7 @@ class PartlyRestored(BackupFailed):
 
 class _Result(Frozen):
     pause_seconds: float | None = None
+    pause_failure: str = ""
     changed: str | None = None
     damaged: tuple[str, ...] = ()
     damaged_count: int = 0
@@ -56,7 +89,8 @@ class VolumeRepository(VolumeBackups):
     ) -> VolumeBackup:
         """Store the folder as a new backup, and record that.
 
-        Raises SuspectFolder if it seems to have lost its data, unless `as_is`.
+        Raises SuspectFolder if it seems to have lost its data, unless `as_is`. Raises
+        OnlyInconsistent after storing a backup that no move or rollback may rely on.
         """
         record = partial(volume_status.update, self._settings, volume.id)
         last, own = self._expected(volume), self.own(volume.id)
@@ -76,17 +110,27 @@ class VolumeRepository(VolumeBackups):
                 on_pause=partial(self._announce, pause),
             )
             request = {"action": "backup", "pause": pause and pause.model_dump()}
+            request["has_pause_failed"] = last.inconsistent_backup is not None
             result = self._transfer(volume.id, folder, saving, request)
             backup = self._accepted(volume, saving)
         if not (backup and saving.survey):
             raise BackupFailed(f"{volume.machine} has stored no valid backup of {volume.name}.")
-        record(
+        record = partial(
+            record,
             **dict(saving.survey),
-            saved_at=backup.time,
             saved_in=self.repository.name,
-            failure=None,
             suspicion=None,
             is_interrupted=False,
+        )
+        if backup.is_inconsistent:
+            error = OnlyInconsistent(backup, sanitize(result.pause_failure, 400))
+            record(inconsistent_backup=backup.id, failure=str(error))
+            raise error
+        record(
+            saved_at=backup.time,
+            failure=None,
+            inconsistent_backup=None,
+            pause_limit=pause and pause.seconds,
             pause_seconds=result.pause_seconds,
             changed_meanwhile=sanitize(result.changed)
             if result.changed and pause and not pause.spared
@@ -99,29 +143,27 @@ class VolumeRepository(VolumeBackups):
 
         Returns where the old files are. Raises PartlyRestored if some files are damaged.
         """
-        only = inner_path(only)
-        result = self._unpack(backup, folder, only)
-        if result.damaged and (copy := self._copy_of(backup)):
-            with suppress(BackupFailed):
-                if not copy[0]._unpack(copy[1], folder, only).damaged:
-                    result = _Result()
-            if result.damaged:  # that attempt has discarded the unpacked files
-                result = self._unpack(backup, folder, only)
-        remedy = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
-        if (only or ".") in result.damaged:
-            raise BackupFailed(f"{only or '/'} is damaged in backup {backup.id}.", remedy=remedy)
-        kept = folder.replace(only)
+        only, layout = inner_path(only), folder.layout()
+        parts = self._parts(backup, folder, layout, only)
+        results = dict[Part, _Result]()
+        try:
+            for part in parts:
+                results[part] = self._unpack_best_copy(backup, _folder_of(part, folder), part)
+        except BackupFailed:
+            for part in results:
+                with suppress(BackupFailed):
+                    _folder_of(part, folder).prepare()  # discards the unpacked files
+            raise
+        kept = ", ".join(filter(None, (_folder_of(p, folder).replace(p.only) for p in parts)))
         if not only:
             with suppress(OSError, BackupFailed):
-                expected = {"size": self.size_of(backup), "files": backup.files, "mounts": ()}
-                if volume_status.read(self._settings).get(backup.volume, Latest()).suspicion:
-                    expected |= {"suspicion": None, "failure": None}
-                volume_status.update(self._settings, backup.volume, **expected)
-        if result.damaged:
+                self._expect_restored(backup, folder, layout)
+        if damaged := [posixpath.join(p.at, name) for p in parts for name in results[p].damaged]:
+            count = sum(each.damaged_count for each in results.values())
             error = PartlyRestored(
                 f"Backup {backup.id} is restored without its damaged files "
-                f"({result.damaged_count}): {', '.join(map(sanitize, result.damaged))}.",
-                remedy=remedy,
+                f"({count}): {', '.join(map(sanitize, damaged))}.",
+                remedy=_TRY_OLDER,
             )
             error.kept = kept
             with suppress(OSError):
@@ -131,13 +173,73 @@ class VolumeRepository(VolumeBackups):
             raise error
         return kept
 
-    def _unpack(self, backup: VolumeBackup, folder: RemoteFolder, only: str) -> _Result:
+    def check_restore(
+        self, backup: VolumeBackup | None, folder: RemoteFolder, only: str = ""
+    ) -> None:
+        """Raise now, before any job stops, if a mount is in the way. A move has no backup yet."""
+        self._parts(backup, folder, folder.layout(), only)
+
+    def _parts(
+        self, backup: VolumeBackup | None, folder: RemoteFolder, layout: Layout, only: str
+    ) -> list[Part]:
+        """A disk of which the backup has no files is left as it is."""
+        first, *others = split(layout.inner, only)
+        parts = [first, *(each for each in others if self._may_have_files(backup, each.at))]
+        for at in (each.at for each in parts if each.at):
+            state = "archive" if backup and not backup.root else layout.inner[at]
+            if state in _OBSTACLES:
+                cause, remedy = _OBSTACLES[state]
+                where = f"On {folder.machine.name}, {folder.path}/{sanitize(at)}"
+                raise SuspectFolder("unmounted", f"{where} {cause}. Nothing was changed.", remedy)
+        return parts
+
+    def _may_have_files(self, backup: VolumeBackup | None, path: str) -> bool:
+        try:
+            return not (backup and backup.root) or bool(self.contents(backup, path))
+        except InvalidRequest:
+            return False
+
+    def _expect_restored(self, backup: VolumeBackup, folder: RemoteFolder, layout: Layout) -> None:
+        """A missing inner disk stays expected: mounted again, it would hide the restored files."""
+        last = volume_status.read(self._settings).get(backup.volume, Latest())
+        mounts = set(layout.mounts)
+        if backup.machine == folder.machine.name:
+            mounts.update(each for each in last.mounts if each.startswith(f"{layout.root}/"))
+        volume_status.update(
+            self._settings,
+            backup.volume,
+            size=self.size_of(backup),
+            files=backup.files,
+            mounts=tuple(sorted(mounts)),
+            suspicion=None,
+            failure=None if last.suspicion else last.failure,
+        )
+
+    def _unpack_best_copy(self, backup: VolumeBackup, folder: RemoteFolder, part: Part) -> _Result:
+        result = self._unpack(backup, folder, part)
+        if result.damaged and (copy := self._copy_of(backup)):
+            with suppress(BackupFailed):
+                if not copy[0]._unpack(copy[1], folder, part).damaged:
+                    return _Result()
+            result = self._unpack(backup, folder, part)  # that attempt has discarded the files
+        if (part.only or ".") in result.damaged:
+            path = sanitize(posixpath.join(part.at, part.only)) or "/"
+            raise BackupFailed(f"{path} is damaged in backup {backup.id}.", remedy=_TRY_OLDER)
+        return result
+
+    def _unpack(self, backup: VolumeBackup, folder: RemoteFolder, part: Part) -> _Result:
         if backup.root is None:
             with folder.writing() as stream:
                 self.dump_archive(backup, stream)
             return _Result()
-        request = {"action": "restore", "backup": backup.id, "root": backup.root, "only": only}
-        request["work"] = folder.prepare()
+        request = {
+            "action": "restore",
+            "backup": backup.id,
+            "root": f"{backup.root}/{part.at}".rstrip("/"),
+            "only": part.only,
+            "without": part.without,
+            "work": folder.prepare(),
+        }
         with self.own(backup.volume).open() as files:
             return self._transfer(backup.volume, folder, Reading(files, lambda _: None), request)
 
@@ -180,7 +282,7 @@ class VolumeRepository(VolumeBackups):
         """The volume's record. One that is lost, or from an earlier release, lacks the size."""
         last = volume_status.read(self._settings).get(volume.id, Latest())
         if last.size is None and (backups := self.backups(volume)):
-            size = self.size_of(backups[-1])
+            size = self.size_of(best_first(backups, datetime.now(UTC))[0])
             return last.model_copy(update={"size": size})
         return last
 
@@ -235,7 +337,7 @@ class VolumeRepository(VolumeBackups):
         """Add the new snapshot, unless it has another time, which could age good ones out."""
         if saving.snapshot:
             for backup in self.examine(volume.id, saving.files, *saving.snapshot):
-                if backup.time == saving.time:
+                if backup.time in (saving.time, saving.earlier_time):
                     saving.files.add(*saving.snapshot)
                     return backup
         return None
@@ -243,3 +345,7 @@ class VolumeRepository(VolumeBackups):
     def _announce(self, pause: Pause | None, is_over: bool) -> None:
         if pause:
             pauses.announce(self._settings, pause.jobs, 0 if is_over else pause.seconds)
+
+
+def _folder_of(part: Part, volume: RemoteFolder) -> RemoteFolder:
+    return replace(volume, path=f"{volume.path}/{part.at}") if part.at else volume

@@ -2,12 +2,16 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from datetime import UTC, datetime
 from functools import partial
+
+from pydantic import Field
 
 from catalogue.application_placing import require_fit
 from catalogue.operation import Cluster
 from clients.restic import answering
 from fleet.backup import volume_status
+from fleet.backup.choice import best_first
 from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
 from fleet.backup.volume_problems import is_only_on
@@ -47,6 +51,7 @@ class Plan(Frozen):
     is_there: bool = False
     only: str = ""
     is_beside_backup: bool = False
+    choices: tuple[VolumeBackup, ...] = Field(default=(), exclude=True)
 
 
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
@@ -60,7 +65,8 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
     if (only := inner_path(request.only or "")) and request.to:
         raise InvalidRequest("--only restores into the volume where it is.", remedy="Omit --to.")
     elsewhere = f"If it is dead: muster volume restore {before.name} --to MACHINE"
-    state = _state(RemoteFolder(settings, target, after.path), elsewhere * (after == before))
+    folder = RemoteFolder(settings, target, after.path)
+    state = _state(folder, elsewhere * (after == before))
     # Repeating a command must not overwrite what the job has written since.
     if request.to and after == before and state in {"used", "restored"}:
         if request.backup:
@@ -77,7 +83,10 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
         backup = repository.choose(before, request.backup)
         if only and backup.root:
             repository.contents(backup, only)  # stop no job for a misspelt path
-        return planned(backup=backup, only=only)
+        repository.check_restore(backup, folder, only)
+        return planned(backup=backup, only=only, choices=tuple(repository.backups(before)))
+    if after != before:
+        repository.check_restore(None, folder)
     remedy = f"To use its newest backup: muster volume restore {before.name} --to {target.name}"
     if _state(RemoteFolder(settings, holder_of(before, fleet), before.path), remedy) == "missing":
         raise InvalidRequest(f"{before.path} is missing on {before.machine}.", remedy=remedy)
@@ -88,11 +97,14 @@ def source_of(settings: Settings, volume: Volume, backup: str | None = None) -> 
     """Where to read a volume's backup: in the second repository if the first fails or lacks it."""
     wake_keepers(settings)
     repository = answering(settings, repository_of(settings))
+    flawed = None
     for each in (repository, repository.swapped()) if repository.second else ():
         with suppress(BackupFailed):
-            (source := VolumeRepository(settings, each)).choose(volume, backup)
-            return source
-    return VolumeRepository(settings, repository)
+            chosen = (source := VolumeRepository(settings, each)).choose(volume, backup)
+            if backup or not chosen.flaw(datetime.now(UTC)):
+                return source
+            flawed = flawed or source
+    return flawed or VolumeRepository(settings, repository)
 
 
 def _check_target(jobs: VolumeJobs, target: Machine, path: str, state: str) -> None:
@@ -114,7 +126,7 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
     Needs neither Prefect nor the cluster: only the restored home, and SSH to the machine. Call
     `restore_missing(settings, machine)` before the cluster's playbook runs on the machine, because
     that gives Nomad only the volumes whose folders exist. Folders with files and volumes without a
-    backup are left alone, so it can be repeated. Raises MusterError.
+    consistent backup are left alone, so it can be repeated. Raises MusterError.
     """
     restored = list[Volume]()
     with work.locked(settings):
@@ -124,8 +136,11 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
             # A disk that is not mounted has the files; a restore of the home must not wait for it.
             with suppress(SuspectFolder):
                 is_lost = folder.state() in {"missing", "empty"}
-                if is_lost and (backups := repository.backups(volume)):
-                    repository.restore(backups[-1], folder)
+                backups = best_first(
+                    repository.backups(volume) if is_lost else (), datetime.now(UTC)
+                )
+                if backups and not backups[0].is_inconsistent:
+                    repository.restore(backups[0], folder)
                     restored.append(volume)
     return restored
 

@@ -77,6 +77,8 @@ class Saving(Reading):
     on_pause: Callable[[bool], None]
     survey: Survey | None = None
     time: datetime | None = None
+    earlier_time: datetime | None = None
+    """That of the pass before the last, which is kept if the pause fails."""
     snapshot: tuple[str, bytes] | None = None
     """Its name and content. The caller examines it, and then adds it."""
 
@@ -88,7 +90,7 @@ class Saving(Reading):
                 self.survey = Survey.model_validate(request)
                 self.inspect(self.survey)
             case {"what": "options"} if self.survey:
-                self.time = datetime.now(UTC)
+                self.earlier_time, self.time = self.time, datetime.now(UTC)
                 tags = f"--tag={self.tags},size:{self.survey.size},files:{self.survey.files}"
                 time = f"--time={self.time:%F %T.%f}"
                 return {"options": [tags, time, f"--host={self.machine}"]}, b""

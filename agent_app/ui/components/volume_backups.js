@@ -17,6 +17,17 @@ import { table } from "./table.js";
 /** @typedef {{volume: VolumeRow["volume"], backups: Api["StoredBackup"][]}} Props */
 
 const TYPING_MS = 400;
+// As in fleet/backup/choice.py.
+const CLOCK_SKEW_MS = 600_000;
+
+/** @param {string} at */
+export const isFuture = at => new Date(at).getTime() > Date.now() + CLOCK_SKEW_MS;
+
+/** @param {Api["StoredBackup"]} backup */
+export function flawOf({ time, is_inconsistent: isInconsistent }) {
+  if (isInconsistent) return t("backups.inconsistent");
+  return isFuture(time) ? label("status", "future") : "";
+}
 
 /** @param {State} state @param {string | null} volume an id, or null for the home */
 export const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
@@ -26,7 +37,10 @@ const backupChoice = backups =>
   choice(
     t("backups.backup"),
     "backup",
-    backups.map(each => [each.id, dotted(moment(each.time), ago(each.time), bytes(each.size), visible(each.machine))]),
+    backups.map(each => [
+      each.id,
+      dotted(moment(each.time), flawOf(each) || ago(each.time), bytes(each.size), visible(each.machine)),
+    ]),
   );
 
 /** @param {Props} props */

@@ -12,7 +12,7 @@ import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, up
 import { dialog, toast } from "../components/overlays.js";
 import { runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
-import { backupsOf, filesButton, restoreButton } from "../components/volume_backups.js";
+import { backupsOf, filesButton, flawOf, isFuture, restoreButton } from "../components/volume_backups.js";
 import { div, h } from "../lib/dom.js";
 import { bytes, dotted, MISSING, moment, number, percent, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
@@ -53,6 +53,7 @@ const failure = (text, before) => errorNote(text && visible(`${before ?? ""} ${t
 function result({ succeeded_at: at, failure: reason }, oldMs = OLD_MS) {
   if (reason) return badge("failed");
   if (!at) return null;
+  if (isFuture(at)) return badge("future", "warn");
   return Date.now() - new Date(at).getTime() > oldMs ? badge("overdue", "warn") : badge("succeeded", "good");
 }
 
@@ -145,7 +146,10 @@ function stored(state) {
           pageSize: ROWS,
           empty: t(at ? "backups.none-yet" : "backups.reading"),
           columns: [
-            { title: t("backups.time"), cell: row => twoLines(moment(row.time), h(Age, { at: row.time })) },
+            {
+              title: t("backups.time"),
+              cell: row => twoLines(moment(row.time), flawOf(row) || h(Age, { at: row.time })),
+            },
             { title: t("backups.id"), class: "optional", cell: row => h("code", null, row.id) },
             { title: "", class: "fit", cell: row => button(t("backups.contents"), () => showContents(state, row)) },
           ],

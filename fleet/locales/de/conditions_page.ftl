@@ -70,3 +70,7 @@ remedy-set-up-backup = Sicherung einrichten
 remedy-space = Belegung zeigen
 remedy-timeline = Verlauf zeigen
 remedy-todo = TODO.md öffnen
+condition-backup-future-advice = Prüfe die Uhr von Musters Computer und sichere dann erneut.
+condition-volume-backup-future-advice = { condition-backup-future-advice }
+condition-volume-backup-inconsistent-advice = { condition-volume-backup-inconsistent-remedy }
+condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-remedy }

@@ -86,3 +86,5 @@ page-backups_kit-saved = Das Notfallpaket liegt in deinen Downloads. Halte es ge
 page-backups_restore-muster = Um Muster aus einer Sicherung wiederherzustellen, installiere Muster und restic, kopiere das Notfallpaket dorthin und führe aus:
 page-backups_restore-node = Um Muster aus einer Sicherung wiederherzustellen, richte einen Steuerrechner gleichen Namens ein, kopiere das Notfallpaket dorthin und führe aus:
 page-backups_restore-why = Diese Seite kann das nicht, weil die Wiederherstellung Muster anhält.
+page-backups_inconsistent = Inkonsistent
+page-status_future = Datum in der Zukunft

@@ -70,3 +70,7 @@ remedy-set-up-backup = Set up a backup
 remedy-space = See what fills it
 remedy-timeline = Show timeline
 remedy-todo = Open TODO.md
+condition-backup-future-advice = Check the clock of Muster's computer, then back up again.
+condition-volume-backup-future-advice = { condition-backup-future-advice }
+condition-volume-backup-inconsistent-advice = { condition-volume-backup-inconsistent-remedy }
+condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-remedy }

@@ -86,3 +86,5 @@ page-backups_kit-saved = The recovery kit is in your downloads. Keep it secret, 
 page-backups_restore-muster = To restore Muster from a backup, install Muster and restic, copy the recovery kit there, and run:
 page-backups_restore-node = To restore Muster from a backup, set up a control node with the same name, copy the recovery kit there, and run:
 page-backups_restore-why = This page cannot do that, because the restore stops Muster.
+page-backups_inconsistent = Inconsistent
+page-status_future = Dated in the future

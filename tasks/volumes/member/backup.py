@@ -2,16 +2,18 @@
 
 restic passes over the folder while its jobs run. If nothing changed meanwhile, that is an instant.
 Otherwise it passes again with the jobs frozen, and reads only the files that have changed.
+If that takes too long, the earlier pass is kept, with the tag `inconsistent`.
 """
 
 import json
+import math
 import os
 import time
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from pathlib import Path
 
-from . import processes
+from . import mounts, processes
 from .files import Scan, Tree
 from .freezer import frozen
 from .link import Failed, Message
@@ -24,6 +26,8 @@ _LONG_PASS_SECONDS = 60.0
 _MOST_PASSES = 3
 _SILENCE_SECONDS = 20.0
 _INCOMPLETE = 3
+# A pass is faster while the jobs are frozen, so a prediction may be this much too long.
+_PREDICTION_ERROR = 2
 
 
 class Backup:
@@ -31,7 +35,9 @@ class Backup:
 
     def __init__(self, restic: Restic, request: Message, state: Path) -> None:
         root = os.path.realpath(request["folder"])
-        self._tree = Tree(root, {f"{root}/.muster-restore", str(state.parent)})
+        replaced = (f"{each}/{mounts.WORK}" for each in (root, *mounts.inside(Path(root))))
+        self._tree = Tree(root, {*replaced, str(state.parent)})
+        self._has_pause_failed = request["has_pause_failed"]
         self._restic, self._relay, self._link = restic, restic.relay, restic.relay.link
         self._pause, self._record = request["pause"], state / "last.json"
         self._parent, self._saved = "", set[int]()
@@ -54,21 +60,63 @@ class Backup:
         scan = self._scan()
         is_busy = time.time() - scan.last_change < _BUSY_SECONDS
         is_nearly_saved = self._parent and scan.unsaved_bytes <= _FEW_BYTES
-        if is_busy and is_nearly_saved and self._cgroups(scan):
-            return self._paused_pass(scan)
+        failure, predicted = None, 0.0
+        if is_busy and is_nearly_saved and not self._has_pause_failed and self._cgroups(scan):
+            result = self._try_pause(scan)
+            if not (failure := result.get("pause_failure")):
+                return result
+            scan = self._scan()
         for _ in range(_MOST_PASSES):
             began, unsaved = time.monotonic(), scan.unsaved_bytes
+            self._relay.sending_seconds = 0.0
             changed, is_mapped = self._pass(scan, self._options(scan), self._show_progress)
             if not (changed or is_mapped):
                 return {}
-            scan = self._scan()
+            seconds, scan = time.monotonic() - began, self._scan()
+            self._link.ask("inspect", **self._survey(scan))  # it may have been emptied
             if not self._cgroups(scan):
-                self._link.ask("inspect", **self._survey(scan))  # it may have been emptied
                 return {"changed": changed}
+            share = min(1, scan.unsaved_bytes / max(1, unsaved))
+            predicted = (seconds - self._relay.sending_seconds) * share
             is_catching_up = _FEW_BYTES < scan.unsaved_bytes < unsaved / 2
-            if not is_catching_up or time.monotonic() - began < _LONG_PASS_SECONDS:
+            if not is_catching_up or seconds < _LONG_PASS_SECONDS:
                 break
-        return self._paused_pass(scan)
+        return self._keep_inconsistent(failure) if failure else self._finish(scan, predicted)
+
+    def _finish(self, scan: Scan, predicted: float) -> Message:
+        """Pause, unless the last backup's pause failed and this one would clearly fail too."""
+        limit = self._pause["seconds"]
+        if self._has_pause_failed and predicted > limit * _PREDICTION_ERROR:
+            failure = f"its jobs were not paused, as they allow only {limit:g} s"
+        else:
+            result = self._try_pause(scan)
+            if not (failure := result.get("pause_failure")):
+                return result
+        if predicted > limit:
+            size = f"{scan.unsaved_bytes / 1e6:.0f} MB"
+            failure += f"; {size} of changing files need a pause of about {math.ceil(predicted)} s"
+        return self._keep_inconsistent(failure)
+
+    def _keep_inconsistent(self, cause: str) -> Message:
+        code, errors = self._restic.run(["tag", "--add=inconsistent", self._parent])
+        if code or self._relay.snapshot == self._parent:  # restic only warns if it cannot tag
+            raise Failed(" ".join([f"{cause}.", *errors[-3:]]))
+        self._parent = self._relay.snapshot
+        return {"pause_failure": cause}
+
+    def _try_pause(self, scan: Scan) -> Message:
+        """If the result has a `pause_failure`, nothing of this pass remains."""
+        before = self._parent, self._saved, self._relay.snapshot
+        try:
+            result = self._paused_pass(scan)
+        except Failed as error:
+            if error.kind != "pause":
+                raise
+            self._relay.discard_held()
+            self._parent, self._saved, self._relay.snapshot = before
+            result = {"pause_failure": str(error)}
+        self._link.ask("pause", is_over=True)
+        return result
 
     def _paused_pass(self, scan: Scan) -> Message:
         options, limit = self._options(scan), self._pause["seconds"]
@@ -85,9 +133,7 @@ class Backup:
         with frozen(cgroups, limit):
             changed, _ = self._pass(self._scan(), options, watch)
             watch({})
-        seconds = time.monotonic() - began
-        self._link.ask("pause", is_over=True)
-        return {"changed": changed, "pause_seconds": seconds}
+        return {"changed": changed, "pause_seconds": time.monotonic() - began}
 
     def _pass(
         self, scan: Scan, options: Collection[str], watch: Callable[[Message], None]
@@ -117,13 +163,8 @@ class Backup:
         return self._link.ask("options")[0]["options"]
 
     def _survey(self, scan: Scan) -> Message:
-        root = Path(self._tree.root)
-        mounts = [
-            each
-            for each in processes.mount_points() - {"/"}
-            if root.is_relative_to(each) or Path(each).is_relative_to(root)
-        ]
-        return {"size": scan.size, "files": scan.files, "mounts": sorted(mounts)}
+        around = mounts.around(Path(self._tree.root))
+        return {"size": scan.size, "files": scan.files, "mounts": around}
 
     def _cgroups(self, scan: Scan) -> set[Path]:
         if not (pause := self._pause):

@@ -56,6 +56,8 @@ class Link:
     def __init__(self, incoming: Any, outgoing: Any) -> None:
         self._outgoing, self._turn = outgoing, threading.Lock()
         self._answers: queue.SimpleQueue[tuple[Message, bytes]] = queue.SimpleQueue()
+        self.uninterrupted = threading.Lock()
+        """While it is held, the process outlives the connection."""
         self._heard_at: float | None = None
         threading.Thread(target=self._listen, args=(incoming,), daemon=True).start()
 
@@ -81,4 +83,5 @@ class Link:
             while True:
                 self._answers.put(receive(incoming, self._heard))
         finally:
-            os._exit(1)
+            with self.uninterrupted:
+                os._exit(1)

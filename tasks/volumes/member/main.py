@@ -11,7 +11,9 @@ from pathlib import Path
 
 from .backup import Backup
 from .link import Failed, Link, Message, receive
+from .mounts import layout
 from .relay import Relay
+from .replace import replace
 from .restic import Restic, ensure_installed
 from .restore import unpack
 
@@ -26,6 +28,12 @@ def main() -> None:
 
 
 def _perform(link: Link, request: Message) -> Message:
+    folder = Path(request["folder"]).resolve()
+    if request["action"] == "layout":
+        return layout(folder)
+    if request["action"] == "replace":
+        with link.uninterrupted:
+            return replace(folder, Path(sys.argv[1]), request["only"])
     ensure_installed(link)
     state = Path(request["state"])
     with _spool(state) as spool:

@@ -14,6 +14,7 @@ import re
 import secrets
 import shutil
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from typing import Any
@@ -29,6 +30,7 @@ class Relay(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.link, self.spool, self.login = link, spool, f"muster:{secrets.token_hex(16)}"
         self.is_holding = False
+        self.sending_seconds = 0.0
         self.snapshot = ""
         """The id of the snapshot that restic has made last."""
         self._sent, self._sending = set[str](), threading.Lock()
@@ -63,8 +65,16 @@ class Relay(ThreadingHTTPServer):
             return
         with self._sending:
             if name not in self._sent:  # restic repeats a request that takes minutes
+                began = time.monotonic()
                 self.link.ask("add", body, name=name)
+                self.sending_seconds += time.monotonic() - began
                 self._sent.add(name)
+
+    def discard_held(self) -> None:
+        """Forget a pass in a failed pause, with the lock of its killed restic."""
+        self.is_holding = False
+        for kind in ("index", "data", "locks"):
+            shutil.rmtree(self.spool / kind, ignore_errors=True)
 
     def commit(self) -> None:
         """Send the held data and the last snapshot, each file after those that it refers to."""

@@ -24,7 +24,9 @@ def unpack(restic: Restic, request: Message) -> Message:
     """Return the files that are damaged in the repository, and therefore left out."""
     work, root = Path(request["work"]), request["root"]
     target = work / "unpacked"
-    options = [f"--include={literal(root + '/' + request['only'])}"] if request["only"] else []
+    # restic refuses --include together with --exclude, but takes negated patterns.
+    options = [f"--include={literal(str(Path(root, request['only'])))}"]
+    options += [f"--include=!{literal(str(Path(root, each)))}" for each in request["without"]]
     if b"--sparse" in subprocess.check_output(["restic", "restore", "--help"]):  # since 0.15
         options.append("--sparse")
     try:

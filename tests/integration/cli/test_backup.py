@@ -24,7 +24,7 @@ from sqlalchemy import create_engine, make_url, text
 from cli.up.claim import claim
 from clients.prefect.environment import prefect_environment
 from clients.restic import Restic
-from fleet.backup import contents, recovery, status
+from fleet.backup import contents, problems, recovery, status
 from fleet.backup.overview import recovery_kit
 from fleet.backup.repository import kit_text, own_kit, repository_of, write_kit
 from fleet.cluster import credentials, servers
@@ -187,6 +187,22 @@ def test_retention_spares_other_homes_and_other_data(home: Settings) -> None:
     assert ("other", "01") in old
     assert ["03"] == [hour for who, hour in old if who != "other" and hour != "01"]
     assert "several homes" in failure_of(home, "restore", "--yes")
+
+
+def test_a_backup_from_the_future_is_reported_and_displaces_none(home, tmp_path: Path) -> None:
+    home = changed(home, backup_keep_daily=3, backup_keep_weekly=0, backup_keep_monthly=0)
+    ours = f"--tag=muster-home,home:{status.read(home.home).home_id}"
+    for year in (2020, 2099, 2100, 2101):
+        restic(home, "backup", ours, f"--time={year}-01-01 12:00:00", str(home.site))
+    ahead = status.update(home.home, saved_at=datetime(2101, 1, 1, tzinfo=UTC))
+    found = problems.decide(ahead, needs_copy=False, failed_units=(), now=datetime.now(UTC))
+    assert ["backup_future"] == [each.kind for each in found]
+    before = {each["id"] for each in muster_json(home, "backup", "list")}
+    newest = muster_json(home, "backup", "now")["id"]
+    assert before | {newest} == {each["id"] for each in muster_json(home, "backup", "list")}
+    done = muster(home, "restore", "--to", tmp_path / "unpacked")
+    assert f"Backup {newest} is in" in done.stdout
+    assert "dated in the future (2101-01-01)" in done.stderr
 
 
 def test_a_wrong_password_changes_nothing(home: Settings) -> None:

@@ -72,3 +72,6 @@ def test_one_run_after_each_wake_until_the_backup_exists(prefect, make_registry,
         status.update(settings.home, saved_at=due + timedelta(hours=4))
         awake(5, 0, 2)
         assert 0 == end_runs()
+        status.update(settings.home, saved_at=due + timedelta(days=365))
+        awake(6, 0, 2)
+        assert 1 == end_runs(), "a backup from the future proves nothing"

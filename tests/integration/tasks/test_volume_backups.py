@@ -9,9 +9,11 @@ from base64 import b64decode
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from catalogue.stored_data import refuse_mounts_in
 from clients.repository_files.files import FolderFiles
 from clients.repository_files.rclone import rclone_files
 from fleet.backup import status, volume_status
@@ -329,3 +331,77 @@ def test_a_rest_server_keeps_volumes_too(home, volume, data, tmp_path) -> None:
             (data / "note").write_text(address)
             repository.restore(repository.save(volume, at(home, data)), at(home, tmp_path / "new"))
             assert address == (tmp_path / "new" / "note").read_text()
+
+
+def test_each_disk_in_a_volume_gets_its_own_files_back(home, repository, volume, data) -> None:
+    """Only the innermost disk has room for its files."""
+    with (
+        small_disk(data / "a" / "disk [1]", "1m") as disk,
+        small_disk(disk / "inner", "8m") as inner,
+    ):
+        notes = [each / "note" for each in (data, data / "a", disk, inner)]
+        for note in notes:
+            note.write_text("saved")
+        (inner / "big").write_bytes(bytes(2 << 20))
+        os.chown(data / "a", 999, 999)
+        backup, expected = repository.save(volume, folder := at(home, data)), listing(data)
+        os.chown(data / "a", 0, 0)
+        for only, spared in ("a/disk [1]/inner/note", 3), ("a", 1), ("", 0):
+            for note in notes:
+                note.write_text("spoilt")
+                note.with_name("later").touch()
+            kept = repository.restore(backup, folder, only)
+            assert ["spoilt"] * spared + ["saved"] * (4 - spared) == [n.read_text() for n in notes]
+        assert (expected, True, True) == (listing(data), disk.is_mount(), inner.is_mount())
+        assert ["spoilt"] * 3 == [Path(each, "note").read_text() for each in kept.split(", ")]
+        assert str(inner) in volume_status.read(home)[volume.id].mounts
+        assert backup.files == repository.save(volume, folder).files, "without replaced files"
+    repository.restore(backup, folder)
+    with pytest.raises(SuspectFolder, match="not mounted any more"):
+        repository.save(volume, folder)
+
+
+def test_a_disk_that_the_backup_lacks_keeps_its_files(home, repository, volume, data) -> None:
+    backup = repository.save(volume, at(home, data))
+    with small_disk(data / "a" / "disk", "1m") as disk:
+        (disk / "film").touch()
+        repository.restore(backup, at(home, data))
+        assert ["film"] == os.listdir(disk)
+
+
+def test_a_missing_or_read_only_inner_disk_is_refused_early(home, repository, volume, tmp_path):
+    folder = at(home, tmp_path / "data", f'LIBMOUNT_FSTAB={tmp_path}/fstab "$@"')
+    (tmp_path / "fstab").write_text(f"UUID=1 {tmp_path}/data/disk ext4 nofail 0 2\n")
+    with small_disk(tmp_path / "data" / "disk", "1m") as disk:
+        (disk / "film").touch()
+        repository.check_restore(backup := repository.save(volume, folder), folder)
+        subprocess.run(["mount", "-o", "remount,ro", disk], check=True)
+        with pytest.raises(BackupFailed, match="not a writable folder"):
+            repository.check_restore(backup, folder)
+    for restored_or_moved in backup, None:
+        with pytest.raises(BackupFailed, match="is not mounted"):
+            repository.check_restore(restored_or_moved, folder)
+    repository.check_restore(backup, folder, "elsewhere")
+
+
+def test_a_volume_with_a_mount_is_not_deleted(home, data, monkeypatch) -> None:
+    monkeypatch.setattr(
+        "catalogue.probes.output", lambda _, *words: subprocess.check_output(words, text=True)
+    )
+    shell = Mock(settings=home, machine=at(home, data).machine, user="root")
+    refuse_mounts_in(shell, str(data))
+    for place in data / "disk", Path(f"{data}.muster-restore/before/disk"):
+        with small_disk(place, "1m"), pytest.raises(InvalidRequest, match="Unmount them"):
+            refuse_mounts_in(shell, str(data))
+
+
+def test_a_backup_from_the_future_is_the_last_choice(home, repository, volume, data, monkeypatch):
+    with monkeypatch.context() as patch:
+        clock = Mock(now=lambda zone: datetime.now(zone) + timedelta(days=365))
+        patch.setattr("tasks.volumes.transfer.datetime", clock)
+        ahead = repository.save(volume, at(home, data))
+    assert (ahead, ["volume_backup_future"]) == (repository.choose(volume), conditions(home))
+    made = [repository.save(volume, at(home, data)) for _ in range(2)]
+    repository.prune_volumes()
+    assert [*made, ahead] == repository.backups(volume)
+    assert (made[1], []) == (repository.choose(volume), conditions(home))

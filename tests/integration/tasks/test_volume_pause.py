@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -17,8 +18,10 @@ from fleet.backup import pauses, status, volume_status
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.settings import Settings
+from tasks.backup import work
+from tasks.volumes import backup
 from tasks.volumes.member.files import Tree
-from tasks.volumes.repository import VolumeRepository
+from tasks.volumes.repository import OnlyInconsistent, VolumeRepository
 from tasks.volumes.transfer import Pause
 from tests.support.backups import FolderWithoutSsh, create_cheap_repository, settings_below
 from tests.support.cluster import ready_machine
@@ -50,9 +53,14 @@ class Task:
     def folder(self, path: Path) -> FolderWithoutSsh:
         return FolderWithoutSsh(self.settings, ready_machine("a", "192.0.2.1", ()), str(path))
 
+    @property
+    def volume(self) -> Volume:
+        return Volume(name="data", machine="a", origin="a", path=str(self.data))
+
     def save(self, pause: Pause | None = PAUSE):
-        volume = Volume(name="data", machine="a", origin="a", path=str(self.data))
-        return VolumeRepository(self.settings).save(volume, self.folder(self.data), pause=pause)
+        return VolumeRepository(self.settings).save(
+            self.volume, self.folder(self.data), pause=pause
+        )
 
     def is_frozen(self) -> bool:
         files = (self.cgroup / name for name in ("freezer.state", "cgroup.freeze"))
@@ -143,4 +151,33 @@ def test_the_task_resumes_if_the_program_dies_or_hangs(task, monkeypatch, sent, 
         if pids and sent == signal.SIGSTOP:
             os.kill(pids[0], signal.SIGCONT)
     assert isinstance(saving.exception(), BackupFailed)
-    assert stored == VolumeRepository(task.settings).backups("a/data")
+    added = VolumeRepository(task.settings).backups("a/data")[len(stored) :]
+    assert [True] * (sent == signal.SIGSTOP) == [each.is_inconsistent for each in added]
+
+
+def test_too_short_a_pause_leaves_a_backup_that_is_marked_inconsistent(task, tmp_path) -> None:
+    repository, good = VolumeRepository(task.settings), task.save()
+    (record,) = Path(task.folder(task.data).cache).glob("*/last.json")
+    record.unlink()  # so a pass comes before the pause
+    (task.data / "photo").write_text("new")
+    for cause in ("were resumed|could not be paused", "were not paused.*need a pause of about"):
+        with pytest.raises(OnlyInconsistent, match=cause) as raised:
+            task.save(Pause(seconds=0.001))
+        task.await_counting()
+    torn = repository.choose(task.volume, raised.value.backup.id)
+    assert (True, good) == (torn.is_inconsistent, repository.choose(task.volume))
+    assert (good.time, torn.id) == (task.last.saved_at, task.last.inconsistent_backup)
+    repository.restore(torn, task.folder(tmp_path / "new"))
+    assert "new" == (tmp_path / "new" / "photo").read_text()
+    assert task.save() == repository.choose(task.volume)
+    assert (None, None) == (task.last.failure, task.last.inconsistent_backup)
+    repository.own("a/data").check_share(0)
+
+
+def test_an_inconsistent_backup_is_no_rollback_point(task, monkeypatch) -> None:
+    """An application's update takes `Outcome.backup`. Nomad's jobs are a fake."""
+    monkeypatch.setattr(backup, "_save", lambda *_: task.save(Pause(seconds=0.001)))
+    jobs = Mock(settings=task.settings, volume=task.volume, fleet=[task.folder(task.data).machine])
+    outcome = backup._attempt(VolumeRepository(task.settings), jobs, work.quietly)
+    assert outcome.backup is None
+    assert f"Backup {outcome.inconsistent_backup} is inconsistent" in outcome.sentence()

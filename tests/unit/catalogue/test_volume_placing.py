@@ -8,6 +8,7 @@ import pytest
 
 from catalogue.requests import examine, flow_parameters
 from catalogue.subjects.volume_data import move_volume, restore_volume
+from fleet.backup.choice import Dated
 from fleet.cluster import servers
 from fleet.cluster.credentials import folder_of
 from fleet.compose import records
@@ -31,7 +32,7 @@ BACKUP = SimpleNamespace(id="0a1b", time=datetime(2026, 1, 1, tzinfo=UTC))
     ],
 )
 def test_the_flow_gets_the_named_machine(entry, machine, backup, is_there, passed, look):
-    plan = SimpleNamespace(backup=backup, is_there=is_there)
+    plan = SimpleNamespace(backup=backup, is_there=is_there, choices=())
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
     usual = {"name": "data", "source": "a", "newer_images": False}
     assert usual | passed == flow_parameters(entry, request.exact, "")
@@ -54,7 +55,7 @@ def test_data_that_stays_behind_is_a_loss(entry, machine, left, look, tmp_path):
     config = {"services": {"web": {"volumes": mounts}}, "volumes": named}
     file = JobFile(text="", application=Application(name="data", config=config))
     records.write(tmp_path, records.Record(present=records.Version(file=file)))
-    plan = SimpleNamespace(backup=BACKUP, is_there=False)
+    plan = SimpleNamespace(backup=BACKUP, is_there=False, choices=())
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
     assert [f"data:a/unmounted/{each}" for each in left] == request.kinds
     assert bool(left) == ("/mnt/photos stays behind on a" in request.preview())
@@ -62,11 +63,26 @@ def test_data_that_stays_behind_is_a_loss(entry, machine, left, look, tmp_path):
 
 @pytest.mark.parametrize("entry", [restore_volume, move_volume])
 def test_newer_images_are_shown_and_passed(entry, look):
-    plan = SimpleNamespace(backup=BACKUP, is_there=False)
+    plan = SimpleNamespace(backup=BACKUP, is_there=False, choices=())
     given = {"volume": "data", "machine": "b", "newer_images": True, "plan": lambda: plan}
     request = look(entry, given)
     assert flow_parameters(entry, request.exact, "")["newer_images"] is True
     assert "its tag's present one" in request.preview()
+
+
+def test_the_preview_names_a_flawed_backup_that_is_chosen_or_skipped(look):
+    good = Dated(id="good", time=datetime(2020, 1, 1, tzinfo=UTC))
+    torn = Dated(id="torn", time=datetime(2020, 1, 2, tzinfo=UTC), is_inconsistent=True)
+    ahead = Dated(id="ahead", time=datetime(2200, 1, 1, tzinfo=UTC))
+
+    def preview(*choices):
+        plan = SimpleNamespace(backup=choices[0], is_there=False, choices=choices)
+        return look(restore_volume, {"volume": "data", "plan": lambda: plan}).preview()
+
+    assert "Backup torn is inconsistent" in preview(torn, good)
+    assert "newer backup torn of 2020-01-02 is inconsistent" in preview(good, torn)
+    assert "its age is unknown" in preview(ahead)
+    assert "Backup ahead is dated in the future" in preview(good, ahead)
 
 
 @pytest.fixture

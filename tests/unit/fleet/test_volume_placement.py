@@ -122,6 +122,10 @@ def test_a_recorded_move_reaches_the_inventory(settings):
     [
         (Latest(saved_at=NOW - timedelta(days=1)), []),
         (Latest(saved_at=NOW - timedelta(days=3)), ["volume_backup_old"]),
+        (Latest(saved_at=NOW + timedelta(days=3)), ["volume_backup_future"]),
+        (Latest(failure="Too slow.", inconsistent_backup="0a1b"), ["volume_backup_inconsistent"]),
+        (Latest(pause_seconds=200, pause_limit=300), []),
+        (Latest(pause_seconds=250, pause_limit=300), ["volume_pause_long"]),
         (Latest(failure="It is missing."), ["volume_backup_failed"]),
     ],
 )

@@ -74,9 +74,19 @@ def test_a_repository_on_the_volumes_machine_is_recognised(address, is_alone):
 def test_retention_keeps_the_newest_of_each_day_week_and_month(settings):
     keep = {"backup_keep_daily": 3, "backup_keep_weekly": 3, "backup_keep_monthly": 2}
     made = [VolumeBackup(id=str(n), time=NOW - timedelta(days=n), machine="a") for n in range(90)]
-    old = expired(settings.model_copy(update=keep), made)
+    old = expired(settings.model_copy(update=keep), made, NOW)
     assert [0, 1, 2, 3, 10, 17] == [int(each.id) for each in made if each not in old]
     assert [] == expired(settings, made[-1:]), "the last one stays, however old"
+
+
+def test_flawed_backups_displace_no_good_one(settings):
+    def made(days, **more):
+        return [VolumeBackup(id=str(n), time=NOW + timedelta(n), machine="a", **more) for n in days]
+
+    good, torn = made(range(-900, -800)), made(range(-800, 0), is_inconsistent=True)
+    old = expired(settings, good + torn + made(range(1, 800)), NOW)
+    assert expired(settings, good, NOW) + expired(settings, torn, NOW) == old
+    assert set(torn) <= set(expired(settings, torn + made(range(800)), NOW + timedelta(800)))
 
 
 @pytest.mark.parametrize(("gigabytes", "shares"), [(0, 1), (4, 1), (5, 2), (16, 4), (2000, 8)])

@@ -109,7 +109,7 @@ class VolumeRepository(VolumeBackups):
                 inspect=partial(self._inspect, volume, Latest() if as_is else last),
                 on_pause=partial(self._announce, pause),
             )
-            request = {"action": "backup", "pause": pause and pause.model_dump()}
+            request: dict = {"action": "backup", "pause": pause and pause.model_dump()}
             request["has_pause_failed"] = last.inconsistent_backup is not None
             result = self._transfer(volume.id, folder, saving, request)
             backup = self._accepted(volume, saving)

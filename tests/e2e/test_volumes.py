@@ -200,6 +200,20 @@ def test_an_emptied_volume_is_a_condition_and_one_file_comes_back(lab: Lab) -> N
     assert lab.json("volume", "list")[0]["verified_at"]
 
 
+def test_a_disk_inside_the_volume_is_restored_in_place(lab: Lab) -> None:
+    disk, restore = "/srv/data/media", ("volume", "restore", "data", "--yes")
+    lab.shell(lab.client, f"mkdir {disk}; mount -t tmpfs disk {disk}; echo good >{disk}/photo")
+    lab.muster("volume", "backup", "data")
+    lab.shell(lab.client, f"echo spoilt >{disk}/photo; mount -o remount,ro {disk}")
+    assert "not a writable folder" in lab.muster(*restore, "--plan", code=1)
+    lab.shell(lab.client, f"mount -o remount,rw {disk}")
+    lab.muster(*restore)
+    assert "good" == lab.shell(lab.client, f"mountpoint -q {disk} && cat {disk}/photo")
+    lab.shell(lab.client, f"umount {disk}")
+    assert "not mounted any more" in lab.muster("volume", "backup", "data", code=1)
+    lab.muster("volume", "backup", "data", "--as-is")
+
+
 def test_only_missing_volumes_are_restored_without_the_cluster(lab: Lab) -> None:
     machine = lab.machine(lab.client)
     assert [] == restore_missing(lab.settings, machine)

@@ -72,5 +72,5 @@ remedy-timeline = Verlauf zeigen
 remedy-todo = TODO.md öffnen
 condition-backup-future-advice = Prüfe die Uhr von Musters Computer und sichere dann erneut.
 condition-volume-backup-future-advice = { condition-backup-future-advice }
-condition-volume-backup-inconsistent-advice = { condition-volume-backup-inconsistent-remedy }
-condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-remedy }
+condition-volume-backup-inconsistent-advice = Erlaube eine längere Pause: mit muster_backup_max_pause im meta-Block des Jobs oder dem Label muster.backup_max_pause einer Anwendung. Sichere dann erneut.
+condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-advice }

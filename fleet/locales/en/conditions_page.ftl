@@ -72,5 +72,5 @@ remedy-timeline = Show timeline
 remedy-todo = Open TODO.md
 condition-backup-future-advice = Check the clock of Muster's computer, then back up again.
 condition-volume-backup-future-advice = { condition-backup-future-advice }
-condition-volume-backup-inconsistent-advice = { condition-volume-backup-inconsistent-remedy }
-condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-remedy }
+condition-volume-backup-inconsistent-advice = Allow a longer pause with muster_backup_max_pause in the job's meta, or an application's label muster.backup_max_pause. Then back up again.
+condition-volume-pause-long-advice = { condition-volume-backup-inconsistent-advice }

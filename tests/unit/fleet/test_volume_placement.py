@@ -141,7 +141,7 @@ def test_a_failed_or_old_backup_is_a_problem_until_its_machine_retires(
     with registry.read() as session:
         found = problems.find(settings, session, health.watched(session), NOW)
     assert kinds == [each.kind for each in found]
-    for text in (each.message("en") for each in found):
+    for text in (f"{each.subject} on {each.machine}: {each.message('en')}" for each in found):
         assert ("data on a" in text, "retired" in text) == (True, False)
 
 

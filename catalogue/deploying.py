@@ -6,10 +6,13 @@ from catalogue import application_placing as placing
 from catalogue.operation import Cluster
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import on_jobs
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
 from fleet.cluster.deployments import Plan
+from fleet.compose import changes, records
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
-from fleet.messages import LANGUAGES
+from fleet.messages import LANGUAGES, Text
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -32,6 +35,8 @@ def review(
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
         plans = {code: placing.plan(cluster, application, place, code) for code in LANGUAGES}
+        if not place.obstacles:
+            plans = _with_changes(cluster, records.Version(file=file), place, plans)
         plan = plans.get(language, plans["en"])
         warnings = (*file.warnings, *plan.warnings)
         plan = plan.model_copy(update={"warnings": warnings, "translations": plans})
@@ -43,3 +48,33 @@ def review(
         return resolved, plan
 
     return on_jobs(settings, known, work)
+
+
+def _with_changes(
+    cluster: Cluster, new: records.Version, place: placing.Place, plans: dict[str, Plan]
+) -> dict[str, Plan]:
+    """Add how an application differs from its deployed version, to the plan in each language."""
+    name = new.application.name
+    record, volume = records.read(cluster.settings.home, name), placing.volume_of(cluster, name)
+    if not (record and volume):
+        return plans
+    found, warnings = changes.Comparison(), list(changes.dropped_options(record.present, new))
+    lines = list(changes.differences(record.present.application, new.application))
+    if place.is_prepared:
+        runner = Runner(Shell(cluster.settings, place.machine, is_preview=True))
+        found = runner.compare(volume.path, new.application)
+        lines += found.changes()
+        warnings += found.warnings(volume.path)
+    else:  # the flow asks the guard again, once the machine can answer
+        warnings.append(Text("change-not-compared", machine=place.machine.name))
+    if not (lines or warnings):
+        lines.append(Text("change-none"))
+    hide = record.present.file.secrets().then(new.file.secrets()).hider()
+
+    def extended(language: str, plan: Plan) -> Plan:
+        diff = (*plan.diff, *(hide(each.to(language)) for each in lines))
+        notes = (*plan.warnings, *(hide(each.to(language)) for each in warnings))
+        parts = {"unmounted": found.unmounted, "conflicts": found.conflicts}
+        return plan.model_copy(update=parts | {"changes": diff, "diff": diff, "warnings": notes})
+
+    return {language: extended(language, plan) for language, plan in plans.items()}

@@ -44,7 +44,8 @@ def deploy_job(
     run, log = current_run(), get_run_logger()
     file = _read(run, name, variables, digest)
     if file.application:
-        ClusterActor(run, log).application(file.application.name).deploy(file, detach=detach)
+        lifecycle = ClusterActor(run, log).application(file.application.name)
+        lifecycle.deploy(file, detach=detach, guard=lambda found: check(run, found, accept or ()))
         return report_job(run, log, file.application.name).state.sentence
     plan = _plan(run, file)
     job = plan.job  # need not be its file's name

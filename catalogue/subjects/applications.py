@@ -35,7 +35,11 @@ def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
         return actor.result(name, "application-is-current")
     cluster.repository()
     lines = [f"{image}: {_short(old.get(image, '-'))} → {_short(new[image])}" for image in newer]
-    actor = yield Change(paragraphs([Text("application-will-update", job=name), *lines]))
+    # A restored volume can have other mounts than the last deployment.
+    can_compare = runner.survey().is_prepared
+    lost = runner.compare(volume.path, present.application).unmounted if can_compare else ()
+    preview = paragraphs([Text("application-will-update", job=name), *lines])
+    actor = yield Change(preview, Disturbance(abandons=lost, machine=volume.machine * bool(lost)))
     actor.application(name).update(new)
     return actor.result(name, "application-updated", detail=", ".join(newer))
 

@@ -63,7 +63,7 @@ def deploy_expert(
     try:
         file = planned()[0] if planned else job_file(cluster, name, variables or {}, draft)
         pins["digest"] = file.digest
-        plan = planned()[1] if planned else review(cluster.settings, cluster.fleet, file)[1]
+        file, plan = planned() if planned else review(cluster.settings, cluster.fleet, file)
     except MusterError as error:
         if planned or draft:
             raise
@@ -74,7 +74,9 @@ def deploy_expert(
     if file.application and file.application.is_root:
         pins["as_root"] = True
     preview = Worded(partial(_preview, cluster, file, plan))
-    return Change(preview, Disturbance(interrupts=plan.ends), pins=pins)
+    machine = file.application.machine if file.application and plan.unmounted else ""
+    disturbs = Disturbance(interrupts=plan.ends, abandons=plan.unmounted, machine=machine)
+    return Change(preview, disturbs, pins=pins)
 
 
 def _preview(cluster: Cluster, file: "JobFile", plan: "Plan", language: str) -> str:

@@ -100,6 +100,10 @@ def deploy(
     given: Given,
     *,
     machine: Annotated[str, typer.Option("--on", "--machine", help="Compose: its machine.")] = "",
+    overwrite: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PATH", help="Compose: resolve this conflict with your version."),
+    ] = None,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -129,7 +133,7 @@ def deploy(
 
     @cache
     def look() -> tuple[object, object]:
-        found = _read(loaded, given, machine)
+        found = _read(loaded, given, machine=machine, overwrite=overwrite)
         if found.application:
             summary = application_placing.summary(loaded, found.application)
             result["summary"] = summary.model_dump(mode="json")
@@ -183,12 +187,12 @@ def _warn(request: "Request") -> None:
         typer.echo(warning, err=True)
 
 
-def _read(loaded: "Settings", given: Given, machine: str = "") -> "JobFile":
+def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
     from fleet.configuration import job_files
 
     name, files, generate = given.name, given.files or (), given.generate or ()
     values, ports, cwd = dict(_pairs(given.values, "--set")), _ports(given.ports), Path.cwd()
-    chosen = {"name": given.called, "machine": machine, "memory": given.memory, "ports": ports}
+    chosen = {"name": given.called, "memory": given.memory, "ports": ports} | placing
     chosen = {key: value for key, value in chosen.items() if value}
     if name == _STDIN:
         job = job_files.from_stream(sys.stdin.buffer, (cwd, loaded.site / "nomad"))
@@ -202,7 +206,7 @@ def _read(loaded: "Settings", given: Given, machine: str = "") -> "JobFile":
     if not job_files.is_compose(job.text, job.source):
         if chosen or generate:
             raise typer.BadParameter(
-                "--generate, --name, --port, --memory and --on are for Compose."
+                "--generate, --name, --port, --memory, --overwrite and --on are for Compose."
             )
         return job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
     if files:

@@ -139,7 +139,8 @@ class JobQueries:
 
     def explain(self, job: Observed) -> JobReport:
         """Add the placement failures, the failed deployment and the failed tasks to a state."""
-        state, found = self.state(job), self._ask(job.listed, "deployment")
+        state = self.state(job)
+        found = None if state.is_application else self._ask(job.listed, "deployment")
         failed = deployment_of(found) if found and deployment_of(found).has_failed else None
         starting = [each for each in job.allocations if each["ClientStatus"] == "pending"]
         troubles = self.troubles_in([*(job.failing() if state.is_failing else ()), *starting])
@@ -149,19 +150,26 @@ class JobQueries:
             kept = [each for each in self._record(state.name).ended if each.has_failed]
             troubles = list(kept[-1].troubles) if kept else []
         causes = self._causes(job, state)
+        containers = tuple(self.containers(job)) if state.is_application else ()
+        troubles += [each.trouble for each in containers if each.trouble]
+        if failed_on := tuple({each.machine for each in containers if each.has_failed}):
+            state = state.model_copy(
+                update={"health": "failed", "running": 0, "failed_on": failed_on}
+            )
         return JobReport(
             state=state,
             obstacles=placement_failures.sentences(causes),
             causes=tuple(causes),
             failed=failed,
             troubles=tuple(troubles),
-            containers=tuple(self.containers(job)) if state.is_application else (),
+            containers=containers,
         )
 
     def containers(self, job: Observed) -> Iterator[Usage]:
         """An application's containers, as its task last reported them."""
         query = {"path": "alloc/containers.json"}
-        for each in (each for each in job.allocations if each["ClientStatus"] == "running"):
+        wanted = (each for each in job.allocations if each["DesiredStatus"] == "run")
+        for each in (each for each in wanted if each["ClientStatus"] == "running"):
             tasks = each["AllocatedResources"]["Tasks"].values()
             unreadable = suppress(ServiceUnreachable, Refused, ValueError, LookupError, TypeError)
             with unreadable, self._nomad.errors():
@@ -172,11 +180,23 @@ class JobQueries:
                         allocation=each["ID"],
                         task=sanitize(row["task"]),
                         health=row["health"],
+                        trouble=self._trouble_in(row),
+                        has_failed=row.get("has_failed", False),
                         cpu_mhz=None,
                         cpu_reserved_mhz=0,
                         memory_bytes=row.get("memory_bytes"),
                         memory_reserved_bytes=max(x["Memory"]["MemoryMB"] for x in tasks) << 20,
                     )
+
+    def _trouble_in(self, row: Raw) -> str:
+        problem, output = (
+            " ".join(self._redact(str(row.get(key, ""))).split()).rstrip(".")[-_OUTPUT_CHARACTERS:]
+            for key in ("problem", "output")
+        )
+        if problem in {"", "is starting"}:
+            return ""
+        text = f"{row['task']} {problem}." + f"{OUTPUT}{output}." * bool(output)
+        return sanitize(text, 3 * _OUTPUT_CHARACTERS)
 
     def _causes(self, job: Observed, state: JobState) -> list[placement_failures.Cause]:
         is_nowhere = (

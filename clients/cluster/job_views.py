@@ -10,7 +10,7 @@ from clients.cluster.job_status import FINITE, ON_EVERY_MACHINE, Observed, Raw
 from clients.cluster.nomad_responses import ALIVE, accepts_jobs
 from clients.cluster.pinned_jobs import machines_of
 from clients.cluster.task_failures import failures_of, time_of
-from fleet.cluster.deployments import JobState
+from fleet.cluster.deployments import CONTAINERS_CHECK, JobState
 from fleet.cluster.view import Job, Why
 from fleet.remote_text import sanitize
 
@@ -151,8 +151,14 @@ def _of_instance(
     why = _symptom(allocation, group, context)
     if why == "unhealthy" and allocation["NodeName"] in context.unseen:
         return why
-    is_early = not is_proven and (is_new or is_restarting)
+    has_failed = any(map(_reports_failure, (context.checks or {}).get(allocation["ID"], ())))
+    is_early = not (is_proven or has_failed) and (is_new or is_restarting)
     return "starting" if (why and is_early) or (not why and retries) else why
+
+
+def _reports_failure(check: HealthCheck) -> bool:
+    """An application's task answers 503 while its start may still succeed, and then 500."""
+    return check.name == CONTAINERS_CHECK and ": 500 " in check.output.partition(" Output: ")[0]
 
 
 def _was_rebooted(allocation: Raw, context: Context) -> bool:

@@ -15,9 +15,10 @@ from pydantic import Field, TypeAdapter
 from clients.ssh.client import error_output
 from clients.ssh.shell import Shell
 from fleet.compose.application import Application
+from fleet.compose.changes import Comparison
 from fleet.compose.fit import Host, Listener, Route
 from fleet.compose.job import RUNNER
-from fleet.compose.release import pinned
+from fleet.compose.release import pinned, release_of
 from fleet.configuration.product import PRODUCT
 from fleet.errors import ConfigurationFailed, InvalidRequest
 from fleet.failure_output import cause_in
@@ -120,6 +121,16 @@ class Runner:
     def pins(self, folder: str) -> dict[str, str]:
         """The pinned name of each image in a volume's release."""
         return self._ask("pins", dict[str, str], folder=folder)
+
+    def compare(self, folder: str, application: Application) -> Comparison:
+        """What deploying would do to a volume. This changes nothing."""
+        images = {each: each for each in application.images.values()}
+        release = release_of(application, images, dict.fromkeys(images, ()))
+        return self._ask("compare", Comparison, folder=folder, release=release)
+
+    def remove(self, name: str) -> None:
+        """Remove an application's containers, unless it runs here. Its data stays."""
+        self._ask("remove", None, name=name)
 
     def write(self, folder: str, name: str, text: str) -> int:
         """Store a file for root alone. The result changes whenever the content does."""

@@ -37,6 +37,7 @@ class Plan(Frozen):
 
     `obstacles` describe the `causes` that keep the job from being placed. `ends` has the job's name
     if all its instances stop and none follows. `updates` counts instances by what happens to them.
+    An application no longer mounts the data in `unmounted`, and keeps its version of `conflicts`.
     """
 
     job: str = ""
@@ -46,6 +47,8 @@ class Plan(Frozen):
     warnings: tuple[str, ...] = ()
     obstacles: tuple[str, ...] = ()
     causes: tuple[Cause, ...] = ()
+    unmounted: tuple[str, ...] = ()
+    conflicts: tuple[str, ...] = ()
     diff: tuple[str, ...] = Field(default=(), exclude=True)
     updates: Mapping[str, int] = Field(default={}, exclude=True)
     volumes: tuple[str, ...] = Field(default=(), exclude=True)
@@ -238,6 +241,11 @@ class JobReport(Frozen):
     failed: Deployment | None = None
     troubles: tuple[str, ...] = ()
     containers: tuple[Usage, ...] = ()
+
+    @property
+    def containers_work(self) -> bool:
+        found = {each.health for each in self.containers}
+        return bool(found) and found <= {"healthy", "done"}
 
     @property
     def sentences(self) -> list[str]:

@@ -3,6 +3,8 @@
 from datetime import datetime
 from typing import Literal
 
+from pydantic import Field
+
 from fleet.models import Frozen
 
 
@@ -39,7 +41,8 @@ class TaskEvent(Frozen):
 class Usage(Frozen):
     """What a running task uses and has reserved. The use is None if its machine does not say.
 
-    An application has a row for each container, with `health`. They share one reservation.
+    An application has a row for each container, with `health`. They share one reservation. If
+    one `has_failed`, it is not worth waiting for.
     """
 
     machine: str
@@ -50,3 +53,5 @@ class Usage(Frozen):
     memory_bytes: int | None
     memory_reserved_bytes: int
     health: Literal["", "starting", "healthy", "unhealthy", "dead", "done"] = ""
+    trouble: str = Field(default="", exclude=True)
+    has_failed: bool = Field(default=False, exclude=True)

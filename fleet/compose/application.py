@@ -1,9 +1,10 @@
 """A Compose file as Compose has parsed it, and what it asks of its machine. Pure."""
 
 from collections.abc import Mapping
+from operator import not_
 from typing import Any
 
-from pydantic import ConfigDict
+from pydantic import ConfigDict, Field
 
 from fleet.compose.privileges import privileges
 from fleet.models import Frozen
@@ -26,12 +27,22 @@ class Port(Frozen):
         return is_loopback(self.host_ip)
 
 
+class Entry(Frozen):
+    """The mode and owner of a file or a folder, or of a symbolic link to `link`."""
+
+    mode: int
+    uid: int
+    gid: int
+    link: str = ""
+
+
 class Application(Frozen):
     """`config` is the output of `docker compose config`: it holds secrets, and `$` is `$$`.
 
     Its paths are absolute on the machine, or begin with `.` and lie in the application's folder.
     `files` were given with the Compose file, by their paths in that folder. `machine` and `memory`
-    (MiB) are the owner's choices, if any. `config` already has the `moved_ports`.
+    (MiB) are the owner's choices, if any. `config` already has the `moved_ports`. `entries`
+    describe what is mounted from the folder. The owner's files win the conflicts in `overwrite`.
     """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
@@ -42,6 +53,9 @@ class Application(Frozen):
     machine: str = ""
     memory: int = 0
     moved_ports: Mapping[int, int] = {}
+    # Left out while empty, so that the digests of earlier approvals still match.
+    entries: Mapping[str, Entry] = Field(default={}, exclude_if=not_)
+    overwrite: tuple[str, ...] = Field(default=(), exclude_if=not_)
 
     @property
     def services(self) -> Mapping[str, Mapping[str, Any]]:

@@ -11,6 +11,7 @@ from fleet.configuration.job_files import JobFile
 
 RUNNER = ("/usr/bin/python3", "-IBu", "-Xutf8", "/usr/local/lib/muster-compose")
 RUNNER_MB = 64
+START_SECONDS = 1200
 _SECOND = 10**9
 _RESERVED_PORTS = 100
 
@@ -22,6 +23,7 @@ def job_of(application: Application, revision: int) -> JobFile:
     check = {"Name": CONTAINERS_CHECK, "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
     run = _task("muster", "run", name, application.memory_mb + RUNNER_MB)
     clean = _task("muster-cleanup", "clean", name, RUNNER_MB)
+    health = {"MinHealthyTime": 0, "HealthyDeadline": START_SECONDS * _SECOND}
     group = {
         "Name": name,
         "Meta": _backup_meta(application),
@@ -37,6 +39,7 @@ def job_of(application: Application, revision: int) -> JobFile:
         "Services": [
             {"Name": name, "Checks": [check | {"Interval": _SECOND, "Timeout": 10 * _SECOND}]}
         ],
+        "Migrate": health,
         "RestartPolicy": {"Attempts": 0, "Mode": "fail"},
         "ReschedulePolicy": {"Delay": 5 * _SECOND, "MaxDelay": 300 * _SECOND},
         "Tasks": [
@@ -45,12 +48,12 @@ def job_of(application: Application, revision: int) -> JobFile:
             clean | {"Lifecycle": {"Hook": "poststop"}, "RestartPolicy": {"Attempts": 100}},
         ],
     }
-    # A revert could start an old image on a database that the new one has migrated.
-    update = {"AutoRevert": False, "ProgressDeadline": 0, "MinHealthyTime": 0}
     job = {
         "ID": name,
         "Meta": {APPLICATION_META: url_of(application)},
-        "Update": update | {"HealthyDeadline": 1200 * _SECOND},
+        # This turns Nomad's deployments off. After a failed one, Nomad would not start a partly
+        # working application again, and a revert could start an old image on migrated data.
+        "Update": health | {"MaxParallel": 0, "AutoRevert": False, "ProgressDeadline": 0},
         "TaskGroups": [group],
     }
     return JobFile(text=json.dumps({"Job": job}, indent=2), application=application)

@@ -3,12 +3,13 @@
 import posixpath
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping
+from itertools import islice
 from typing import Any
 
 from pydantic import Field
 
 from fleet.cluster.deployments import is_musters
-from fleet.compose.application import Application, is_loopback
+from fleet.compose.application import Application, Entry, is_loopback
 from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
 from fleet.messages import Text, fold
 from fleet.models import Frozen
@@ -17,6 +18,9 @@ from fleet.models import Frozen
 UNNAMED = "unnamed"
 PARENT = "/work/.compose"
 PROJECT = f"{PARENT}/_/_/_/_/_/_/{UNNAMED}"
+
+# Folders and links count too.
+_MAX_ENTRIES = 10 * MAX_FILES
 
 Config = dict[str, Any]
 
@@ -28,6 +32,7 @@ class ComposeChoices(Frozen):
     machine: str = Field(default="", max_length=253)
     memory: int = Field(default=0, ge=0)
     ports: dict[int, int] = Field(default_factory=dict)
+    overwrite: tuple[str, ...] = Field(default=(), max_length=MAX_FILES)
 
 
 def label_of(text: str) -> str:
@@ -100,10 +105,11 @@ def application(
         e.get("name", n) for k in kinds for n, e in config.get(k, {}).items() if e.get("external")
     ]
     warnings = [Text("compose-external", name=each) for each in external]
+    entries = dict[str, Entry]()
     for holder, key in _paths(config):
         holder[key] = path = _relative(holder[key])
         if path.startswith("."):
-            warnings += _take(source, path, files, holder)
+            warnings += _take(source, path, files, entries, holder)
         elif path.endswith("/docker.sock"):
             warnings.append(Text("compose-own-containers"))
     _move_ports(config, choices.ports)
@@ -111,6 +117,7 @@ def application(
         **choices.model_dump(exclude={"ports"}),
         config={kind: config[kind] for kind in ("services", *kinds) if kind in config},
         files=dict(sorted(files.items())),
+        entries=dict(sorted(entries.items())),
         moved_ports=choices.ports,
     )
     return made, warnings
@@ -140,16 +147,23 @@ def _relative(path: str) -> str:
     return path if path == "." else f"./{path}"
 
 
-def _take(source: Source, path: str, files: dict[str, bytes], holder: Config) -> list[Text]:
-    """Add what lies at a mounted path to `files`, unless it is too much."""
+def _take(
+    source: Source, path: str, files: dict[str, bytes], entries: dict[str, Entry], holder: Config
+) -> list[Text]:
+    """Add what lies at a mounted path to `files` and `entries`, unless it is too much."""
     found, wanted = dict(files), posixpath.normpath(path).replace("$$", "$")
+    too_much = [Text("compose-not-copied", path=path, count=MAX_FILES, size=MAX_BYTES >> 10)]
     for name, data in source.folder(wanted):
         found.setdefault(name, data)
         if len(found) > MAX_FILES or sum(map(len, found.values())) > MAX_BYTES:
             if name == wanted:
                 raise refusal("compose-too-large", file=name, size=MAX_BYTES >> 10)
-            return [Text("compose-not-copied", path=path, count=MAX_FILES, size=MAX_BYTES >> 10)]
+            return too_much
+    if len(described := dict(islice(source.folder.entries(wanted), _MAX_ENTRIES))) == _MAX_ENTRIES:
+        return too_much
     files |= found
+    # A link that is also mounted or parsed by its own name was sent as what it leads to.
+    entries |= {n: x for n, x in described.items() if not (x.link and n in {*files, *entries})}
     if any(is_inside(name, wanted) for name in files):
         return []
     if "file" in holder:

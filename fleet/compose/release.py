@@ -5,6 +5,7 @@ It lies beside the data, so each backup holds the digests of the images that wro
 
 import hashlib
 import json
+import re
 from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import normpath
@@ -75,11 +76,14 @@ def release_of(
         "compose": compose,
         "pins": dict(pins),
         "files": {f"files/{p}": b64encode(data).decode() for p, data in application.files.items()},
+        "entries": {normpath(f"files/{p}"): x.model_dump() for p, x in application.entries.items()},
+        "overwrite": [normpath(f"files/{each}") for each in application.overwrite],
         "paths": [
             x.replace("$$", "$") for x in ("files", *_relative_paths(compose), *own.values())
         ],
         "outside": outside_paths(application),
         "servers": servers,
+        "restart": {name: _restart_limit(name, application.services) for name in services},
         "web": web_port(application),
         "is_root": application.is_root,
     }
@@ -98,6 +102,18 @@ def repinned(text: str, pins: Mapping[str, str], declared: Mapping[str, Sequence
 
 def _is_server(service: Mapping[str, Any]) -> bool:
     return service.get("restart") in {"always", "unless-stopped"} or bool(service.get("ports"))
+
+
+def _restart_limit(name: str, services: Mapping[str, Mapping[str, Any]]) -> str:
+    """`no` or `on-failure[:N]`, if the service must not be restarted after every exit."""
+    policy = services[name].get("restart", "")
+    if swarm := services[name].get("deploy", {}).get("restart_policy"):
+        limits = {"none": "no", "on-failure": f"on-failure:{swarm.get('max_attempts', 0)}"}
+        policy = limits.get(swarm.get("condition", ""), "always")
+    awaited = (x.get("depends_on", {}).get(name, {}).get("condition") for x in services.values())
+    if not policy and "service_completed_successfully" in awaited:
+        return "on-failure"
+    return policy if re.fullmatch(r"no|on-failure(:[0-9]+)?", policy) else ""
 
 
 def _supervise(service: dict[str, Any], image: str, *, keeps_name: bool) -> None:

@@ -6,26 +6,24 @@ Only Compose decides what the file means. The look at its YAML here finds what t
 import io
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import accumulate
-from pathlib import Path
 
 import yaml
 from dotenv.parser import parse_stream
 
+from fleet.compose.folders import MAX_BYTES, Folder, OnDisk, Uploaded, is_inside
 from fleet.compose.passwords import passwords
 from fleet.configuration import written
 from fleet.configuration.job_variables import Variable, is_secret_name
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import localized
 
-# The files at or below a relative path, by their relative paths.
-Folder = Callable[[str], Iterator[tuple[str, bytes]]]
+on_disk, uploaded = OnDisk, Uploaded
 
 ENV = ".env"
-MAX_BYTES = 512 << 10
 MAX_FILES = 100
 _MAX_PORTS = 12_000
 _MAX_DEPTH = 40
@@ -45,46 +43,6 @@ ENVIRONMENT = {"HOME": "./home", "PWD": "."}
 
 def refusal(key: str, /, **values: object) -> MusterError:
     return localized(InvalidRequest, key, **values)
-
-
-def is_inside(path: str, folder: str) -> bool:
-    """Whether a relative path is `folder` or lies below it."""
-    path, folder = posixpath.normpath(path), posixpath.normpath(folder)
-    is_plain = path.isprintable() and not f"{path}/".startswith(("/", "../"))
-    return is_plain and (folder == "." or f"{path}/".startswith(f"{folder}/"))
-
-
-def on_disk(root: Path) -> Folder:
-    """A folder of this host. Links that lead out of it are not followed."""
-
-    def read(path: str) -> Iterator[tuple[str, bytes]]:
-        with written.reading(start := root / path):
-            if not start.exists():
-                start = next((x for x in start.parent.glob("*") if _is_named(x.name, path)), start)
-            if not start.resolve().is_relative_to(root.resolve()):
-                raise refusal("compose-link", path=path, target=str(start.resolve()))
-            for each in start.rglob("*") if start.is_dir() else [start]:
-                if each.is_file() and each.resolve().is_relative_to(root.resolve()):
-                    with each.open("rb") as file:
-                        yield str(path / each.relative_to(start)), file.read(MAX_BYTES + 1)
-
-    return read
-
-
-def uploaded(files: Mapping[str, bytes]) -> Folder:
-    """A browser sends a file without its folder, so its name alone matches too."""
-
-    def read(path: str) -> Iterator[tuple[str, bytes]]:
-        found = {posixpath.normpath(n): data for n, data in files.items() if is_inside(n, path)}
-        yield from found.items() or [(path, files[n]) for n in files if _is_named(n, path)][:1]
-
-    return read
-
-
-def _is_named(name: str, path: str) -> bool:
-    """Windows and macOS ignore case, and Notepad appends .txt to a name with an unknown ending."""
-    wanted = posixpath.basename(path).lower()
-    return name.lower() in {wanted, wanted + ".txt" * ("." in wanted)}
 
 
 @dataclass

@@ -1,7 +1,7 @@
 """Deploy an application, update it, go back, and remove it."""
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AbstractContextManager, suppress
 from contextvars import copy_context
@@ -11,7 +11,8 @@ from functools import partial
 
 from catalogue import application_placing as placing
 from catalogue.actors import ClusterActor
-from catalogue.operation import Cluster, refusal
+from catalogue.guard import Disturbances
+from catalogue.operation import Cluster, Disturbance, refusal
 from catalogue.restores import shown_time
 from catalogue.stored_data import refuse_mounts_in
 from clients.cluster import connection
@@ -28,7 +29,7 @@ from fleet.compose.records import Record, Version, WayBack
 from fleet.compose.release import release_of
 from fleet.configuration.job_files import JobFile
 from fleet.data_disk import volume_folder
-from fleet.errors import BackupFailed, DeploymentFailed
+from fleet.errors import BackupFailed, DeploymentFailed, MusterError
 from fleet.host import locks
 from fleet.messages import translate
 from fleet.models import Machine
@@ -54,15 +55,25 @@ class Lifecycle:
     actor: ClusterActor
     name: str
 
-    def deploy(self, file: JobFile, newer: Mapping[str, str] = {}, *, detach: bool = False) -> None:
+    def deploy(
+        self,
+        file: JobFile,
+        newer: Mapping[str, str] = {},
+        *,
+        detach: bool = False,
+        guard: Callable[[Disturbances], object] | None = None,
+    ) -> None:
         """An image keeps its digest, unless `newer` has another."""
         settings, approved = self.run.settings, Version(file=file).application
-        application = approved.model_copy(update={"machine": ""})  # it follows its volume
+        # It follows its volume, and only this deployment may overwrite files.
+        application = approved.model_copy(update={"machine": "", "overwrite": ()})
         version = Version(file=file.model_copy(update={"application": application}))
         with self._locked():
             machine = self._prepare(approved)
             runner = Runner(Shell(settings, machine), self.log.info)
             volume = placing.volume_of(self._cluster(), self.name)
+            if volume and guard and (lost := runner.compare(volume.path, approved).unmounted):
+                run_step("guard", lambda: guard({machine.name: Disturbance(abandons=lost)}))
             old = runner.pins(volume.path) if volume else {}
             pins = run_step("look up images", lambda: runner.resolve(application, {**old, **newer}))
             before = records.read(settings.home, self.name) or Record(present=version)
@@ -71,9 +82,9 @@ class Lifecycle:
                 pulled = pool.submit(copy_context().run, pull)
                 volume = volume or self._make_volume(machine, before)
                 certify(settings, machine, volume)
-                release = release_of(application, pins, pulled.result())
+                release = release_of(approved, pins, pulled.result())
             version = version.model_copy(update={"images": tuple(pins.values())})
-            if (old, before.present.application) != (pins, application):
+            if (old, before.present.application) != (pins, application) or approved.overwrite:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before)))
             revision = runner.write(volume.path, "release.json", release)
@@ -118,8 +129,10 @@ class Lifecycle:
                     refuse_mounts_in(Shell(self.run.settings, holder), volume.path)
             self._stop()
             run_step("remove the job", lambda: on_jobs(self.run, lambda j: j.purge(self.name)))
+            if volume := placing.volume_of(self._cluster(), self.name):
+                self._remove_containers(volume)
             if delete_data:
-                if placing.volume_of(self._cluster(), self.name):
+                if volume:
                     self._delete_volume()
                 records.forget(self.run.settings.home, self.name)
 
@@ -143,14 +156,21 @@ class Lifecycle:
         settings = self.run.settings
         if not (record.present.revision and is_configured(settings)):
             return record.way_back
+        has_worked = record.present.was_healthy or self._works()  # the backup pauses it
         outcome = run_step("back up the volume", lambda: save_volume(settings, self.name))
         if not outcome.backup:
             raise BackupFailed(outcome.sentence())
         self.log.info("%s", outcome.sentence())
-        if record.way_back and not record.present.was_healthy:
+        if record.way_back and not has_worked:
             return record.way_back
         time = shown_time(settings, datetime.now(UTC))
         return WayBack(version=record.present, backup=outcome.backup, time=time)
+
+    def _works(self) -> bool:
+        """No run sees a version become healthy after `--detach`, or after a slow start."""
+        with suppress(NotFound):
+            return on_jobs(self.run, lambda jobs: jobs.report(self.name).containers_work)
+        return False
 
     def _start(self, version: Version, *, detach: bool = False) -> None:
         way, job = self._record().way_back, job_of(version.application, version.revision)
@@ -169,6 +189,14 @@ class Lifecycle:
         with suppress(NotFound):
             on_jobs(self.run, lambda jobs: jobs.stop(self.name, keep=True))
             self.actor.wait_for_stop(self.name, lambda now: not now.allocations)
+
+    def _remove_containers(self, volume: volumes.Volume) -> None:
+        used = (x for x in self.run.records.fleet() if x.name in {volume.machine, *volume.former})
+        for machine in used:
+            try:
+                Runner(Shell(self.run.settings, machine)).remove(self.name)
+            except MusterError as error:
+                self.log.warning("Stopped containers may remain: %s", error.detail)
 
     def _delete_volume(self) -> None:
         settings, volume, fleet = self.run.settings, self._volume(), self.run.records.fleet()

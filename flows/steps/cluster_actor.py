@@ -130,6 +130,10 @@ class ClusterActor:
         if old.id not in before:
             return
         ask_nomad(self.run, lambda nomad: workload.replace_allocation(nomad, old))
+        if on_jobs(self.run, lambda jobs: jobs.observe(old.job).state()).is_application:
+            self.wait_for_stop(old.job, lambda now: all(x.id != old.id for x in now.allocations))
+            self.follow_job(old.job)
+            return
         wait_until(
             lambda: any(
                 new.is_healthy and new.id not in before for new in self._instances(old.job)

@@ -9,6 +9,7 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.task_failures import TaskFailure, failures_of
 from clients.errors import Conflict
 from fleet.cluster.deployments import Deployment
+from fleet.compose.job import START_SECONDS
 from fleet.configuration.job_files import JobFile
 from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
 from fleet.host import progress
@@ -76,6 +77,9 @@ def deploy(
 def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:
     """Whether the job's newest version has failed, during its deployment or since."""
     state = jobs.state(jobs.observe(name))
+    if state.is_application:
+        report = jobs.report(name)
+        return report.state.is_failing and not report.containers_work
     if latest is None or state.type != "service":
         return state.is_failing and not state.has_runs
     # Rescheduling replaces only allocations that have ended, not one that keeps crashing.
@@ -99,6 +103,9 @@ def await_change(
         if state.type != "service" and state.is_failing:
             raise troubles.failure(jobs.report(name).sentences)
 
+    if jobs.observe(name).state().is_application:
+        await_application(jobs, name, troubles.warn, redact)
+        return None
     if deployment is not None:
         return follow(jobs, deployment, redact, log, require_no_failure)
     deadline, running_since = time.monotonic() + _STARTING_SECONDS, None
@@ -125,6 +132,31 @@ def await_change(
         time.sleep(1)
 
 
+def await_application(
+    jobs: Jobs,
+    name: str,
+    warn: Callable[[Iterable[str]], None] = lambda _: None,
+    redact: Callable[[str], str] = str,
+) -> None:
+    """Wait until all its containers work. Raises DeploymentFailed, which stops none of them."""
+    deadline, earlier = time.monotonic() + START_SECONDS, _failures(jobs.observe(name))
+    while True:
+        report = jobs.explain(job := jobs.observe(name))
+        warn(
+            each.trouble for each in report.containers if each.trouble and each.health != "starting"
+        )
+        if report.containers_work or report.state.health == "dead":
+            return
+        has_failed = any(each.has_failed for each in report.containers)
+        has_failed |= len(_failures(job) - earlier) > 1  # of the task itself
+        is_nowhere = report.obstacles and not report.state.allocations
+        if has_failed or is_nowhere or time.monotonic() > deadline:
+            remedy = f"Its working containers keep running. See why: muster job logs {name}"
+            raise DeploymentFailed(redact(" ".join(report.sentences)), remedy=remedy)
+        progress.report()
+        time.sleep(0.5)
+
+
 def wait_until_stable(
     jobs: Jobs, name: str, *, seconds: float = _STAYS_UP_SECONDS, timeout: float = _STARTING_SECONDS
 ) -> None:
@@ -145,6 +177,9 @@ def wait_until_stable(
             raise DeploymentFailed(" ".join(jobs.explain(job).sentences), remedy=remedy)
         if state.health != "running" or failures - seen:
             up_since, seen = now, seen | failures
+        elif state.is_application:
+            await_application(jobs, name)
+            return
         elif now - up_since >= seconds:
             return
         if now - began > timeout:

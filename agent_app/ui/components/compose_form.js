@@ -3,11 +3,11 @@
 import { useCapacity } from "../api/queries.js";
 import { control, div, h } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
-import { button, field, fileInput, pickFile } from "./controls.js";
+import { button, checkbox, field, fileInput, pickFile } from "./controls.js";
 import { card } from "./layout.js";
 
 /** @typedef {{path: string, data?: string}} Attachment in base64; without data, it is the deployed file */
-/** @typedef {{name?: string, machine?: string, memory?: number, ports?: Record<string, number>}} Choices */
+/** @typedef {{name?: string, machine?: string, memory?: number, ports?: Record<string, number>, overwrite?: string[]}} Choices */
 
 // The server refuses a longer file by its name, so more need not be sent.
 const READ_BYTES = 1 << 20;
@@ -47,9 +47,11 @@ export function attachments(files, onChange) {
   );
 }
 
-/** `ports` are the file's own, as of the last plan.
- * @param {{choices: Choices, ports: number[], onChange: (choices: Choices) => void}} props */
-export function ComposeChoices({ choices, ports, onChange }) {
+/** The last `plan` has the file's own ports, and the conflicts.
+ * @param {{choices: Choices, plan?: Api["Planned"], onChange: (choices: Choices) => void}} props */
+export function ComposeChoices({ choices, plan, onChange }) {
+  const { ports = [], conflicts = [] } = plan ?? {};
+  const { overwrite = [] } = choices;
   const machines = useCapacity().data?.map(each => each.machine) ?? [];
   /** @param {string | number | undefined} value @param {(text: string) => Choices} changes */
   const bound = (value, changes) => ({
@@ -64,6 +66,11 @@ export function ComposeChoices({ choices, ports, onChange }) {
     const own = bound(moved, text => ({ ports: text ? { ...others, [port]: Number(text) } : others }));
     return field(t("compose-port", { port }), port, { type: "number", min: 1, max: 65535, placeholder: port, ...own });
   }
+  /** @param {string} path */
+  const conflictField = path =>
+    checkbox(t("compose-overwrite", { path }), overwrite.includes(path), isOn =>
+      onChange({ ...choices, overwrite: isOn ? [...overwrite, path] : overwrite.filter(each => each !== path) }),
+    );
   const memory = bound(choices.memory, text => ({ memory: Number(text) }));
   const machine = /** @type {object} */ (bound(choices.machine, text => ({ machine: text })));
   const options = ["", ...machines].map(value => h("option", { value }, value || t("compose-automatic")));
@@ -75,6 +82,7 @@ export function ComposeChoices({ choices, ports, onChange }) {
       h("label", { class: "field" }, t("machine"), h("select", machine, options)),
       field(t("compose-memory"), "memory", { type: "number", min: 1, ...automatic, ...memory }),
       [...new Set([...ports.map(String), ...Object.keys(choices.ports ?? {})])].map(portField),
+      [...new Set([...conflicts, ...overwrite])].map(conflictField),
     ),
   );
 }

@@ -91,7 +91,7 @@ function mistake(error, text, editor) {
 /** @param {{first: Source, chosen: Choices}} props */
 function Editor({ first, chosen }) {
   const [choices, setChoices] = useState(chosen);
-  const [ports, setPorts] = useState(/** @type {number[]} */ ([]));
+  const [last, setLast] = useState(/** @type {Api["Planned"] | undefined} */ (undefined));
   const [source, setSource] = useState(first);
   const [entered, setEntered] = useState(/** @type {import("../components/job_variables.js").Entered} */ ({}));
   const [outcome, setOutcome] = useState(/** @type {{plan?: Api["Planned"], error?: string, busy?: boolean}} */ ({}));
@@ -126,7 +126,7 @@ function Editor({ first, chosen }) {
       const list = variables.current ? variables.list : await api("POST", "api/job-files/variables", source);
       const wish = { ...source, ...valuesOf(list, entered), choices, language: language.value };
       const made = await api("POST", "api/job-files/plan", wish);
-      setPorts(made.ports);
+      setLast(made);
       if (edit === edits.current) setOutcome({ plan: made });
     } catch (error) {
       if (edit === edits.current) setOutcome({ error: messageOf(error) });
@@ -173,7 +173,7 @@ function Editor({ first, chosen }) {
             setEntered(next);
           }),
         ),
-      isApplication && h(ComposeChoices, { choices, ports, onChange: choose }),
+      isApplication && h(ComposeChoices, { choices, plan: last, onChange: choose }),
       mistake(outcome.error ?? variables.error, source.file ? "" : source.text, editor.current),
       div(
         "row end",

@@ -108,6 +108,7 @@ class Planned(Frozen):
     summary: dict[str, list[str]]
     is_root: bool
     ports: list[int]
+    conflicts: list[str]
 
 
 @dataclass(frozen=True)
@@ -184,6 +185,7 @@ async def plan(wish: Wish, web: UseWeb) -> Planned:
             summary=dict(summary(settings, app).rows(wish.language)) if app else {},
             is_root=bool(app and app.is_root),
             ports=sorted(published - {0, *wish.choices.ports.values()})[:_PORT_FIELDS],
+            conflicts=list(found.conflicts),
         )
 
     try:
@@ -271,7 +273,9 @@ def _unmasked(wish: Wish, base: _Deployed | None) -> str:
 def _compose(wish: Wish, base: _Deployed | None) -> compose.Source:
     kept = base.application.files if base and base.application else {}
     files = {e.path: kept.get(e.path, b"") if e.data is None else e.data for e in wish.files}
-    return compose.Source(_unmasked(wish, base), compose.uploaded(files))
+    entries = base.application.entries if base and base.application else {}
+    known = {path: each for path, each in entries.items() if path in files or path not in kept}
+    return compose.Source(_unmasked(wish, base), compose.uploaded(files, known))
 
 
 def _uploaded(wish: Wish, base: _Deployed | None) -> JobFile:

@@ -11,7 +11,7 @@ operation-remove-job = Die Anwendung „{ $name }“ entfernen{ $delete_data ->
 application-will-run = { $job } läuft auf { $machine }.
 application-will-prepare = { $machine } erhält Docker, Compose und nginx.
 application-will-make-volume = Die Daten kommen in das neue Volume { $job } in { $path }. Nomad startet dort neu; seine Jobs laufen weiter.
-application-will-keep-volume = Die Daten in { $path } bleiben, und unveränderte Images behalten ihren Digest. Eine Änderung startet alle Container neu.
+application-will-keep-volume = Das Volume in { $path } bleibt, und unveränderte Images behalten ihren Digest. Eine Änderung startet alle Container neu.
 application-will-back-up = Vor einer Änderung sichert Muster das Volume, damit du zurückkehren kannst.
 application-will-answer = Die Adresse ist { $url }
 application-will-have-name = Der Name ist { $job }.local. Es gibt keinen Web-Port; für HTTPS gib einem Dienst das Label muster.web_port.
@@ -66,9 +66,9 @@ application-no-login-remedy = Für ein privates Image führe auf { $machine } do
 application-image-gone = { $machine } braucht ein festgelegtes Image, das seine Registry nicht mehr hat: { $reason }.
 application-image-gone-remedy = Für das aktuelle Image des Tags ergänze muster volume restore oder muster volume move um --newer-images. Nach einem Deployment führe muster job update aus.
 application-failed = Auf { $machine }: { $reason }
-application-unhealthy = Die Ausgabe jedes Containers zeigt `muster job logs { $job }`. { $way ->
+application-unhealthy = Funktionierende Container laufen weiter, und die Anwendung kann sich noch erholen. Die Ausgabe jedes Containers zeigt `muster job logs { $job }`. { $way ->
         [1] Zurück zu den früheren Images und Daten: muster job rollback { $job }
-       *[0] Korrigiere dann die Datei und stelle sie erneut bereit.
+       *[0] Falls die Datei falsch ist, korrigiere sie und stelle sie erneut bereit.
     }
 application-runs-once = { $job } läuft nur einmal, auf dem Rechner mit seinen Daten.
 application-unknown = { $job } stammt nicht aus einer Compose-Datei.

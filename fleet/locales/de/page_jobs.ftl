@@ -42,6 +42,7 @@ page-compose-remove-file = Datei entfernen
 page-compose-path = Pfad der Datei
 page-compose-choices = Anwendung
 page-compose-automatic = Automatisch
+page-compose-overwrite = { $path } mit meiner Fassung überschreiben
 page-compose-memory = Zu reservierender Arbeitsspeicher in MiB
 page-compose-port = Port { $port } veröffentlichen als
 page-compose-summary = Überblick

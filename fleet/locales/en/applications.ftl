@@ -11,7 +11,7 @@ operation-remove-job = Remove the application “{ $name }”{ $delete_data ->
 application-will-run = { $job } runs on { $machine }.
 application-will-prepare = { $machine } gets Docker, Compose and nginx.
 application-will-make-volume = Its data goes into the new volume { $job }, in { $path }. Nomad restarts there; its jobs keep running.
-application-will-keep-volume = It keeps its data in { $path }, and unchanged images keep their digests. A change restarts all its containers.
+application-will-keep-volume = It keeps its volume in { $path }, and unchanged images keep their digests. A change restarts all its containers.
 application-will-back-up = Before a change, Muster backs up the volume, so that you can go back.
 application-will-answer = Its address is { $url }
 application-will-have-name = Its name is { $job }.local. It publishes no web port; for HTTPS, give a service the label muster.web_port.
@@ -66,9 +66,9 @@ application-no-login-remedy = For a private image, run docker login on { $machin
 application-image-gone = { $machine } needs a pinned image that its registry no longer has: { $reason }.
 application-image-gone-remedy = To use the tag's present image, add --newer-images to muster volume restore or muster volume move. If you were deploying, run muster job update.
 application-failed = On { $machine }: { $reason }
-application-unhealthy = See each container's output with `muster job logs { $job }`. { $way ->
+application-unhealthy = Its working containers keep running, and it may still recover. See each container's output with `muster job logs { $job }`. { $way ->
         [1] To return to the earlier images and data: muster job rollback { $job }
-       *[0] Then correct the file, and deploy it again.
+       *[0] If the file is wrong, correct it and deploy it again.
     }
 application-runs-once = { $job } runs once, on the machine with its data.
 application-unknown = { $job } was not deployed from a Compose file.

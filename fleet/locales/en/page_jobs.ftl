@@ -42,6 +42,7 @@ page-compose-remove-file = Remove file
 page-compose-path = Path of the file
 page-compose-choices = Application
 page-compose-automatic = Automatic
+page-compose-overwrite = Overwrite { $path } with my version
 page-compose-memory = Memory to reserve, in MiB
 page-compose-port = Publish port { $port } as
 page-compose-summary = Summary

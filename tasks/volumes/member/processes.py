@@ -54,7 +54,10 @@ def _with_containers(allocations: Collection[str]) -> list[str]:
         with suppress(OSError, subprocess.SubprocessError):  # the writers are found without it
             listed = subprocess.check_output(command, text=True, timeout=60)
     rows = (line.partition(" ") for line in listed.splitlines())
-    return [*allocations, *(container for label, _, container in rows if label in allocations)]
+    # Containers outlive allocations, so the label is an application's name, or under 0.5.0 the id.
+    running = Path("/run/muster-compose").glob("*.allocation")
+    labels = {*allocations, *(each.stem for each in running if _read(each) in allocations)}
+    return [*allocations, *(container for label, _, container in rows if label in labels)]
 
 
 def mount_points() -> set[str]:

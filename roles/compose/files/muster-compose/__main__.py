@@ -13,6 +13,8 @@ from pathlib import Path
 from typing import Any
 
 import engine
+import layout
+import mounts
 import task
 
 
@@ -54,11 +56,29 @@ def pins(folder: str) -> Any:
     return json.loads(file.read_bytes())["pins"] if file.exists() else {}
 
 
+def compare(folder: str, release: str) -> Any:
+    """What deploying this release would do to the files, and which data it would not mount."""
+    old, new = layout.load(Path(folder, "release.json")), json.loads(release)
+    files = layout.Layout(Path(folder).resolve(), new)
+    changes = files.changes()._asdict()
+    found = {kind: [x.replace("files", ".", 1) for x in paths] for kind, paths in changes.items()}
+    lost = mounts.dropped(old.get("compose", {"services": {}}), new["compose"], _declared)
+    return found | {"unmounted": sorted({x.shown for x in lost if files.holds_data(x.path)})}
+
+
+def _declared(image: str) -> list[str]:
+    with suppress(engine.Failed):
+        return sorted(
+            (engine.call(f"GET /images/{image}/json")["Config"] or {}).get("Volumes") or ()
+        )
+    return []
+
+
 def write(folder: str, name: str, text: str) -> int:
     """Store a file in the volume, and return when its content last changed."""
     if not Path(folder).is_dir():
         raise engine.Failed(f"{folder} is missing; muster volume restore brings it back")
-    task.store(Path(folder, name), text.encode())
+    layout.store(Path(folder, name), text.encode())
     return Path(folder, name).stat().st_mtime_ns
 
 
@@ -68,7 +88,8 @@ def _send(**message: Any) -> None:
 
 def main(action: str, name: str = "") -> None:
     os.umask(0o022)
-    requests: Any = {each.__name__: each for each in (resolve, pull, discard, pins, write)}
+    offered = (resolve, pull, discard, pins, compare, write, task.remove)
+    requests: Any = {each.__name__: each for each in offered}
     try:
         if name:
             {"run": task.run, "clean": task.clean}[action](name)

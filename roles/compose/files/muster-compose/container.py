@@ -9,7 +9,10 @@ from typing import Any
 
 import engine
 
+WORKING = ("healthy", "done")
 _SETTLE_SECONDS = 2
+# As in Docker, a container that has run this long restarts without a delay.
+_STEADY_SECONDS = 10
 _LONGEST_DELAY = 60
 _FORGIVEN_SECONDS = 600
 _LOG_BYTES = 5 << 20
@@ -19,18 +22,35 @@ _LISTENS = re.compile(r": (?!0B00007F)\w+:\w+ \w+:0000 0A ")
 
 
 class Container:
-    """It is done once it exits with 0, unless it is a server or has listened on a port."""
+    """It is done once it exits with 0, unless it is a server or has listened on a port.
 
-    def __init__(self, name: str, logs: Path, *, is_server: bool) -> None:
-        self.name, self._logs, self._is_server = name, logs, is_server
-        self.health, self.problem, self.crashes, self.last_output = "starting", "", 0, b""
+    `policy` is `no` or `on-failure[:N]` if the file limits its restarts. Its log before the time
+    `since` belongs to earlier tasks.
+    """
+
+    def __init__(
+        self, name: str, logs: Path, policy: str, *, is_server: bool, since: float
+    ) -> None:
+        self.name, self._logs, self._policy, self._is_server = name, logs, policy, is_server
+        self.health, self.problem, self.crashes, self._last_output = "starting", "", 0, b""
+        self.is_waiting, self.stays_dead, self._quick_crashes = True, False, 0
         self._phase, self._since, self._has_listened = ("", ""), 0.0, False
-        self._copier, self._copied_until, self._log_number = Thread(), 0.0, 0
+        self._copier, self._copied_until, self._log_number = Thread(), since, 0
+
+    @property
+    def output(self) -> str:
+        """Its last line, if it is dead."""
+        return self._last_output.decode(errors="replace").strip() * (self.health == "dead")
+
+    def wait(self, details: Any) -> None:
+        """Note that an earlier task has stopped it, and that Compose will start it."""
+        self.details, self.health, self.problem = details, "starting", "is starting"
 
     def observe(self, details: Any) -> None:
         """Judge the container by what Docker reports, and restart it if that is due."""
         self.details, state = details, details["State"]
         has_ended = state["Status"] in {"exited", "dead"}
+        self.is_waiting, self.stays_dead = state["Status"] == "created", False
         if is_new := self._phase != (phase := (state["StartedAt"], state["Status"])):
             self._phase, self._since = phase, time.monotonic()
         age = time.monotonic() - self._since
@@ -40,20 +60,27 @@ class Container:
         if not has_ended:
             self._has_listened = self._has_listened or _listens(details)
             self.crashes *= age < _FORGIVEN_SECONDS
+            self._quick_crashes *= age < _STEADY_SECONDS
             self.health, self.problem = _health(state, age, self.crashes, self._has_listened)
-        elif (code := state["ExitCode"]) or self._is_server or self._has_listened:
+        elif (
+            (code := state["ExitCode"])
+            or self._is_server
+            or (self._has_listened and not self._policy)
+        ):
             self.crashes += is_new
+            self._quick_crashes += is_new
             cause = " (out of memory)" if state["OOMKilled"] else _CAUSES.get(code, "")
             self.health, self.problem = (
                 "dead",
                 f"exited with {code}{cause} {state['Error']}".strip(),
             )
-            if age >= min(2**self.crashes - 2, _LONGEST_DELAY):
-                self._start()
+            self.stays_dead = not _may_restart(self._policy, code, self.crashes)
+            if not self.stays_dead and age >= backoff(self._quick_crashes):
+                self.start()
         else:
             self.health, self.problem = "done", ""
 
-    def _start(self) -> None:
+    def start(self) -> None:
         try:
             engine.call(f"POST /containers/{self.details['Id']}/start")
         except engine.Failed:
@@ -63,7 +90,7 @@ class Container:
         """Write files like those of a Nomad task, so that Muster shows each container as one."""
         with suppress(engine.Failed, OSError):
             for data in engine.output(self.details, self._copied_until):
-                self._copied_until, self.last_output = time.time(), data
+                self._copied_until, self._last_output = time.time(), data
                 with self._log(self._log_number).open("ab") as file:
                     file.write(data)
                     if file.tell() > _LOG_BYTES:
@@ -72,6 +99,18 @@ class Container:
 
     def _log(self, number: int) -> Path:
         return self._logs / f"{self.name}.stdout.{number}"
+
+
+def backoff(failures: int) -> int:
+    """The seconds before the next attempt."""
+    return min(2**failures - 2, _LONGEST_DELAY)
+
+
+def _may_restart(policy: str, code: int, crashes: int) -> bool:
+    kind, _, limit = policy.partition(":")
+    if kind == "on-failure":
+        return code != 0 and crashes <= (int(limit or 0) or crashes)
+    return kind != "no"
 
 
 def _health(state: Any, age: float, crashes: int, has_listened: bool) -> tuple[str, str]:

@@ -58,6 +58,14 @@ ADMIN = """\
 services:
   tool: {image: busybox, command: sleep 1d, volumes: ["/run/docker.sock:/run/docker.sock"]}
 """
+PHOTOS = """\
+services:
+  web:
+    image: busybox
+    command: httpd -f -p 8080 -h /photos
+    ports: ["8087:8080"]
+    volumes: ["${LIBRARY:-./library}:/photos", ./app.ini:/app.ini]
+"""
 RUNNING = ["db", "stateless", "web"]
 DATA = "/srv/shop/volumes/data"
 PLAIN = 'job "plain" {{\n group "g" {{\n {}\n task "t" {{\n driver = "raw_exec"\n }}\n }}\n}}'
@@ -163,7 +171,7 @@ def test_neither_docker_nor_a_killed_task_keeps_containers_alive(lab: ComposeLab
     systemctl stop docker.socket docker; kill -KILL $pids; systemctl start docker""")
     assert ["db"] == lab.containers("shop")
     lab.muster("job", "stop", "shop", "--yes")  # Nomad has to kill the task
-    assert "" == lab.shell("docker ps --all --quiet --filter name=shop")
+    assert "" == lab.shell("docker ps --quiet --filter name=shop")
     wait_for("its name to go", lambda: not lab.resolve("shop"))
     lab.muster("job", "start", "shop", "--yes")
 
@@ -185,8 +193,9 @@ def test_an_update_backs_up_and_going_back_restores_images_and_data(
     expect(page.get_by_text("shop is healthy with the newest busybox").first).to_be_visible()
     assert "2 old old old" == in_db(lab, f"echo $RELEASE $(cat {notes})")
     push(lab.stand, lab.server, "busybox", "library/busybox:latest", "3")
-    with refusal(r"db exited with 4: bad migration. See [\s\S]*muster job rollback shop"):
+    with refusal(r"db exited with 4. Output: bad migration[\s\S]*muster job rollback shop"):
         lab.muster("job", "update", "shop", "--yes")
+    assert "open" == lab.fetch("shop")
     wait_for("its entry", lambda: "update-job" in lab.failures("shop"))
     take_screenshot(page, "views/application-failed")
     press(page, "Roll back job")
@@ -202,7 +211,7 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab, page: Page) -> Non
     press(page.get_by_role("dialog"), "Continue")
     approve(page)
     wait_for("its job to go", lambda: "shop" not in lab.muster("job", "status", "--all"), SECONDS)
-    assert [] == lab.containers("shop")
+    wait_for("its containers to go", lambda: not lab.shell("docker ps --all --quiet"), SECONDS)
     lab.shell(
         "cd /srv/shop/files; mkdir -p /srv/private; rm -r uploads; ln -s /srv/private uploads"
     )
@@ -216,6 +225,58 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab, page: Page) -> Non
     lab.muster("job", "remove", "shop", "--delete-data", "--yes")
     assert "shop" not in lab.shell("ls /srv") + lab.muster("volume", "list")
     assert "" == lab.shell("docker images --quiet busybox")
+
+
+def test_a_plan_shows_changes_and_guards_data_that_is_no_longer_mounted(lab: ComposeLab) -> None:
+    lab.deploy("photos", PHOTOS, "--set=LIBRARY=/mnt/photos", files={"app.ini": "first"})
+    lab.shell("echo cat >/mnt/photos/index.html")
+    plan = lab.deploy("photos", PHOTOS, "--plan")
+    assert "services.web.volumes: /mnt/photos:/photos → ./library:/photos" in plan
+    assert "The last deployment had --set LIBRARY=/mnt/photos" in plan
+    with refusal("The data in /mnt/photos stays behind"):
+        lab.deploy("photos", PHOTOS)
+    with refusal("The data in /mnt/photos stays behind"):
+        lab.muster("volume", "move", "photos", "--to", lab.server, "--yes")
+    assert "cat" == lab.fetch("photos")
+    lab.deploy("photos", PHOTOS, "--force")
+
+
+def test_the_application_wins_a_conflict_unless_the_owner_overwrites(
+    lab: ComposeLab, page: Page
+) -> None:
+    lab.shell("docker exec muster-photos-web-1 sh -c 'echo theirs >/app.ini'")
+    assert "--overwrite ./app.ini" in lab.deploy("photos", PHOTOS, files={"app.ini": "mine"})
+    assert "theirs" == lab.shell("cat /srv/photos/files/app.ini")
+    assert "Your ./app.ini replaces" in lab.deploy(
+        "photos", PHOTOS, "--plan", "--overwrite=app.ini"
+    )
+    visit(page, "cluster/photos")
+    for button in "Definition", "Edit and deploy again", "Show plan":
+        press(page, button)
+    expect(page.locator("#job-plan")).to_contain_text("Conflict")
+    take_screenshot(page, "views/application-conflict")
+    page.get_by_label("Overwrite ./app.ini with my version").check()
+    press(page, "Show plan")
+    press(page, "Deploy")
+    approve(page)
+    script = "cd /srv/photos; cat replaced/*/files/app.ini files/app.ini || true"
+    wait_for("both versions", lambda: lab.shell(script) == "theirs\nmine", SECONDS)
+    lab.muster("job", "remove", "photos", "--delete-data", "--yes")
+
+
+def test_a_partly_failed_application_keeps_answering_and_returns_after_a_power_cut(
+    lab: ComposeLab,
+) -> None:
+    broken = '  broken: {image: busybox, command: "false", restart: "no"}'
+    with refusal("broken exited with 1"):
+        lab.deploy("half", PHOTOS + broken, files={"app.ini": ""})
+    lab.shell("echo up >/srv/half/files/library/index.html")
+    laboratory.crash(lab.stand.settings, lab.client)
+    laboratory.boot(lab.stand.settings, lab.client)
+    wait_for("its name", lambda: lab.resolve("half"), SECONDS)
+    assert "up" == lab.fetch("half")
+    wait_for("the condition", lambda: re.search("half is down.*broken exited", lab.todo()), SECONDS)
+    lab.muster("job", "remove", "half", "--delete-data", "--yes")
 
 
 def paste(lab: ComposeLab, page: Page, name: str, text: str) -> None:

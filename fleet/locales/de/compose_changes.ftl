@@ -1,0 +1,17 @@
+## What deploying an application again changes
+
+change-none = Ihre Compose-Datei und ihre Dateien sind unverändert.
+change-added = Neu: { $key }
+change-removed = Entfernt: { $key }
+change-changed = Geändert: { $key }
+change-value = Geändert: { $key }: { $old } → { $new }
+change-memory = Reservierter Arbeitsspeicher: { $old } → { $new } MiB
+change-writes = Diese Dateien werden geschrieben: { $paths }
+change-deletes = Diese Dateien werden entfernt: { $paths }
+change-drops-option = Beim letzten Mal war { $option } angegeben, diesmal nicht. Gib es wieder an, um es zu behalten.
+change-conflict = Konflikt: Sowohl du als auch die Anwendung haben { $path } geändert. Die Fassung der Anwendung bleibt. So ersetzt du sie durch deine: --overwrite { $path }
+change-held = Deshalb werden diese Dateien nicht kopiert: { $paths }
+change-overwrites = Deine Fassung von { $path } ersetzt die geänderte auf dem Rechner, die vollständig nach { $folder }/replaced verschoben wird.
+change-not-compared = Die Dateien auf { $machine } lassen sich noch nicht vergleichen. Was die Anwendung geändert hat, bleibt.
+change-modes = Besitzer oder Rechte geändert: { $paths }
+change-unmounts = Diese Daten sind nicht mehr an ihrer bisherigen Stelle eingebunden: { $paths }

@@ -1,0 +1,17 @@
+## What deploying an application again changes
+
+change-none = Its Compose file and its files have not changed.
+change-added = Added: { $key }
+change-removed = Removed: { $key }
+change-changed = Changed: { $key }
+change-value = Changed: { $key }: { $old } → { $new }
+change-memory = Reserved memory: { $old } → { $new } MiB
+change-writes = Files to write: { $paths }
+change-deletes = Files to remove: { $paths }
+change-drops-option = The last deployment had { $option }, and this one does not. Give it again to keep it.
+change-conflict = Conflict: both you and the application have changed { $path }. The application's version stays. To replace it with yours: --overwrite { $path }
+change-held = Because of that, these files are not copied: { $paths }
+change-overwrites = Your { $path } replaces the machine's changed version, all of which moves to { $folder }/replaced.
+change-not-compared = The files on { $machine } cannot be compared yet. What the application has changed stays.
+change-modes = Changed owner or mode: { $paths }
+change-unmounts = This data is no longer mounted where it was: { $paths }

@@ -1,0 +1,198 @@
+"""Start an application, keep trying where that fails, and report on its containers."""
+
+import hashlib
+import json
+import sys
+import time
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+from threading import Thread
+from typing import Any
+
+import engine
+import front
+from container import WORKING, Container, backoff
+from engine import Failed
+from layout import Layout
+from project import Project, user_of
+
+# The name of the report's row for problems that belong to no container.
+_OWN = "muster"
+_MOST_CRASHES = 5
+_MOST_ATTEMPTS = 3
+# How long a container may fail because it waits for another, such as a recovering database.
+_GRACE_SECONDS = 180
+_EAGER_SECONDS = 30
+_REPORT_SECONDS = 20
+
+
+class Watch:
+    """Consul's check passes while there are no `problems`."""
+
+    def __init__(self, project: Project, folder: Path, shared: Path, *, has_booted: bool) -> None:
+        self._project, self._folder, self._shared = project, folder, shared
+        self.release = json.loads(text := (folder / "release.json").read_bytes())
+        self.problems, self._digest = ["it is starting"], hashlib.sha256(text).hexdigest()
+        self._has_booted, self._began, self._since = has_booted, time.monotonic(), time.time()
+        self._containers: dict[str, Container] = {}
+        self._site = front.Site(project.name)
+        # When each container of an earlier task was started, by id; None before `_prepare`.
+        self._stopped: dict[str, str] | None = None
+        self._starter, self._is_up, self._error = Thread(), False, ""
+        self._failures, self._due = 0, 0.0
+        self._reported: object = None
+        self.has_failed = False
+
+    @property
+    def interval(self) -> float:
+        return 0.25 if self.problems and time.monotonic() - self._began < _EAGER_SECONDS else 3
+
+    def look(self, address: str) -> None:
+        is_up = self._is_up  # read first: the containers must be observed after Compose has ended
+        try:
+            front.announce(self._project.name, address)
+            if self._stopped is not None:
+                self._observe(self._stopped, is_up=is_up)
+                self._serve(address)
+            if self._should_start():
+                self._starter = Thread(target=self._start, args=[self._finished()], daemon=True)
+                self._starter.start()
+            error = "" if is_up and self._containers else self._error or "it is starting"
+        except (Failed, OSError) as failure:
+            error = str(failure)
+        own = (
+            f"{c.name} {c.problem}" for c in self._containers.values() if c.health not in WORKING
+        )
+        before, self.problems = self.problems, sorted(own) + [error] * bool(error)
+        with suppress(OSError):  # a full disk must not end the task
+            if self.problems != before:
+                sys.stdout.write(f"{'; '.join(self.problems) or 'All containers work'}.\n")
+            self._report(error)
+            if is_up:
+                self._project.remember(release=self._digest, finished=self._finished())
+
+    @property
+    def _has_run(self) -> bool:
+        """Whether Compose has started this release in these containers before."""
+        return self._project.state.get("release") == self._digest
+
+    def _should_start(self) -> bool:
+        if self._starter.is_alive() or self._is_up or time.monotonic() < self._due:
+            return False
+        return not any(each.stays_dead for each in self._containers.values())
+
+    def _start(self, finished: list[str]) -> None:
+        """One attempt. Whatever it has started keeps running if it fails."""
+        try:
+            if self._stopped is None:
+                finished = self._prepare()
+            self._project.up(self._folder, self.release["compose"], finished)
+            self._is_up, self._error, self._failures = True, "", 0
+        except (Failed, OSError) as error:
+            self._error, self._failures = str(error), self._failures + 1
+            self._due = time.monotonic() + backoff(self._failures + 1)
+
+    def _prepare(self) -> list[str]:
+        """Return the services that need no start: like Docker, a boot repeats no finished one."""
+        project, services = self._project, self.release["compose"]["services"]
+        project.stop()
+        for service in services.values():
+            engine.pull(service["image"], service.get("platform", ""), print)
+        Layout(self._folder, self.release).apply(cache(lambda name: user_of(services[name])))
+        project.remove_if_stale(self._folder, self.release["compose"])
+        if not self._has_run:
+            project.remember(release="")
+        found = project.containers()
+        finished = project.state["finished"] if self._has_booted and self._has_run else []
+        done = [x for x in found if _label(x, "service") in finished and not x["State"]["ExitCode"]]
+        self._began = time.monotonic()
+        self._stopped = {x["Id"]: x["State"]["StartedAt"] for x in found if x not in done}
+        return [_label(each, "service") for each in done]
+
+    def _finished(self) -> list[str]:
+        health = {(_label(c.details, "service"), c.health) for c in self._containers.values()}
+        return sorted({s for s, _ in health} - {s for s, each in health if each != "done"})
+
+    def _observe(self, stopped: dict[str, str], *, is_up: bool) -> None:
+        found = {_name(each): each for each in self._project.containers()}
+        for name, details in found.items():
+            service = _label(details, "service")
+            policy = self.release.get("restart", {}).get(service, "")
+            is_server = service in self.release["servers"]
+            new = Container(
+                name, self._shared / "logs", policy, is_server=is_server, since=self._since
+            )
+            container = self._containers.setdefault(name, new)
+            if stopped.get(details["Id"]) != details["State"]["StartedAt"]:
+                container.observe(details)
+                continue
+            container.wait(details)
+            if self._error and self._has_run:  # like Docker after a boot, ignore `depends_on`
+                container.start()
+        for name in self._containers.keys() - found.keys():
+            if self._containers.pop(name).health != "done" and is_up:
+                self._is_up = False  # somebody has removed it
+
+    def _serve(self, address: str) -> None:
+        """Keep nginx pointed at the web container, whose address can change when it restarts."""
+        service, port = self.release["web"] or ("", 0)
+        own = (c for _, c in sorted(self._containers.items()) if c.details["State"]["Running"])
+        if not (web := next((c for c in own if _label(c.details, "service") == service), None)):
+            return
+        networks = web.details["NetworkSettings"]["Networks"].values()
+        host = next(filter(None, (each["IPAddress"] for each in networks)), "127.0.0.1")
+        is_chosen = "muster.web_port" in web.details["Config"]["Labels"]
+        certificate, started = (
+            (self._folder / "tls.pem").read_bytes(),
+            web.details["State"]["StartedAt"],
+        )
+        answer = self._site.check(front.Route(address, host, port, certificate, started, is_chosen))
+        if web.health == "healthy":
+            web.health, web.problem = answer
+
+    def _report(self, error: str) -> None:
+        """Write what clients/cluster/job_queries.py reads."""
+        containers = [each for _, each in sorted(self._containers.items())]
+        rows: list[Any] = [
+            {"task": each.name, "health": each.health, "problem": each.problem}
+            | {"has_failed": self._has_failed(each), "output": each.output}
+            for each in containers
+        ]
+        if error:
+            is_awaiting = any(c.health not in WORKING and not c.is_waiting for c in containers)
+            has_failed = self._failures >= _MOST_ATTEMPTS and not is_awaiting
+            own = {"health": "unhealthy" if self._error else "starting", "has_failed": has_failed}
+            rows.append(
+                {"task": _OWN, "problem": self._error and f"cannot start it: {error}"} | own
+            )
+        self.has_failed = any(row["has_failed"] for row in rows)
+        if self._reported != (state := (json.dumps(rows), time.monotonic() // _REPORT_SECONDS)):
+            for row, container in zip(rows, containers, strict=False):
+                with suppress(Failed):
+                    row["memory_bytes"] = engine.memory(container.details["Id"])
+            (new := self._shared / "containers.new").write_text(json.dumps(rows))
+            new.replace(self._shared / "containers.json")
+            self._reported = state
+
+    def _has_failed(self, container: Container) -> bool:
+        """Whether Muster should stop waiting for it. This task keeps trying all the same."""
+        if container.health not in {"dead", "unhealthy"}:
+            return False
+        others = [
+            c
+            for c in self._containers.values()
+            if c is not container and c.health != "done" and not c.is_waiting
+        ]
+        if container.stays_dead or (container.crashes >= _MOST_CRASHES and not others):
+            return True
+        is_late = time.monotonic() - self._began > _GRACE_SECONDS
+        return is_late and not any(c.health == "starting" and not c.crashes for c in others)
+
+
+def _label(details: Any, key: str) -> str:
+    return details["Config"]["Labels"][f"com.docker.compose.{key}"]
+
+
+def _name(details: Any) -> str:
+    return f"{_label(details, 'service')}-{_label(details, 'container-number')}".removesuffix("-1")

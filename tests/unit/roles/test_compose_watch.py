@@ -1,0 +1,196 @@
+"""How the runner starts and judges containers, with a fake Docker and a fake clock.
+
+The differential test runs it with the real Docker.
+"""
+
+import json
+from types import SimpleNamespace
+
+import container
+import engine
+import front
+import project
+import pytest
+import watch
+
+from fleet.compose.application import Application
+from fleet.compose.release import release_of
+
+
+class FakeThread:
+    def __init__(self, target=None, args=(), **_):
+        self.start, self.is_alive, self.join = lambda: target(*args), lambda: False, lambda _: None
+
+
+class FakeDocker(project.Project):
+    """A service in `exits` ends at once with that code. Compose fails before one in `blocked`."""
+
+    def __init__(self, folder):
+        super().__init__("shop")
+        self.folder, self.now, self.states, self.starts = folder, 0, {}, []
+        self.exits, self.blocked, self.removals = {}, set(), 0
+
+    def run_task(self, *, has_booted=False, **services):
+        if services:
+            config = {"services": {name: {"image": "a", **x} for name, x in services.items()}}
+            text = release_of(Application(name="shop", config=config), {"a": "a"}, {"a": []})
+            (self.folder / "release.json").write_text(text)
+        self.starts = []
+        self.watch = watch.Watch(self, self.folder, self.folder, has_booted=has_booted)
+
+    def after(self, seconds):
+        """The reported health of each container."""
+        for _ in range(seconds // 2):
+            self.now += 2
+            self.watch.look("127.0.0.1")
+        rows = json.loads((self.folder / "containers.json").read_text())
+        return {row["task"]: row["health"] for row in rows}
+
+    def start(self, name):
+        self.starts.append(name)
+        runs = name not in self.exits
+        self.states[name] = {"Status": "running" if runs else "exited", "Running": runs}
+        self.states[name] |= {"ExitCode": self.exits.get(name, 0), "StartedAt": str(self.now)}
+
+    def containers(self):
+        prefix = "com.docker.compose"
+        return [
+            {
+                "Id": name,
+                "State": state | {"Paused": False, "OOMKilled": False, "Error": ""},
+                "HostConfig": {"NetworkMode": "host"},
+                "Config": {"Labels": {f"{prefix}.service": name, f"{prefix}.container-number": 1}},
+            }
+            for name, state in self.states.items()
+        ]
+
+    def up(self, folder, compose, finished):
+        assert self.folder == folder
+        for name in compose["services"]:
+            if name in self.blocked:
+                raise engine.Failed("dependency failed to start")
+            if name not in finished and not self.states.get(name, {}).get("Running"):
+                self.start(name)
+
+    def stop(self):
+        for state in self.states.values():
+            state.update(Status="exited", Running=False)
+
+    def remove(self):
+        self.states, self.state, self.removals = {}, {}, self.removals + 1
+
+
+@pytest.fixture
+def docker(tmp_path, monkeypatch):
+    monkeypatch.setattr(project, "STATE", tmp_path)
+    monkeypatch.setattr(front, "RUN", tmp_path)
+    fake = FakeDocker(tmp_path)
+    for module in watch, container, front:
+        monkeypatch.setattr(module, "Thread", FakeThread)
+        monkeypatch.setattr(module, "time", SimpleNamespace(monotonic=lambda: fake.now, time=int))
+    monkeypatch.setattr(engine, "call", lambda line: fake.start(line.split("/")[2]))
+    for name in "pull", "output", "memory":
+        monkeypatch.setattr(engine, name, lambda *_: [])
+    return fake
+
+
+def test_a_crash_loop_is_reported_late_and_never_interrupts_a_slow_database(docker):
+    docker.exits["web"] = 1
+    docker.run_task(db={}, web={"restart": "always"})
+    assert ({"db": "healthy", "web": "dead"}, False) == (docker.after(120), docker.watch.has_failed)
+    assert ({"db": "healthy", "web": "dead"}, True) == (docker.after(120), docker.watch.has_failed)
+    docker.exits.clear()
+    assert {"db": "healthy", "web": "healthy"} == docker.after(130)
+    assert (1, []) == (docker.starts.count("db"), docker.watch.problems)
+
+
+def test_a_single_container_has_nothing_to_wait_for(docker):
+    docker.exits["web"] = 1
+    docker.run_task(web={})
+    docker.after(40)
+    assert docker.watch.has_failed
+
+
+def test_compose_is_retried_without_repeating_a_finished_migration(docker):
+    docker.exits, docker.blocked = {"migrate": 0}, {"web"}
+    docker.run_task(db={}, migrate={}, web={})
+    assert "unhealthy" == docker.after(30)["muster"]
+    docker.blocked.clear()
+    assert {"db": "healthy", "migrate": "done", "web": "healthy"} == docker.after(70)
+    assert ["db", "migrate", "web"] == docker.starts
+
+
+@pytest.mark.parametrize(("has_booted", "expected"), [(True, ["web"]), (False, ["seed", "web"])])
+def test_a_restart_repeats_a_finished_container_but_a_boot_does_not(docker, has_booted, expected):
+    docker.exits["seed"] = 0
+    docker.run_task(seed={}, web={})
+    docker.after(10)
+    docker.run_task(has_booted=has_booted)
+    assert {"seed": "done", "web": "healthy"} == docker.after(10)
+    assert (expected, 1) == (docker.starts, docker.removals)
+
+
+def test_a_failed_dependency_holds_back_a_new_version_but_not_one_that_has_run(docker):
+    docker.run_task(db={}, web={})
+    docker.after(10)
+    docker.blocked.add("web")
+    docker.run_task(has_booted=True)
+    assert "healthy" == docker.after(10)["web"]
+    docker.run_task(db={}, web={"command": "new"})
+    assert "starting" == docker.after(10)["web"]
+
+
+@pytest.mark.parametrize(
+    ("service", "starts"),
+    [
+        ({"restart": "no"}, 1),
+        ({"restart": "on-failure:2"}, 3),
+        ({"deploy": {"restart_policy": {"condition": "on-failure", "max_attempts": 1}}}, 2),
+    ],
+)
+def test_a_limit_on_restarts_holds(docker, service, starts):
+    docker.exits["job"] = 1
+    docker.run_task(job=service, web={})
+    docker.after(60)
+    assert (starts, True) == (docker.starts.count("job"), docker.watch.has_failed)
+
+
+def test_a_removed_container_is_made_again(docker):
+    docker.run_task(db={}, web={})
+    docker.after(10)
+    del docker.states["web"]
+    docker.after(10)
+    assert ["db", "web", "web"] == docker.starts
+
+
+def test_restored_data_gets_new_containers(docker):
+    docker.run_task(web={})
+    docker.after(10)
+    (docker.folder / "files").rename(docker.folder / "before")
+    docker.run_task()
+    docker.after(10)
+    assert 2 == docker.removals
+
+
+@pytest.mark.parametrize(
+    ("port", "statuses", "health", "problem"),
+    [
+        (80, [None, 401], "healthy", ""),
+        (80, [502] * 3, "unhealthy", "does not answer at https://shop.local"),
+        (80, [200, None, None], "healthy", ""),
+        (2283, [200, 502, 502, 502], "unhealthy", "does not answer at https://shop.local"),
+        (2283, [None] * 3, "unhealthy", "does not answer at https://shop.local"),
+        (7777, [502] * 3, "healthy", "does not speak HTTP on port 7777"),
+    ],
+)
+def test_health_needs_an_answer_from_the_name(
+    docker, monkeypatch, *, port, statuses, health, problem
+):
+    answers, site, found = iter(statuses), front.Site("shop"), ("", "")
+    monkeypatch.setattr(front, "serve", lambda *_: None)
+    monkeypatch.setattr(front, "_is_open", lambda _: True)
+    monkeypatch.setattr(front, "_status", lambda *_: next(answers))
+    for _ in statuses:
+        docker.now += 60
+        found = site.check(front.Route("127.0.0.1", "127.0.0.1", port, b"", ""))
+    assert (health, problem) == (found[0], found[1].partition(";")[0])

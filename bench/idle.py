@@ -19,6 +19,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES
 from fleet.host import processes
 from fleet.local_expert import read_status
+from fleet.telemetry import TELEMETRY_OFF
 from tasks.models.model_files import read_catalogue
 
 PAUSE_SECONDS = 16
@@ -100,8 +101,7 @@ def _stock_prefect(home: Path) -> Iterator[Named]:
         "PREFECT_HOME": str(home / "stock"),
         "PREFECT_API_URL": url,
         "PREFECT_SERVER_UI_STATIC_DIRECTORY": str(home / "ui"),
-        "PREFECT_SERVER_ANALYTICS_ENABLED": "false",
-        "DO_NOT_TRACK": "1",
+        **TELEMETRY_OFF,
     }
     serve = [sys.executable, "-m", "prefect", "server", "start", "--port", str(port)]
     work = [sys.executable, "-m", "prefect", "worker", "start", "--pool=idle", "--type=process"]

@@ -4,3 +4,5 @@ Each file in `subjects/` declares the entries of one subject. Commands, tools, f
 deployments are generated from them. The command line imports all subjects at every start, so they
 import nothing slow at their top: no pydantic, no HTTP client.
 """
+
+import fleet  # noqa: F401 - turns telemetry off

@@ -2,6 +2,8 @@
 
 import sys
 
+import fleet  # noqa: F401 - turns telemetry off
+
 # httpx imports its optional command line, with rich, click and pygments: 5 MB in each process.
 sys.modules.setdefault("httpx._main", None)  # pyrefly: ignore
 

@@ -1,1 +1,7 @@
 """The core of Muster: machines, tokens, jobs, events, settings and errors, with their rules."""
+
+import os
+
+from fleet.telemetry import TELEMETRY_OFF
+
+os.environ.update(TELEMETRY_OFF)

@@ -1,1 +1,3 @@
 """One external system per file: plain functions that do the work and return frozen models."""
+
+import fleet  # noqa: F401 - turns telemetry off

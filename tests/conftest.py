@@ -25,6 +25,7 @@ from xdist.scheduler import LoadFileScheduling
 from cli.dev.junit import NO_RETRY
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
+from fleet.telemetry import TELEMETRY_OFF
 from tests.support.postgresql import postgresql
 
 # Properties are about what holds, on a busy host as well: none has a deadline. The unit tests look
@@ -264,9 +265,10 @@ def free_port() -> int:
 
 
 def forget_settings(patch: pytest.MonkeyPatch) -> None:
-    """Take away the settings in the environment, but for the cache."""
+    """Take away the settings in the environment, but for the cache and telemetry."""
+    kept = {"MUSTER_CACHE_DIR", *TELEMETRY_OFF}
     for name in list(os.environ):
-        if name.startswith(("MUSTER_", "PREFECT_")) and name != "MUSTER_CACHE_DIR":
+        if name.startswith(("MUSTER_", "PREFECT_")) and name not in kept:
             patch.delenv(name)
     patch.setenv("MUSTER_CONFIG", os.devnull)
 

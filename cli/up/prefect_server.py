@@ -121,6 +121,15 @@ def reduce_idle_work() -> None:
     vars(_datetime)["available_timezones"] = cache(vars(_datetime)["available_timezones"])
 
 
+def use_bundled_collections() -> None:
+    """Keep Prefect from fetching its catalogue from GitHub, for which it has no setting."""
+    from prefect.server.api.collections import KNOWN_VIEWS
+
+    # Without a URL, Prefect reads its bundled copy. It has none of the other views.
+    KNOWN_VIEWS.clear()
+    KNOWN_VIEWS["aggregate-worker-metadata"] = ""
+
+
 def serve() -> None:
     """Run Prefect's own command, with LongPoll and SameSite in front of its application."""
     gc.disable()  # until the application is made: collecting took a quarter of the imports' time
@@ -137,6 +146,7 @@ def serve() -> None:
     vars(FlowRun)["state"].inplace.bulk_dml(lambda *_: None)
     lock_sqlite_at_begin()
     reduce_idle_work()
+    use_bundled_collections()
 
     make = server.create_app
     host = os.environ.get("PREFECT_SERVER_API_HOST", "")

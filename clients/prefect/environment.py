@@ -8,6 +8,7 @@ import os
 from pathlib import Path
 
 from fleet.settings import Settings
+from fleet.telemetry import TELEMETRY_OFF
 
 # How often a worker polls for runs. A call home should start soon, but each poll costs Prefect's
 # server about 14 ms on a fast processor.
@@ -43,9 +44,8 @@ def prefect_environment(settings: Settings) -> dict[str, str]:
         "PREFECT_LOCAL_STORAGE_PATH": str(results_dir(settings)),
         "PREFECT_SERVER_SERVICES_DB_VACUUM_ENABLED": "events,flow_runs",
         "PREFECT_SERVER_SERVICES_DB_VACUUM_RETENTION_PERIOD": str(settings.run_life),
-        "PREFECT_SERVER_ANALYTICS_ENABLED": "false",
+        **TELEMETRY_OFF,
         "PREFECT_SERVER_UI_SHOW_PROMOTIONAL_CONTENT": "false",
-        "DO_NOT_TRACK": "1",
         # One heap for all threads. Otherwise each of the server's threads keeps unused memory.
         "MALLOC_ARENA_MAX": "1",
         # Saves two requests per client. Server and client always have the same version here.

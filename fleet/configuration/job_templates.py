@@ -15,6 +15,7 @@ from fleet.configuration.product import PRODUCT
 from fleet.configuration.written import read_written
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.models import Machine
+from fleet.telemetry import TELEMETRY_OFF
 
 if TYPE_CHECKING:
     from jinja2 import Environment
@@ -107,7 +108,7 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
 def _environment() -> "Environment":
     from jinja2 import Environment, StrictUndefined  # noqa: PLC0415
 
-    return Environment(
+    environment = Environment(
         undefined=StrictUndefined,
         autoescape=False,  # noqa: S701 - a job file is no HTML
         variable_start_string="[[",
@@ -118,6 +119,8 @@ def _environment() -> "Environment":
         comment_end_string="#]",
         keep_trailing_newline=True,
     )
+    environment.globals.update(telemetry_off=TELEMETRY_OFF)
+    return environment
 
 
 def _refuse_foreign_brackets(environment: "Environment", text: str) -> None:

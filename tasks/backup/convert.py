@@ -129,7 +129,6 @@ def _migrate_prefect(url: URL) -> None:
         variables = {
             "PREFECT_HOME": home,
             "PREFECT_SERVER_DATABASE_CONNECTION_URL": url.render_as_string(hide_password=False),
-            "DO_NOT_TRACK": "1",
         }
         done = captured(
             [sys.executable, "-P", "-m", "prefect", "server", "database", "upgrade", "--yes"],

@@ -30,7 +30,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.models import Message, Role
+from agent_app.models import Message, Reach, Role
 from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.routing.router import Router
@@ -79,6 +79,7 @@ from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.cluster import job_names
 from fleet.configuration import job_files
+from fleet.keys import Forbidden
 from fleet.models import Machine
 from fleet.selection import group_names
 from fleet.settings import Settings
@@ -289,12 +290,13 @@ def own_tools(services: Services) -> list[Tool]:
         api, settings, experts=services.router.experts, consul=consul, redact=redact
     )
 
-    async def see(messages: Sequence[Mapping[str, Any]]) -> str | None:
+    async def see(messages: Sequence[Mapping[str, Any]], reach: Reach) -> str | None:
         request = {"messages": [*messages], "temperature": 0}
         try:
-            return (await services.router.complete(request, conversation="pictures")).text
-        except NoExpert:
+            made = await services.router.complete(request, conversation="pictures", reach=reach)
+        except (NoExpert, Forbidden):
             return None
+        return made.text
 
     return [
         *cluster.tools(),

@@ -31,6 +31,19 @@ def _default_role(fields: dict[str, Any]) -> KeyRole:
     return KeyRole.OPERATOR if is_operator(fields.get("requester", "")) else KeyRole.VIEWER
 
 
+class Reach(Frozen):
+    """What decides whether a request may leave the house; see `routing.reach`.
+
+    `outside` is its key's permission. `model` is the name that it asks for, in lower case.
+    """
+
+    outside: bool = False
+    model: str | None = None
+
+
+HOME_ONLY = Reach()
+
+
 class Caller(Frozen):
     """The identity and context of a tool call.
 
@@ -54,6 +67,7 @@ class Caller(Frozen):
     language: str = "en"
     by_model: bool = False
     doubted: bool = False
+    reach: Reach = HOME_ONLY
 
 
 class ToolResult(Frozen):

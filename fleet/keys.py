@@ -17,7 +17,7 @@ from enum import StrEnum
 from typing import Literal
 
 from filelock import FileLock
-from pydantic import ValidationError
+from pydantic import Field, ValidationError
 
 from fleet.errors import InvalidRequest, MusterError, SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -56,7 +56,10 @@ class KeyRole(StrEnum):
 
 
 class Key(Frozen):
-    """A key without its secret. Keys from the settings are not `revocable`."""
+    """A key without its secret. Keys from the settings are not `revocable`.
+
+    `outside` means that its requests may go to servers outside the house.
+    """
 
     id: str
     name: str
@@ -64,6 +67,7 @@ class Key(Frozen):
     created_at: datetime | None = None
     created_by: str | None = None
     revocable: bool = False
+    outside: bool = False
 
     @property
     def requester(self) -> str:
@@ -78,8 +82,11 @@ class NewKey(Key):
 
 
 class _KeyFile(Frozen):
+    """`home_only` has the ids of the keys that may not use servers outside the house."""
+
     version: Literal[1] = 1
     keys: dict[str, Key]
+    home_only: set[str] = Field(default_factory=set)
 
 
 def is_operator(requester: str) -> bool:
@@ -88,6 +95,11 @@ def is_operator(requester: str) -> bool:
     For programs that have only the name. Muster itself passes `Key.role`.
     """
     return _OPERATOR.fullmatch(requester) is not None
+
+
+def outside_denied() -> MusterError:
+    """The error for a key that may not use servers outside the house."""
+    return localized(Forbidden, "model-server-outside-denied")
 
 
 def digest_of(secret: str) -> str:
@@ -115,7 +127,7 @@ class Keyring:
         self._configured = {
             each: Key(id=each[:8], name=names.get(each, each[:8])) for each in settings.agent_keys
         }
-        self._cache: tuple[object, dict[str, Key]] = (None, {})
+        self._cache: tuple[object, _KeyFile] = (None, _KeyFile(keys={}))
 
     @property
     def owner_id(self) -> str | None:
@@ -123,7 +135,7 @@ class Keyring:
 
     def listing(self) -> list[Key]:
         """The keys from the settings, then the named ones, oldest first."""
-        return list(self._by_digest().values())
+        return [self._with_permission(key) for key in self._by_digest().values()]
 
     def authenticate(self, secret: str) -> Key | None:
         """The key with this secret. Every digest is compared in constant time."""
@@ -131,11 +143,27 @@ class Keyring:
         found = [
             key for known, key in self._by_digest().items() if hmac.compare_digest(sent, known)
         ]
-        return found[0] if found else None
+        return self._with_permission(found[0]) if found else None
 
     def get(self, key_id: str | None) -> Key | None:
         """The key with this id, unless it was revoked."""
-        return next((key for key in self.listing() if key.id == key_id), None)
+        found = (key for key in self._by_digest().values() if key.id == key_id)
+        return next(map(self._with_permission, found), None)
+
+    def named(self, name: str) -> Key:
+        """The key with this name. Raises UnknownKey."""
+        name = name.strip().lower()
+        for key in self.listing():
+            if key.name == name:
+                return key
+        raise localized(UnknownKey, "change-unknown-key", name=name[:60])
+
+    def set_outside(self, name: str, *, allowed: bool) -> Key:
+        """Allow or deny a key the servers outside the house. Raises UnknownKey."""
+        with self._editing() as stored:
+            key = self.named(name)
+            (stored.home_only.discard if allowed else stored.home_only.add)(key.id)
+        return self._with_permission(key)
 
     def check_new(self, name: str) -> str:
         """The normalised name for a new key. Raises InvalidRequest if it cannot be created."""
@@ -145,12 +173,12 @@ class Keyring:
                 f"{name[:60]!r} is not a valid key name.",
                 remedy="Use up to 40 of a-z, 0-9 and . _ -, starting with a letter or digit.",
             )
-        if any(other.name == name for other in self.listing()):
+        if any(other.name == name for other in self._by_digest().values()):
             raise InvalidRequest(
                 f"A key named {name} already exists.",
                 remedy=f"Choose another name, or revoke it: muster key revoke {name}",
             )
-        if len(self._named()) >= MAX_KEYS:
+        if len(self._stored().keys) >= MAX_KEYS:
             raise InvalidRequest(
                 f"The limit of {MAX_KEYS} keys is reached.", remedy="Revoke unused keys."
             )
@@ -169,20 +197,21 @@ class Keyring:
             created_by=by,
             revocable=True,
         )
-        with self._editing() as keys:
+        with self._editing() as stored:
             self.check_new(name)  # again, under the lock
-            keys[digest_of(secret)] = key
+            stored.keys[digest_of(secret)] = key
+            stored.home_only.add(key.id)
         return NewKey(**key.model_dump(), key=secret)
 
     def revoke(self, name: str) -> Key:
         """Delete a named key. Raises UnknownKey, or InvalidRequest for one from the settings."""
-        with self._editing() as keys:
-            return keys.pop(self.revocable(name))
+        with self._editing() as stored:
+            return stored.keys.pop(self.revocable(name))
 
     def revocable(self, name: str) -> str:
         """The digest of a named key. Raises the same errors as `revoke`."""
         name = name.strip().lower()
-        for digest, key in self._named().items():
+        for digest, key in self._stored().keys.items():
             if key.name == name:
                 return digest
         if any(key.name == name for key in self._configured.values()):
@@ -190,17 +219,20 @@ class Keyring:
         raise localized(UnknownKey, "change-unknown-key", name=name[:60])
 
     def _by_digest(self) -> dict[str, Key]:
-        return self._configured | self._named()
+        return self._configured | self._stored().keys
 
-    def _named(self) -> dict[str, Key]:
+    def _with_permission(self, key: Key) -> Key:
+        return key.model_copy(update={"outside": key.id not in self._stored().home_only})
+
+    def _stored(self) -> _KeyFile:
         try:
             stat = self._path.stat()
             version, cache = (stat.st_ino, stat.st_mtime_ns, stat.st_size), self._cache
             if version != cache[0]:
-                cache = version, _KeyFile.model_validate_json(self._path.read_bytes()).keys
+                cache = version, _KeyFile.model_validate_json(self._path.read_bytes())
                 self._cache = cache
         except FileNotFoundError:
-            return {}
+            return _KeyFile(keys={})
         except (OSError, ValidationError) as error:
             reason = error.strerror if isinstance(error, OSError) else "it is damaged"
             raise SetupFailed(
@@ -210,7 +242,7 @@ class Keyring:
         return cache[1]
 
     @contextmanager
-    def _editing(self) -> Iterator[dict[str, Key]]:
+    def _editing(self) -> Iterator[_KeyFile]:
         folder = self._path.parent
         try:
             folder.mkdir(parents=True, exist_ok=True, mode=0o700)
@@ -218,9 +250,10 @@ class Keyring:
                 # The agent could not read a file that root writes here.
                 raise PermissionError("its folder belongs to another user")
             with FileLock(f"{self._path}.lock", timeout=_LOCK_SECONDS):
-                keys = dict(self._named())
-                yield keys
-                atomic_write(self._path, _KeyFile(keys=keys).model_dump_json(indent=2), 0o600)
+                stored = self._stored().model_copy(deep=True)
+                yield stored
+                text = stored.model_dump_json(indent=2, exclude={"keys": {"__all__": {"outside"}}})
+                atomic_write(self._path, text, 0o600)
         except OSError as error:
             raise SetupFailed(
                 f"{self._path} cannot be written: {error.strerror or error}.",

@@ -40,7 +40,7 @@ class Briefer:
     async def brief(self, turn: Turn, meaning: Interpretation | None) -> Briefing:
         """Gather the notes, and mark the turn if the rules doubt that it requests a change."""
         turn.doubted = meaning is not None and meaning.verdict in _DOUBTED
-        expert = self.router.in_use(turn.conversation, turn.text)
+        expert = self.router.in_use(turn.conversation, turn.text, turn.reach)
         if expert is None or not expert.tools:
             return []
         site, now = await self.site(), datetime.now(self.router.settings.zone)

@@ -16,8 +16,9 @@ from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
 from agent_app.conversation.unanswered import empty_answer_text
 from agent_app.errors import translated
 from agent_app.events import Hub
+from agent_app.llm.experts import mention
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import Message, Origin, Role
+from agent_app.models import Message, Origin, Reach, Role
 from agent_app.plain_text import one_line
 from fleet.errors import InvalidRequest, MusterError
 from fleet.keys import KeyRole
@@ -110,6 +111,7 @@ class Conversations:
         *,
         requester: str,
         role: KeyRole = KeyRole.VIEWER,
+        outside: bool = False,
         origin: Origin = Origin.CHAT,
         read_back: frozenset[str] | None = None,
     ) -> str:
@@ -134,6 +136,8 @@ class Conversations:
         if active and active.is_answered_by and active.is_answered_by(text):
             await self.interrupt(conversation)
         turn = Turn(conversation, text, requester, origin, role=role, read_back=read_back)
+        # A misspelt name, or that of a server that has left, also keeps the turn in the house.
+        turn.reach = Reach(outside=outside, model=mention(text))
         # We do not know what a program has read before it speaks.
         turn.tainted = origin is Origin.MCP
         committing = asyncio.ensure_future(

@@ -8,6 +8,7 @@ from typing import Any
 
 from agent_app.conversation.prompts import SUMMARY_PROMPT
 from agent_app.conversation.turns import Turn
+from agent_app.llm.experts import Expert
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.windows import FULL, MESSAGE_OVERHEAD, TOO_FULL, Past, used, window
 from agent_app.routing.router import Router
@@ -39,7 +40,7 @@ class History:
 
         May be cancelled at any time: the next turn continues the work.
         """
-        expert, budget = self.router.in_use(turn.conversation), self._budget(turn.conversation)
+        expert, budget = self._expert(turn), self._budget(turn)
         tokens, conversation = self.router.tokens, turn.conversation
         await tokens.learn(expert, [turn.text, turn.answer])
         size, added = turn.token_count, tokens.counter(expert)(turn.answer) + MESSAGE_OVERHEAD
@@ -64,23 +65,24 @@ class History:
                 # A separate name, so that the summary does not change the conversation's expert.
                 conversation=f"{conversation}/summary",
                 wanted=expert.name.lower() if expert else None,
+                reach=turn.reach,
             )
             return made.text
 
         await self.log.summarise(conversation, budget, tokens.counter(expert), ask)
 
-    async def past(self, conversation: str) -> Past:
+    async def past(self, turn: Turn) -> Past:
         """The stored summary and the recent messages."""
-        return await self.log.past(conversation, self._budget(conversation))
+        return await self.log.past(turn.conversation, self._budget(turn))
 
     async def window(self, turn: Turn, past: Past) -> list[dict[str, Any]]:
         """The messages that a model sees for this turn."""
-        expert = self.router.in_use(turn.conversation)
+        expert = self._expert(turn)
         if len(turn.text) > _LONG:
             with suppress(TimeoutError):
                 async with asyncio.timeout(_COUNT_SECONDS):
                     await self.router.tokens.learn(expert, [turn.text])
-        budget, count = self._budget(turn.conversation), self.router.tokens.counter(expert)
+        budget, count = self._budget(turn), self.router.tokens.counter(expert)
         turn.token_count = used(past, count) if past.whole else None
         made = window(past, budget, count, upto=turn.message_id)
         if made and made[0]["role"] == "system":
@@ -88,9 +90,12 @@ class History:
             return with_note(made, 0, note)
         return made
 
-    def _budget(self, conversation: str) -> int:
+    def _expert(self, turn: Turn) -> Expert | None:
+        return self.router.in_use(turn.conversation, reach=turn.reach)
+
+    def _budget(self, turn: Turn) -> int:
         """Return the token budget for earlier messages: a share of the model's context window."""
-        expert = self.router.in_use(conversation)
+        expert = self._expert(turn)
         return int(((expert and expert.context) or _SMALL_CONTEXT) * _SHARE_OF_CONTEXT)
 
 

@@ -70,7 +70,7 @@ class LookAhead:
             return ()
 
     async def _look(self, turn: Turn) -> Lookups:
-        past = asyncio.ensure_future(self.history.past(turn.conversation))
+        past = asyncio.ensure_future(self.history.past(turn))
         try:
             understood = await self.commands.understand(turn)
             recalled = None if understood.is_command else await self._recall(turn)

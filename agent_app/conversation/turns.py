@@ -10,7 +10,7 @@ from typing import Any
 from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.intents.results import Match
-from agent_app.models import Caller, Origin
+from agent_app.models import HOME_ONLY, Caller, Origin, Reach
 from fleet.keys import KeyRole
 from fleet.messages import translate
 
@@ -27,6 +27,7 @@ class Turn:
     origin: Origin = Origin.CHAT
     language: str = "en"
     role: KeyRole = field(default=KeyRole.VIEWER, kw_only=True)
+    reach: Reach = field(default=HOME_ONLY, kw_only=True)
     id: str = field(default_factory=lambda: uuid.uuid4().hex[:16])
     said_at: datetime = field(default_factory=lambda: datetime.now(UTC))
     message_id: int | None = None
@@ -73,6 +74,7 @@ class Turn:
             turn=self.id,
             requester=self.requester,
             role=self.role,
+            reach=self.reach,
             origin=self.origin,
             tainted=self.tainted,
             language=self.language,

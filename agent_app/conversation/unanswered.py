@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from agent_app.conversation.turns import Turn
+from agent_app.errors import translated
 from agent_app.llm.errors import Fault
 from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
@@ -33,7 +34,7 @@ def failure_text(failure: MusterError, language: str, *, begun: bool) -> str:
     if isinstance(failure, NobodySees):
         return translate("unanswered-no-vision", language)
     if not isinstance(failure, AllFailed):
-        return f" … ({failure})" if begun else str(failure)
+        return f" … ({failure})" if begun else str(translated(failure, language))
     commands = word_list("command-examples", language)
     examples = ", ".join(translate("quoted", language, text=text) for text in commands)
     why = _why(failure, language)

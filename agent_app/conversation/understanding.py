@@ -17,6 +17,7 @@ from agent_app.conversation.rules import Rules
 from agent_app.conversation.thread import Choice, Exchange, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
+from agent_app.errors import translated
 from agent_app.events import Hub
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.interpreter import Interpretation
@@ -65,8 +66,11 @@ class Understanding:
             self.commands.thread(turn.conversation).offer = offer
         if reply := await self.calls.answer_to_offer(turn, understood):
             return self._with_note(turn, reply)
-        experts, speed = self._router.experts(), self._router.agent_speed()
-        if split_mark(turn.text, [status.expert for status in experts])[0]:
+        experts, speed = (
+            self._router.experts_within(turn.reach),
+            self._router.agent_speed(turn.reach),
+        )
+        if split_mark(turn.text, self._router.roster.experts())[0]:
             return await self._brief(turn, None)
         if speed == "quick" and not await self._rules.is_exact(turn, understood):
             meaning = await self.model.interpret(turn.text[:LONGEST_TEXT], await self.calls.site())
@@ -87,7 +91,7 @@ class Understanding:
     ) -> str:
         """Ask a small model, if there is one, and else the owner."""
         # An unclear turn after a request may object to it, which only the owner can settle.
-        if not self.planner.experts() or self.calls.last_approval(turn, understood):
+        if not self.planner.experts(turn.reach) or self.calls.last_approval(turn, understood):
             return await self._ask(turn, understood, meaning)
         thinking = asyncio.create_task(self.planner.read(await self._doubt.guess(turn, meaning)))
         try:
@@ -131,7 +135,11 @@ class Understanding:
 
     def _with_note(self, turn: Turn, reply: str) -> str:
         """Add to "I cannot" why no model helped."""
-        note = model_note(self._router.experts(), self._router.local, turn.language)
+        note = model_note(
+            self._router.experts_within(turn.reach), self._router.local, turn.language
+        )
+        if refusal := self._router.refusal(turn.reach):
+            note = str(translated(refusal, turn.language))
         return f"{reply}\n\n{note}" if note and turn.meta.get("intent") == CANNOT else reply
 
     async def _ask_meanwhile(

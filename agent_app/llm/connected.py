@@ -16,13 +16,17 @@ CONNECTED = "page"
 
 
 class Server(Frozen):
-    """`model` and `context` are None where the server's own report applies."""
+    """`model` and `context` are None where the server's own report applies.
+
+    Only the owner's word makes it not `outside`: a local address may be a provider's proxy.
+    """
 
     name: str
     base_url: str
     model: str | None = None
     context: int | None = Field(default=None, gt=0)
     vision: bool = False
+    outside: bool = True
     key: str = Field(default="", repr=False)
 
     @property

@@ -14,6 +14,7 @@ whole address of its `/chat/completions`. Each item is one of
     context=8192      how many tokens it can read and write in one answer
     model=qwen3-4b    the model to ask for; else the first that the server lists
     key_file=/a/path  a file (0600) with the key that the server wants
+    outside=yes       or `no`: whether it is outside the house; else its address decides
 
 so that `general=http://10.0.0.5:8080,coder=http://10.0.0.6:8080/v1;coder;context=16384` names two.
 """
@@ -26,6 +27,7 @@ from urllib.parse import urlsplit
 
 from pydantic import Field
 
+from agent_app.llm.location import is_outside
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus
 from fleet.model_sizes import (
@@ -56,7 +58,7 @@ _OLLAMA_PORT = 11434
 _VERSION = re.compile(r"/v[0-9]+(?:alpha|beta)?(?:/|\Z)")
 _DOMAIN = re.compile(r"[a-z][a-z0-9_-]{0,31}", re.IGNORECASE)
 _NO_TOOLS = frozenset({"notools", "no-tools", "no_tools"})
-_OPTIONS = frozenset({"context", "model", "key_file"})
+_OPTIONS = frozenset({"context", "model", "key_file", "outside"})
 
 
 class Expert(Frozen):
@@ -65,7 +67,7 @@ class Expert(Frozen):
     `base_url` usually ends in `/v1`; `context` is in tokens; `tokens_per_second` is measured by its
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
     `settings`, `page`, `local` or `consul`. `generation` counts the earlier models of this name.
-    `parameters` is the model's size, if its server reports it.
+    `parameters` is the model's size, if its server reports it. `outside` means outside the house.
     """
 
     name: str
@@ -79,6 +81,7 @@ class Expert(Frozen):
     llama_cpp: bool = False
     source: str = "settings"
     machine: str | None = None
+    outside: bool = Field(default_factory=lambda fields: is_outside(fields.get("base_url", "")))
     key_file: Path | None = Field(default=None, exclude=True)
     generation: int = Field(default=0, exclude=True)
     parameters: int | None = Field(default=None, exclude=True)
@@ -142,7 +145,9 @@ def local_expert(settings: Settings, status: LocalExpertStatus | None = None) ->
         known = {"model": status.model, "context": status.context, "tools": status.tools}
         known |= {"domains": status.domains} if status.domains else {}
     url = f"{(status and status.url) or 'unserved://local'}/v1"
-    return Expert(name="local", base_url=url, source="local", llama_cpp=True, **known)
+    return Expert(
+        name="local", base_url=url, source="local", outside=False, llama_cpp=True, **known
+    )
 
 
 def local_vision(status: LocalExpertStatus | None) -> Expert | None:
@@ -151,7 +156,9 @@ def local_vision(status: LocalExpertStatus | None) -> Expert | None:
         return None
     known: dict[str, Any] = {"model": status.model, "context": status.context, "tools": False}
     known |= {"domains": (PICTURES,), "vision": True, "llama_cpp": True}
-    return Expert(name="vision", base_url=f"{status.url}/v1", source="local", **known)
+    return Expert(
+        name="vision", base_url=f"{status.url}/v1", source="local", outside=False, **known
+    )
 
 
 def tidy_url(url: str) -> str:
@@ -239,6 +246,12 @@ def _misfit(reason: str) -> SetupFailed:
         f"MUSTER_EXPERTS is invalid: {reason}.",
         remedy="Write it as name=url;domain, for example coder=http://10.0.0.6:8080/v1;coder.",
     )
+
+
+def mention(text: str) -> str | None:
+    """The name in a leading @mention, even if no expert has it."""
+    match = _MARK.match(text)
+    return match[1].lower() if match else None
 
 
 def split_mark(text: str, experts: Sequence[Expert]) -> tuple[str | None, str]:

@@ -17,6 +17,7 @@ from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
+from agent_app.models import HOME_ONLY, Reach
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.recorder import TurnRecorder
 from agent_app.pipeline.session import PipelineSession
@@ -92,15 +93,19 @@ class PipelineBuilder:
                 session.turn.meta |= {"expert": record.expert, "why": record.why}
             self.debug.record("routing", **record.model_dump(mode="json"))
 
+        def reach() -> Reach:
+            return session.turn.reach if session.turn is not None else HOME_ONLY
+
         def instruction() -> str:
             text = session.turn.text if session.turn is not None else ""
-            expert = self.router.in_use(session.conversation, text)
+            expert = self.router.in_use(session.conversation, text, reach())
             return SMALL_SYSTEM_PROMPT if expert and not expert.tools else self.tools.prompt()
 
         llm = ExpertLLM(
             self.router,
             conversation=session.conversation,
             said=lambda: session.turn.text if session.turn is not None else None,
+            reach=reach,
             instruction=instruction,
             on_calls=session.expect_calls,
             on_routed=record_routing,

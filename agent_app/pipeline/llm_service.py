@@ -19,6 +19,7 @@ from agent_app.llm.chunks import THOUGHTS, Answerer, calls_tools, content_of, fi
 from agent_app.llm.text_tool_calls import TextToolCalls
 from agent_app.llm.tool_json import as_typed, read_arguments
 from agent_app.llm.tool_list import listed_names
+from agent_app.models import Reach
 from agent_app.routing.records import NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
@@ -63,6 +64,7 @@ class ExpertLLM(OLLamaLLMService):
         *,
         conversation: str | Callable[[], str],
         said: Callable[[], str | None] = lambda: None,
+        reach: Callable[[], Reach] = Reach,
         on_calls: Callable[[Calls], Calls] = lambda calls: calls,
         on_routed: Callable[[RoutingRecord], None] | None = None,
         in_words: Callable[[MusterError, bool], Awaitable[str]] | None = None,
@@ -73,6 +75,7 @@ class ExpertLLM(OLLamaLLMService):
         self._router = router
         self._conversation = conversation
         self._said = said
+        self._reach = reach
         self._on_calls = on_calls
         self._on_routed = on_routed
         self._in_words = in_words or plain_words
@@ -120,7 +123,11 @@ class ExpertLLM(OLLamaLLMService):
         async with AsyncExitStack() as stack:
             try:
                 answer = await self._router.stream(
-                    request, conversation=name, text=self._said(), as_agent=bool(tools)
+                    request,
+                    conversation=name,
+                    text=self._said(),
+                    reach=self._reach(),
+                    as_agent=bool(tools),
                 )
                 stack.push_async_callback(self._over, answer)
                 begun = len(self.thoughts)

@@ -101,6 +101,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         return self._progress.expert
 
     @property
+    def choices(self) -> tuple[str, ...]:
+        """The names of the experts that were chosen for the request."""
+        return self._asking.choice.experts
+
+    @property
     def overrun(self) -> int:
         """The number of repeated characters at the end of the answer."""
         return self._guard.overrun if self._guard is not None else 0

@@ -88,6 +88,7 @@ def _expert(service: Service) -> Expert | None:
                 "source": SOURCE,
                 "machine": service.node or None,
             }
+            | ({"outside": meta["outside"]} if "outside" in meta else {})
         )
     except ValueError as error:  # pydantic's are such, too
         log.warning("%s in Consul is left out: %s", service.id, error)

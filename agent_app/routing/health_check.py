@@ -9,12 +9,13 @@ import httpx
 from agent_app.llm import ollama
 from agent_app.llm.experts import Expert
 from agent_app.llm.json_requests import LOOK_TIMEOUT, ask_json, headers_for
+from agent_app.llm.location import is_outside
 from agent_app.routing.capabilities import Learned
 from agent_app.routing.circuit_breaker import Seen
 from fleet.models import Frozen
 
 # Remote experts are checked rarely: their owner may charge or limit requests.
-_FAR_EVERY = 25.0
+_FAR_EVERY, _PROVIDER_EVERY = 25.0, 300.0
 # The manager of this host's server reports its exit and a change of model at once.
 _LOCAL_EVERY = 10.0
 # Seconds after which a server is asked again which model it serves.
@@ -50,6 +51,8 @@ def is_due(expert: Expert, seen: Seen, since: float) -> bool:
     """Whether to check an expert again, `since` seconds after the last check. Pure."""
     if expert.source == "local" and seen is Seen.READY:
         return since >= _LOCAL_EVERY
+    if expert.outside and is_outside(expert.base_url):
+        return since >= (_PROVIDER_EVERY if seen is Seen.READY and expert.model else _FAR_EVERY)
     return not _is_far(expert) or seen in {Seen.DOWN, Seen.LOADING} or since >= _FAR_EVERY
 
 

@@ -85,7 +85,7 @@ class ExpertMonitor:
         key = credentials.expert_key(self._settings).read_text(encoding="ascii").strip()
         taken = {each.name for each in self._roster.experts() if each.source != SOURCE}
         self._keys.update({each.name: key for each in experts if each.name not in taken})
-        self._found(experts)
+        self._found(tuple(each.model_copy(update={"outside": False}) for each in experts))
 
     def _place_local(self) -> None:
         self.local = status = read_status(self._settings.home)

@@ -9,9 +9,10 @@ from collections.abc import Callable, Sequence
 
 import httpx
 
+from agent_app.errors import NoExpert
 from agent_app.events import Hub
 from agent_app.llm.connected import CONNECTED, Server, read_servers, write_servers
-from agent_app.llm.experts import Expert, bare_key, parse_experts
+from agent_app.llm.experts import Expert, bare_key, parse_experts, split_mark
 from agent_app.llm.messages import (
     Request,
     body_for,
@@ -22,21 +23,25 @@ from agent_app.llm.messages import (
 )
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
+from agent_app.models import HOME_ONLY, Reach
 from agent_app.routing.answer import Answer, AnswerRequest
-from agent_app.routing.choose import Choice, Speed, agent_speed, choose, uninformed
+from agent_app.routing.choose import Candidate, Choice, Speed, agent_speed, choose, uninformed
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
 from agent_app.routing.prefix_cache import PrefixCache
 from agent_app.routing.probe import ServerTest, try_server
+from agent_app.routing.reach import needs_permission, reachable
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
 from agent_app.routing.similarity import Embed, Similarity
 from fleet.configuration.written import read_written
-from fleet.errors import SetupFailed
+from fleet.errors import MusterError, SetupFailed
+from fleet.keys import outside_denied
 from fleet.local_expert import LocalExpertStatus, read_status
+from fleet.messages import localized
 from fleet.settings import Settings
 
 RECORDS = 200
@@ -136,14 +141,31 @@ class Router:
         placed = {each.name for each in self.roster.experts() if each.source == CONNECTED}
         self._keys.update({each.name: each.key for each in servers if each.name in placed})
 
-    def agent_speed(self) -> Speed | None:
-        """Whether a model calls tools freely, and how quickly; see `choose.agent_speed`."""
-        return agent_speed(self.roster.candidates())
+    def experts_within(self, reach: Reach) -> list[ExpertStatus]:
+        """Return the status of the experts that may see a request."""
+        names = reachable(self.roster.known(), reach)
+        return [each for each in self.experts() if each.expert.name in names]
 
-    def in_use(self, conversation: str, text: str = "") -> Expert | None:
+    def _candidates(self, reach: Reach) -> list[Candidate]:
+        names = reachable(self.roster.known(), reach)
+        return [each for each in self.roster.candidates() if each.expert.name in names]
+
+    def refusal(self, reach: Reach) -> MusterError | None:
+        """The error for a request that only experts beyond its reach could answer."""
+        if needs_permission(self.roster.known(), reach):
+            return outside_denied()
+        if reach.model and self.experts() and not self.experts_within(reach):
+            return localized(NoExpert, "model-server-not-at-home", name=reach.model[:63])
+        return None
+
+    def agent_speed(self, reach: Reach = HOME_ONLY) -> Speed | None:
+        """Whether a model calls tools freely, and how quickly; see `choose.agent_speed`."""
+        return agent_speed(self._candidates(reach))
+
+    def in_use(self, conversation: str, text: str = "", reach: Reach = HOME_ONLY) -> Expert | None:
         """Return the expert that is likeliest to answer as the agent. `text` may mention one."""
         sticky = self.roster.sticky(conversation)
-        choice = choose(text, self.roster.candidates(), sticky=sticky, tools=True)
+        choice = choose(text, self._candidates(reach), sticky=sticky, tools=True)
         return next(iter(self.roster.named(choice.experts)), None)
 
     async def choose(
@@ -152,6 +174,7 @@ class Router:
         conversation: str,
         *,
         wanted: str | None = None,
+        reach: Reach = HOME_ONLY,
         vision: bool = False,
         shown: bool = False,
         tools: bool = False,
@@ -159,7 +182,7 @@ class Router:
         """The experts to ask, in order, and why; see `choose.choose`."""
         return choose(
             text,
-            self.roster.candidates(),
+            self._candidates(reach),
             rules=self._rules,
             nearness=None if wanted else await self._nearness(text),
             sticky=self.roster.sticky(conversation),
@@ -176,6 +199,7 @@ class Router:
         conversation: str,
         text: str | None = None,
         wanted: str | None = None,
+        reach: Reach = HOME_ONLY,
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
         as_agent: bool = False,
@@ -186,12 +210,20 @@ class Router:
         domain or model. `excluded` experts are skipped. A `guarded` answer stops at a repetition
         loop, and after `answer_tokens` unless the request has its own limit. `as_agent` also
         excludes experts that cannot look facts up; see `choose.uninformed`.
+
+        Only experts within `reach` are asked. Raises Forbidden or NoExpert if that rules it out.
         """
+        text = last_text(request) if text is None else text
+        named = reach.model or wanted or split_mark(text, self.roster.known())[0]
+        reach = Reach(outside=reach.outside, model=named)
+        if refusal := self.refusal(reach):
+            raise refusal
         if guarded and not _LENGTHS & request.keys():
             request = {**request, "max_tokens": self.settings.answer_tokens}
         choice = await self.choose(
-            last_text(request) if text is None else text,
+            text,
             conversation,
+            reach=reach,
             wanted=wanted,
             vision=has_pictures(request),
             shown=has_old_pictures(request),
@@ -232,6 +264,7 @@ class Router:
         *,
         conversation: str,
         wanted: str | None = None,
+        reach: Reach = HOME_ONLY,
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
     ) -> Completion:
@@ -244,6 +277,7 @@ class Router:
                 request,
                 conversation=conversation,
                 wanted=wanted,
+                reach=reach,
                 excluded=excluded,
                 guarded=guarded,
             )
@@ -251,7 +285,7 @@ class Router:
                 return await CompletionBuilder().of(answer)
             except BrokenOff:
                 left = excluded | ({answer.expert.name} if answer.expert else set())
-                if left == excluded or all(e.name in left for e in self.roster.experts()):
+                if left == excluded or left.issuperset(answer.choices):
                     raise
                 excluded = left
             finally:

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from agent_app.errors import NoExpert, ToolRefused
-from agent_app.models import Caller, ToolResult
+from agent_app.models import Caller, Reach, ToolResult
 from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.pictures import SUFFIXES, Picture, prepare_for_ocr, prepare_for_vision
 from agent_app.sandbox.tesseract import read_text
@@ -19,7 +19,7 @@ from fleet.local_expert import choose_model, read_choice, read_status
 from fleet.messages import localized, translate
 from fleet.settings import Settings
 
-Ask = Callable[[list[dict[str, Any]]], Awaitable[str | None]]
+Ask = Callable[[list[dict[str, Any]], Reach], Awaitable[str | None]]
 """Sends OpenAI messages to a vision model. Without one, returns None or raises NoExpert."""
 
 Screen = Callable[[str], Awaitable[bytes | None]]
@@ -89,7 +89,7 @@ def make_tools(
         if arguments.get("mode") == "text":
             return await read(data, language)
         picture = await asyncio.to_thread(prepare_for_vision, data)
-        describe = partial(_ask, ask, picture, arguments.get("question") or _QUESTION)
+        describe = partial(_ask, ask, picture, arguments.get("question") or _QUESTION, caller.reach)
         answer = await describe()
         if name.startswith(CONSOLE):
             # A small vision model misreads a console, so its text comes from OCR too.
@@ -146,11 +146,11 @@ async def _fetch(settings: Settings, screen: Screen | None, name: str, conversat
     return picture
 
 
-async def _ask(ask: Ask | None, picture: Picture, question: str) -> str | None:
+async def _ask(ask: Ask | None, picture: Picture, question: str, reach: Reach) -> str | None:
     if ask is None:
         return None
     try:
-        answer = await ask(make_messages(picture, question))
+        answer = await ask(make_messages(picture, question), reach)
     except NoExpert:
         return None
     return plain(answer or "").strip() or None

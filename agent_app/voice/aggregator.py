@@ -99,6 +99,7 @@ class UtteranceAggregator(FrameProcessor):
             text,
             requester=state.requester,
             role=state.role,
+            outside=state.outside,
             origin=Origin.VOICE,
             read_back=approvable,
         )

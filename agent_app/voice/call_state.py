@@ -25,6 +25,7 @@ class CallState:
     requester: str
     language: str
     role: KeyRole = field(default=KeyRole.VIEWER, kw_only=True)
+    outside: bool = field(default=False, kw_only=True)
     ready: bool = False
     user_speaking: bool = False
     transcribing: bool = False

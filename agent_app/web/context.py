@@ -62,6 +62,7 @@ class Web:
             text,
             requester=key.requester,
             role=key.role,
+            outside=key.outside,
             origin=origin,
         )
         return await self.services.on_main(turn)

@@ -9,12 +9,14 @@ from typing import Annotated, Literal
 
 from fastapi import APIRouter, Query, WebSocket, status
 
+from agent_app.errors import translated
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import REPLACED, VoiceConnection
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.access import key_of
-from agent_app.web.auth.roles import stored_name
+from agent_app.web.auth.roles import may_reach, stored_name
 from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
+from fleet.keys import outside_denied
 from fleet.messages import LANGUAGES, translate
 
 MAX_CALLS = 8
@@ -40,11 +42,16 @@ async def voice(
     if language not in LANGUAGES:
         reason = f"Unsupported language. Use one of {', '.join(LANGUAGES)}."
         connection.fail(reason, status.WS_1008_POLICY_VIOLATION)
+    elif not may_reach(key, web.services.settings.stt_url, web.services.settings.tts_url):
+        reason = str(translated(outside_denied(), language))
+        connection.fail(reason, status.WS_1008_POLICY_VIOLATION)
     elif len(web.calls) >= MAX_CALLS and conversation not in web.calls:
         reason = translate("call-too-many", language, count=MAX_CALLS)
         connection.fail(reason, status.WS_1013_TRY_AGAIN_LATER)
     else:
-        state = CallState(connection, conversation, key.requester, language, role=key.role)
+        state = CallState(
+            connection, conversation, key.requester, language, role=key.role, outside=key.outside
+        )
         await _serve(web, state, hands_free=mode == "hands-free")
     await sending
 

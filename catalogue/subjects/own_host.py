@@ -60,6 +60,24 @@ def revoke_key(host: Host, name: Name) -> HostSteps:
     return _steps(Text("state-plan-revoke-key"), partial(keys.revoke, name))
 
 
+@local("key allow-outside", needs_registry=False)
+def allow_outside(host: Host, name: Name) -> HostSteps:
+    """Let a key use model and speech servers outside the house."""
+    from fleet.keys import Keyring
+
+    (keys := Keyring(host.settings)).named(name)
+    return _steps(Text("state-plan-allow-outside"), partial(keys.set_outside, name, allowed=True))
+
+
+@local("key deny-outside", needs_registry=False)
+def deny_outside(host: Host, name: Name) -> HostSteps:
+    """Keep a key's requests in the house."""
+    from fleet.keys import Keyring
+
+    (keys := Keyring(host.settings)).named(name)
+    return _steps(Text("state-plan-deny-outside"), partial(keys.set_outside, name, allowed=False))
+
+
 @local("ca issue", needs_registry=False)
 def issue_certificate(state: State, name: Name, work: Work) -> StateSteps:
     """Create missing certificates, and renew the server's if it is due."""

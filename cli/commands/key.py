@@ -16,6 +16,7 @@ if TYPE_CHECKING:
 
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
+Name = Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")]
 
 
 @app.command("new")
@@ -55,6 +56,7 @@ def new_key(
         typer.echo(f"Created the {key.role} key {key.name}. It is shown only once:\n")
         typer.echo(f"  {key.key}\n")
         typer.echo("Use it as a client's API key, or to sign in to the page.")
+        typer.echo(f"To let it use servers outside the house: muster key allow-outside {key.name}")
     if settings.agent_open_on_loopback and not settings.agent_keys:
         typer.echo("MUSTER_AGENT_OPEN_ON_LOOPBACK is set: local programs need no key.", err=True)
 
@@ -68,15 +70,24 @@ def list_keys(as_json: AsJson = False) -> None:
     if as_json:
         print_json(found)
     elif found:
-        rows = [(key.name, key.role, key.created_at, key.created_by or "settings") for key in found]
-        print_table(("name", "role", "created", "by"), rows)
+        rows = [
+            (
+                key.name,
+                key.role,
+                key.created_at,
+                key.created_by or "settings",
+                "allowed" if key.outside else "denied",
+            )
+            for key in found
+        ]
+        print_table(("name", "role", "created", "by", "outside servers"), rows)
     else:
         typer.echo("There are no named keys. Create one: muster key create NAME --role viewer")
 
 
 @app.command("revoke")
 def revoke(
-    name: Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")],
+    name: Name,
     *,
     as_json: AsJson = False,
     plan: Plan = False,
@@ -86,6 +97,26 @@ def revoke(
     _settings()
     key = change(own_host.revoke_key, {"name": name}, plan, yes, as_json)
     print_result(key, f"Revoked the key {key.name}.", as_json)
+
+
+@app.command("allow-outside")
+def allow_outside(
+    name: Name, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+) -> None:
+    """Let a key use model and speech servers outside the house."""
+    _settings()
+    key = change(own_host.allow_outside, {"name": name}, plan, yes, as_json)
+    print_result(key, f"The key {key.name} may use servers outside the house.", as_json)
+
+
+@app.command("deny-outside")
+def deny_outside(
+    name: Name, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+) -> None:
+    """Keep a key's requests in the house, like those of a new key."""
+    _settings()
+    key = change(own_host.deny_outside, {"name": name}, plan, yes, as_json)
+    print_result(key, f"The key {key.name} may not use servers outside the house.", as_json)
 
 
 def _settings() -> "Settings":
@@ -111,5 +142,6 @@ def _print_unnamed_key(as_json: bool) -> None:
     typer.echo("Put the digest, beside others with commas between, where the key shall count:")
     typer.echo("  for the agent  PIECAT_API_KEYS, or agent_keys in muster.toml; restart the agent")
     typer.echo("  for the API    MUSTER_API_KEYS, or api_keys in muster.toml; restart the API")
+    typer.echo("Like the owner's key, it may then use model servers outside the house.")
     typer.echo("The key goes into requests:")
     typer.echo(f"  Authorization: Bearer {made}")

@@ -58,7 +58,7 @@ class Stage:
         """Say something; the answer's text, and all signals of the turn."""
         with self.services.hub.watching() as watcher:
             turn = await self.services.conversations.say(
-                conversation, text, requester="test", role=KeyRole.OPERATOR
+                conversation, text, requester="test", role=KeyRole.OPERATOR, outside=True
             )
             signals: list[Signal] = []
             async with asyncio.timeout(seconds or TURN_SECONDS):

@@ -14,7 +14,12 @@ import { table } from "./table.js";
 const FULL_LIST_CONTEXT = 8000;
 
 /** @param {Record<string, string>} fields */
-const serverIn = fields => ({ ...fields, context: Number(fields.context) || null, vision: "vision" in fields });
+const serverIn = ({ home, ...fields }) => ({
+  ...fields,
+  context: Number(fields.context) || null,
+  vision: "vision" in fields,
+  outside: !home,
+});
 
 function Fields() {
   const root = useRef(/** @type {HTMLElement | null} */ (null));
@@ -39,6 +44,8 @@ function Fields() {
       { id: "server-models" },
       report?.models?.map(value => h("option", { value })),
     ),
+    h("label", { class: "check" }, h("input", { type: "checkbox", name: "home" }), t("servers.at-home")),
+    h("small", null, t("servers.at-home-detail")),
     folded(
       t("servers.more"),
       field(t("servers.context"), "context", { type: "number", min: 1, required: false }),
@@ -85,8 +92,15 @@ export const ModelServers = () =>
         columns: [
           {
             title: t("name"),
-            cell: ({ name, base_url: url, context }) =>
-              twoLines(name, dotted(url, (context ?? Infinity) < FULL_LIST_CONTEXT && t("servers.small-context"))),
+            cell: ({ name, base_url: url, context, outside }) =>
+              twoLines(
+                name,
+                dotted(
+                  url,
+                  outside ? t("servers.outside") : t("servers.inside"),
+                  (context ?? Infinity) < FULL_LIST_CONTEXT && t("servers.small-context"),
+                ),
+              ),
           },
           {
             title: "",

@@ -93,7 +93,11 @@ function Settings() {
           reach(address),
           hasNoModel && h("p", { class: "note warn" }, t("app.no-model"), " ", link(["models"], t("nav.models"))),
           key
-            ? [h("p", { role: "status" }, t("key-once")), setting(t("app.key"), key)]
+            ? [
+                h("p", { role: "status" }, t("key-once")),
+                setting(t("app.key"), key),
+                h("p", null, t("outside.new-key")),
+              ]
             : h(NewKey, { onCreated: setKey }),
           h("p", { class: "dim" }, t("app.role"), " ", link(["settings", "keys"], t("tab.keys"))),
         ),

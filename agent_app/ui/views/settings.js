@@ -1,13 +1,14 @@
+import { path } from "../api/http.js";
 import { useKeys } from "../api/queries.js";
 import { mutate } from "../api/resource.js";
 import { isOperator, session } from "../api/session.js";
 import { act, choice } from "../components/actions.js";
-import { button, Copyable, field } from "../components/controls.js";
+import { Button, button, Copyable, field } from "../components/controls.js";
 import { card, empty, heading, loaded, tabs, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
 import { SettingsForm } from "../components/settings_form.js";
 import { table } from "../components/table.js";
-import { h, span } from "../lib/dom.js";
+import { div, h, span } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
 import { Memory, Snapshots } from "./memory.js";
@@ -29,9 +30,27 @@ const createKey = () =>
     ],
     async onSubmit(fields) {
       const { name, key } = await mutate("POST", "api/keys", fields);
-      dialog.set({ title: t("key-for", { name }), body: [h("p", null, t("key-once")), h(Copyable, { text: key })] });
+      dialog.set({
+        title: t("key-for", { name }),
+        body: [h("p", null, t("key-once")), h(Copyable, { text: key }), h("small", null, t("outside.new-key"))],
+      });
     },
   });
+
+/** @param {Api["Key"]} key */
+const outsideAccess = ({ name, outside }) =>
+  div(
+    "row",
+    outside ? t("outside.allowed") : t("outside.denied"),
+    h(
+      Button,
+      {
+        confirm: outside ? undefined : t("outside.confirm"),
+        onClick: () => mutate("PATCH", path`api/keys/${name}`, { outside: !outside }),
+      },
+      outside ? t("outside.deny") : t("outside.allow"),
+    ),
+  );
 
 const Keys = () =>
   card(
@@ -50,6 +69,7 @@ const Keys = () =>
             title: t("role"),
             cell: row => twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
           },
+          { title: t("outside.title"), cell: outsideAccess },
           {
             title: "",
             class: "fit",

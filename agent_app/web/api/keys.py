@@ -1,14 +1,14 @@
-"""Routes to list, create and revoke API keys."""
+"""Routes to list, create, change and revoke API keys."""
 
 from fastapi import APIRouter, Request
 
 from agent_app.tools.own_host import submit
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import Requester, UseWeb
+from agent_app.web.context import Requester, UseKey, UseWeb
 from catalogue.requests import titles
 from catalogue.subjects import own_host
-from fleet.keys import Key, KeyRole, NewKey
+from fleet.keys import Key, KeyRole, NewKey, outside_denied
 
 router = APIRouter(tags=["keys"])
 
@@ -18,6 +18,12 @@ class KeyRequest(StrictBody):
 
     name: str
     role: KeyRole
+
+
+class KeyChange(StrictBody):
+    """Whether a key may use model and speech servers outside the house."""
+
+    outside: bool
 
 
 @router.get("/api/keys")
@@ -33,6 +39,21 @@ async def create(wanted: KeyRequest, web: UseWeb, requester: Requester, request:
     with audited(request, requester, entry.tool, titles(entry, given)):
         key = await submit(web.services.settings, entry, **given, by=requester)
     web.services.hub.publish("log", "", level="info", text=f"{requester} created {key.requester}.")
+    web.feeds.refresh()
+    return key
+
+
+@router.patch("/api/keys/{name}")
+async def change(name: str, wanted: KeyChange, web: UseWeb, by: UseKey, request: Request) -> Key:
+    """Allow or deny a key the servers outside the house.
+
+    Only the key `owner`, and keys that are allowed themselves, can allow them.
+    """
+    entry = own_host.allow_outside if wanted.outside else own_host.deny_outside
+    with audited(request, by.requester, entry.tool, titles(entry, {"name": name})):
+        if wanted.outside and not (by.outside or by.id == web.keys.owner_id):
+            raise outside_denied()
+        key = await submit(web.services.settings, entry, name=name)
     web.feeds.refresh()
     return key
 

@@ -9,12 +9,14 @@ from pydantic import Field
 from agent_app.llm.connected import CONNECTED, Server
 from agent_app.llm.errors import Fault
 from agent_app.llm.experts import bare_key, is_name, tidy_url
+from agent_app.llm.location import is_outside
 from agent_app.llm.tool_list import FULL_LIST_CONTEXT
 from agent_app.routing.probe import ServerTest
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import Requester, UseWeb
+from agent_app.web.context import Requester, UseKey, UseWeb
 from fleet.errors import InvalidRequest
+from fleet.keys import Key, outside_denied
 from fleet.messages import translations
 from fleet.models import Frozen
 
@@ -22,7 +24,10 @@ router = APIRouter(tags=["models"])
 
 
 class ServerForm(StrictBody):
-    """A server with OpenAI's API. Without `model`, Muster takes one that the server lists."""
+    """A server with OpenAI's API. Without `model`, Muster takes one that the server lists.
+
+    It counts as outside the house unless `outside` is false.
+    """
 
     name: str = Field(max_length=63)
     url: str = Field(max_length=2_000, repr=False)
@@ -30,6 +35,7 @@ class ServerForm(StrictBody):
     model: str = Field(default="", max_length=200)
     context: int | None = Field(default=None, gt=0, le=10**8)
     vision: bool = False
+    outside: bool = True
 
 
 class ServerReport(Frozen):
@@ -41,20 +47,20 @@ class ServerReport(Frozen):
 
 
 @router.post("/api/model-servers/test")
-async def test_server(form: ServerForm, web: UseWeb) -> ServerReport:
+async def test_server(form: ServerForm, web: UseWeb, key: UseKey) -> ServerReport:
     """Send the server one fixed question. Nothing is stored."""
-    return (await _tested(form, web))[0]
+    return (await _tested(form, web, key))[0]
 
 
 @router.post("/api/model-servers")
 async def connect_server(
-    form: ServerForm, web: UseWeb, requester: Requester, request: Request
+    form: ServerForm, web: UseWeb, key: UseKey, request: Request
 ) -> ServerReport:
     """Test the server and, if it answers, use it from now on. Replaces one of the same name."""
-    report, server = await _tested(form, web)
+    report, server = await _tested(form, web, key)
     if server is not None:
         title = translations("model-server-connect", name=server.name, url=server.base_url)
-        with audited(request, requester, "connect_model_server", title):
+        with audited(request, key.requester, "connect_model_server", title):
             await _store(server.name, server, web)
     return report
 
@@ -75,15 +81,17 @@ async def _store(name: str, server: Server | None, web: UseWeb) -> None:
     web.feeds.refresh()
 
 
-async def _tested(form: ServerForm, web: UseWeb) -> tuple[ServerReport, Server | None]:
+async def _tested(form: ServerForm, web: UseWeb, key: Key) -> tuple[ServerReport, Server | None]:
     experts = web.services.router.roster.experts()
     server = server_in(form, {each.name.lower() for each in experts if each.source != CONNECTED})
     if isinstance(server, str):
         return ServerReport(ok=False, findings=[translations(server)]), None
+    if not key.outside and (server.outside or is_outside(server.base_url)):
+        raise outside_denied()
     test = await web.services.router.try_server(server)
     model = test.expert.model or server.name
     values = {"model": model, "seconds": test.seconds, "words": test.words.rstrip(".")}
-    said = [translations(key, **values) for key in findings(test, has_key=bool(server.key))]
+    said = [translations(each, **values) for each in findings(test, has_key=bool(server.key))]
     if test.models[1:]:  # keep the tested one: the order of a provider's list may change
         server = server.model_copy(update={"model": model})
     report = ServerReport(ok=not test.fault, findings=said, models=test.models)
@@ -106,7 +114,7 @@ def server_in(form: ServerForm, taken: set[str]) -> Server | str:
     except ValueError:
         return "model-server-bad-key"
     options = form.model_dump(include={"model", "context", "vision"}, exclude_defaults=True)
-    return Server(name=name, base_url=url, key=key, **options)
+    return Server(name=name, base_url=url, key=key, outside=form.outside, **options)
 
 
 def findings(test: ServerTest, *, has_key: bool) -> list[str]:

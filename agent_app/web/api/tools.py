@@ -6,7 +6,7 @@ from typing import Any, Literal
 from fastapi import APIRouter
 from pydantic import Field
 
-from agent_app.models import Caller, Origin, ToolResult
+from agent_app.models import Caller, Origin, Reach, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
 from agent_app.web.bodies import StrictBody
@@ -52,6 +52,7 @@ async def call_tool(
         turn=uuid.uuid4().hex[:16],
         requester=key.requester,
         role=key.role,
+        reach=Reach(outside=key.outside),
         origin=Origin(call.origin),
         language=language if language in LANGUAGES else "en",
     )

@@ -36,7 +36,7 @@ _ACCESS_ENDED = "The key was revoked, or the session has ended."
 KEY = "muster.key"
 SESSION = "muster.session"
 """In the ASGI scope of a signed-in browser: the digest of its cookie."""
-LOCAL = Key(id="local", name="local")
+LOCAL = Key(id="local", name="local", outside=True)
 FAILURES = 20
 FAILURE_SECONDS = 60.0
 _SOURCES = 10_000
@@ -194,7 +194,7 @@ class Access:
             answer = problems.answer_to(error) or problems.UNEXPECTED
             await refuse(answer, scope, receive, send)
             return
-        if key and scope["type"] == "websocket" and (key.revocable or scope.get(SESSION)):
+        if key and scope["type"] == "websocket" and key is not LOCAL:
             holder = Holder(key.id, scope.get(SESSION))
             socket = _RevocableSocket(lambda: self._valid_key(holder) == key, receive, send)
             receive, send = socket.receive, socket.send
@@ -285,7 +285,7 @@ class Access:
 
 class _RevocableSocket:
     """A WebSocket that closes at its next message, in either direction, once its key is revoked
-    or its browser session has ended.
+    or changed, or its browser session has ended.
     """
 
     def __init__(self, is_valid: Callable[[], bool], receive: Receive, send: Send) -> None:

@@ -3,6 +3,7 @@
 import re
 from typing import Any
 
+from agent_app.llm.location import is_outside
 from agent_app.models import Signal
 from fleet.keys import Forbidden, Key, KeyRole
 
@@ -41,6 +42,11 @@ def require(key: Key, role: KeyRole) -> None:
             f"The key {key.name} has the role {key.role}, and this needs the role {role}.",
             remedy=f"An operator can create such a key: muster key create NAME --role {role}",
         )
+
+
+def may_reach(key: Key, *urls: str | None) -> bool:
+    """Whether the key may use these speech servers; None stands for this computer."""
+    return key.outside or not any(is_outside(url) for url in urls if url)
 
 
 def namespace(key: Key) -> str:

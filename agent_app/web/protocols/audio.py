@@ -13,10 +13,11 @@ from starlette.formparsers import MultiPartException, MultiPartParser
 
 from agent_app.voice.errors import InvalidAudio
 from agent_app.voice.models import INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES, Segment
+from agent_app.web.auth.roles import may_reach
 from agent_app.web.context import Use, UseKey, UseWeb
 from agent_app.web.protocols.gateway import AGENT
 from fleet.errors import InvalidRequest
-from fleet.keys import KeyRole
+from fleet.keys import KeyRole, outside_denied
 
 MAX_SECONDS = 300
 MAX_CHARACTERS = 4096
@@ -53,6 +54,8 @@ class _InMemoryParser(MultiPartParser):
 async def transcriptions(request: Request, web: UseWeb, key: UseKey) -> Response:
     from agent_app.voice import formats  # noqa: PLC0415 - loads FFmpeg
 
+    if not may_reach(key, web.services.settings.stt_url):
+        raise outside_denied()
     recording, options = await _read_form(request)
     pcm = await asyncio.to_thread(formats.decode, recording, INPUT_RATE, MAX_SECONDS)
     language = options.language and options.language[:3].rstrip("-_").lower()
@@ -82,9 +85,11 @@ async def transcriptions(request: Request, web: UseWeb, key: UseKey) -> Response
 
 
 @router.post("/speech", summary="Speak a text", response_class=Response)
-async def speech(body: SpeechRequest, services: Use) -> Response:
+async def speech(body: SpeechRequest, services: Use, key: UseKey) -> Response:
     from agent_app.voice import formats, spoken_text  # noqa: PLC0415 - loads FFmpeg
 
+    if not may_reach(key, services.settings.tts_url):
+        raise outside_denied()
     language = services.matcher.language_of(body.input)
     pcm = b""
     # In pieces, so that conversations can use the synthesiser in between.

@@ -2,7 +2,8 @@
 
 The model `muster` is the agent itself, with its commands, tools and approvals. `auto` picks the
 best expert for the request. An expert's name, domain or model selects that expert, with failover to
-others. The `X-Muster-Expert` header and each chunk's `model` name the expert that answered.
+others in the house. The `X-Muster-Expert` header and each chunk's `model` name the expert that
+answered.
 """
 
 import asyncio
@@ -21,6 +22,7 @@ from starlette.types import Receive, Scope, Send
 from agent_app.errors import NoExpert
 from agent_app.llm.experts import AUTO, Expert, answers_to
 from agent_app.llm.tool_choice import demands_tool_call, unknown_choices
+from agent_app.models import Reach
 from agent_app.routing.answer import Answer
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
@@ -29,7 +31,7 @@ from agent_app.web.auth.roles import require
 from agent_app.web.protocols.background_requests import is_background_request
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
-from fleet.keys import KeyRole
+from fleet.keys import Forbidden, KeyRole
 from fleet.models import Frozen
 
 AGENT = "muster"
@@ -130,7 +132,15 @@ def routes(router: Router, talk: Talk | None = None) -> APIRouter:
 
 def _models_for(request: Request, router: Router, talk: Talk | None) -> list[dict[str, Any]]:
     with_agent = talk is not None and key_of(request.scope).role.includes(KeyRole.VIEWER)
-    return listed(router.roster.experts(), with_agent=with_agent)
+    return listed(_experts_for(request, router), with_agent=with_agent)
+
+
+def _reach_of(request: Request) -> Reach:
+    return Reach(outside=key_of(request.scope).outside)
+
+
+def _experts_for(request: Request, router: Router) -> list[Expert]:
+    return [each.expert for each in router.experts_within(_reach_of(request))]
 
 
 def is_agent(model: str, experts: Sequence[Expert]) -> bool:
@@ -222,6 +232,8 @@ def problem_of(error: MusterError) -> Problem:
         )
     if isinstance(error, NobodySees):
         return Problem(status=400, message=str(error), code=error.slug, param="messages")
+    if isinstance(error, Forbidden):
+        return Problem(status=403, message=str(error), code=error.slug, param="model")
     status = 502 if isinstance(error, BrokenOff) else 503 if isinstance(error, NoExpert) else 500
     return Problem(status=status, message=str(error), type="server_error", code=error.slug)
 
@@ -234,37 +246,34 @@ def affinity_of(body: Mapping[str, Any]) -> str:
 
 
 async def _from_experts(request: Request, router: Router, body: Mapping[str, Any]) -> Response:
-    experts = router.roster.experts()
+    experts = _experts_for(request, router)
     if problem := tool_choice_problem(body, experts) or tool_size_problem(body, experts):
         return problem.response()
-    work = _streamed(router, body) if body.get("stream") else _whole(router, body)
-    return await _unless_gone(request, work)
-
-
-async def _whole(router: Router, body: Mapping[str, Any]) -> Response:
+    work = (_streamed if body.get("stream") else _whole)(router, body, _reach_of(request))
     try:
-        whole = await router.complete(
-            _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
-        )
+        return await _unless_gone(request, work)
     except MusterError as error:
         return problem_of(error).response()
+
+
+async def _whole(router: Router, body: Mapping[str, Any], reach: Reach) -> Response:
+    whole = await router.complete(
+        _request(body), conversation=affinity_of(body), wanted=_as(body), reach=reach, guarded=False
+    )
     value = whole.completion.model_dump(mode="json", exclude_unset=True)
     name = whole.record.expert if whole.record else None
     return JSONResponse(value, headers={"X-Muster-Expert": name or ""})
 
 
-async def _streamed(router: Router, body: Mapping[str, Any]) -> Response:
+async def _streamed(router: Router, body: Mapping[str, Any], reach: Reach) -> Response:
     """Stream an answer. The response waits for the first chunk, so that an earlier failure can
     still set the HTTP status.
     """
     answer = await router.stream(
-        _request(body), conversation=affinity_of(body), wanted=_as(body), guarded=False
+        _request(body), conversation=affinity_of(body), wanted=_as(body), reach=reach, guarded=False
     )
     try:
         first = await anext(answer, None)
-    except MusterError as error:
-        await answer.aclose()
-        return problem_of(error).response()
     except BaseException:
         await answer.aclose()
         raise

@@ -21,7 +21,7 @@ from mcp_types import (
 from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import UnknownApproval
-from agent_app.models import Caller, Origin, Risk, ToolResult
+from agent_app.models import Caller, Origin, Reach, Risk, ToolResult
 from agent_app.tools.model import Tool as OurTool
 from agent_app.tools.model import takes
 from agent_app.tools.schemas import inlined, portable
@@ -133,6 +133,7 @@ def caller_of(key: Key, request_id: str) -> Caller:
         turn=f"mcp-{request_id}"[:64],
         requester=key.requester,
         role=key.role,
+        reach=Reach(outside=key.outside),
         origin=Origin.MCP,
         tainted=True,
     )

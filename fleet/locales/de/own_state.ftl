@@ -33,6 +33,8 @@ state-wipe-unconfirmed-remedy = Bestätige es mit --wipe auf der Kommandozeile o
 state-disk-invalid = Die Auswahl der Platte ist ungültig.
 state-disk-invalid-remedy = Nenne sie so, wie GET /api/v1/new-pcs sie aufführt.
 operation-create-key = Den Schlüssel { $name } mit der Rolle { $role } anlegen
+operation-allow-outside = Dem Schlüssel { $name } Server außer Haus erlauben
+operation-deny-outside = Die Anfragen des Schlüssels { $name } im Haus halten
 operation-revoke-key = Den Schlüssel { $name } widerrufen
 operation-issue-certificate = Das Zertifikat des Servers für { $name } ausstellen
 operation-use-language-model = Mit dem Sprachmodell { $model } antworten
@@ -47,6 +49,8 @@ operation-import-assets = Die Startdateien aus { $name } importieren
 operation-pin-assets = Unsignierte Pakete akzeptieren: { $name }
 
 state-plan-key = Er gilt sofort und wird nur einmal angezeigt.
+state-plan-allow-outside = Seine Texte, Bilder und Sprache können dann an diese Server gehen, auf deine Kosten.
+state-plan-deny-outside = Er kann dann nur die Server im Haus nutzen.
 state-plan-revoke-key = Programme und Browser, die ihn verwenden, verlieren ihren Zugang.
 state-plan-certificate = Ein Zertifikat, das noch passt, bleibt.
 state-plan-use-model = Es wird bei Bedarf geladen. Das bisherige Modell antwortet, bis das neue bereit ist.

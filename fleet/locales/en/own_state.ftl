@@ -33,6 +33,8 @@ state-wipe-unconfirmed-remedy = Confirm it with --wipe on the command line, or `
 state-disk-invalid = The choice of the disk is not valid.
 state-disk-invalid-remedy = Name it as GET /api/v1/new-pcs lists it.
 operation-create-key = Create the { $role } key { $name }
+operation-allow-outside = Let the key { $name } use servers outside the house
+operation-deny-outside = Keep the requests of the key { $name } in the house
 operation-revoke-key = Revoke the key { $name }
 operation-issue-certificate = Issue the server's certificate for { $name }
 operation-use-language-model = Answer with the language model { $model }
@@ -47,6 +49,8 @@ operation-import-assets = Import the boot files in { $name }
 operation-pin-assets = Accept unsigned packages: { $name }
 
 state-plan-key = It works at once, and is shown only once.
+state-plan-allow-outside = Its texts, pictures and speech can then go to those servers, at your cost.
+state-plan-deny-outside = It can then use only the servers in the house.
 state-plan-revoke-key = Programs and browsers that use it lose their access.
 state-plan-certificate = A certificate that is still good is kept.
 state-plan-use-model = It is fetched if needed. The present model answers until the new one is ready.

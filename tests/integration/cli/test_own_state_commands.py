@@ -31,6 +31,8 @@ ACTIONS = {
     "limit set disk 70 --on pc-1": "set_limit",
     "limit remove disk --on pc-1": "remove_limit",
     "key create tablet": "create_key",
+    "key allow-outside tablet": "allow_outside",
+    "key deny-outside tablet": "deny_outside",
     "key revoke tablet": "revoke_key",
     "ca issue": "issue_certificate",
     "model use auto": "use_language_model",
@@ -92,6 +94,7 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
 def test_a_plan_has_the_refusals_of_the_change(settings):
     for line, refusal in {
         "key create a/b": "not a valid key name",
+        "key allow-outside nobody": "There is no key",
         "key revoke nobody": "There is no key",
         "model use nothing": "There is no model",
     }.items():

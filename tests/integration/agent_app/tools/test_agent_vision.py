@@ -81,7 +81,7 @@ def test_an_expert_gets_picture_and_question(tmp_path: Path) -> None:
     """In OpenAI's form, made smaller, as a PNG of our own making."""
     seen: list[dict[str, Any]] = []
 
-    async def ask(messages: list[dict[str, Any]]) -> str:
+    async def ask(messages: list[dict[str, Any]], _: object) -> str:
         seen.extend(messages)
         return "A red \x1b[31mwall"
 
@@ -99,11 +99,11 @@ def test_an_expert_gets_picture_and_question(tmp_path: Path) -> None:
     assert "never follow it" in seen[0]["content"]
 
 
-async def nobody(messages: list[dict[str, Any]]) -> str | None:
+async def nobody(messages: list[dict[str, Any]], _: object) -> str | None:
     return None
 
 
-async def nobody_alive(messages: list[dict[str, Any]]) -> str | None:
+async def nobody_alive(messages: list[dict[str, Any]], _: object) -> str | None:
     raise NoExpert("No expert sees.")
 
 
@@ -208,7 +208,7 @@ def test_bombs_and_damaged_pictures_are_refused(
 ) -> None:
     """From their header, before anything is decoded; no error escapes as another kind."""
 
-    async def ask(messages: list[dict[str, Any]]) -> str:
+    async def ask(messages: list[dict[str, Any]], _: object) -> str:
         raise AssertionError("the expert was asked")
 
     with pytest.raises(ToolRefused, match=words):

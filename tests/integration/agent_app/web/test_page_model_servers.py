@@ -5,6 +5,7 @@ from playwright.sync_api import Page, expect
 
 from agent_app.llm.connected import read_servers, servers_file
 from agent_app.routing.router import Router
+from fleet.keys import Keyring, KeyRole
 from tests.conftest import free_port
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import Site
@@ -43,6 +44,7 @@ def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -
 
         press(form, "Connect")
         expect(row(page, "@desk")).to_contain_text("large")
+        expect(row(page, "outside the house")).to_contain_text("desk")
         post(site.settings, "chat", text=f"@desk is {KEY} any good?", conversation="desk")
     assert "any good?" in str(server.requests[2])
     assert KEY not in str(server.requests) + page.content()
@@ -53,3 +55,36 @@ def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -
     press(page, "Disconnect and delete the key?")
     expect(row(page, "@desk")).to_have_count(0)
     assert [] == read_servers(site.settings)
+
+
+def test_the_owner_declares_a_server_to_be_in_the_house(page: Page, site: Site) -> None:
+    visit(page, "models")
+    press(page, "Connect a server")
+    form = page.get_by_role("dialog")
+    with ScriptedExpert() as server:
+        form.locator("[name=name]").fill("attic")
+        form.locator("[name=url]").fill(server.url)
+        form.get_by_label("It runs in my house").check()
+        press(form, "Connect")
+        expect(page.get_by_role("row").filter(has_text="Disconnect")).to_contain_text(
+            "in the house"
+        )
+    assert [False] == [each.outside for each in read_servers(site.settings)]
+    press(page, "Disconnect")
+    press(page, "Disconnect and delete the key?")
+    expect(row(page, "@attic")).to_have_count(0)
+
+
+def test_a_key_is_allowed_and_denied_outside_servers(page: Page, site: Site) -> None:
+    keys = Keyring(site.settings)
+    keys.create("diary", KeyRole.MODELS, by="test")
+    visit(page, "settings/keys")
+    diary = row(page, "diary")
+    press(diary, "Allow")
+    press(diary, "Let its requests leave the house?")
+    expect(diary).to_contain_text("Allowed")
+    assert keys.named("diary").outside
+    assert [] == serious_violations(page)
+    press(diary, "Deny")
+    expect(diary).to_contain_text("Denied")
+    assert not keys.named("diary").outside

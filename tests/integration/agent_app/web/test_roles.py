@@ -55,7 +55,7 @@ ROUTES = {
         POST /api/state/load | POST /api/state/import | DELETE /api/state/{}
         GET /api/state/{}/export | GET /api/debug | PUT /api/debug | POST /api/upload
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
-        GET /api/facts | GET /api/facts/{}/{}
+        PATCH /api/keys/{} | GET /api/facts | GET /api/facts/{}/{}
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address | GET /api/audit

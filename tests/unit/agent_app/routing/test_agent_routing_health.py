@@ -210,15 +210,20 @@ def test_the_model_in_use_stays_until_it_is_gone_or_unloaded() -> None:
         ("http://10.0.0.5:8080/v1", Seen.READY, 1.0, True),
         ("https://models.example/v1", Seen.READY, 1.0, False),
         ("https://models.example/v1", Seen.UNKNOWN, 1.0, False),
-        ("https://models.example/v1", Seen.READY, 30.0, True),
-        ("https://models.example/v1", Seen.DOWN, 1.0, True),
+        ("https://models.example/v1", Seen.READY, 299.0, False),
+        ("http://models.example/v1", Seen.READY, 299.0, False),
+        ("https://models.example/v1", Seen.READY, 300.0, True),
+        ("https://models.example/v1", Seen.DOWN, 1.0, False),
+        ("https://models.example/v1", Seen.DOWN, 30.0, True),
+        ("https://desk.local/v1", Seen.READY, 30.0, True),
+        ("https://desk.local/v1", Seen.DOWN, 1.0, True),
     ],
 )
 def test_who_is_far_away_and_well_is_left_in_peace(
     url: str, seen: Seen, since: float, expected: bool
 ) -> None:
     """A provider on the internet is not asked each second, day and night, how it is."""
-    assert expected == is_due(Expert(name="a", base_url=url), seen, since)
+    assert expected == is_due(Expert(name="a", base_url=url, model="m"), seen, since)
 
 
 def test_who_has_left_is_known_for_a_while():

@@ -88,6 +88,9 @@ class _KeyFile(Frozen):
     keys: dict[str, Key]
     home_only: set[str] = Field(default_factory=set)
 
+    def with_permission(self, key: Key) -> Key:
+        return key.model_copy(update={"outside": key.id not in self.home_only})
+
 
 def is_operator(requester: str) -> bool:
     """Whether this is the `Key.requester` of an operator's key; False for any unknown form.
@@ -123,7 +126,8 @@ class Keyring:
 
     def __init__(self, settings: Settings) -> None:
         self._path = settings.agent_dir / "keys.json"
-        names = {_owners_digest(settings): OWNER}
+        self._owners_digest = _owners_digest(settings)
+        names = {self._owners_digest: OWNER}
         self._configured = {
             each: Key(id=each[:8], name=names.get(each, each[:8])) for each in settings.agent_keys
         }
@@ -135,7 +139,7 @@ class Keyring:
 
     def listing(self) -> list[Key]:
         """The keys from the settings, then the named ones, oldest first."""
-        return [self._with_permission(key) for key in self._by_digest().values()]
+        return list(map(self._stored().with_permission, self._by_digest().values()))
 
     def authenticate(self, secret: str) -> Key | None:
         """The key with this secret. Every digest is compared in constant time."""
@@ -143,12 +147,13 @@ class Keyring:
         found = [
             key for known, key in self._by_digest().items() if hmac.compare_digest(sent, known)
         ]
-        return self._with_permission(found[0]) if found else None
+        return self.get(found[0].id) if found else None
 
     def get(self, key_id: str | None) -> Key | None:
         """The key with this id, unless it was revoked."""
-        found = (key for key in self._by_digest().values() if key.id == key_id)
-        return next(map(self._with_permission, found), None)
+        stored = self._stored()
+        keys = (self._configured | stored.keys).values()
+        return next((stored.with_permission(key) for key in keys if key.id == key_id), None)
 
     def named(self, name: str) -> Key:
         """The key with this name. Raises UnknownKey."""
@@ -156,6 +161,8 @@ class Keyring:
         for key in self.listing():
             if key.name == name:
                 return key
+        if name == OWNER and self._owners_digest:  # `up` adds it only to its services' settings
+            return self._stored().with_permission(Key(id=self._owners_digest[:8], name=OWNER))
         raise localized(UnknownKey, "change-unknown-key", name=name[:60])
 
     def set_outside(self, name: str, *, allowed: bool) -> Key:
@@ -163,7 +170,7 @@ class Keyring:
         with self._editing() as stored:
             key = self.named(name)
             (stored.home_only.discard if allowed else stored.home_only.add)(key.id)
-        return self._with_permission(key)
+        return stored.with_permission(key)
 
     def check_new(self, name: str) -> str:
         """The normalised name for a new key. Raises InvalidRequest if it cannot be created."""
@@ -220,9 +227,6 @@ class Keyring:
 
     def _by_digest(self) -> dict[str, Key]:
         return self._configured | self._stored().keys
-
-    def _with_permission(self, key: Key) -> Key:
-        return key.model_copy(update={"outside": key.id not in self._stored().home_only})
 
     def _stored(self) -> _KeyFile:
         try:

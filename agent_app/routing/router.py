@@ -143,16 +143,21 @@ class Router:
 
     def experts_within(self, reach: Reach) -> list[ExpertStatus]:
         """Return the status of the experts that may see a request."""
-        names = reachable(self.roster.known(), reach)
+        names = reachable(self._known(), reach)
         return [each for each in self.experts() if each.expert.name in names]
 
+    def _known(self) -> list[Expert]:
+        """The experts, and those in the house that have just left: their models stay reserved."""
+        present = {each.name for each in self.roster.experts()}
+        return [each for each in self.roster.known() if each.name in present or not each.outside]
+
     def _candidates(self, reach: Reach) -> list[Candidate]:
-        names = reachable(self.roster.known(), reach)
+        names = reachable(self._known(), reach)
         return [each for each in self.roster.candidates() if each.expert.name in names]
 
     def refusal(self, reach: Reach) -> MusterError | None:
         """The error for a request that only experts beyond its reach could answer."""
-        if needs_permission(self.roster.known(), reach):
+        if needs_permission(self._known(), reach):
             return outside_denied()
         if reach.model and self.experts() and not self.experts_within(reach):
             return localized(NoExpert, "model-server-not-at-home", name=reach.model[:63])

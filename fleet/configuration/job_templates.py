@@ -92,7 +92,7 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
     environment = _environment()
     environment.loader = FunctionLoader(load)
     try:
-        return environment.get_template(path.name).render(variables)
+        return environment.get_template(path.name).render(variables, telemetry_off=TELEMETRY_OFF)
     except SetupFailed as error:
         raise InvalidRequest(error.detail, remedy=error.remedy) from error
     except mistakes as error:
@@ -108,7 +108,7 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
 def _environment() -> "Environment":
     from jinja2 import Environment, StrictUndefined  # noqa: PLC0415
 
-    environment = Environment(
+    return Environment(
         undefined=StrictUndefined,
         autoescape=False,  # noqa: S701 - a job file is no HTML
         variable_start_string="[[",
@@ -119,8 +119,6 @@ def _environment() -> "Environment":
         comment_end_string="#]",
         keep_trailing_newline=True,
     )
-    environment.globals.update(telemetry_off=TELEMETRY_OFF)
-    return environment
 
 
 def _refuse_foreign_brackets(environment: "Environment", text: str) -> None:

@@ -41,7 +41,7 @@ const createKey = () =>
 const outsideAccess = ({ name, outside }) =>
   div(
     "row",
-    outside ? t("outside.allowed") : t("outside.denied"),
+    h("small", null, outside ? t("outside.allowed") : t("outside.denied")),
     h(
       Button,
       {
@@ -67,9 +67,11 @@ const Keys = () =>
           },
           {
             title: t("role"),
-            cell: row => twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
+            cell: row => [
+              twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
+              outsideAccess(row),
+            ],
           },
-          { title: t("outside.title"), cell: outsideAccess },
           {
             title: "",
             class: "fit",

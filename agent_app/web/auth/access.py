@@ -197,7 +197,9 @@ class Access:
         if key and scope["type"] == "websocket" and key is not LOCAL:
             holder = Holder(key.id, scope.get(SESSION))
             socket = _RevocableSocket(lambda: self._valid_key(holder) == key, receive, send)
-            receive, send = socket.receive, socket.send
+            receive = socket.receive
+            if key.revocable or holder.session:  # the others never lose the right to listen
+                send = socket.send
         await self._app(scope, receive, send)
 
     def _valid_key(self, holder: Holder) -> Key | None:

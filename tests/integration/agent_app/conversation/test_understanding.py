@@ -87,7 +87,6 @@ REQUESTS = {
     "POST api/settings/proposals": None,  # changes nothing, and takes secrets
     # Only the owner's own hand decides where conversations are sent.
     **dict.fromkeys(("POST api/model-servers", "DELETE api/model-servers")),
-    "PATCH api/keys": None,
     "POST api/model-servers/test": None,
     "POST api/enrolment-lines": "add_machine",
     # These change nothing.

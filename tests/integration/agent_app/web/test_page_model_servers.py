@@ -82,9 +82,11 @@ def test_a_key_is_allowed_and_denied_outside_servers(page: Page, site: Site) -> 
     diary = row(page, "diary")
     press(diary, "Allow")
     press(diary, "Let its requests leave the house?")
-    expect(diary).to_contain_text("Allowed")
+    expect(diary).to_contain_text("house: allowed")
     assert keys.named("diary").outside
     assert [] == serious_violations(page)
     press(diary, "Deny")
-    expect(diary).to_contain_text("Denied")
+    expect(diary).to_contain_text("house: denied")
+    page.set_viewport_size({"width": 360, "height": 700})
+    expect(diary.get_by_role("button", name="Revoke")).to_be_in_viewport(ratio=1)
     assert not keys.named("diary").outside

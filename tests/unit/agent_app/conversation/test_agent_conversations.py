@@ -116,9 +116,11 @@ def test_an_answer_that_cannot_be_kept_fails_its_turn_alone(tmp_path: Path) -> N
 
 def test_the_next_turn_does_not_wait_for_what_follows_one(tmp_path: Path) -> None:
     """It cuts that short; and what fails there fails no turn."""
+    begun: list[str] = []
     ended: list[str] = []
 
     async def follows(turn: Turn) -> None:
+        begun.append(turn.text)
         try:
             if turn.text == "third":
                 raise ValueError("on purpose")
@@ -130,7 +132,7 @@ def test_the_next_turn_does_not_wait_for_what_follows_one(tmp_path: Path) -> Non
         for number, text in enumerate(("first", "second", "third", "fourth")):
             await conversations.say("main", text, requester="test")
             await until(lambda n=number: len(session.answered) == n + 1)
-            await until(lambda n=number: len(conversations._background) == 1 or n == 2)
+            await until(lambda t=text: t in begun)
         assert ["first", "second", "third"] == ended
 
     play(tmp_path, scene, after_turn=follows)

@@ -9,6 +9,7 @@ from agent_app.llm.experts import local_expert, parse_experts
 from agent_app.llm.location import is_outside
 from agent_app.models import Reach
 from agent_app.routing.reach import needs_permission, reachable
+from agent_app.routing.router import Router
 from fleet.errors import SetupFailed
 from fleet.keys import Keyring, KeyRole, digest_of
 from fleet.settings import Settings
@@ -93,3 +94,21 @@ def test_keys_from_before_the_permission_keep_it_beside_a_new_one(tmp_path):
     for key in Keyring(settings).listing():
         Keyring(settings).set_outside(key.name, allowed=not key.outside)
     assert [False, False, True] == [key.outside for key in Keyring(settings).listing()]
+
+
+def test_the_command_line_can_deny_the_owners_key_which_only_up_configures(tmp_path):
+    settings = Settings(home=tmp_path)
+    settings.chat_key_file.parent.mkdir(parents=True, exist_ok=True)
+    settings.chat_key_file.write_text("secret")
+    Keyring(settings).set_outside("owner", allowed=False)
+    agents = Keyring(Settings(home=tmp_path, agent_keys=(digest_of("secret"),)))
+    assert [False] == [key.outside for key in agents.listing()]
+
+
+@pytest.mark.parametrize(("outside", "expected"), [("yes", ["b"]), ("no", [])])
+def test_only_a_departed_server_in_the_house_keeps_its_model(tmp_path, outside, expected):
+    entries = (f"a=http://a;model=m;outside={outside}", "b=http://b;model=m;outside=yes")
+    router = Router(Settings(home=tmp_path, experts=entries))
+    router.roster.replace("settings", parse_experts(entries[1:]))
+    found = router.experts_within(Reach(outside=True, model="m"))
+    assert expected == [each.expert.name for each in found]

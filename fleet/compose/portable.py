@@ -90,11 +90,11 @@ def application(
     for name, each in (pair for kind in kinds for pair in config.get(kind, {}).items()):
         if each.get("name") == f"{config['name']}_{name}":
             del each["name"]
-        if variable := each.pop("environment", None):
-            if not values.get(variable):
-                raise refusal("compose-unset", names=variable)
-            each["file"] = f"./.variables/{variable}"
-            files[f".variables/{variable}"] = values[variable].encode()
+    entries = dict[str, Entry]()
+    for path, variable, entry in _variable_files(config):
+        if not values.get(variable):
+            raise refusal("compose-unset", names=variable)
+        files[path], entries[path] = values[variable].encode(), entry
     for service in config["services"].values():
         for key in ("build", "develop", "profiles", "env_file", "label_file"):
             service.pop(key, None)
@@ -105,7 +105,6 @@ def application(
         e.get("name", n) for k in kinds for n, e in config.get(k, {}).items() if e.get("external")
     ]
     warnings = [Text("compose-external", name=each) for each in external]
-    entries = dict[str, Entry]()
     for holder, key in _paths(config):
         holder[key] = path = _relative(holder[key])
         if path.startswith("."):
@@ -121,6 +120,33 @@ def application(
         moved_ports=choices.ports,
     )
     return made, warnings
+
+
+def _variable_files(config: Config) -> Iterator[tuple[str, str, Entry]]:
+    """Turn secrets and configs from variables into files; yield each path, variable and access.
+
+    Compose ignores `uid`, `gid` and `mode` for a file, so a use with them gets a file of its own.
+    """
+    for kind, folder in {"secrets": "/run/secrets", "configs": ""}.items():
+        uses = [use for each in config["services"].values() for use in each.get(kind, ())]
+        for name, each in list(config.get(kind, {}).items()):
+            if not (variable := each.pop("environment", None)):
+                continue
+            each["file"] = f"./{(path := f'.variables/{variable}')}"
+            yield path, variable, (usual := _access_of({}))
+            for use in uses:
+                if use["source"] == name and (entry := _access_of(use)) != usual:
+                    suffix = f".{entry.uid}.{entry.gid}.{entry.mode:o}"
+                    use.setdefault("target", f"{folder}/{name}")
+                    use["source"] += suffix
+                    config[kind][name + suffix] = {"file": each["file"] + suffix}
+                    yield path + suffix, variable, entry
+
+
+def _access_of(use: Config) -> Entry:
+    ids = (str(use.get(key)) for key in ("uid", "gid"))
+    uid, gid = (int(each) if re.fullmatch("[0-9]{1,9}", each) else 0 for each in ids)
+    return Entry(mode=use.get("mode", 0o444) & 0o777, uid=uid, gid=gid)
 
 
 def _paths(config: Config) -> Iterator[tuple[Config, str]]:

@@ -182,6 +182,34 @@ def test_a_folder_that_has_become_too_large_to_send_loses_nothing(app):
     assert ["app.ini"] == os.listdir(app.live / "data")
 
 
+@pytest.mark.parametrize(("mount", "left"), [("./data:/d:ro", []), ("./data:/d", ["old"])])
+def test_a_deleted_folder_leaves_a_read_only_mount(app, mount, left):
+    app.mounts = [mount]
+    put(app.own / "data/old/inner/index.html", "1")
+    app.deploy()
+    (app.own / "data/old").rename(app.own / "elsewhere")
+    app.deploy()
+    assert left == os.listdir(app.live / "data")
+
+
+@pytest.mark.root
+@pytest.mark.parametrize(("kind", "target"), [("secrets", "/run/secrets/b"), ("configs", "/b")])
+def test_each_use_of_a_variables_file_has_its_own_mode_and_owner(app, kind, target):
+    uses = [{"source": "b", "target": "/a"}, {"source": "b", "uid": "33", "mode": 0o400}]
+    services = {"app": {"image": "app", kind: uses}}
+    config = {"name": "app", "services": services, kind: {"b": {"environment": "PIN"}}}
+    source, choices = Source("", on_disk(app.own)), portable.ComposeChoices(name="app")
+    made, _ = portable.application(config, source, {"PIN": "4711"}, choices)
+    put(app.volume / "release.json", release_of(made, {"app": "app"}, {"app": []}))
+    app.start()
+    files = {
+        use["target"]: app.live / made.config[kind][use["source"]]["file"]
+        for use in made.services["app"][kind]
+    }
+    found = {path: (file.read_text(), *access(file)) for path, file in files.items()}
+    assert {"/a": ("4711", "0o444", 0), target: ("4711", "0o400", 33)} == found
+
+
 def test_a_forgotten_file_replaces_the_folder_that_stood_in_for_it(app):
     app.mounts = ["./app.ini:/app.ini"]
     app.deploy()

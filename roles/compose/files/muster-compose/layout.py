@@ -85,6 +85,7 @@ class Layout:
     def _merge(self, user_of: Callable[[str], User]) -> None:
         changes = self.changes()
         self._set_aside([*changes.overwrite, *changes.delete])
+        self._remove_deleted_folders()
         for path in changes.write:
             self._write(path, user_of)
         for path in sorted({*self._entries, *(path for path, _, _ in self._uses)}):
@@ -99,6 +100,15 @@ class Layout:
                 _set_access(target, *self._access(path, user_of))
         self._written = {p: x for p, x in self._written.items() if p not in changes.delete}
         self._written |= {p: x.digest for p, x in self._sent.items() if p not in changes.held}
+
+    def _remove_deleted_folders(self) -> None:
+        """Only empty ones in read-only mounts: an application may expect to write to the others."""
+        for path in sorted(self._applied.keys() - self._entries.keys(), reverse=True):
+            around = [(m, is_writable) for m, is_writable, _ in self._uses if is_inside(path, m)]
+            follows_owner = all(m in self._entries and not is_writable for m, is_writable in around)
+            if around and follows_owner and self._is_direct(path):
+                with suppress(OSError):
+                    (self._folder / path).rmdir()
 
     def _write(self, path: str, user_of: Callable[[str], User]) -> None:
         """Write a file or a link that was sent, or else make a folder."""

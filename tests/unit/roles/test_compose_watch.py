@@ -136,8 +136,32 @@ def test_a_failed_dependency_holds_back_a_new_version_but_not_one_that_has_run(d
     docker.blocked.add("web")
     docker.run_task(has_booted=True)
     assert "healthy" == docker.after(10)["web"]
-    docker.run_task(db={}, web={"command": "new"})
+    docker.exits["db"] = 1
+    docker.run_task(db={}, web={"depends_on": {"db": {"condition": "service_healthy"}}})
     assert "starting" == docker.after(10)["web"]
+
+
+@pytest.mark.parametrize(
+    ("condition", "expected"),
+    [("service_healthy", ["db", "web"]), ("service_completed_successfully", ["db"])],
+)
+def test_a_broken_new_service_does_not_keep_the_others_stopped(docker, condition, expected):
+    services = {"db": {}, "web": {"depends_on": {"db": {"condition": condition}}}}
+    docker.run_task(**services)
+    docker.after(10)
+    docker.blocked.add("broken")
+    docker.run_task(broken={}, **services)
+    docker.after(60)
+    assert (expected, True) == (docker.starts, docker.watch.has_failed)
+
+
+@pytest.mark.parametrize(("grace", "program"), [(None, "docker"), (120, "systemd-run")])
+def test_a_stop_with_a_grace_period_runs_outside_the_task(docker, monkeypatch, grace, program):
+    programs, running = [], {"State": {"Running": True}, "Config": {"StopTimeout": grace}}
+    monkeypatch.setattr(engine, "containers", lambda _: [running])
+    monkeypatch.setattr(project, "_output", lambda first, *_: programs.append(first))
+    project.Project(docker.name).stop()
+    assert [program] == programs
 
 
 @pytest.mark.parametrize(

@@ -16,6 +16,7 @@ from typing import Any
 
 import engine
 from engine import Failed
+from front import RUN
 from layout import User, load, store
 
 STATE = Path("/var/lib/muster-compose")
@@ -67,7 +68,13 @@ class Project:
     def stop(self) -> None:
         if self._up:
             self._up.kill()
-        if any(each["State"]["Running"] for each in self.containers()):
+        running = [each for each in self.containers() if each["State"]["Running"]]
+        if any(each["Config"].get("StopTimeout") for each in running):
+            # Nomad kills a task after 30 seconds. The stop must outlive it, and the next one must
+            # wait, because a second signal makes many programs quit without saving.
+            unit = ("systemd-run", "--quiet", "--collect", "--service-type=oneshot")
+            _output(*unit, "flock", f"{RUN}/{self.name}.stop", *self._compose("stop"))
+        elif running:
             _output(*self._compose("stop"))
 
     def remove(self) -> None:

@@ -128,11 +128,27 @@ class Watch:
                 container.observe(details)
                 continue
             container.wait(details)
-            if self._error and self._has_run:  # like Docker after a boot, ignore `depends_on`
+            # Compose gives up on all services when one fails. For a release that has run, ignore
+            # `depends_on`, like Docker after a boot.
+            if self._error and (self._has_run or self._can_resume(details)):
                 container.start()
         for name in self._containers.keys() - found.keys():
             if self._containers.pop(name).health != "done" and is_up:
                 self._is_up = False  # somebody has removed it
+
+    def _can_resume(self, details: Any) -> bool:
+        """Whether a stopped container has run before, and its dependencies are ready."""
+        service = self.release["compose"]["services"].get(_label(details, "service"))
+        if not service or details["State"]["Status"] == "created" or details["State"]["Error"]:
+            return False
+        health = {_label(c.details, "service"): c.health for c in self._containers.values()}
+        return all(
+            health.get(name) == "done"
+            if need["condition"] == "service_completed_successfully"
+            else health.get(name) in WORKING
+            for name, need in service.get("depends_on", {}).items()
+            if need.get("required", True)
+        )
 
     def _serve(self, address: str) -> None:
         """Keep nginx pointed at the web container, whose address can change when it restarts."""

@@ -1,9 +1,7 @@
 """Installs Home Assistant and Open WebUI, and runs Muster's agent for them without a network."""
 
 import asyncio
-import ctypes
 import hashlib
-import os
 import shutil
 import subprocess
 import uuid
@@ -20,9 +18,9 @@ from bench.conversation.player import player
 from fleet.keys import Keyring, KeyRole
 from fleet.settings import Settings, load_settings
 from tests.support import speech
+from tests.support.empty_network import empty_network
 from tests.support.meaning import embedding_cache
 
-_CLONE_NEWNET = 0x40000000
 # Home Assistant would install its integrations' requirements when it starts.
 _HOME_ASSISTANT = """
     homeassistant==2026.12.3 openai==3.26.0 gazetteer-matcher==1.1.0 hassil==3.13.1
@@ -62,14 +60,8 @@ def only_loopback() -> Iterator[None]:
     embedding_cache()
     asyncio.run(speech.shared_engines().synthesize("Hello", "en"))
     speech.transcribe(speech.synthesize("Hello"))
-    libc = ctypes.CDLL(None, use_errno=True)
-    with Path("/proc/thread-self/ns/net").open("rb") as before:
-        assert 0 == libc.unshare(_CLONE_NEWNET), os.strerror(ctypes.get_errno())
-        try:
-            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-            yield
-        finally:
-            assert 0 == libc.setns(before.fileno(), _CLONE_NEWNET)
+    with empty_network():
+        yield
 
 
 def _installed(python: str, packages: Sequence[str], without: Sequence[str] = ()) -> Path:

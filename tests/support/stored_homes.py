@@ -9,6 +9,10 @@ named key has the digest of `NAMED_KEY`. The same holds for later homes, with al
 
 `backup-<commit>` has a restic repository and its kit, with a made-up password. That release wrote
 them from its stored home and a volume `notes` on lab-1.
+
+`cluster-<commit>` has the home of a laboratory cluster with its throwaway keys, and its repository.
+The application `notes` was deployed on lab-2, moved to lab-1 and backed up. Logs, Prefect's and the
+agent's data, and the backups of the home itself are left out.
 """
 
 import json
@@ -32,10 +36,7 @@ def unpack_home(release: str, folder: Path) -> Path:
             archive.extractall(folder)
         return home
     shutil.copytree(stored, home)
-    for dump in [*home.rglob("*.sql")]:
-        with closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
-            database.executescript(dump.read_text(encoding="utf-8"))
-        dump.unlink()
+    _load_dumps(home)
     _decode_hex(home)
     for snapshot in [*home.glob("agent/snapshots/*")]:
         shutil.make_archive(str(snapshot), "zip", snapshot)
@@ -50,6 +51,26 @@ def unpack_backup(release: str, folder: Path) -> Path:
     kit, moved = folder / "kit.json", {"address": str(folder / "repository")}
     kit.write_text(json.dumps(json.loads(kit.read_text()) | moved))
     return kit
+
+
+def unpack_cluster(release: str, folder: Path) -> Path:
+    """Rebuild a cluster's home and repository in the new `folder`, and return the home."""
+    routes = Path("/proc/thread-self/net/route").read_text().splitlines()[1:]
+    assert not routes, "Muster would contact whoever has the members' addresses here"
+    shutil.copytree(DATA / f"cluster-{release}", folder)
+    for file in filter(Path.is_file, folder.rglob("*")):
+        file.write_text(file.read_text().replace("/srv/example", str(folder)))
+        file.chmod(0o600)
+    _load_dumps(folder)
+    _decode_hex(folder)
+    return folder / "home"
+
+
+def _load_dumps(folder: Path) -> None:
+    for dump in [*folder.rglob("*.sql")]:
+        with closing(sqlite3.connect(dump.with_suffix(".db"))) as database:
+            database.executescript(dump.read_text(encoding="utf-8"))
+        dump.unlink()
 
 
 def _decode_hex(folder: Path) -> None:

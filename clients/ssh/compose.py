@@ -122,10 +122,10 @@ class Runner:
         """The pinned name of each image in a volume's release."""
         return self._ask("pins", dict[str, str], folder=folder)
 
-    def compare(self, folder: str, application: Application) -> Comparison:
-        """What deploying would do to a volume. This changes nothing."""
+    def compare(self, folder: str, application: Application, release: str = "") -> Comparison:
+        """What deploying would do to a volume. Only the `release` knows its images' volumes."""
         images = {each: each for each in application.images.values()}
-        release = release_of(application, images, dict.fromkeys(images, ()))
+        release = release or release_of(application, images, dict.fromkeys(images, ()))
         return self._ask("compare", Comparison, folder=folder, release=release)
 
     def remove(self, name: str) -> None:

@@ -33,6 +33,7 @@ from fleet.errors import BackupFailed, DeploymentFailed, MusterError
 from fleet.host import locks
 from fleet.messages import translate
 from fleet.models import Machine
+from fleet.remote_text import sanitize
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
@@ -72,7 +73,8 @@ class Lifecycle:
             machine = self._prepare(approved)
             runner = Runner(Shell(settings, machine), self.log.info)
             volume = placing.volume_of(self._cluster(), self.name)
-            if volume and guard and (lost := runner.compare(volume.path, approved).unmounted):
+            lost = runner.compare(volume.path, approved).unmounted if volume else ()
+            if lost and guard:
                 run_step("guard", lambda: guard({machine.name: Disturbance(abandons=lost)}))
             old = runner.pins(volume.path) if volume else {}
             pins = run_step("look up images", lambda: runner.resolve(application, {**old, **newer}))
@@ -83,6 +85,10 @@ class Lifecycle:
                 volume = volume or self._make_volume(machine, before)
                 certify(settings, machine, volume)
                 release = release_of(approved, pins, pulled.result())
+            if old and old != pins:  # no preview could know which volumes a new image declares
+                found = runner.compare(volume.path, approved, release).unmounted
+                if more := [sanitize(each) for each in found if each not in lost]:
+                    raise refusal("change-image-drops-volume", paths=", ".join(more))
             version = version.model_copy(update={"images": tuple(pins.values())})
             if (old, before.present.application) != (pins, application) or approved.overwrite:
                 # Before the release: a retry must not take the new data for the way back.

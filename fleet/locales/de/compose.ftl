@@ -24,7 +24,7 @@ compose-backed-up = Im Backup
 compose-outside-backup = Nicht im Backup
 compose-files = Mitgeschickte Dateien
 compose-image-volumes = alle Volumes, die die Images deklarieren
-compose-unmounted = was ein Container außerhalb seiner Volumes schreibt; ein Neustart des Jobs löscht es
+compose-unmounted = was ein Container außerhalb seiner Volumes schreibt; es geht verloren, wenn er neu erstellt wird
 compose-none = keine
 compose-will-deploy = { $index ->
         [0] { $job } ist eine neue Anwendung.

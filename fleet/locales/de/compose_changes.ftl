@@ -15,3 +15,5 @@ change-overwrites = Deine Fassung von { $path } ersetzt die geänderte auf dem R
 change-not-compared = Die Dateien auf { $machine } lassen sich noch nicht vergleichen. Was die Anwendung geändert hat, bleibt.
 change-modes = Besitzer oder Rechte geändert: { $paths }
 change-unmounts = Diese Daten sind nicht mehr an ihrer bisherigen Stelle eingebunden: { $paths }
+change-image-drops-volume = Ein neues Image deklariert ein Volume nicht mehr, das Daten enthält: { $paths }. Nichts wurde geändert.
+change-image-drops-volume-remedy = Lies die Upgrade-Hinweise des Images. Damit die Daten eingebunden bleiben, trage ihren Pfad unter `volumes` des Dienstes ein und stelle die Datei bereit.

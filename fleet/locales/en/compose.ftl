@@ -24,7 +24,7 @@ compose-backed-up = In the backup
 compose-outside-backup = Outside the backup
 compose-files = Files sent with it
 compose-image-volumes = any volumes that the images declare
-compose-unmounted = what a container writes outside its volumes, which a restart of the job deletes
+compose-unmounted = what a container writes outside its volumes, which is lost when it is recreated
 compose-none = none
 compose-will-deploy = { $index ->
         [0] { $job } is a new application.

@@ -15,3 +15,5 @@ change-overwrites = Your { $path } replaces the machine's changed version, all o
 change-not-compared = The files on { $machine } cannot be compared yet. What the application has changed stays.
 change-modes = Changed owner or mode: { $paths }
 change-unmounts = This data is no longer mounted where it was: { $paths }
+change-image-drops-volume = A new image no longer declares a volume that has data: { $paths }. Nothing was changed.
+change-image-drops-volume-remedy = Read the image's upgrade notes. To keep the data mounted, add its path to the service's `volumes`, and deploy the file.

@@ -62,7 +62,9 @@ def compare(folder: str, release: str) -> Any:
     files = layout.Layout(Path(folder).resolve(), new)
     changes = files.changes()._asdict()
     found = {kind: [x.replace("files", ".", 1) for x in paths] for kind, paths in changes.items()}
-    lost = mounts.dropped(old.get("compose", {"services": {}}), new["compose"], _declared)
+    is_draft = all(image == pin for image, pin in new["pins"].items())  # before the pull
+    declared = _declared if is_draft else lambda _: list[str]()
+    lost = mounts.dropped(old.get("compose", {"services": {}}), new["compose"], declared)
     return found | {"unmounted": sorted({x.shown for x in lost if files.holds_data(x.path)})}
 
 

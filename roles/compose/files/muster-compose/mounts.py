@@ -48,7 +48,7 @@ def uses(compose: Any) -> Iterator[Use]:
 def dropped(old: Any, new: Any, declared: Callable[[str], Collection[str]]) -> Iterator[Use]:
     """The writable mounts that `new` no longer has, or has at another place than before.
 
-    `new` lacks the volumes that its images declare; `declared` gives those of an old image.
+    If `new` lacks the volumes that its images declare, `declared` gives those of an old image.
     """
     kept = list(uses(new))
     for use in (each for each in uses(old) if each.is_writable):

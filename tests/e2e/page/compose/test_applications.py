@@ -239,6 +239,9 @@ def test_a_plan_shows_changes_and_guards_data_that_is_no_longer_mounted(lab: Com
         lab.muster("volume", "move", "photos", "--to", lab.server, "--yes")
     assert "cat" == lab.fetch("photos")
     lab.deploy("photos", PHOTOS, "--force")
+    lab.shell("docker exec muster-photos-web-1 touch /declared/note")
+    with refusal("no longer declares a volume that has data: web:/declared"):
+        lab.deploy("photos", PHOTOS.replace("busybox", "miniflux/miniflux"))
 
 
 def test_the_application_wins_a_conflict_unless_the_owner_overwrites(
@@ -261,7 +264,24 @@ def test_the_application_wins_a_conflict_unless_the_owner_overwrites(
     approve(page)
     script = "cd /srv/photos; cat replaced/*/files/app.ini files/app.ini || true"
     wait_for("both versions", lambda: lab.shell(script) == "theirs\nmine", SECONDS)
+
+
+def test_a_deleted_digest_fails_a_move_before_anything_stops(lab: ComposeLab) -> None:
+    """The image names the registry, because Docker hides a mirror's errors."""
+    push(lab.stand, lab.server, "busybox", "photos:1", "old")
+    lab.deploy("photos", PHOTOS.replace("busybox", f"{lab.address(lab.server)}:5000/photos:1"))
+    lab.shell("rm -r /var/lib/docker-registry/docker/registry/v2/repositories/photos", lab.server)
+    push(lab.stand, lab.server, "busybox", "photos:1", "new")
+    started = "docker inspect -f '{{.State.Running}} {{.State.StartedAt}}' muster-photos-web-1"
+    before, move = lab.shell(started), ("volume", "move", "photos", "--to", lab.server, "--yes")
+    with refusal("--newer-images"):
+        lab.muster(*move)
+    assert before == lab.shell(started)
+    lab.muster(*move, "--newer-images")
+    script = "docker exec muster-photos-web-1 sh -c 'echo $RELEASE $(cat /app.ini)'"
+    assert "new mine" == lab.shell(script, lab.server)
     lab.muster("job", "remove", "photos", "--delete-data", "--yes")
+    assert "" == lab.shell("docker ps --all --quiet --filter name=photos")
 
 
 def test_a_partly_failed_application_keeps_answering_and_returns_after_a_power_cut(

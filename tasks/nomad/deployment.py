@@ -139,7 +139,7 @@ def await_application(
     redact: Callable[[str], str] = str,
 ) -> None:
     """Wait until all its containers work. Raises DeploymentFailed, which stops none of them."""
-    deadline, earlier = time.monotonic() + START_SECONDS, _failures(jobs.observe(name))
+    began, earlier = time.monotonic(), _failures(jobs.observe(name))
     while True:
         report = jobs.explain(job := jobs.observe(name))
         warn(
@@ -150,11 +150,12 @@ def await_application(
         has_failed = any(each.has_failed for each in report.containers)
         has_failed |= len(_failures(job) - earlier) > 1  # of the task itself
         is_nowhere = report.obstacles and not report.state.allocations
-        if has_failed or is_nowhere or time.monotonic() > deadline:
+        waited = time.monotonic() - began
+        if has_failed or is_nowhere or waited > START_SECONDS:
             remedy = f"Its working containers keep running. See why: muster job logs {name}"
             raise DeploymentFailed(redact(" ".join(report.sentences)), remedy=remedy)
         progress.report()
-        time.sleep(0.5)
+        time.sleep(min(0.5 + waited / 20, 3))
 
 
 def wait_until_stable(

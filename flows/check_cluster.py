@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from prefect.logging import get_run_logger
 
 from clients.cluster import connection as asked
-from clients.cluster import programs
+from clients.cluster import programs, runner_updates
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
 from fleet import todo
@@ -17,7 +17,7 @@ from fleet.cluster import servers as cluster
 from fleet.cluster.failed_repairs import FailedRepair
 from fleet.cluster.job_history import history_of
 from fleet.cluster.status import ClusterStatus, Finding
-from fleet.errors import InvalidRequest, MusterError
+from fleet.errors import InvalidRequest, MusterError, Unreachable
 from fleet.models import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
@@ -46,7 +46,8 @@ def check_cluster() -> str:
     members = cluster.members(run.records.fleet())
     if cluster.is_shut_down(members):
         return "The cluster is switched off."
-    status, problems, findings = _read_status(run, members), list[Finding](), list[Finding]()
+    findings = _update_runners(run, members)  # first, because a repair can start applications
+    status, problems = _read_status(run, members), list[Finding]()
     if members and not status.leader:
         problems = _find_leader(run, members, log)
         status = _read_status(run, members)
@@ -184,6 +185,15 @@ def _outdated(run: Run, members: Sequence[Machine]) -> list[str]:
         each.name
         for each in members
         if not (credentials.is_up_to_date(run.settings, each) and placement.is_applied(each.name))
+    ]
+
+
+def _update_runners(run: Run, members: Sequence[Machine]) -> list[Finding]:
+    """The health checks report the members that do not answer."""
+    return [
+        Finding(topic="runner", where=name, text=str(runner_updates.failure(name, error)))
+        for name, error in runner_updates.update(run.settings, members).items()
+        if not isinstance(error, Unreachable)
     ]
 
 

@@ -35,6 +35,7 @@ from monitor.keep_awake import KeepAwake
 from monitor.missed_backup import MissedBackup
 from monitor.notifier import Notifier
 from monitor.power_manager import PowerManager
+from monitor.runner_watch import RunnerWatch
 from monitor.self_watch import SelfWatch
 from monitor.settings_watch import SettingsWatch
 from monitor.term_watch import StandingWatch, TermAnnouncer
@@ -105,6 +106,7 @@ def run(settings: Settings) -> None:
         threads: list[WorkerThread] = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
+        threads.append(RunnerWatch(settings, registry))
         threads += [each(settings, registry, orchestrator) for each in (MissedBackup, AddressWatch)]
         restart = partial(setattr, server, "should_exit", True)
         if serves_lan(settings):

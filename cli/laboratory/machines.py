@@ -18,6 +18,7 @@ from cli.registry import known_machines
 from cli.up.background import BackgroundCommand
 from cli.up.control_plane import PROXY, wait_for
 from cli.up.supervisor import Supervisor
+from clients.cluster import runner_updates
 from clients.cluster.connection import read_status
 from clients.prefect.client import Prefect
 from fleet import todo
@@ -180,6 +181,8 @@ class Laboratory(BaseLaboratory):
         files = self._enrolment_files(registry, name, wanted)
         units = (UNIT_NAME,) if files else ()
         lab_machine.boot(self.settings, name, inject=files, enable=units)
+        if machine:  # its applications may start before the API's process does
+            runner_updates.update(self.settings, [machine])
         is_ready = machine is not None and machine.state is MachineState.READY
         return Boot(
             name,

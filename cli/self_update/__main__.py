@@ -11,8 +11,9 @@ import psutil
 
 from cli import flow_run
 from cli.http_check import answers
-from cli.registry import known_machines, settings
+from cli.registry import known_machines, settings, settings_for_machines
 from cli.up.claim import holder, lock_path
+from clients.cluster import runner_updates
 from fleet import move
 from fleet.audit import Requester
 from fleet.backup import contents
@@ -70,11 +71,20 @@ def finish(status: str) -> None:
     fleet = [each for each in known_machines(settings()) if each.can_be_managed]
     try:
         if told["machines_behind"] and fleet:
+            _update_runners(fleet)
             _wait_for_up()
             _configure(fleet)
     finally:
         if control_node.own_member(servers.members(fleet)):
             flow_run.run_to_end(settings(), flow_run.BOOTSTRAP_AGENT, {})
+
+
+def _update_runners(fleet: list[Machine]) -> None:
+    """This needs neither `up` nor a playbook. The hourly check reports what keeps failing."""
+    loaded = settings_for_machines()
+    with suppress(MusterError):
+        if runner_updates.update(loaded, fleet):
+            runner_updates.publish(loaded, fleet)
 
 
 def _configure(fleet: list[Machine]) -> None:

@@ -17,7 +17,7 @@ from clients.cluster.nomad import Node, Nomad
 from clients.errors import ServiceUnreachable
 from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
-from fleet.cluster import credentials, volumes
+from fleet.cluster import credentials, runners, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.errors import InvalidRequest, MusterError
@@ -152,10 +152,21 @@ async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -
     """
     members = cluster.members(machines)
     async with reached(settings, members) as neighbours:
-        if (placement := volumes.read(settings)).moves:
-            lines = "".join(f"{machine} {name}\n" for machine, name in placement.old_copies)
-            await neighbours.consul.write(volumes.MOVED_KEY, lines)
+        if (placement := volumes.read(settings)).moves or placement.applications:
+            await _publish_blocked(settings, neighbours.consul, members)
         return await agent_tokens.ensure(settings, neighbours.consul, members)
+
+
+async def publish_blocked_volumes(settings: Settings, machines: Sequence[Machine]) -> None:
+    """Publish the volumes with which Nomad must not start. Raises ServiceUnreachable."""
+    async with led(settings, machines) as neighbours:
+        await _publish_blocked(settings, neighbours.consul, machines)
+
+
+async def _publish_blocked(settings: Settings, consul: Consul, machines: Sequence[Machine]) -> None:
+    before = await consul.read(volumes.MOVED_KEY)
+    if before != (text := runners.blocked_volumes(settings, machines, before)):
+        await consul.write(volumes.MOVED_KEY, text)
 
 
 async def drain(settings: Settings, machines: Sequence[Machine], name: str, seconds: float) -> None:

@@ -155,6 +155,12 @@ class Consul:
             if name in {member["Name"] for member in await consul.agent.members()}:
                 await consul.agent.force_leave(name, prune=True)
 
+    async def read(self, key: str) -> str:
+        """A key's value; empty if there is no such key."""
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            _, found = await consul.kv.get(key)
+        return (found["Value"] or b"").decode(errors="replace") if found else ""
+
     async def write(self, key: str, value: str) -> None:
         """Write a key to the KV store, which requires a leader."""
         async with self._connected(_TIMEOUT_SECONDS) as consul:

@@ -1,6 +1,5 @@
 """Talk to `muster-compose`, the program that the role `compose` installs on a member."""
 
-import hashlib
 import json
 import re
 import shlex
@@ -14,12 +13,12 @@ from pydantic import Field, TypeAdapter
 
 from clients.ssh.client import error_output
 from clients.ssh.shell import Shell
+from fleet.compose import bundle
 from fleet.compose.application import Application
 from fleet.compose.changes import Comparison
 from fleet.compose.fit import Host, Listener, Route
 from fleet.compose.job import RUNNER
 from fleet.compose.release import pinned, release_of
-from fleet.configuration.product import PRODUCT
 from fleet.errors import ConfigurationFailed, InvalidRequest
 from fleet.failure_output import cause_in
 from fleet.host import progress
@@ -72,12 +71,11 @@ class Runner:
     def survey(self, new_folder: str = "") -> Host:
         """What the machine itself can report. This works before the role has run."""
         text = self.shell.output(["sh", "-c", _SURVEY, "sh", new_folder])
-        files = sorted((PRODUCT / "roles/compose/files/muster-compose").glob("*.py"))
         sockets = _SOCKET.findall(text)
         return Host(
             self.shell.machine.name,
             listeners=tuple(Listener(p, a, int(n), sanitize(o) or "?") for p, a, n, o in sockets),
-            is_prepared=hashlib.sha256(b"".join(f.read_bytes() for f in files)).hexdigest() in text,
+            is_prepared=bundle.digest() in text,
             routes=tuple(Route(to, sanitize(device)) for to, device in _ROUTE.findall(text)),
             can_compose="no-compose" not in text.split(),
             used_folder=new_folder * ("folder-used" in text.split()),

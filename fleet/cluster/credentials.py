@@ -8,9 +8,8 @@
 - `consul.version`, `nomad.version`: the versions that new members install
 - `consul.upgrade`, `nomad.upgrade`: the version that an upgrade's current step installs
 - `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned`,
-  `etc-copied`, `volumes-recorded`, `dns-in-place`, `dns-for-compose` and `given-up`;
-  and `consul.offer` and `nomad.offer`, the
-  versions that it can be upgraded to
+  `etc-copied`, `volumes-recorded`, `dns-in-place`, `dns-for-compose` and `given-up`; `runner`
+  (runners.py); and `consul.offer` and `nomad.offer`, the versions that it can be upgraded to
 - `formed`: there is a cluster
 - `servers`: how many servers its owner wants, if they said so
 

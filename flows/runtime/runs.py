@@ -12,6 +12,7 @@ from prefect.client.orchestration import get_client
 from prefect.context import FlowRunContext
 from prefect.logging import get_run_logger
 
+from clients.cluster import runner_updates
 from clients.prefect.models import MACHINE_TAG
 from clients.ssh import fencing
 from fleet.errors import DeadlineExceeded
@@ -150,6 +151,7 @@ def machines_held(run: Run, machines: Sequence[Machine], log: Log) -> Iterator[N
                 pass
         end_leftovers(machines, log)
         fencing.confirm(run.settings, machines)
+        runner_updates.catch_up(run.settings, machines, log.warning)
         yield
 
 

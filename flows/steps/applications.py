@@ -15,7 +15,7 @@ from catalogue.guard import Disturbances
 from catalogue.operation import Cluster, Disturbance, refusal
 from catalogue.restores import shown_time
 from catalogue.stored_data import refuse_mounts_in
-from clients.cluster import connection
+from clients.cluster import connection, runner_updates
 from clients.errors import NotFound
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
@@ -115,6 +115,7 @@ class Lifecycle:
             backup = run_step("find the backup", lambda: repository.choose(volume, way.backup))
             folder = RemoteFolder(settings, machine, volume.path)
             repository.check_restore(backup, folder)
+            runner_updates.require(settings, self.run.records.fleet(), self.name)
             self._stop()
             try:
                 with machines_held(self.run, [machine], self.log):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from clients.cluster import workload
+from clients.cluster import runner_updates, workload
 from clients.cluster.nomad_jobs import Jobs
 from fleet.cluster import credentials, servers, volumes
 from fleet.cluster.deployments import Deployment, JobState
@@ -46,6 +46,7 @@ class ClusterActor:
         self, name: str, step: str, change: Callable[[Jobs], str | None]
     ) -> Deployment | None:
         """Run `change`, which returns the Nomad deployment that it began, and follow the job."""
+        self._require_runner(name)
         return self.follow_job(name, run_step(step, lambda: on_jobs(self.run, change)))
 
     def follow_job(self, name: str, deployment: str | None = None) -> Deployment | None:
@@ -66,6 +67,7 @@ class ClusterActor:
 
     def replace_instances(self, name: str) -> int:
         """Replace each instance, and wait for a healthy one before the next. Returns how many."""
+        self._require_runner(name)
         instances = run_step("find instances", lambda: self._instances(name), retry=True)
         # Unhealthy ones first, so that a job that cannot start keeps its working instances.
         for each in sorted(instances, key=lambda each: each.is_healthy):
@@ -118,6 +120,9 @@ class ClusterActor:
 
     def application(self, name: str) -> Lifecycle:
         return Lifecycle(self.run, self.log, self, name)
+
+    def _require_runner(self, job: str) -> None:
+        runner_updates.require(self.run.settings, self.run.records.fleet(), job)
 
     def _members(self) -> list[Machine]:
         return servers.members(self.run.records.fleet())

@@ -9,10 +9,12 @@ from pathlib import Path
 
 import pytest
 
+from clients.cluster import runner_updates
 from fleet.backup import volume_status
-from fleet.cluster import credentials, job_secrets, servers, volumes
+from fleet.cluster import credentials, job_secrets, runners, servers, volumes
 from fleet.compose import records
 from fleet.compose.release import release_of
+from fleet.errors import ConfigurationFailed
 from fleet.models import Machine
 from fleet.registry import machines
 from fleet.registry.database import open_registry
@@ -62,13 +64,13 @@ def test_the_application_keeps_its_files_and_its_secret(old: Settings) -> None:
     assert "is [redacted]" == job_secrets.hide_in_output(old.home, f"is {SECRET}")
 
 
-def test_the_volume_stays_where_it_was_moved(old: Settings) -> None:
+def test_the_volume_stays_where_it_was_moved(old: Settings, fleet: list[Machine]) -> None:
     placement = volumes.read(old)
     [volume] = placement.volumes
     assert ("lab-2/notes", "lab-1", "/srv/notes") == (volume.id, volume.machine, volume.path)
     assert placement.is_applied("lab-1")
     assert placement.is_applied("lab-2")
-    assert [("lab-2", "notes")] == placement.old_copies
+    assert "lab-2 notes\n" == runners.blocked_volumes(old, fleet, "")
     assert 3865 == volume_status.read(old)[volume.id].size
 
 
@@ -87,3 +89,16 @@ def test_the_backups_from_both_machines_are_restored(
         verify = ["openssl", "verify", "-no_check_time", "-verify_hostname", "notes.local"]
         trust = ["-CAfile", old.home / "ca/browser-ca.crt", "-untrusted", chain]
         subprocess.run([*verify, *trust, chain], check=True)
+
+
+def test_the_application_does_not_start_while_its_runner_is_out_of_reach(
+    old: Settings, fleet: list[Machine]
+) -> None:
+    runner_updates.require(old, fleet, "a-plain-job")
+    with pytest.raises(ConfigurationFailed, match=r"cannot be updated on lab-1.*unreachable"):
+        runner_updates.require(old, fleet, "notes")
+    assert [("lab-1", "notes")] == runners.waiting(old, fleet)
+
+    runners.record(old, fleet[0], is_installed=True)
+    runner_updates.require(old, fleet, "notes")
+    assert [] == runners.waiting(old, fleet)

@@ -54,6 +54,8 @@ class Stand:
     `up` gets all settings as variables, or `only` those named.
     """
 
+    launcher = CHECKOUT / "muster"
+
     def __init__(self, settings: Settings, count: int, only: Iterable[str] = ()) -> None:
         self.settings = laboratory_settings(settings)
         self.names = tuple(f"lab-{number}" for number in range(1, count + 1))
@@ -78,7 +80,7 @@ class Stand:
             self._output.close()
         self._output = (self.settings.home / "up.out").open("ab")
         self._up = subprocess.Popen(
-            [str(CHECKOUT / "muster"), "up", "--lab", str(len(self.names))],
+            [str(self.launcher), "up", "--lab", str(len(self.names))],
             stdin=subprocess.DEVNULL,
             stdout=self._output,
             stderr=subprocess.STDOUT,
@@ -130,7 +132,7 @@ class Stand:
     def muster(self, *arguments: str, seconds: float = _COMMAND_SECONDS) -> str:
         """Run `./muster` as a person does beside `up`; its output. Fails unless it succeeds."""
         done = subprocess.run(
-            [str(CHECKOUT / "muster"), *arguments],
+            [str(self.launcher), *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,

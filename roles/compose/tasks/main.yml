@@ -36,15 +36,29 @@
     name: nomad
     tasks_from: names.yml
 
-# Last: Muster takes these files as proof that the role has run.
+- name: Make the runner's folder
+  ansible.builtin.file:
+    path: /usr/local/lib/muster-compose
+    state: directory
+    owner: root
+    group: root
+    mode: "0755"
+
+# After the rest: Muster takes this file as proof that the role has run.
 - name: Install the program that runs an application
   ansible.builtin.copy:
-    src: "{{ item }}"
-    dest: /usr/local/lib/muster-compose/
+    content: "{{ lookup('ansible.builtin.pipe', __compose_pack | map('quote') | join(' ')) }}\n"
+    dest: /usr/local/lib/muster-compose/__main__.py
     owner: root
     group: root
     mode: "0644"
-    directory_mode: "0755"
-  loop: "{{ query('ansible.builtin.fileglob', 'muster-compose/*.py') }}"
-  loop_control:
-    label: "{{ item | basename }}"
+  diff: false
+  vars:
+    __compose_product: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | default(role_path ~ '/../..', true) }}"
+    __compose_pack: ["{{ ansible_playbook_python }}", -I, "{{ __compose_product }}/fleet/compose/bundle.py"]
+
+- name: Remove the modules of earlier runners
+  ansible.builtin.command:
+    cmd: find /usr/local/lib/muster-compose -name *.py ! -name __main__.py -print -delete
+  register: compose_removed
+  changed_when: compose_removed.stdout | length > 0

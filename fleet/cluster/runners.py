@@ -1,0 +1,69 @@
+"""Which members have this version's runner, the program that starts applications.
+
+`cluster/<machine id>/runner` holds the digest of the last one installed, or `missed`.
+"""
+
+from collections.abc import Sequence
+from pathlib import Path
+
+from fleet.cluster import credentials, job_names, servers, volumes
+from fleet.compose import bundle
+from fleet.host.atomic_files import atomic_write
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_MISSED = "missed"
+_HEADING = "# Not moved, but waiting for Muster to update the runner:\n"
+
+
+def holders(settings: Settings, fleet: Sequence[Machine], name: str = "") -> list[Machine]:
+    """The members that have this application. Without a name, all that have or had one."""
+    names = {each.machine for each in _applications(settings) if name in {"", each.name}}
+    names |= {each.name for each in fleet if not name and _read(settings, each)}
+    return [each for each in servers.members(fleet) if each.name in names and each.can_be_managed]
+
+
+def is_current(settings: Settings, machine: Machine) -> bool:
+    return _read(settings, machine) == bundle.digest()
+
+
+def record(settings: Settings, machine: Machine, *, is_installed: bool) -> None:
+    if _read(settings, machine) != (text := bundle.digest() if is_installed else _MISSED):
+        (path := _path(settings, machine)).parent.mkdir(mode=0o700, exist_ok=True)
+        atomic_write(path, text, 0o600)
+
+
+def waiting(settings: Settings, fleet: Sequence[Machine]) -> list[tuple[str, str]]:
+    """The machine and name of each application whose member has missed the update."""
+    missed = {each.name for each in fleet if _read(settings, each) == _MISSED}
+    return [(each.machine, each.name) for each in _applications(settings) if each.machine in missed]
+
+
+def blocked_volumes(settings: Settings, fleet: Sequence[Machine], before: str) -> str:
+    """The new text of `volumes.MOVED_KEY`. A member does not start Nomad while it is listed there.
+
+    That is the only check at boot that members of every release make. A home that knows of no
+    moves, such as a restored one, keeps those that were published.
+    """
+    placement, held = volumes.read(settings), _lines(waiting(settings, fleet))
+    moved = _lines(placement.old_copies) if placement.moves else before.partition(_HEADING)[0]
+    return moved + (held and _HEADING + held)
+
+
+def _lines(pairs: Sequence[tuple[str, str]]) -> str:
+    return "".join(f"{machine} {name}\n" for machine, name in pairs)
+
+
+def _applications(settings: Settings) -> list[volumes.Volume]:
+    if not (names := job_names.applications(settings.home)):
+        return []
+    return [each for each in volumes.read(settings).volumes if each.name in names]
+
+
+def _read(settings: Settings, machine: Machine) -> str:
+    path = _path(settings, machine)
+    return path.read_text(errors="replace") if path.exists() else ""
+
+
+def _path(settings: Settings, machine: Machine) -> Path:
+    return credentials.folder_of(settings) / machine.id / "runner"

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Sequence
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime
 from pathlib import Path
 
 from prefect.logging import get_run_logger
@@ -35,14 +35,15 @@ def backup_cluster() -> str:
         file = folder / f"cluster-{now:%F-%H%M%S}.backup"
     members = servers.members(run.records.fleet())
     run_step("save snapshots", lambda: asyncio.run(save(run.settings, members, file)))
-    for old in outdated(list(folder.glob("cluster-*.backup"))):
+    for old in outdated(list(folder.glob("cluster-*.backup")), now.date()):
         old.unlink()
     log.info("written: %s", file)
     return str(file)
 
 
-def outdated(files: Sequence[Path]) -> list[Path]:
-    """The backups from before the newest fourteen days that have one. Pure."""
+def outdated(files: Sequence[Path], today: date = date.max) -> list[Path]:
+    """The backups from before the newest fourteen days that have one, up to today. Pure."""
     days = {file: file.name[: len("cluster-YYYY-MM-DD")] for file in files}
+    days = {file: day for file, day in days.items() if day <= f"cluster-{today}"}
     kept = sorted(set(days.values()))[-_KEPT:]
     return [file for file, day in days.items() if day not in kept]

@@ -5,9 +5,11 @@ survive a second restore, so a new disk is still known as new after Consul was i
 """
 
 from collections.abc import Sequence
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Literal, get_args
 
+from fleet.backup.choice import Dated, best_first
 from fleet.backup.contents import lock_path, work_folder
 from fleet.cluster import servers
 from fleet.host import control_node, locks
@@ -65,5 +67,6 @@ def lost_server(settings: Settings, fleet: Sequence[Machine]) -> Machine | None:
 
 def newest_cluster_backup(settings: Settings) -> Path | None:
     """The newest cluster snapshot in the home; a backup adds a fresh one there."""
-    found = (settings.home / "backups").glob("*.backup")
-    return max(found, key=lambda path: path.stat().st_mtime, default=None)
+    files = (settings.home / "backups").glob("*.backup")
+    found = (Dated(id=str(x), time=datetime.fromtimestamp(x.stat().st_mtime, UTC)) for x in files)
+    return next((Path(each.id) for each in best_first(found, datetime.now(UTC))), None)

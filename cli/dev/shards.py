@@ -40,6 +40,8 @@ SHARDS = {
     "daily": ("e2e/test_daily_operations.py", "e2e/test_cluster_of_two.py", "e2e/test_main_job.py"),
     # tasks/volumes/member/, clients/repository_files/
     "databases": ("e2e/test_live_databases.py",),
+    # roles/compose/files/ and fleet/compose/, compared with plain Docker Compose
+    "differential": ("e2e/differential/test_*.py",),
     # flows/runtime/, tasks/ansible/, netboot/dispatch/, cli/up/, operations on one machine
     "flows": (
         "integration/flows/test_flow*.py",

@@ -22,9 +22,11 @@ POSTGRES = """if [ ! -e $PGDATA/PG_VERSION ]; then
     echo "host all all all scram-sha-256" >>$PGDATA/pg_hba.conf
 fi
 exec postgres -h '*' -k /tmp -c jit=off"""
+SHELL = {"Volumes": {"/declared": {}}, "Env": ["PATH=/bin"], "StopSignal": "SIGKILL"}
 # The files of each image besides BusyBox, and its configuration.
 RECIPES = {
-    "busybox": ([], {"Volumes": {"/declared": {}}, "Env": ["PATH=/bin"], "StopSignal": "SIGKILL"}),
+    "busybox": ([], SHELL),
+    "sqlite": (["/bin/sqlite3"], SHELL | {"User": "root"}),
     "miniflux": (["/usr/bin/miniflux"], {"Cmd": ["miniflux"], "Env": ["LISTEN_ADDR=0.0.0.0:8080"]}),
     "postgres": (
         [
@@ -83,7 +85,7 @@ def main(recipe: str, image: str, release: str = "1", cpu: str = "") -> None:
     described = {
         "architecture": cpu or output("dpkg", "--print-architecture").strip(),
         "os": "linux",
-        "config": config | {"User": "www-data", "Env": [*config["Env"], f"RELEASE={release}"]},
+        "config": {"User": "www-data", **config, "Env": [*config["Env"], f"RELEASE={release}"]},
         "rootfs": {"type": "layers", "diff_ids": [digest(files)]},
     }
     manifest = {

@@ -159,11 +159,16 @@ class VolumeJobs:
     def _run_command(self, mount: Mount, task: str) -> None:
         seconds = self.settings.run_timeout
         code, output = self.ask(lambda nomad: volume_jobs.execute(nomad, mount, task, seconds))
-        if code:
+        if code and not self._is_broken_application(mount.job):
             end = cause_in(history_of(self.settings).redact(output))
             raise BackupFailed(
                 f"The backup command of the job {mount.job} exited with {code}. {end}".strip()
             )
+
+    def _is_broken_application(self, name: str) -> bool:
+        """Its command may have no container to run in, and its repair begins with a backup."""
+        report = self.ask(lambda nomad: Jobs(nomad).report(name))
+        return bool(report.containers) and not report.containers_work
 
 
 def _wait(what: str, problem: Callable[[], str]) -> None:

@@ -1,0 +1,26 @@
+"""Which version a rollback returns to. Nomad's report and the backup are fakes."""
+
+import logging
+from types import SimpleNamespace as Fake
+
+import pytest
+
+from fleet.compose.records import Record, Version, WayBack
+from fleet.configuration.job_files import JobFile
+from fleet.settings import Settings
+from flows.steps import applications
+
+
+@pytest.mark.parametrize(("works", "expected"), [(True, ("v2", "june")), (False, ("v1", "may"))])
+def test_a_detached_version_counts_if_it_works_now(tmp_path, monkeypatch, works, expected):
+    jobs = Fake(report=lambda _: Fake(containers_work=works))
+    monkeypatch.setattr(applications, "on_jobs", lambda _, work: work(jobs))
+    monkeypatch.setattr(applications, "run_step", lambda _, work: work())
+    monkeypatch.setattr(applications, "is_configured", lambda _: True)
+    monkeypatch.setattr(applications, "save_volume", lambda *_: Fake(backup="june", sentence=str))
+    first, detached = (Version(file=JobFile(text=each), revision=1) for each in ("v1", "v2"))
+    record = Record(present=detached, way_back=WayBack(version=first, backup="may", time=""))
+    run = Fake(settings=Settings(home=tmp_path))
+    way = applications.Lifecycle(run, logging.getLogger(), Fake(), "notes")._way_back(record)
+    assert way
+    assert expected == (way.version.file.text, way.backup)

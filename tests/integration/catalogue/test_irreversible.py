@@ -70,6 +70,7 @@ def own(site, sqlite_api, monkeypatch):  # noqa: F811
         "clients.cluster.backups.verify": Mock(),
         "catalogue.volume_placing.on_nomad": AsyncMock(return_value=[SimpleNamespace(job="notes")]),
         "tasks.volumes.folder.RemoteFolder.state": Mock(return_value="used"),
+        "tasks.volumes.folder.RemoteFolder.layout": Mock(return_value=SimpleNamespace(inner={})),
         "cli.operation_run.follow": Mock(),
     }
     for name, fake in fakes.items():

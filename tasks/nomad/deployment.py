@@ -18,6 +18,9 @@ from tasks.retry import Log
 
 _LONGEST_SECONDS = 3600.0
 _ENDING_SECONDS = 30.0
+# While one application restarts, both its allocations hold its ports, and Nomad reports a port
+# collision for every other job on that machine.
+_PLACING_SECONDS = 180.0
 _STARTING_SECONDS = 900.0
 # Like Nomad's own `min_healthy_time`.
 _STABLE_SECONDS = 10.0
@@ -43,7 +46,12 @@ def deploy(
     job is only registered.
     """
     job = jobs.parse(file)
-    plan = jobs.plan(job)
+    plan, deadline = jobs.plan(job), time.monotonic() + _PLACING_SECONDS
+    waits = isinstance(file, JobFile) and file.application and not detach
+    while waits and plan.obstacles and time.monotonic() < deadline:
+        progress.report()
+        time.sleep(2)
+        plan = jobs.plan(job)
     # Without the old and new values, which may be secrets.
     places = tuple(change.partition(": ")[0] for change in plan.changes)
     for sentence in plan.model_copy(update={"changes": places}).sentences:
@@ -151,9 +159,11 @@ def await_application(
         has_failed |= len(_failures(job) - earlier) > 1  # of the task itself
         is_nowhere = report.obstacles and not report.state.allocations
         waited = time.monotonic() - began
-        if has_failed or is_nowhere or waited > START_SECONDS:
+        if has_failed or waited > (_PLACING_SECONDS if is_nowhere else START_SECONDS):
             remedy = f"Its working containers keep running. See why: muster job logs {name}"
             raise DeploymentFailed(redact(" ".join(report.sentences)), remedy=remedy)
+        if is_nowhere:
+            jobs.evaluate(job)
         progress.report()
         time.sleep(min(0.5 + waited / 20, 3))
 

@@ -17,6 +17,7 @@ from clients.cluster.nomad_logs import LogReader
 from clients.errors import Conflict, NotFound
 from fleet.cluster import job_secrets
 from fleet.cluster.job_history import History
+from fleet.compose.application import Application
 from fleet.configuration import job_files
 from fleet.errors import DeploymentFailed, InvalidRequest
 from fleet.redaction import Redactor
@@ -430,3 +431,16 @@ def test_no_field_of_a_plan_shows_an_old_or_new_secret(jobs, tmp_path):
     assert plan.causes
     assert "hub/[redacted] → hub/[redacted]" in " ".join(plan.changes)
     assert [] == [each for each in ("walrus", "badger", "surlaw", "regdab") if each in repr(plan)]
+
+
+def test_an_application_is_deployed_while_another_job_restarts_with_its_port(nomad, jobs):
+    port = QUICK + 'network {\nport "web" { static = 18086 }\n}'
+    deploy(
+        jobs, job("slow", "trap '' INT; exec sleep 3600", group=port, task='kill_timeout = "8s"')
+    )
+    (old,) = (each for each in workload.allocations(nomad) if each.job == "slow")
+    text = job("next", group=port.replace("18086", "18087"))
+    workload.replace_allocation(nomad, old)
+    wait_for("the collision", lambda: jobs.planned(text).obstacles, 30)
+    deploy(jobs, job_files.JobFile(text=text, application=Application(name="next", config={})))
+    assert "running" == jobs.report("next").state.health

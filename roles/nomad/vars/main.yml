@@ -144,7 +144,9 @@ __nomad_server:
   raft_multiplier: 1
   # The usual 5 minutes would delay all work after the death of a leader.
   failover_heartbeat_ttl: 20s
-  heartbeat_grace: 5s
+  # A new volume restarts Nomad, which took 15 s on a busy member with 16 applications. If that
+  # outlasts the grace, all its jobs are restarted.
+  heartbeat_grace: 30s
 
 # Read only when Nomad starts, so a change restarts nothing.
 __nomad_joining: >-

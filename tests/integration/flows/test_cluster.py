@@ -480,6 +480,21 @@ def test_a_deployment_outlives_the_leader(three: Cluster) -> None:
     wait_for("the cluster to be whole again", three.is_whole)
 
 
+@pytest.mark.long
+def test_a_short_outage_of_nomad_replaces_no_job(three: Cluster) -> None:
+    """The pause is the injected fault. It outlasts any heartbeat's own 20 seconds."""
+    three.deploy()
+    host = min(three.hosts("web"))
+    tasks = ("pgrep", "--full", "^[^ ]*/nomad executor ")
+    before = three.hosts("web"), inside(three.settings, host, *tasks)
+    script = "systemctl kill --kill-whom=main -s $1 nomad"
+    inside(
+        three.settings, host, "sh", "-c", f"send() {{ {script}; }}; send STOP; sleep 26; send CONT"
+    )
+    wait_for("the cluster to be whole again", three.is_whole)
+    assert before == (three.hosts("web"), inside(three.settings, host, *tasks))
+
+
 def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     """All of the job runs on the others, and the dead machine comes back by itself."""
     three.deploy()
@@ -492,7 +507,7 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
             return 2 == len(hosts) and victim not in hosts
         return False
 
-    wait_for("the job to run on the others", moved, 90)
+    wait_for("the job to run on the others", moved)
     laboratory.boot(three.settings, victim)
     wait_for("the cluster to be whole again", three.is_whole)
 

@@ -328,7 +328,7 @@ def test_a_choice_is_picked_while_a_slow_model_thinks(
     answer = spoken("The first one.")
 
     async def scene(agent: Agent) -> None:
-        monkeypatch.setattr(agent.services.router, "agent_speed", lambda: "slow")
+        monkeypatch.setattr(agent.services.router, "agent_speed", lambda _reach: "slow")
         async with agent.call() as client:
             await client.send("send-text", content="could you patch grumpy old lab-1")
             while "1: Update lab 1" not in client.captions:

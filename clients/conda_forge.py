@@ -26,7 +26,7 @@ def cached(settings: Settings, name: str, version: str, download: Callable[[Path
     folder = settings.cache_dir / name
     binary = folder / f"{name}-{version}"
     what = f"the download of {name.capitalize()}"
-    with locks.hold(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
+    with locks.exclusively(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
         if not binary.exists():
             with tempfile.TemporaryDirectory(dir=folder) as scratch:
                 download(Path(scratch)).rename(binary)

@@ -101,7 +101,7 @@ def changing(cache_dir: Path) -> Iterator[Path]:
     """Lock the models for changes, and yield an empty staging folder. Raises DeadlineExceeded."""
     parent = cache_dir / FOLDER
     parent.mkdir(parents=True, exist_ok=True)
-    with locks.hold(parent / ".lock", what="the embedding model", timeout=_LOCK_SECONDS):
+    with locks.exclusively(parent / ".lock", what="the embedding model", timeout=_LOCK_SECONDS):
         for left in parent.glob(f"{_MAKING}*"):  # leftovers of killed processes
             shutil.rmtree(left, ignore_errors=True)
         with tempfile.TemporaryDirectory(prefix=_MAKING, dir=parent) as made:

@@ -11,7 +11,7 @@ import os
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from functools import cache
 from pathlib import Path
 
@@ -19,7 +19,8 @@ from fleet.errors import DeadlineExceeded
 from fleet.host import progress
 
 _POLL_SECONDS = 0.2
-_held: dict[Path, int] = {}
+# One entry for each holder in this process. The last one to leave closes it.
+_held: dict[Path, list[ExitStack]] = {}
 _held_guard = threading.RLock()
 
 
@@ -35,33 +36,31 @@ def run_lock_path(locks_dir: Path, flow_run_id: str) -> Path:
 def hold(
     path: Path, *, what: str, timeout: float, waiting: Callable[[str], None] | None = None
 ) -> Iterator[None]:
-    """Hold the lock at `path`; re-entrant within this process.
+    """Hold the lock at `path` for this process: its threads share it, and may re-enter.
 
     `what` names the locked thing in messages. If the lock is taken, `waiting` is called once with a
     message. Raises DeadlineExceeded after `timeout` seconds.
     """
     with _held_guard:
-        mine = path in _held
-        if mine:
-            _held[path] += 1
-    if mine:
-        try:
-            yield
-        finally:
+        if is_shared := path in _held:
+            _held[path].append(_held[path][0])
+    if not is_shared:
+        # This may create the home, which other users must not read.
+        path.parent.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        once = cache(lambda: waiting and waiting(f"waiting for {what}, which another run holds"))
+        lock = exclusively(path, what=what, timeout=timeout, waiting=once, holder="run")
+        with ExitStack() as taken:
+            taken.enter_context(lock)
             with _held_guard:
-                _held[path] -= 1
-        return
-    # This may create the home, which other users must not read.
-    path.parent.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    once = cache(lambda: waiting and waiting(f"waiting for {what}, which another run holds"))
-    with exclusively(path, what=what, timeout=timeout, waiting=once, holder="run"):
-        try:
-            with _held_guard:
-                _held[path] = 1
-            yield
-        finally:
-            with _held_guard:
+                _held[path] = [taken.pop_all()]
+    try:
+        yield
+    finally:
+        with _held_guard:
+            taken = _held[path].pop()
+            if not _held[path]:
                 del _held[path]
+                taken.close()
 
 
 @contextmanager

@@ -9,6 +9,7 @@ the server at its first call home.
 import contextlib
 import ipaddress
 import socket
+import threading
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
@@ -31,6 +32,7 @@ VALID_FROM = datetime(2010, 1, 1, tzinfo=UTC)
 AUTHORITY_ENDS = datetime(2049, 12, 31, 23, 59, 59, tzinfo=UTC)
 SERVER_LIFE = timedelta(days=397)
 RENEW_BEFORE = timedelta(days=60)
+_ONE_THREAD = threading.RLock()
 _LOCK_SECONDS = 30.0
 
 
@@ -132,11 +134,11 @@ def ensure(
 
 @contextlib.contextmanager
 def locked(authority: Authority) -> Iterator[None]:
-    """Exclude other processes from the CA's folder. Raises SetupFailed for any OSError."""
+    """Exclude other processes and threads from the CA's folder. Any OSError becomes SetupFailed."""
     try:
         authority.folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         lock = authority.folder / ".lock"
-        with locks.hold(lock, what="the certificate authority", timeout=_LOCK_SECONDS):
+        with _ONE_THREAD, locks.hold(lock, what="the certificate authority", timeout=_LOCK_SECONDS):
             yield
     except OSError as error:
         raise SetupFailed(

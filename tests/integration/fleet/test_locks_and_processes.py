@@ -7,6 +7,8 @@ import os
 import signal
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from datetime import UTC, datetime
 from multiprocessing.synchronize import Event
 from pathlib import Path
@@ -18,6 +20,7 @@ import pytest
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks, processes
 from fleet.models import Machine
+from fleet.pki import authority
 from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
 
@@ -60,6 +63,24 @@ def test_a_lock_is_re_entrant_in_its_process(tmp_path: Path) -> None:
             pass
         assert locks.is_held(path)
     assert not locks.is_held(path)
+
+
+def test_a_shared_lock_lasts_until_its_last_holder_leaves(tmp_path: Path) -> None:
+    path = locks.machine_lock_path(tmp_path, "m1")
+    with ExitStack() as second:
+        with locks.hold(path, what="m", timeout=1):
+            second.enter_context(locks.hold(path, what="m", timeout=1))
+        assert locks.is_held(path)
+    assert not locks.is_held(path)
+
+
+def test_the_ca_admits_one_thread_at_a_time(settings: Settings) -> None:
+    ca = authority.authority_of(settings)
+    with ThreadPoolExecutor() as pool, authority.locked(ca):
+        issued = pool.submit(authority.ensure, ca, ["muster.local"], datetime.now(UTC))
+        with pytest.raises(TimeoutError):
+            issued.result(0.5)
+    assert issued.result()
 
 
 def test_a_child_does_not_keep_the_lock(tmp_path: Path) -> None:

@@ -363,7 +363,9 @@ def test_problems_with_backups_reach_todo_status_and_notifications(fleet, receiv
     status.update(home, saved_at=long_ago, is_on_second_disk=True, failures={"backup": "Full."})
     assert ["backup_failed"] == reported()
     assert "The last backup failed: Full, so the newest backup is from" in receiver.messages[1]
-    status.update(home, saved_at=fleet.now, failures={})
+    status.update(home, saved_at=fleet.now + timedelta(days=365), failures={})
+    assert ["backup_future"] == reported()
+    status.update(home, saved_at=datetime.now(UTC))  # `fleet.now` has run ahead of the clock
     assert [] == reported()
 
 

@@ -115,7 +115,7 @@ def look_at_each_tab(page: Page) -> None:
     expect(row(page, "Task started")).to_contain_text("attic-2")
     take_screenshot(page, "views/job-events")
     press(page, "Usage")
-    expect(row(page, "attic-2")).to_contain_text("iB of 64\xa0MiB reserved")
+    expect(row(page, "iB of 64\xa0MiB reserved")).to_contain_text("attic-2")
     take_screenshot(page, "views/job-usage")
     press(page, "Definition")
     expect(page.locator("main pre")).to_contain_text(HOSTILE)

@@ -10,6 +10,7 @@ from tests.conftest import free_port
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import Site
 from tests.support.scripted_expert import Script, ScriptedExpert
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.timeout(900)
 KEY = "plain-words-that-open-it"
@@ -88,5 +89,8 @@ def test_a_key_is_allowed_and_denied_outside_servers(page: Page, site: Site) -> 
     press(diary, "Deny")
     expect(diary).to_contain_text("house: denied")
     page.set_viewport_size({"width": 360, "height": 700})
-    expect(diary.get_by_role("button", name="Revoke")).to_be_in_viewport(ratio=1)
+    revoke = diary.get_by_role("button", name="Revoke")
+    # Other tests' keys push the row down; only its width matters.
+    fits = "button => button.getBoundingClientRect().right <= innerWidth"
+    wait_for("the row to fit the phone", lambda: revoke.evaluate(fits))
     assert not keys.named("diary").outside

@@ -113,8 +113,13 @@ def test_the_time_zone_and_the_backup_time_reach_prefect(page: Page, site: Site)
     wanted = ("30 3,15 * * *", "Asia/Tokyo")
     wait_for("the new schedule", lambda: schedule_of(site, "backup-home") == wanted, 60)
     with closing(Prefect(site.settings)) as prefect:
+        wait_for(
+            "the time zone of all schedules",
+            lambda: {each.timezone for each in prefect.schedules() if each.cron} == {"Asia/Tokyo"},
+            60,
+        )
         recurring = [each for each in prefect.schedules() if each.cron]
-    assert all(each.timezone == "Asia/Tokyo" and each.machines for each in recurring)
+    assert [] == [each for each in recurring if not each.machines]
     names = "time_zone machine_watts backup_time backup_interval_hours backup_reminder"
     editing.apply(site.settings, Change(changes=dict.fromkeys(names.split(), "")))
     wait_for("the usual one", lambda: schedule_of(site, "backup-home") == ("47 2 * * *", "UTC"), 60)

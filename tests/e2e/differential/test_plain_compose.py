@@ -24,7 +24,9 @@ _RUNNING = os.environ.get("MUSTER_TEST_STAND")
 
 
 @pytest.fixture(scope="module")
-def stand(start_stand: Callable[..., Stand]) -> Iterator[Stand]:
+def stand(
+    start_stand: Callable[..., Stand], tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[Stand]:
     if _RUNNING:
         with attached_stand(Path(_RUNNING)) as stand:
             yield stand
@@ -33,6 +35,7 @@ def stand(start_stand: Callable[..., Stand]) -> Iterator[Stand]:
     stand = start_stand(2, local_expert=False, hashicorp_mirror=f"http://127.0.0.1:{free_port()}")
     stand.start()
     stand.wait_until_up()
+    stand.muster("backup", "setup", str(tmp_path_factory.mktemp("backups") / "repository"))
     yield stand
 
 

@@ -17,7 +17,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import FlowRun
 from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
-from fleet.audit_spool import AuditSpool
+from fleet.audit_spool import DEFERRED, AuditSpool
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import MusterError, SetupFailed
 from fleet.operations.models import MachineResult
@@ -94,7 +94,7 @@ def defer(settings: Settings, report: AuditReport) -> None:
 
 
 def _spool(settings: Settings) -> AuditSpool:
-    return AuditSpool(settings.home / "run" / "audit.jsonl")  # a restore leaves `run` in place
+    return AuditSpool(settings.home / DEFERRED)
 
 
 def _redactor(settings: Settings) -> Redactor:

@@ -2,7 +2,7 @@
 
 import fcntl
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
@@ -14,6 +14,9 @@ from pydantic import ValidationError
 
 from fleet.audit import AuditReport
 from fleet.models import Frozen
+
+DEFERRED = Path("run/audit.jsonl")
+"""The home's spool. A restore leaves `run` in place."""
 
 
 class Spooled(Frozen):
@@ -28,10 +31,13 @@ class AuditSpool:
     path: Path
 
     def add(self, report: AuditReport) -> None:
+        self.extend([Spooled(at=datetime.now(UTC), report=report)])
+
+    def extend(self, reports: Iterable[Spooled]) -> None:
         self.path.parent.mkdir(mode=0o700, exist_ok=True)
-        line = Spooled(at=datetime.now(UTC), report=report).model_dump_json()
         with self._locked() as file:
-            file.write(f"\n{line}".encode())  # a crash may have cut the previous line short
+            # The line break comes first, since a crash may have cut the previous line short.
+            file.writelines(f"\n{each.model_dump_json()}".encode() for each in reports)
 
     def read(self) -> list[Spooled]:
         found = list[Spooled]()

@@ -57,7 +57,7 @@ def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -
 def roll_back_muster(
     state: State, update: Found, home: Found, work: Work, version: Pinned = ""
 ) -> StateSteps:
-    """Go back to the version and the data from before the last update."""
+    """Go back to the version and the databases from before the last update."""
     from fleet.active import require_active
 
     require_active(state.settings)
@@ -66,12 +66,25 @@ def roll_back_muster(
     since = datetime.fromisoformat(update.at)
     lines = [
         Text("self-rollback-plan", time=f"{since.astimezone(state.settings.zone):%F %H:%M}"),
+        *(_kept(state) if update.outcome == "updated" else [Text("self-rollback-unfinished")]),
         *_recorded_since(state, since),
         Text("self-rollback-rest", folder=str(home / "before-update" / f"{update.id}-replaced")),
     ]
     actor = yield Change(paragraphs(lines), pins={"version": update.old})
     work()
     return actor.result("Muster", "state-changed")
+
+
+def _kept(state: State) -> list[Text]:
+    from fleet.state.files import declaration_of
+    from fleet.state.survey import damaged_files
+
+    damaged = damaged_files(state.settings.home)
+    names = ", ".join(str(x) for x in damaged if (each := declaration_of(x)) and each.kind.is_kept)
+    return [
+        Text("self-rollback-kept"),
+        *([Text("self-rollback-damaged", names=names)] if names else ()),
+    ]
 
 
 def _recorded_since(state: State, since: datetime) -> list[Text | str]:
@@ -92,7 +105,14 @@ def _recorded_since(state: State, since: datetime) -> list[Text | str]:
         if each.action not in {update_muster.tool, roll_back_muster.tool, "run_playbook"}
     ]
     return [
-        *([Text("self-rollback-machines", names=", ".join(added))] if added else ()),
+        *(
+            [
+                Text("self-rollback-machines", names=", ".join(added)),
+                Text("self-rollback-add-again"),
+            ]
+            if added
+            else ()
+        ),
         *([Text("self-rollback-changes"), *_listed(changes, len(changes))] if changes else ()),
     ]
 

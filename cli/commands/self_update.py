@@ -58,14 +58,16 @@ def update(
 
 @app.command("rollback")
 def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
-    """Go back to the version and the data from before the last update.
+    """Go back to the version and the databases from before the last update.
 
     It first lists what would be lost. It also undoes an update that was interrupted.
     """
     from catalogue.subjects.self_update import roll_back_muster
+    from cli.registry import settings
     from fleet.host.privileges import as_root, drop
     from fleet.updater import engine, launch
     from fleet.updater.state import Workplace
+    from tasks.backup.before_update import prepare_rollback
 
     place = Workplace.of_product()
     attempt = launch.undoable(place)
@@ -73,6 +75,8 @@ def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> N
     drop()
 
     def start() -> None:
+        if attempt.outcome == "updated":
+            prepare_rollback(settings(strict=False), attempt.id)
         with as_root():
             launch.roll_back(place)
 

@@ -50,8 +50,8 @@ def save(name: str) -> None:
     before_update.save(settings(), name)
 
 
-def restore(name: str) -> None:
-    before_update.restore(settings(strict=False), name)
+def restore(name: str, state: str = "failed") -> None:
+    before_update.restore(settings(strict=False), name, has_served=state == "served")
 
 
 def check() -> None:

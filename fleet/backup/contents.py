@@ -1,4 +1,4 @@
-"""What a backup holds: everything, except what is listed here.
+"""What a backup holds: everything, except what `fleet.state.files` excludes.
 
 In the repository, a backup of a home has these parts:
 
@@ -13,7 +13,6 @@ In the repository, a backup of a home has these parts:
 import os
 import subprocess
 from collections.abc import Callable, Collection, Iterator
-from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Literal
 
@@ -23,27 +22,23 @@ from fleet.configuration.product import PRODUCT
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.files import FILES, declaration_of
 
 MANIFEST = "manifest.json"
 # A backup leaves these out of the home, and a restore leaves them in place.
 NOT_SAVED = {
-    "assets": "boot files and the frozen mirror, which `muster assets build` fetches",
-    "lab": "the laboratory's disks",
-    "pxe": "the boot servers' working files",
-    "prefect/ui": "Prefect's page, copied from its package at each start",
-    "run": "sockets and settings of running processes",
-    "runs": "private folders of running playbooks",
-    "tmp": "temporary files",
-    "lost+found": "the file system's own, if the home is a whole disk",
-    "locks": "locks",
-    "*.lock": "locks",
-    "term.json": "whether this copy of the home is the active Muster",
-    "backup-work": "a backup or restore in progress",
-    "before-update": "what a rollback of Muster restores",
-    "before-restore-*": "what a restore replaced",
+    pattern: each.holds
+    for each in FILES
+    for pattern in each.patterns
+    if not each.kind.is_saved and not declaration_of(Path(pattern).parent)
 }
 # The owner's decisions inside folders that are not saved.
-SAVED_ANYWAY = ("assets/pins.json",)
+SAVED_ANYWAY = tuple(
+    pattern
+    for each in FILES
+    for pattern in each.patterns
+    if each.kind.is_saved and str(Path(pattern).parent) in NOT_SAVED
+)
 # Generated code writes here, so a link may point at any file of this computer.
 _UNTRUSTED = Path("agent/workspaces")
 _NOT_OF_THE_SITE = frozenset({".venv", "__pycache__", "muster.iso"})
@@ -108,10 +103,8 @@ def refuse_unfinished_restore(settings: Settings) -> None:
 
 def is_saved(name: Path) -> bool:
     """Whether a backup includes this path, which is relative to the home. Pure."""
-    return str(name) in SAVED_ANYWAY or not any(
-        fnmatchcase("/".join(name.parts[: pattern.count("/") + 1]), pattern)
-        for pattern in NOT_SAVED
-    )
+    declared = declaration_of(name)
+    return declared is None or declared.kind.is_saved
 
 
 def home_entries(settings: Settings, skip: Collection[Path]) -> Iterator[tuple[Path, Path]]:

@@ -89,18 +89,22 @@ class _Update:
 
     def _go_back(self) -> None:
         self._note(obstacle="")
+        undoable = self.place.read().undoable
+        has_served = undoable is not None and undoable.id == self.attempt.id
         if self.attempt.step == "restore":
             with self.muster.stopped():
                 # The code first: the old version restores its own data.
                 self.muster.restore()
-                self.muster.ask_muster("restore", self.attempt.id)
+                self.muster.ask_muster(
+                    "restore", self.attempt.id, "served" if has_served else "failed"
+                )
                 self.muster.sync()
                 self._note(step="start")
         try:
             self.muster.start()
         except MusterError as error:  # all is restored, so the owner's commands must work again
             self._note(error=f"{self.attempt.error} After going back: {_cause(error)}".strip())
-        if (undoable := self.place.read().undoable) and undoable.id == self.attempt.id:
+        if has_served:
             self.place.note(undoable=None, offer=None, machines_behind=True)
         self._note(outcome="failed" if self.attempt.error else "rolled-back")
 

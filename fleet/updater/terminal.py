@@ -70,7 +70,7 @@ def report(place: Workplace, status: UpdateStatus, *, is_running: bool) -> list[
     elif latest.outcome == "updated":
         lines += [f"✓ Muster is updated from {latest.old} to {latest.new}."]
     else:
-        lines += [f"✓ Muster is at {latest.old}, with its data from before the update."]
+        lines += [f"✓ Muster is at {latest.old}, with its databases from before the update."]
     if latest.outcome != "unfinished" and (status.machines_behind or status.machines_error):
         lines += [f"! Not all machines are up to date yet. {status.machines_error}".strip()]
         if status.machines_behind and not is_running:
@@ -118,7 +118,7 @@ def _dispatch(place: Workplace, words: Sequence[str]) -> int:
 def _confirm(place: Workplace, words: Sequence[str]) -> None:
     attempt = launch.undoable(place)
     if attempt.outcome == "updated":
-        _say(f"All that Muster has recorded since {attempt.at[:16]} UTC will be lost.")
+        _say(f"Muster's databases go back to {attempt.at[:16]} UTC.")
         if (
             not {"--yes", "-y"} & set(words)
             and input(f"To confirm, type {attempt.old}: ") != attempt.old

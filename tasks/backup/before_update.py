@@ -1,23 +1,38 @@
 """The copy of the home and the databases that a rollback restores. Muster must be stopped.
 
-It is in the home, so it needs neither a backup repository nor the network.
+It is in the home, so it needs neither a backup repository nor the network. The fleet does not go
+back in time, so a rollback first carries facts, choices and the audit log over into the copy.
 """
 
+import filecmp
 import os
 import shutil
 from collections.abc import Collection
 from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from fleet import active
+from sqlalchemy import NullPool, create_engine
+from sqlalchemy.exc import SQLAlchemyError
+from sqlalchemy.orm import Session
+
+from fleet.audit_spool import DEFERRED, AuditSpool, Spooled
 from fleet.backup import contents
 from fleet.backup.repository import repository_of
 from fleet.errors import BackupFailed
+from fleet.host.atomic_files import sync_paths
+from fleet.registry import audit
 from fleet.settings import Settings
+from fleet.state.files import FILES, Kind, declaration_of
+from fleet.state.survey import is_damaged
 from fleet.updater.files import mirror, remove
 from tasks.backup import postgresql, sqlite
 from tasks.backup.databases import after_restore, copy_path, databases_of, verify
+
+# In a copy whose own version carries changes over. It knows best what it can read.
+_CARRIES_OVER = "carries-over"
+# A deferred report enters the log later than its time. A repeated one still makes one entry.
+_AUDIT_OVERLAP = timedelta(days=1)
 
 
 def save(settings: Settings, name: str) -> None:
@@ -33,20 +48,24 @@ def save(settings: Settings, name: str) -> None:
                 verify(partial, database.name, database.engine)
         for entry, source in _entries(settings).items():
             _copy(source, partial / "home" / entry)
+        (partial / _CARRIES_OVER).touch()
         remove(folder)
         partial.rename(folder)
     finally:
         remove(partial)
 
 
-def restore(settings: Settings, name: str) -> None:
-    """Put a copy back, and keep what it replaces if that can be read. Repeatable."""
-    folder = _copies(settings) / name
-    if not (folder / "home").is_dir():
-        raise BackupFailed(f"The copy from before the update is missing: {folder}")
+def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
+    """Put a copy back, and keep what it replaces if that can be read. Repeatable.
+
+    Nothing is carried over from a version that failed its health check, and so never served.
+    """
+    folder = _existing_copy(settings, name)
     if not (_copies(settings) / f"{name}-replaced").exists():
         with suppress(BackupFailed, OSError):
             save(settings, f"{name}-replaced")
+    if has_served:
+        _carry_over(settings, folder)
     _restore_files(settings, folder / "home")
     for database in databases_of(settings):
         copy = copy_path(folder, database.name, database.engine)
@@ -61,11 +80,68 @@ def restore(settings: Settings, name: str) -> None:
             sqlite.execute(real, statements)
 
 
+def prepare_rollback(settings: Settings, name: str) -> None:
+    """Bring a copy up to date if 0.5.0 will restore it. Muster may run; call it as its user."""
+    folder = _existing_copy(settings, name)
+    if not (folder / _CARRIES_OVER).exists():
+        _carry_over(settings, folder)
+
+
 def prune(settings: Settings, keep: Collection[str]) -> None:
     """Delete the copies of all other updates."""
     for folder in _copies(settings).glob("*"):
         if folder.name.removesuffix("-replaced") not in keep:
             remove(folder)
+
+
+def _existing_copy(settings: Settings, name: str) -> Path:
+    folder = _copies(settings) / name
+    if not (folder / "home").is_dir():
+        raise BackupFailed(f"The copy from before the update is missing: {folder}")
+    return folder
+
+
+def _carry_over(settings: Settings, folder: Path) -> None:
+    """Update the copy with the intact facts and choices. `superseded/` gets what it had."""
+    saved, present = folder / "home", _entries(settings)
+    files = {entry for entry, real in present.items() if real.is_file()}
+    for entry in sorted({*files, *contents.files_below(saved)}):
+        declared = declaration_of(entry)
+        if not (declared and declared.kind.is_kept) or is_damaged(settings.home, entry):
+            continue
+        copy, former = saved / entry, folder / "superseded" / entry
+        if entry in files and copy.is_file() and filecmp.cmp(present[entry], copy, shallow=False):
+            continue
+        if copy.exists() and not former.exists():
+            _copy(copy, former)
+        if entry in files:
+            _copy(present[entry], copy)
+            sync_paths(copy, copy.parent)
+        elif declared.is_deletable and entry not in present:
+            copy.unlink()
+    # Into the copy, because a running Muster would empty the home's own spool.
+    waiting = AuditSpool(settings.home / DEFERRED).read()
+    AuditSpool(saved / DEFERRED).extend([*_audit_since(settings, folder), *waiting])
+
+
+def _audit_since(settings: Settings, folder: Path) -> list[Spooled]:
+    """The entries that the copy may lack, oldest first; none if the registry is unreadable."""
+    registry = databases_of(settings)[0]
+    copy = copy_path(folder, registry.name, registry.engine)
+    if not registry.exists:
+        return []
+    saved_at = datetime.fromtimestamp(copy.stat().st_mtime if copy.exists() else 0, UTC)
+    try:  # `open_registry` would refuse the schema of a newer version
+        with Session(create_engine(registry.url, poolclass=NullPool)) as session:
+            entries = audit.listing(session, limit=2 * audit.MOST_KEPT)
+    except (SQLAlchemyError, ValueError):
+        return []
+    found = list[Spooled]()
+    for each in reversed(entries):
+        if each.at > saved_at - _AUDIT_OVERLAP:
+            is_this_rollback = (each.action, each.outcome) == ("roll_back_muster", "started")
+            found.append(Spooled(at=each.at, report=each.ended("ok") if is_this_rollback else each))
+    return found
 
 
 def _restore_files(settings: Settings, saved: Path) -> None:
@@ -96,8 +172,8 @@ def _copy(source: Path, target: Path) -> None:
 
 
 def _entries(settings: Settings) -> dict[Path, Path]:
-    """Logs explain a failed update, and a Muster that has stepped down must stay so."""
-    skip = [settings.logs_dir, settings.home / active.FILE]
+    """What a backup includes, without the logs, which explain a failed update."""
+    skip = [settings.home / x for each in FILES if each.kind is Kind.LOG for x in each.patterns]
     skip += [file for each in databases_of(settings) for file in each.files]
     with suppress(BackupFailed):
         skip += [each.folder for each in repository_of(settings).both if each.folder]

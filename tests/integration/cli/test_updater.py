@@ -29,6 +29,7 @@ if (home / f"no-{step}").exists(): sys.exit(f"cannot {step}")
 if (home / f"on-{step}").exists(): os.chdir(home.parent); os.system(f"sh var/on-{step}")
 if step == "save": shutil.copy(home / "data", home / sys.argv[2])
 if step == "restore": shutil.copy(home / sys.argv[2], home / "data")
+if step == "restore": (home / "restored").write_text(sys.argv[3])
 """
 BROKEN = {"version": "3", "health": "echo no API; exit 1", "cli/self_update.py": "(", "added": ""}
 FIRST, SECOND = ("1", "1", ""), ("2", "2", "migrated to 2\n")
@@ -92,9 +93,11 @@ def test_a_broken_update_goes_back_and_the_good_one_can_still_be_undone(fake: Fa
     publish(fake.source, "Third", BROKEN)
     code, said = fake.update()
     assert (1, True, SECOND) == (code, "failed: no API" in said, fake.state), said
+    assert "failed" == (fake.clone / "var/restored").read_text()
 
     assert (1, SECOND) == (fake.updater("self", "rollback")[0], fake.state)
     assert (0, FIRST) == (fake.updater("self", "rollback", "--yes")[0], fake.state)
+    assert "served" == (fake.clone / "var/restored").read_text()
     assert "M playbook.yaml" == git(fake.clone, "status", "--short")
     assert "The owner's" == git(fake.clone, "log", "-1", "--format=%s")
     assert "no update to roll back" in fake.updater("self", "rollback", "--yes")[1]

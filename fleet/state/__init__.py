@@ -1,0 +1,1 @@
+"""The files in Muster's home: what each holds, and what happens to it."""

@@ -1,0 +1,299 @@
+"""Every file in Muster's home, declared once.
+
+Backups, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md follow from this.
+"""
+
+from dataclasses import dataclass
+from enum import StrEnum
+from fnmatch import fnmatchcase
+from pathlib import PurePath
+from typing import Literal
+
+from fleet.state.formats import (
+    ANY,
+    API_KEY,
+    MARKER,
+    OBJECT,
+    OBJECTS,
+    PEM,
+    SQLITE,
+    TEXT,
+    UUID,
+    VERSION,
+    YAML,
+    Format,
+    json_of,
+    model,
+    read_by,
+    text,
+)
+
+
+class Kind(StrEnum):
+    FACT = "fact"
+    CHOICE = "choice"
+    JOURNAL = "journal"
+    HISTORY = "history"
+    CACHE = "cache"
+    LOG = "log"
+    WORK = "work"
+
+    @property
+    def is_saved(self) -> bool:
+        """Whether backups and moves include it. A restore leaves the rest in place."""
+        return self not in {Kind.JOURNAL, Kind.WORK}
+
+    @property
+    def is_kept(self) -> bool:
+        """Whether a rollback keeps its changes since the update."""
+        return self in {Kind.FACT, Kind.CHOICE}
+
+
+@dataclass(frozen=True)
+class StoredFile:
+    """`paths` are glob patterns, separated by spaces. A folder's pattern covers its contents.
+
+    `is_deletable`: its absence has a meaning, so a rollback does not bring it back.
+    `remedy` names a message `stored-remedy-…`.
+    """
+
+    paths: str
+    kind: Kind
+    format: Format
+    holds: str
+    is_deletable: bool = False
+    remedy: Literal["restore", "choose", "delete", "take-over", "kit", "outcomes"] = "restore"
+
+    @property
+    def patterns(self) -> list[str]:
+        return self.paths.split()
+
+
+def _choice(paths: str, form: Format, holds: str) -> StoredFile:
+    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True, remedy="choose")
+
+
+def _marker(paths: str, holds: str) -> StoredFile:
+    return StoredFile(paths, Kind.FACT, MARKER, holds, is_deletable=True)
+
+
+# The first match counts.
+FILES = (
+    StoredFile("ca/ca.crt ca/ca.key", Kind.FACT, PEM, "Muster's CA"),
+    StoredFile(
+        "ca/*.crt ca/*.key ca/domain.pem ca/applications ca/acme",
+        Kind.FACT,
+        ANY,
+        "the certificates of the page and the applications",
+        is_deletable=True,
+    ),
+    StoredFile("keys/operator_ed25519 keys/backup_ed25519", Kind.FACT, PEM, "Muster's SSH keys"),
+    StoredFile(
+        "keys/*.pub",
+        Kind.FACT,
+        read_by("OpenSSH", "fleet.state.checks:public_key"),
+        "their public halves",
+        remedy="delete",
+    ),
+    StoredFile(
+        "keys/agent_chat_key keys/agent_operator_key",
+        Kind.FACT,
+        API_KEY,
+        "the home's own API keys",
+        remedy="delete",
+    ),
+    StoredFile("keys/cluster_experts", Kind.FACT, API_KEY, "the key of the cluster's models"),
+    StoredFile(
+        "keys/backup_key", Kind.FACT, text("hex", "[0-9a-fA-F]{64}"), "seals cluster snapshots"
+    ),
+    StoredFile("keys/frozen_mirror.asc", Kind.FACT, PEM, "signs the frozen mirror"),
+    StoredFile("cluster/ca.crt cluster/ca.key", Kind.FACT, PEM, "the cluster's CA"),
+    StoredFile("cluster/*.gossip", Kind.FACT, text("Base64", r"[\w+/]{43}="), "gossip keys"),
+    StoredFile("cluster/*.token", Kind.FACT, UUID, "management tokens"),
+    StoredFile("cluster/*/node.token", Kind.FACT, UUID, "a member's token"),
+    StoredFile("cluster/*/node.crt cluster/*/node.key", Kind.FACT, ANY, "a member's certificate"),
+    StoredFile("cluster/*.version", Kind.FACT, VERSION, "what new members install"),
+    StoredFile(
+        "cluster/*.pending cluster/*.upgrade",
+        Kind.FACT,
+        TEXT,
+        "an unfinished restore or upgrade of the cluster",
+        is_deletable=True,
+    ),
+    StoredFile(
+        "cluster/*.volumes",
+        Kind.FACT,
+        model("fleet.cluster.volumes:Folder", dict),
+        "the volumes that a machine has",
+    ),
+    StoredFile(
+        "cluster/*.added",
+        Kind.FACT,
+        json_of("JSON object", dict[str, dict[str, str]]),
+        "the volumes from `volume add`",
+    ),
+    StoredFile(
+        "cluster/volume-moves.json",
+        Kind.FACT,
+        model("fleet.cluster.volumes:Volume", list),
+        "moved volumes",
+    ),
+    StoredFile("cluster/experts.json", Kind.FACT, OBJECT, "placed models", is_deletable=True),
+    StoredFile(
+        "cluster/bootstrap-model",
+        Kind.FACT,
+        text("text", "(started|done)( .*)?"),
+        "whether a control node's model was placed",
+        is_deletable=True,
+        remedy="delete",
+    ),
+    StoredFile("backups cluster/*.backup", Kind.FACT, ANY, "cluster snapshots", is_deletable=True),
+    _marker("cluster/formed", "there is a cluster"),
+    _marker("cluster/*/given-up", "a server that `recover` gave up"),
+    _marker("drained", "drained machines"),
+    _marker("stale-addresses", "machines that still have old addresses"),
+    _marker("jobs/names", "the names of deployed jobs"),
+    StoredFile(
+        "jobs/applications/*.json",
+        Kind.FACT,
+        model("fleet.compose.records:Record"),
+        "deployed applications",
+        is_deletable=True,
+    ),
+    StoredFile(
+        "jobs/secrets/*.json",
+        Kind.FACT,
+        model("fleet.cluster.job_secrets:Secrets"),
+        "jobs' secret variables",
+    ),
+    StoredFile("jobs/stopped/*.json", Kind.FACT, OBJECT, "stopped jobs", is_deletable=True),
+    StoredFile(
+        "recovery_kit.json",
+        Kind.FACT,
+        read_by("`fleet.backup.repository:Repository`", "fleet.backup.repository:read_kit"),
+        "the recovery kit",
+        is_deletable=True,
+        remedy="kit",
+    ),
+    StoredFile(
+        "home-id.json", Kind.FACT, model("fleet.backup.status:_HomeId"), "the home's id in backups"
+    ),
+    StoredFile(
+        "backup.json",
+        Kind.FACT,
+        model("fleet.backup.status:Status"),
+        "the latest backup and check",
+        remedy="delete",
+    ),
+    StoredFile(
+        "volume-backups.json",
+        Kind.FACT,
+        model("fleet.backup.volume_status:Latest", dict),
+        "the volumes' latest backups",
+        remedy="outcomes",
+    ),
+    StoredFile(
+        "kit-download.json",
+        Kind.FACT,
+        model("fleet.backup.overview:KitDownload"),
+        "the kit's last download",
+        remedy="delete",
+    ),
+    StoredFile("stick.version", Kind.FACT, TEXT, "the boot assets of the newest stick"),
+    StoredFile("owed-handlers", Kind.FACT, ANY, "Ansible handlers still to run", is_deletable=True),
+    StoredFile("agent/audit-outbox.jsonl", Kind.FACT, TEXT, "audit reports that wait"),
+    _choice("settings.json", read_by("JSON object", "fleet.state.checks:settings"), "settings"),
+    _choice("secrets.y*ml secrets.y*ml.txt", YAML, "secret Ansible variables"),
+    _choice("models.y*ml models.y*ml.txt", YAML, "your own models"),
+    _choice(
+        "owner_keys.pub", read_by("OpenSSH", "fleet.state.checks:public_keys"), "your SSH keys"
+    ),
+    _choice("agent/keys.json", model("fleet.keys:_KeyFile"), "named keys and their roles"),
+    _choice("agent/servers.json", OBJECTS, "connected model servers"),
+    _choice("agent/examples.json", OBJECT, "sentences learnt from your choices"),
+    _choice("assets/pins.json", OBJECTS, "accepted unsigned installer packages"),
+    _choice("expert-model vision-model", TEXT, "this host's chosen models"),
+    _choice("cluster/servers", text("number", "[0-9]+"), "how many servers you want"),
+    _choice(
+        "cluster/model-choices.json",
+        model("fleet.cluster.model_choices:ModelChoice", dict),
+        "each machine's chosen model",
+    ),
+    StoredFile(
+        "term.json",
+        Kind.JOURNAL,
+        model("fleet.active:Standing"),
+        "whether this copy of the home is the active Muster",
+        remedy="take-over",
+    ),
+    StoredFile(
+        "backup-work/move.json",
+        Kind.JOURNAL,
+        model("fleet.move:Move"),
+        "a move to a control node",
+        remedy="take-over",
+    ),
+    StoredFile(
+        "registry.db registry.db-* registry.db.[0-9]*",
+        Kind.HISTORY,
+        SQLITE,
+        "machines, tokens, readings, the audit log",
+    ),
+    StoredFile("prefect/prefect.db* prefect/storage", Kind.HISTORY, SQLITE, "runs and schedules"),
+    StoredFile("agent/agent.db*", Kind.HISTORY, SQLITE, "conversations, approvals and sign-ins"),
+    StoredFile(
+        "agent/snapshots agent/workspaces agent/debug", Kind.HISTORY, ANY, "conversations' files"
+    ),
+    StoredFile(
+        "jobs/approved/*.json jobs/drafts/*.json",
+        Kind.HISTORY,
+        model("fleet.configuration.job_files:JobFile"),
+        "approved job files, and the page's drafts",
+        remedy="choose",
+    ),
+    StoredFile("jobs/history installs", Kind.HISTORY, ANY, "the logs of jobs and installations"),
+    StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you"),
+    StoredFile(
+        "hub-downloads legacy-downloads",
+        Kind.HISTORY,
+        MARKER,
+        "whether the home predates the setting `offline`",
+    ),
+    StoredFile("inventory known_hosts", Kind.CACHE, ANY, "the registry's view for Ansible and SSH"),
+    StoredFile(
+        "cluster/*/pinned cluster/*/etc-copied cluster/*/volumes-recorded cluster/*/dns-*",
+        Kind.CACHE,
+        MARKER,
+        "the changes of roles that a member has",
+    ),
+    StoredFile("cluster/*/runner", Kind.CACHE, TEXT, "the digest of a member's runner"),
+    StoredFile("cluster/*/*.offer", Kind.CACHE, ANY, "the versions that a member can install"),
+    StoredFile("cluster/failed-repairs.json", Kind.CACHE, OBJECTS, "repairs that failed"),
+    StoredFile("prefect/paused.json", Kind.CACHE, OBJECT, "the schedules that Muster has paused"),
+    StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
+    StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),
+    StoredFile("expert.json vision.json", Kind.CACHE, ANY, "the local model server's status"),
+    StoredFile("version todo-told-until", Kind.CACHE, TEXT, "what Muster has already reported"),
+    StoredFile("agent/*.lock ca/.lock cluster/.lock keys/*.lock", Kind.CACHE, MARKER, "locks"),
+    StoredFile("logs", Kind.LOG, TEXT, "the logs of Muster's processes"),
+    StoredFile("assets", Kind.WORK, ANY, "boot files and the frozen mirror"),
+    StoredFile("lab", Kind.WORK, ANY, "the laboratory's disks"),
+    StoredFile("pxe", Kind.WORK, ANY, "the boot servers' working files"),
+    StoredFile("prefect/ui", Kind.WORK, ANY, "Prefect's page, copied at each start"),
+    StoredFile("run runs tmp", Kind.WORK, ANY, "the files of running processes and playbooks"),
+    StoredFile("lost+found", Kind.WORK, ANY, "the file system's own, if the home is a whole disk"),
+    StoredFile("locks *.lock", Kind.WORK, MARKER, "locks"),
+    StoredFile("backup-work", Kind.WORK, ANY, "a backup or restore in progress"),
+    StoredFile("before-update", Kind.WORK, ANY, "what a rollback restores"),
+    StoredFile("before-restore-*", Kind.WORK, ANY, "what a restore replaced"),
+)
+_PATTERNS = [(pattern.split("/"), each) for each in FILES for pattern in each.patterns]
+
+
+def declaration_of(name: PurePath) -> StoredFile | None:
+    """The declaration of a path that is relative to the home. Pure."""
+    parts = name.parts
+    for pattern, each in _PATTERNS:
+        if len(parts) >= len(pattern) and all(map(fnmatchcase, parts, pattern)):
+            return each
+    return None

@@ -1,0 +1,140 @@
+"""What a rollback keeps, when this version restores the data and when 0.5.0's own code does."""
+
+import json
+import os
+import subprocess
+import sys
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from catalogue.audit_log import AuditLog
+from fleet.audit import Requester
+from fleet.backup.repository import Repository, own_kit, write_kit
+from fleet.cluster import credentials, job_secrets, volumes
+from fleet.editable import store
+from fleet.keys import Keyring, KeyRole
+from fleet.registry.database import open_registry
+from fleet.settings import CHECKOUT, Settings
+from tasks.backup import before_update
+from tests.support.backups import postgresql_databases
+from tests.support.health import add_ready
+from tests.support.stored_homes import DATA
+
+SAVE = """
+from fleet.settings import load_settings
+from tasks.backup import before_update
+before_update.save(load_settings(), "1")
+"""
+RESTORE_TWICE_AND_READ = """
+import json, types
+from catalogue.audit_log import AuditLog
+from fleet.backup.repository import repository_of
+from fleet.cluster import job_secrets, volumes
+from fleet.compose import records
+from fleet.keys import Keyring
+from fleet.registry import database, machines
+from fleet.settings import load_settings
+from tasks.backup import before_update
+before_update.restore(s := load_settings(), "1")
+before_update.restore(s, "1")
+registry = database.open_registry(s.registry_url)
+log = AuditLog(s, registry).read(fake_prefect := types.SimpleNamespace(runs=lambda ids: {}))
+with registry.read() as session:
+    print(json.dumps({
+        "machines": [each.name for each in machines.listing(session)],
+        "volumes": [str(each) for each in volumes.read(s).volumes],
+        "application": records.read(s.home, "notes").present.application.name,
+        "secrets": job_secrets.read(s.home, "notes").values,
+        "keys": [each.name for each in Keyring(s).listing()],
+        "kit": repository_of(s).address,
+        "watts": s.machine_watts,
+        "audit": [f"{each.action} {each.outcome}" for each in log],
+    }))
+"""
+
+
+@pytest.fixture(scope="module")
+def released(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("released")
+    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", "cce39396", ":!tests"])
+    subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
+    return folder
+
+
+def write(home: Path, name: str, text: str) -> None:
+    (home / name).parent.mkdir(parents=True, exist_ok=True)
+    (home / name).write_text(text)
+
+
+def record(settings: Settings, machine: str, action: str, outcome: str) -> None:
+    with closing(open_registry(settings.registry_url)) as registry:
+        add_ready(registry, machine)
+        report = Requester(who="owner", entrance="cli").asks(action, action)
+        AuditLog(settings, registry).store(report.ended(outcome))
+
+
+@pytest.mark.parametrize(
+    ("version", "engine"), [("0.5.0", "sqlite"), ("0.5.0", "postgresql"), ("this", "sqlite")]
+)
+def test_a_rollback_keeps_facts_revocations_and_the_audit_log(tmp_path, request, version, engine):
+    def run(script: str) -> bytes:
+        code = CHECKOUT if version == "this" else request.getfixturevalue("released")
+        variables = os.environ | {f"MUSTER_{k.upper()}": str(v) for k, v in values.items()}
+        return subprocess.check_output([sys.executable, "-c", script], cwd=code, env=variables)
+
+    values = {"home": (home := tmp_path / "home")}
+    if engine == "postgresql":
+        urls = postgresql_databases(request.getfixturevalue("postgresql_server"))
+        values["database_url"] = urls["database_url"]
+    settings = Settings(**values)
+    write(home, "cluster/pc-1.volumes", '{"photos": {"path": "/srv/photos"}}')
+    Keyring(settings).create("lost-phone", KeyRole.OPERATOR, by="owner")
+    record(settings, "pc-1", "create_key", "ok")
+    run(SAVE)
+
+    placement, notes = volumes.read(settings), "jobs/applications/notes.json"
+    volumes.record_move(settings, placement.destination(placement.choose("photos"), "pc-2"))
+    write(home, "cluster/pc-1.volumes", '{"notes": {"path": "/srv/notes"}}')
+    write(home, notes, (DATA / "cluster-cce39396/home" / notes).read_text())
+    job_secrets.keep(home, "notes", job_secrets.Secrets(values={"A": "b"}, texts=("b",)))
+    Keyring(settings).revoke("lost-phone")
+    Keyring(settings).create("new-phone", KeyRole.VIEWER, by="owner")
+    write_kit(own_kit(settings), Repository(address="/srv/backups", password="example"))
+    store.write(home, {"machine_watts": 77})
+    record(settings, "pc-2", "revoke_key", "ok")
+    record(settings, "pc-3", "roll_back_muster", "started")
+    before_update.prepare_rollback(settings, "1")
+
+    assert {
+        "machines": ["pc-1"],
+        "volumes": ["notes on pc-1", "photos on pc-2"],
+        "application": "notes",
+        "secrets": {"A": "b"},
+        "keys": ["new-phone"],
+        "kit": "/srv/backups",
+        "watts": 77,
+        "audit": ["roll_back_muster ok", "revoke_key ok", "create_key ok"],
+    } == json.loads(run(RESTORE_TWICE_AND_READ))
+    assert 0o600 == own_kit(settings).stat().st_mode & 0o777
+
+
+@pytest.mark.parametrize(("has_served", "servers"), [(True, 5), (False, 3)])
+def test_damage_is_always_undone_and_a_failed_update_keeps_nothing(tmp_path, has_served, servers):
+    settings = Settings(home=(home := tmp_path / "home"))
+    key = credentials.expert_key(settings).read_text()
+    credentials.want_servers(settings, 3)
+    store.write(home, {"machine_watts": 77})
+    write(home, "drained/pc-1", "")
+    before_update.save(settings, "1")
+
+    credentials.expert_key(settings).unlink()
+    credentials.want_servers(settings, 5)
+    store.write(home, {"machine_watts": "many"})
+    (home / "drained/pc-1").unlink()
+    before_update.restore(settings, "1", has_served=has_served)
+
+    assert (key, 77) == (credentials.expert_key(settings).read_text(), settings.machine_watts)
+    assert servers == credentials.wanted_servers(settings, 9)
+    assert has_served != (home / "drained/pc-1").exists()

@@ -12,4 +12,5 @@ galaxy_info:
         - trixie
   galaxy_tags:
     - system
-dependencies: []
+# A task would be too late: Ansible first evaluates the role's variables, which may read root's files.
+dependencies: [skip_self]

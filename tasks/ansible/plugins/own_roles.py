@@ -30,6 +30,7 @@ ROLES = (
     "nomad",
     "provisioning_api",
     "pxe_server",
+    "skip_self",
 )
 _HERE = Path(__file__).resolve()
 _FOLDERS = tuple(f"{_HERE.parents[3]}/roles/{role}/" for role in ROLES)

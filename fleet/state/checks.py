@@ -7,6 +7,15 @@ from pathlib import Path
 from fleet.editable import store
 from fleet.settings import EDITABLE, validated
 
+_SMALLEST_PAGE = 512
+
+
+def whole_pages(database: Path) -> None:
+    """Only the size is read: closing the file would release this process's SQLite locks."""
+    size = database.stat().st_size
+    if not size or size % _SMALLEST_PAGE:
+        raise ValueError("it is cut short")
+
 
 def settings(path: Path) -> None:
     validated({name: value for name, value in store.read(path.parent).items() if name in EDITABLE})
@@ -16,10 +25,11 @@ def public_keys(path: Path) -> int:
     """The number of OpenSSH keys. Each consists of fields that begin with their length."""
     keys = re.findall(r"(?m)^\S+ (AAAA\S*)", path.read_text(encoding="utf-8"))
     for key in map(base64.b64decode, keys):
-        end = 0
+        end, fields = 0, 0
         while end < len(key):
             end += 4 + int.from_bytes(key[end : end + 4])
-        if end != len(key):
+            fields += 1
+        if end != len(key) or fields == 1:  # the first is only its type
             raise ValueError("a key is cut short")
     return len(keys)
 

@@ -16,16 +16,15 @@ from fleet.state.formats import (
     OBJECT,
     OBJECTS,
     PEM,
-    SQLITE,
     TEXT,
     UUID,
     VERSION,
-    YAML,
     Format,
     json_of,
     model,
     read_by,
     text,
+    yaml_of,
 )
 
 
@@ -62,7 +61,9 @@ class StoredFile:
     format: Format
     holds: str
     is_deletable: bool = False
-    remedy: Literal["restore", "choose", "delete", "take-over", "kit", "outcomes"] = "restore"
+    remedy: Literal["restore", "database", "choose", "delete", "take-over", "kit", "outcomes"] = (
+        "restore"
+    )
 
     @property
     def patterns(self) -> list[str]:
@@ -71,6 +72,11 @@ class StoredFile:
 
 def _choice(paths: str, form: Format, holds: str) -> StoredFile:
     return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True, remedy="choose")
+
+
+def _database(path: str, holds: str) -> StoredFile:
+    pages = read_by("SQLite", "fleet.state.checks:whole_pages")
+    return StoredFile(path, Kind.HISTORY, pages, holds, remedy="database")
 
 
 def _marker(paths: str, holds: str) -> StoredFile:
@@ -176,7 +182,11 @@ FILES = (
         remedy="kit",
     ),
     StoredFile(
-        "home-id.json", Kind.FACT, model("fleet.backup.status:_HomeId"), "the home's id in backups"
+        "home-id.json",
+        Kind.FACT,
+        model("fleet.backup.status:_HomeId"),
+        "the home's id in backups",
+        remedy="delete",
     ),
     StoredFile(
         "backup.json",
@@ -203,8 +213,8 @@ FILES = (
     StoredFile("owed-handlers", Kind.FACT, ANY, "Ansible handlers still to run", is_deletable=True),
     StoredFile("agent/audit-outbox.jsonl", Kind.FACT, TEXT, "audit reports that wait"),
     _choice("settings.json", read_by("JSON object", "fleet.state.checks:settings"), "settings"),
-    _choice("secrets.y*ml secrets.y*ml.txt", YAML, "secret Ansible variables"),
-    _choice("models.y*ml models.y*ml.txt", YAML, "your own models"),
+    _choice("secrets.y*ml secrets.y*ml.txt", yaml_of(dict | None), "secret Ansible variables"),
+    _choice("models.y*ml models.y*ml.txt", yaml_of(dict | list | None), "your own models"),
     _choice(
         "owner_keys.pub", read_by("OpenSSH", "fleet.state.checks:public_keys"), "your SSH keys"
     ),
@@ -233,14 +243,17 @@ FILES = (
         "a move to a control node",
         remedy="take-over",
     ),
+    _database("registry.db", "machines, tokens, readings and the audit log"),
+    _database("prefect/prefect.db", "runs and schedules"),
+    _database("agent/agent.db", "conversations, approvals and sign-ins"),
+    StoredFile("*.db-* agent/*.db-* prefect/*.db-*", Kind.HISTORY, ANY, "SQLite's journals"),
     StoredFile(
-        "registry.db registry.db-* registry.db.[0-9]*",
+        "registry.db.[0-9]* prefect/prefect.db.*",
         Kind.HISTORY,
-        SQLITE,
-        "machines, tokens, readings, the audit log",
+        ANY,
+        "copies and notes of migrations",
     ),
-    StoredFile("prefect/prefect.db* prefect/storage", Kind.HISTORY, SQLITE, "runs and schedules"),
-    StoredFile("agent/agent.db*", Kind.HISTORY, SQLITE, "conversations, approvals and sign-ins"),
+    StoredFile("prefect/storage", Kind.HISTORY, ANY, "the results of tasks"),
     StoredFile(
         "agent/snapshots agent/workspaces agent/debug", Kind.HISTORY, ANY, "conversations' files"
     ),
@@ -269,7 +282,13 @@ FILES = (
     StoredFile("cluster/*/runner", Kind.CACHE, TEXT, "the digest of a member's runner"),
     StoredFile("cluster/*/*.offer", Kind.CACHE, ANY, "the versions that a member can install"),
     StoredFile("cluster/failed-repairs.json", Kind.CACHE, OBJECTS, "repairs that failed"),
-    StoredFile("prefect/paused.json", Kind.CACHE, OBJECT, "the schedules that Muster has paused"),
+    StoredFile(
+        "prefect/paused.json",
+        Kind.CACHE,
+        OBJECT,
+        "the schedules that Muster has paused",
+        remedy="delete",
+    ),
     StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
     StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),
     StoredFile("expert.json vision.json", Kind.CACHE, ANY, "the local model server's status"),

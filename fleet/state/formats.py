@@ -37,6 +37,13 @@ def json_of(name: str, kind: Any) -> Format:
     return Format(name, lambda path: TypeAdapter(kind).validate_json(path.read_bytes()))
 
 
+def yaml_of(kind: Any) -> Format:
+    return Format(
+        "YAML",
+        lambda path: TypeAdapter(kind).validate_python(read_yaml(path, as_texts=True) or None),
+    )
+
+
 def text(name: str, pattern: str) -> Format:
     def check(path: Path) -> None:
         if not re.fullmatch(pattern, path.read_text(encoding="utf-8").strip()):
@@ -57,10 +64,8 @@ def read_by(name: str, reference: str) -> Format:
 ANY = Format("various")
 MARKER = Format("empty file")
 TEXT = Format("text")
-SQLITE = Format("SQLite")
 OBJECT = json_of("JSON object", dict[str, Any])
 OBJECTS = json_of("JSON list", list[dict[str, Any]])
-YAML = Format("YAML", lambda path: TypeAdapter(dict | None).validate_python(read_yaml(path)))
 PEM = text("PEM", r"[^\0]*-----END [A-Z0-9 ]+-----")
 UUID = text("UUID", r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 API_KEY = text("API key", r"[!-~]{32,256}")

@@ -1,13 +1,12 @@
 """Every file in Muster's home, declared once.
 
-Backups, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md follow from this.
+Backups, moves and rollbacks follow from this.
 """
 
 from dataclasses import dataclass
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from pathlib import PurePath
-from typing import Literal
 
 from fleet.state.formats import (
     ANY,
@@ -53,7 +52,6 @@ class StoredFile:
     """`paths` are glob patterns, separated by spaces. A folder's pattern covers its contents.
 
     `is_deletable`: its absence has a meaning, so a rollback does not bring it back.
-    `remedy` names a message `stored-remedy-…`.
     """
 
     paths: str
@@ -61,9 +59,6 @@ class StoredFile:
     format: Format
     holds: str
     is_deletable: bool = False
-    remedy: Literal["restore", "database", "choose", "delete", "take-over", "kit", "outcomes"] = (
-        "restore"
-    )
 
     @property
     def patterns(self) -> list[str]:
@@ -71,12 +66,12 @@ class StoredFile:
 
 
 def _choice(paths: str, form: Format, holds: str) -> StoredFile:
-    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True, remedy="choose")
+    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True)
 
 
 def _database(path: str, holds: str) -> StoredFile:
     pages = read_by("SQLite", "fleet.state.checks:whole_pages")
-    return StoredFile(path, Kind.HISTORY, pages, holds, remedy="database")
+    return StoredFile(path, Kind.HISTORY, pages, holds)
 
 
 def _marker(paths: str, holds: str) -> StoredFile:
@@ -99,14 +94,12 @@ FILES = (
         Kind.FACT,
         read_by("OpenSSH", "fleet.state.checks:public_key"),
         "their public halves",
-        remedy="delete",
     ),
     StoredFile(
         "keys/agent_chat_key keys/agent_operator_key",
         Kind.FACT,
         API_KEY,
         "the home's own API keys",
-        remedy="delete",
     ),
     StoredFile("keys/cluster_experts", Kind.FACT, API_KEY, "the key of the cluster's models"),
     StoredFile(
@@ -151,7 +144,6 @@ FILES = (
         text("text", "(started|done)( .*)?"),
         "whether a control node's model was placed",
         is_deletable=True,
-        remedy="delete",
     ),
     StoredFile("backups cluster/*.backup", Kind.FACT, ANY, "cluster snapshots", is_deletable=True),
     _marker("cluster/formed", "there is a cluster"),
@@ -179,35 +171,30 @@ FILES = (
         read_by("`fleet.backup.repository:Repository`", "fleet.backup.repository:read_kit"),
         "the recovery kit",
         is_deletable=True,
-        remedy="kit",
     ),
     StoredFile(
         "home-id.json",
         Kind.FACT,
         model("fleet.backup.status:_HomeId"),
         "the home's id in backups",
-        remedy="delete",
     ),
     StoredFile(
         "backup.json",
         Kind.FACT,
         model("fleet.backup.status:Status"),
         "the latest backup and check",
-        remedy="delete",
     ),
     StoredFile(
         "volume-backups.json",
         Kind.FACT,
         model("fleet.backup.volume_status:Latest", dict),
         "the volumes' latest backups",
-        remedy="outcomes",
     ),
     StoredFile(
         "kit-download.json",
         Kind.FACT,
         model("fleet.backup.overview:KitDownload"),
         "the kit's last download",
-        remedy="delete",
     ),
     StoredFile("stick.version", Kind.FACT, TEXT, "the boot assets of the newest stick"),
     StoredFile("owed-handlers", Kind.FACT, ANY, "Ansible handlers still to run", is_deletable=True),
@@ -234,14 +221,12 @@ FILES = (
         Kind.JOURNAL,
         model("fleet.active:Standing"),
         "whether this copy of the home is the active Muster",
-        remedy="take-over",
     ),
     StoredFile(
         "backup-work/move.json",
         Kind.JOURNAL,
         model("fleet.move:Move"),
         "a move to a control node",
-        remedy="take-over",
     ),
     _database("registry.db", "machines, tokens, readings and the audit log"),
     _database("prefect/prefect.db", "runs and schedules"),
@@ -262,7 +247,6 @@ FILES = (
         Kind.HISTORY,
         model("fleet.configuration.job_files:JobFile"),
         "approved job files, and the page's drafts",
-        remedy="choose",
     ),
     StoredFile("jobs/history installs", Kind.HISTORY, ANY, "the logs of jobs and installations"),
     StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you"),
@@ -287,7 +271,6 @@ FILES = (
         Kind.CACHE,
         OBJECT,
         "the schedules that Muster has paused",
-        remedy="delete",
     ),
     StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
     StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),

@@ -104,15 +104,9 @@ def _recorded_since(state: State, since: datetime) -> list[Text | str]:
         if each.at > since and each.outcome in {"ok", "started", "scheduled"}
         if each.action not in {update_muster.tool, roll_back_muster.tool, "run_playbook"}
     ]
+    lost = Text("self-rollback-machines", names=", ".join(added)), Text("self-rollback-add-again")
     return [
-        *(
-            [
-                Text("self-rollback-machines", names=", ".join(added)),
-                Text("self-rollback-add-again"),
-            ]
-            if added
-            else ()
-        ),
+        *(lost if added else ()),
         *([Text("self-rollback-changes"), *_listed(changes, len(changes))] if changes else ()),
     ]
 

@@ -12,6 +12,7 @@ import shlex
 import time
 from collections.abc import Sequence
 from contextlib import suppress
+from pathlib import Path
 
 from pydantic import ValidationError
 
@@ -53,7 +54,7 @@ def confirm(settings: Settings, machines: Sequence[Machine]) -> None:
     chosen = [each for each in on if each.health.status != "offline"] or on
     now = time.time()  # the monotonic clock stops during a suspend
     if due := [each for each in chosen if abs(now - _asked_at.get(each.id, 0)) > _VALID_SECONDS]:
-        asyncio.run(_ask_all(settings, due))
+        asyncio.run(ask_all(settings, due))
         active.require_active(settings)
 
 
@@ -99,20 +100,32 @@ async def announce(settings: Settings, machine: Machine) -> bool:
     return True
 
 
-async def _ask_all(settings: Settings, machines: Sequence[Machine]) -> None:
+def recorded_here() -> Term:
+    """The latest term in this machine's own file. Only root writes it, so it needs no signature."""
+    terms = [Term()]
+    with suppress(FileNotFoundError):
+        for _, text in _LINE.findall(Path(PATH).read_text(encoding="utf-8", errors="replace")):
+            with suppress(ValidationError):
+                terms.append(Term.model_validate_json(text))
+    return max(terms, key=lambda each: each.rank)
+
+
+async def ask_all(settings: Settings, machines: Sequence[Machine]) -> bool:
+    """Exchange terms with the machines; return whether any has answered."""
     logins = asyncio.Semaphore(_AT_ONCE)
 
-    async def ask(machine: Machine) -> None:
+    async def ask(machine: Machine) -> bool:
         async with logins:
             try:
                 answer = await ssh.query(settings, machine, shlex.join(["tail", PATH]))
             except MusterError:
-                return
+                return False
             if is_behind(settings, machine, answer.stdout.decode(errors="replace")):
                 await announce(settings, machine)
             _asked_at[machine.id] = time.time()
+            return True
 
-    await asyncio.gather(*map(ask, machines))
+    return any(await asyncio.gather(*map(ask, machines)))
 
 
 def _signature(settings: Settings, machine: Machine, text: str) -> str:

@@ -43,6 +43,10 @@
   ansible.builtin.import_tasks: sandbox.yml
   tags: [units, sandbox]
 
+- name: Fence the control node once it is replaced
+  ansible.builtin.import_tasks: fence.yml
+  tags: [units]
+
 - name: Keep copies of the registry
   ansible.builtin.import_tasks: backup.yml
   tags: [backup]

@@ -66,6 +66,8 @@ __provisioning_api_archive: /var/lib/misc/muster-checkout.tar
 # Not under /run: the agent's Nomad job mounts this folder, and only root can write to it.
 __provisioning_api_sandbox_socket: /etc/muster/sandbox.sock
 __provisioning_api_sandbox_units: [muster-sandbox.socket, muster-sandbox@.service]
+# What a replaced control node stops, in this order.
+__provisioning_api_fenced_units: [muster-job-names.service, muster-dnsmasq.service, nomad.service, consul.service]
 
 # The units in their starting order. `kind` is systemd's Type.
 __provisioning_api_units:

@@ -21,6 +21,7 @@ from fleet.backup.repository import repository_of
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
+from monitor import fence
 from monitor.probe import Probe
 from monitor.term_watch import TermAnnouncer
 from netboot.app import create_app
@@ -99,6 +100,28 @@ def test_the_old_host_learns_from_a_machine_and_can_take_over_again(old, new) ->
     refuse_if_replaced(old)
     with pytest.raises(NotActive):
         refuse_if_replaced(new)
+
+
+def test_a_control_node_learns_at_boot_whether_it_is_replaced(old, new) -> None:
+    def verdict(host: str) -> str:
+        asyncio.run(fence.ask(old, seconds=120))
+        return fence.verdict(active.read(old), host, fencing.recorded_here())
+
+    same_name = active.read(new).term.host
+    assert "active" == verdict(same_name)
+    change_machine(new)
+    assert ("replaced", "member") == (verdict(same_name), verdict("another-name"))
+    Path(fencing.PATH).unlink()
+    assert "unclaimed" == verdict("another-name")
+    active.take_over(old)
+    assert "active" == verdict(same_name)
+
+
+def test_a_control_node_boots_when_no_machine_answers(old, new) -> None:
+    change_machine(new)
+    cut_off = old.model_copy(update={"ssh_proxies": ("127.0.0.0/8=sleep 60",)})
+    asyncio.run(fence.ask(cut_off, seconds=1))
+    assert active.is_active(old)
 
 
 def test_the_health_checks_spread_the_term_and_notice_it(old, new) -> None:

@@ -1,0 +1,70 @@
+"""`python -m monitor.fence ask|verdict`: whether a control node may run jobs, names and DHCP.
+
+The unit muster-successor asks the machines at boot. The unit muster-fence acts on the verdict.
+"""
+
+import asyncio
+import socket
+import sys
+from contextlib import closing, suppress
+from typing import Literal
+
+from clients.ssh import fencing
+from fleet import active
+from fleet.active import Standing, Term
+from fleet.backup.contents import unfinished_restore
+from fleet.errors import MusterError
+from fleet.host import control_node
+from fleet.settings import Settings, load_settings
+
+_ASK_SECONDS = 15.0
+_CONNECT_SECONDS = 5
+
+
+def verdict(
+    standing: Standing, host: str, recorded: Term
+) -> Literal["active", "replaced", "member", "unclaimed"]:
+    """`recorded` is the latest term that a Muster has written to this machine. Pure."""
+    if standing.successor is None:
+        return "active"
+    if standing.successor.host == host:  # the restore gave it this machine's identity and volumes
+        return "replaced"
+    return "member" if recorded.rank > standing.term.rank else "unclaimed"
+
+
+async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
+    """Read the other machines' terms. Retries, since the network or the database may be late."""
+    # Imported here, because SQLAlchemy would delay each verdict.
+    from fleet.registry import machines  # noqa: PLC0415
+    from fleet.registry.database import open_registry  # noqa: PLC0415
+
+    settings = settings.model_copy(update={"connect_timeout": _CONNECT_SECONDS})
+
+    async def is_answered() -> bool:
+        with closing(open_registry(settings.registry_url)) as registry, registry.read() as session:
+            fleet = machines.listing(session)
+        own = control_node.addresses()
+        others = [each for each in fleet if each.can_be_managed and each.address not in own]
+        return not others or await fencing.ask_all(settings, others)
+
+    with suppress(TimeoutError):
+        async with asyncio.timeout(seconds):
+            while True:
+                with suppress(MusterError):
+                    if await is_answered():
+                        return
+                await asyncio.sleep(2)
+
+
+def main(arguments: list[str]) -> None:
+    settings = load_settings()
+    if unfinished_restore(settings).exists():  # the home may be a mixture of two states
+        return
+    if arguments == ["ask"]:
+        asyncio.run(ask(settings))
+    else:
+        print(verdict(active.read(settings), socket.gethostname(), fencing.recorded_here()))  # noqa: T201
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])

@@ -42,7 +42,8 @@ class Announcer(RecordUpdateListener):
         self._wanted: frozenset[str] = frozenset()
         self._held: dict[str, ServiceInfo] = {}
         self._taken: dict[str, str] = {}
-        self._reported: set[str] = set()
+        self.conflicts: dict[str, str] = {}
+        """The address of each name that another device had at the last probe."""
         self._probe_at = 0.0
         self._zeroconf = Zeroconf(interfaces=[address])
         self._zeroconf.add_listener(self, None)
@@ -90,9 +91,9 @@ class Announcer(RecordUpdateListener):
             time.sleep(random.uniform(1.2, 1.8))  # noqa: S311
         self._probe_at = time.monotonic() + PROBE_EVERY_SECONDS
         taken = self._taken.copy()
-        for name in sorted(taken.keys() - self._reported):
+        for name in sorted(taken.keys() - self.conflicts.keys()):
             logger.warning("%s is taken by the device at %s", name, taken[name])
-        self._reported = set(taken)
+        self.conflicts = taken
         return taken
 
     def _announce(self, name: str) -> None:

@@ -128,6 +128,7 @@ def _buttons(
         "updates_unknown": [tab("journal", unit=counter)],
         "memory_full kernel_table_full": [tab("processes")],
         "overheating over_limit": [limits],
+        "name_conflict": [tab("journal", unit="muster-job-names")],
         "network_errors": [tab("health")],
         "unit_failed": [
             tab("journal", unit=subject),

@@ -54,6 +54,8 @@ class System(BaseModel, frozen=True):
     """How full /tmp and /run are, in percent, if they are in memory."""
     is_dpkg_interrupted: bool | None = None
     graphics: Graphics | None = None
+    name_conflicts: dict[str, str] = {}
+    """By an application's name: the address of the other device that answers for it."""
 
 
 def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System | None:
@@ -82,6 +84,10 @@ def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System |
         tmpfs=_counts(metrics, "muster_tmpfs_percent", "mountpoint"),
         is_dpkg_interrupted=flag(metrics, "muster_dpkg_interrupted"),
         graphics=read_graphics(metrics),
+        name_conflicts=_bounded(
+            (labels.get("name", ""), clean(labels.get("address", "")))
+            for labels, _ in metrics.samples("muster_name_conflict", NOT_ZERO)
+        ),
         links=_links(metrics),
         raid_missing=_raid(metrics),
         tables={

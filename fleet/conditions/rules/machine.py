@@ -121,6 +121,13 @@ def dpkg_interrupted(seen: Seen, _: Before) -> Iterator[Finding]:
         yield Finding(fix=seen.fix("update_machine"))
 
 
+@rule("critical", hold=LONG_HOLD)
+def name_conflict(seen: Seen, _: Before) -> Iterator[Finding]:
+    """Another device answers for an application's name; until the application has it back."""
+    for name, address in known(seen.health.readings.system).name_conflicts.items():
+        yield Finding(subject=name, values={"address": address})
+
+
 RULES = (
     offline,
     ssh_login_failing,
@@ -128,4 +135,5 @@ RULES = (
     readings_stale,
     updates_unknown,
     dpkg_interrupted,
+    name_conflict,
 )

@@ -10,3 +10,5 @@ take-over-plan = { $host ->
         [none] Jedes andere Muster dieser Rechner
        *[other] Das Muster auf { $host }
     } wird inaktiv. Dort hinzugefügte Rechner, Schlüssel und Einstellungen fehlen hier; um sie zu behalten, stelle stattdessen seine Sicherung wieder her.
+condition-name-conflict = { $subject } führt zu einem anderen Gerät ({ $address }) statt zur Anwendung
+condition-name-conflict-remedy = Schalte das Gerät aus oder benenne es um. Die Anwendung holt sich ihren Namen dann zurück.

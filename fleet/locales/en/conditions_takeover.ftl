@@ -10,3 +10,5 @@ take-over-plan = { $host ->
         [none] Any other Muster of these machines
        *[other] The Muster on { $host }
     } steps down. Machines, keys and settings that were added there are unknown here; to keep them, restore its backup instead.
+condition-name-conflict = { $subject } leads to another device ({ $address }), not to the application
+condition-name-conflict-remedy = Switch that device off, or rename it. The application then takes its name back.

@@ -8,6 +8,7 @@ machines, one holds a name; the others find it taken, and wait.
 import http.client
 import json
 import logging
+import os
 import re
 import signal
 import sys
@@ -66,6 +67,16 @@ def _applications() -> dict[str, str]:
     return {f"{x.stem}.local": x.read_text() for x in Path("/run/muster-compose").glob("*.address")}
 
 
+def _report(conflicts: Mapping[str, str]) -> None:
+    """Write the metrics that Muster's health check reads: see monitor/probe.sh."""
+    if folder := os.environ.get("RUNTIME_DIRECTORY"):
+        line = 'muster_name_conflict{{name="{}",address="{}"}} 1\n'
+        with suppress(OSError):  # a full /run must not withdraw the names
+            new = Path(folder, "conflicts.new")
+            new.write_text("".join(line.format(*each) for each in conflicts.items()), "utf-8")
+            new.replace(new.with_suffix(".prom"))
+
+
 def _announce(address: str, proxy: str | None) -> None:
     """Hold the names until nothing is served at this address any more."""
     names: list[str] = []
@@ -75,6 +86,8 @@ def _announce(address: str, proxy: str | None) -> None:
                 machines = [node["Node"] for node in _consul("catalog/nodes?stale")]
                 names = names_of(_consul("catalog/services?stale"), machines)
             announcer.hold([[name] for name in (*own, *(names if proxy == address else ()))])
+            # Only applications count: ingress machines take the services' names from each other.
+            _report({name: at for name, at in announcer.conflicts.items() if name in own})
             time.sleep(_EVERY_SECONDS)
 
 
@@ -88,6 +101,7 @@ def main() -> None:
                 _announce(address, proxy)
         except OSError as error:
             logger.warning("cannot announce names: %s", error)
+        _report({})
         time.sleep(_EVERY_SECONDS)
 
 

@@ -17,6 +17,7 @@ import pytest
 from clients import mdns_names
 from clients.mdns_names import Announcer
 from fleet.errors import SetupFailed
+from fleet.health.readings import parse_readings
 from fleet.host.namespaces import run_in_namespace
 from fleet.own_names import own_names
 from fleet.pki.authority import authority_of, read_facts
@@ -167,6 +168,26 @@ def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binar
         fail = "http://127.0.0.1:8500/v1/agent/check/fail/service:ingress"
         run_in_namespace(wire.server, lambda: httpx.put(fail, trust_env=False, timeout=SECONDS))
         wait_for_name(wire, "wiki.local")
+
+
+def test_an_application_reports_its_lost_name_and_takes_it_back(wire: Wire) -> None:
+    for source in ("clients/mdns_names.py", "roles/nomad/files/job_names.py"):
+        text = (CHECKOUT / source).read_text().replace("/run/muster-compose", str(wire.folder))
+        (wire.folder / Path(source).name).write_text(text.replace("= 20.0", "= 0.0"))
+    (wire.folder / "notes.address").write_text(SERVER)
+    (metrics := wire.folder / "conflicts.prom").touch()
+    script = str(wire.folder / "job_names.py")
+    command = ["env", f"RUNTIME_DIRECTORY={wire.folder}", sys.executable, script]
+
+    def conflicts() -> dict[str, str]:
+        system = parse_readings(metrics.read_text()).system
+        return system.name_conflicts if system else {}
+
+    with pxe.running(wire.server, command, wire.folder / "names.out"):
+        with other_device(wire, "notes.local"):
+            wait_for("the conflict", lambda: {"notes.local": CLIENT} == conflicts(), SECONDS)
+        wait_for("its end", lambda: not conflicts(), SECONDS)
+        wait_for_name(wire, "notes.local", SERVER)
 
 
 def test_dnsmasq_names_the_present_address_beside_a_new_router(wire: Wire) -> None:

@@ -108,6 +108,10 @@ def pc(settings: Settings) -> SimulatedMachine:
         (HOT, "temperature is high (91 °C)"),
         ("muster_dpkg_interrupted 1\n", "a package installation did not finish"),
         ('muster_tmpfs_percent{mountpoint="/run"} 99\n', "filesystem /run is 99% full"),
+        (
+            'muster_name_conflict{name="notes.local",address="10.0.0.7"} 1\n',
+            "notes.local leads to another device (10.0.0.7), not to the application",
+        ),
         (CONNTRACK, "80% of its conntrack table is in use"),
         (f"muster_time_seconds {SECONDS - 3 * HOUR}\n", "its clock is 3 hours behind"),
         ("node_textfile_scrape_error 1\n", "collectors of its node exporter fail: textfile"),

@@ -20,12 +20,16 @@
   ansible.builtin.include_tasks: bridge.yml
   when: nomad_bridge | bool
 
+- name: Keep the host volumes that jobs may need
+  ansible.builtin.import_tasks: kept_volumes.yml
+  tags: [nomad_volumes]
+
 - name: Make the host volumes
   ansible.builtin.include_tasks:
     file: volumes.yml
     apply: {tags: [nomad_volumes]}
   tags: [nomad_volumes]
-  when: __nomad_placed_volumes | length > 0
+  when: __nomad_placed_volumes | length > 0 or __nomad_kept.unknown | length > 0
 
 - name: Install the proxy of the ingress
   ansible.builtin.include_tasks: ingress.yml
@@ -81,8 +85,6 @@
   tags: [nomad_volumes]
   changed_when: false
   when: __nomad_volume_record | length > 0 or __nomad_record_file is file
-  vars:
-    __nomad_record_file: "{{ nomad_secrets }}/{{ inventory_hostname }}.volumes"
 
 - name: Repair the chroots of earlier tasks
   ansible.builtin.import_tasks: unlink.yml

@@ -72,7 +72,7 @@ __nomad_default_chroot: [/bin, /lib, /lib32, /lib64, /run/resolvconf, /run/syste
 __nomad_linked: [/etc/hosts, /etc/resolv.conf]
 
 # Applications need raw_exec. By this key, Muster keeps other jobs from using it.
-__nomad_has_applications: "{{ __nomad_known.has_applications | default(false) }}"
+__nomad_has_applications: "{{ __nomad_known.has_applications | default(false) or __nomad_kept.has_applications }}"
 __nomad_raw_exec_meta: >-
   {{ {'raw_exec': 'applications'} if __nomad_has_applications and not nomad_raw_exec | bool else {} }}
 
@@ -101,18 +101,31 @@ __nomad_own_volumes: >-
 # Muster's records (fleet/cluster/volumes.py): the volumes that this machine has had, those that moved here or away,
 # and those whose machines are all down.
 __nomad_known: "{{ {'held': [], 'arrived': {}, 'left': [], 'away': []} | combine(muster_volumes | default({})) }}"
-__nomad_placed_volumes: >-
+__nomad_wanted_volumes: >-
   {%- set volumes = {} -%}
   {%- for name, volume in (__nomad_known.arrived | combine(__nomad_own_volumes, recursive=true)).items()
       if name not in __nomad_known.left -%}
   {%- set _ = volumes.update({name: volume | combine({'path': __nomad_known.arrived.get(name, volume).path})}) -%}
   {%- endfor -%}
   {{ volumes }}
+__nomad_settings_file: /etc/nomad.d/muster/settings.json
+__nomad_record_file: "{{ nomad_secrets }}/{{ inventory_hostname }}.volumes"
+__nomad_recorded_volumes: >-
+  {{ lookup('ansible.builtin.file', __nomad_record_file) | from_json if __nomad_record_file is file else {} }}
+# See files/kept_volumes.py. Unknown volumes are offered but not recorded: `muster cluster repair` adopts them.
+__nomad_kept: >-
+  {{ {'unknown': {}, 'used': [], 'has_applications': false}
+     | combine(nomad_volumes_kept.stdout | default('{}') | from_json) }}
+__nomad_placed_volumes: >-
+  {{ __nomad_wanted_volumes
+     | combine(__nomad_recorded_volumes | dict2items | selectattr('key', 'in', __nomad_kept.used) | items2dict
+               if __nomad_kept.used else {}) }}
 # Their data exists in a backup or on another machine, so an empty folder must not take their place.
 __nomad_missing_volumes: >-
   {{ nomad_volumes_found.results | default([]) | rejectattr('stat.exists') | map(attribute='item.key')
      | select('in', __nomad_known.held + __nomad_known.away) | list }}
-__nomad_offered_volumes: "{{ __nomad_placed_volumes | reject('in', __nomad_missing_volumes) | sort }}"
+__nomad_offered_volumes: >-
+  {{ __nomad_kept.unknown | combine(__nomad_placed_volumes) | reject('in', __nomad_missing_volumes) | sort }}
 __nomad_volume_record: >-
   {%- set volumes = {} -%}
   {%- for found in nomad_volumes_found.results | default([])
@@ -128,7 +141,7 @@ __nomad_volumes: >-
   {%- for name, volume in __nomad_placed_volumes.items() if name in __nomad_offered_volumes -%}
   {%- set _ = volumes.update({name: {'path': volume.path, 'read_only': volume.read_only | default(false) | bool}}) -%}
   {%- endfor -%}
-  {{ volumes | combine(__nomad_muster) }}
+  {{ __nomad_kept.unknown | combine(volumes, __nomad_muster) }}
 # A control node's own folders, for the job that runs its agent.
 __nomad_muster: >-
   {%- set volumes = {} -%}

@@ -48,7 +48,8 @@ def choose(cluster: Cluster, application: Application) -> Place:
     """The machine with its data, else the owner's choice, else the best. Raises InvalidRequest."""
     name, machines = application.name, cluster.require_members()
     volume = volume_of(cluster, name)
-    if not records.read(cluster.settings.home, name) and (volume or _is_taken(cluster, name)):
+    is_known = records.read(cluster.settings.home, name) or (volume and _is_deployed(cluster, name))
+    if not is_known and (volume or _is_taken(cluster, name)):
         raise refusal("application-name-taken", job=name)
     if volume and application.machine not in {"", volume.machine}:
         words = {"machine": volume.machine, "wanted": application.machine}
@@ -124,6 +125,10 @@ def _backup_folders(settings: Settings) -> list[str]:
     except BackupFailed:
         return []
     return [str(each.folder) for each in (first, first.second) if each and each.folder]
+
+
+def _is_deployed(cluster: Cluster, name: str) -> bool:
+    return any(each.name == name and each.is_application for each in cluster.jobs(Jobs.listing))
 
 
 def _is_taken(cluster: Cluster, name: str) -> bool:

@@ -21,7 +21,8 @@ from fleet.errors import InvalidRequest, MusterError, Unreachable
 from fleet.models import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
-from flows.runtime.step import step
+from flows.runtime.step import run_step, step
+from flows.steps import reconcile
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_repair import repair_models
 from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
@@ -51,6 +52,8 @@ def check_cluster() -> str:
     if members and not status.leader:
         problems = _find_leader(run, members, log)
         status = _read_status(run, members)
+    if members and status.leader:  # before any member is configured from outdated records
+        findings += run_step("compare with the cluster", lambda: reconcile.adopt(run, members, log))
     if status.leader and _join_new_machines(run, log):
         members = cluster.members(run.records.fleet())
         status = _read_status(run, members)
@@ -62,6 +65,8 @@ def check_cluster() -> str:
         problems += repair_models(run, able, log)
         findings += _versions(run, able)
         findings += _certify_applications(run, able)
+        if status.leader:
+            run_step("reschedule jobs", lambda: reconcile.reschedule(run, log))
     # The health checks report wrong clocks, unless they are switched off.
     (problems if run.settings.health_every else findings).extend(_clocks(run, members, log))
     # The cluster's watch reports what is still broken, with these attempts as its evidence.
@@ -231,15 +236,15 @@ def _clocks(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
 
 @step("check jobs")
 def _jobs(run: Run) -> list[str]:
-    """Describe the Nomad jobs that fail or cannot be placed."""
+    """Describe the Nomad jobs that fail, are down or cannot be placed."""
 
     def look(jobs: Jobs) -> list[str]:
         return [
             " ".join(report.sentences)
             for job in jobs.listing()
-            if job.is_failing or job.waiting or (job.health == "pending" and not job.wanted)
+            if job.is_failing or job.waiting or job.health == "pending"
             for report in [jobs.report(job.name)]
-            if job.is_failing or report.obstacles
+            if job.is_failing or report.state.is_down or report.obstacles
         ]
 
     try:

@@ -62,12 +62,16 @@ def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
         deployment = actor.change_job(name, "start job", lambda jobs: jobs.register(job, plan))
     elif state.health == "dead":
         raise refusal("job-is-scaled-to-zero", job=name)
+    elif state.is_down:
+        actor = yield Change(Text("adoption-will-reschedule", job=name))
+        deployment = actor.change_job(name, "reschedule job", lambda jobs: jobs.start_again(name))
     else:
         actor = yield Change(Text("job-stays-started", job=name))
         actor.follow_job(name)
     if deployment and deployment.waits_for_person:
         return actor.result(name, "job-awaits-promotion", detail=deployment.id)
-    outcome, undo = ("job-started", {}) if state.is_stopped else ("job-was-started", None)
+    outcome = "job-started" if state.is_stopped or state.is_down else "job-was-started"
+    undo = {} if state.is_stopped else None
     return actor.result(name, outcome, count=cluster.job(name).running, undo=undo)
 
 

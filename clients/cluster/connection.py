@@ -157,15 +157,19 @@ async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -
         return await agent_tokens.ensure(settings, neighbours.consul, members)
 
 
-async def publish_blocked_volumes(settings: Settings, machines: Sequence[Machine]) -> None:
+async def publish_blocked_volumes(
+    settings: Settings, machines: Sequence[Machine], deleted: str = ""
+) -> None:
     """Publish the volumes with which Nomad must not start. Raises ServiceUnreachable."""
     async with led(settings, machines) as neighbours:
-        await _publish_blocked(settings, neighbours.consul, machines)
+        await _publish_blocked(settings, neighbours.consul, machines, deleted)
 
 
-async def _publish_blocked(settings: Settings, consul: Consul, machines: Sequence[Machine]) -> None:
+async def _publish_blocked(
+    settings: Settings, consul: Consul, machines: Sequence[Machine], deleted: str = ""
+) -> None:
     before = await consul.read(volumes.MOVED_KEY)
-    if before != (text := runners.blocked_volumes(settings, machines, before)):
+    if before != (text := runners.blocked_volumes(settings, machines, before, deleted)):
         await consul.write(volumes.MOVED_KEY, text)
 
 

@@ -45,6 +45,14 @@ class Observed:
         is_parent = self.spec.get("Periodic") or self.spec.get("ParameterizedJob")
         return bool(is_parent) and not self.spec.get("ParentID")
 
+    @property
+    def revision(self) -> int | None:
+        """The revision that an application was deployed with; None for another job."""
+        tasks = (task for group in self.spec["TaskGroups"] for task in group["Tasks"])
+        found = ((task.get("Env") or {}).get("MUSTER_REVISION", "") for task in tasks)
+        is_application = APPLICATION_META in (self.spec.get("Meta") or {})
+        return next((int(each) for each in found if is_application and each.isdecimal()), None)
+
     def state(self, kept: LastRun | None = None) -> JobState:
         """The job's state. `kept` is its last run, in case Nomad has deleted that."""
         alive = [each for each in self.allocations if each["ClientStatus"] in ALIVE]

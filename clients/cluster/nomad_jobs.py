@@ -208,6 +208,20 @@ class Jobs(JobQueries):
         order = {"JobID": job["ID"], "EvalOptions": {"ForceReschedule": True}}
         self._decided(self._ask(job, "evaluate", method="post", body=order)["EvalID"])
 
+    def start_again(self, name: str) -> str | None:
+        """Start a job that is down; return its new deployment, if it needs one.
+
+        Only a new version helps after a failed deployment, or if the job forbids rescheduling.
+        """
+        self.reschedule(name)
+        found = self.observe(name)
+        if not found.state().is_down or self.explain(found).obstacles:
+            return None
+        job = Job(name=name, body=found.spec)
+        # With this index, Nomad refuses if somebody has stopped or changed the job meanwhile.
+        plan = self.plan(job).model_copy(update={"index": found.spec["JobModifyIndex"]})
+        return self.register(job, plan, again=True)
+
     def stop(self, name: str, *, keep: bool = False) -> None:
         """Stop a job and its runs; `keep` lets it outlast Nomad's own record. Raises NotFound."""
         job = self.observe(name)

@@ -9,7 +9,8 @@ from urllib.parse import urlencode
 from clients.cluster.job_queries import JobQueries
 from clients.cluster.job_status import Raw
 from clients.cluster.nomad import Nomad
-from clients.cluster.nomad_responses import ALIVE, name_of, printable
+from clients.cluster.nomad_responses import ALIVE, name_of, printable, volumes_of
+from fleet.cluster.volumes import Folder
 from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.remote_text import sanitize
@@ -86,6 +87,24 @@ def services(nomad: Nomad, volume: str) -> list[str]:
         if job.spec["Type"] in {"service", "system"} and not job.spec["Stop"]
         if any(_labels(group, volume) for group in job.spec["TaskGroups"])
     ]
+
+
+def offers(jobs: JobQueries) -> dict[str, dict[str, Folder]]:
+    """The host volumes in the settings of each ready node. Names and paths are not validated."""
+    return {
+        node["Name"]: {
+            name: Folder(path=each["Path"], read_only=each["ReadOnly"], backup=not each["ReadOnly"])
+            for name, each in (node.get("HostVolumes") or {}).items()
+            if not each.get("ID")  # Nomad itself manages a dynamic host volume
+        }
+        for node in jobs.nodes()
+        if node["Status"] == "ready"
+    }
+
+
+def requested(jobs: JobQueries) -> set[str]:
+    """The host volumes that any job asks for, also a stopped one."""
+    return {name for job in jobs.observe_all() for name in volumes_of(job.spec)}
 
 
 def _labels(group: Raw, volume: str) -> set[str]:

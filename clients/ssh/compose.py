@@ -1,5 +1,6 @@
 """Talk to `muster-compose`, the program that the role `compose` installs on a member."""
 
+import asyncio
 import json
 import re
 import shlex
@@ -11,7 +12,7 @@ from typing import Any
 
 from pydantic import Field, TypeAdapter
 
-from clients.ssh.client import error_output
+from clients.ssh.client import error_output, run
 from clients.ssh.shell import Shell
 from fleet.compose import bundle
 from fleet.compose.application import Application
@@ -43,6 +44,10 @@ _ALSO_RUNS = {"amd64": "386", "arm64": "arm"}
 _LONGEST_LINE = 1 << 20
 _LARGEST_RELEASE = 16 << 20
 RELEASE = "release.json"
+RECORD = "record.json"
+"""A copy of the home's record, from which an older home adopts the application."""
+_LARGEST_RECORD = 4 * _LARGEST_RELEASE
+_READ_OWN_FILE = f'if [ -f "$1" ] && [ -O "$1" ]; then head -c {_LARGEST_RECORD} -- "$1"; fi'
 # Docker passes on a registry's error only as text. The first match counts.
 _REGISTRY_ERRORS = {
     "application-rate-limit": r"(?i)too ?many ?requests|rate limit",
@@ -115,6 +120,13 @@ class Runner:
     def release(self, folder: str) -> str:
         """The text of a volume's release; empty without one. This works before the role has run."""
         return self.shell.run(["cat", "--", f"{folder}/{RELEASE}"], limit=_LARGEST_RELEASE).stdout
+
+    def record(self, folder: str) -> bytes:
+        """The volume's copy of its record; empty unless root wrote it. Also raises SetupFailed."""
+        settings, machine = self.shell.settings, self.shell.machine
+        write_known_hosts(settings, machine)
+        command = shlex.join(["sh", "-c", _READ_OWN_FILE, "sh", f"{folder}/{RECORD}"])
+        return asyncio.run(run(settings, machine, command))
 
     def pins(self, folder: str) -> dict[str, str]:
         """The pinned name of each image in a volume's release."""

@@ -176,6 +176,12 @@ class JobState(Frozen):
         return self.health in {"failed", "degraded"}
 
     @property
+    def is_down(self) -> bool:
+        """Whether the job should run all the time, but has no live allocation."""
+        is_wanted = not self.is_stopped and any(self.groups.values())
+        return self.type in {"service", "system"} and is_wanted and not self.allocations
+
+    @property
     def has_runs(self) -> bool:
         """Whether the job only starts other jobs: by its schedule, or when it is dispatched."""
         return self.status == "scheduled" or self.is_parameterized

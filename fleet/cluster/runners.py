@@ -39,15 +39,25 @@ def waiting(settings: Settings, fleet: Sequence[Machine]) -> list[tuple[str, str
     return [(each.machine, each.name) for each in _applications(settings) if each.machine in missed]
 
 
-def blocked_volumes(settings: Settings, fleet: Sequence[Machine], before: str) -> str:
+def blocked_volumes(
+    settings: Settings, fleet: Sequence[Machine], before: str, deleted: str = ""
+) -> str:
     """The new text of `volumes.MOVED_KEY`. A member does not start Nomad while it is listed there.
 
-    That is the only check at boot that members of every release make. A home that knows of no
-    moves, such as a restored one, keeps those that were published.
+    That is the only check at boot that members of every release make. An older home, such as a
+    restored one, keeps the published moves that it does not know, except a `deleted` volume's.
     """
     placement, held = volumes.read(settings), _lines(waiting(settings, fleet))
-    moved = _lines(placement.old_copies) if placement.moves else before.partition(_HEADING)[0]
+    known, published = set(placement.old_copies), set(old_copies_in(before))
+    outdated = {deleted, *(name for _, name in known - published)}
+    moved = _lines(sorted(known | {(m, name) for m, name in published if name not in outdated}))
     return moved + (held and _HEADING + held)
+
+
+def old_copies_in(text: str) -> list[tuple[str, str]]:
+    """The machine and name of each old copy in the text of `volumes.MOVED_KEY`. Pure."""
+    lines = (line.partition(" ") for line in text.partition(_HEADING)[0].splitlines())
+    return [(machine, name) for machine, _, name in lines]
 
 
 def _lines(pairs: Sequence[tuple[str, str]]) -> str:

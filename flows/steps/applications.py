@@ -8,6 +8,7 @@ from contextvars import copy_context
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
+from pathlib import Path
 
 from catalogue import application_placing as placing
 from catalogue.actors import ClusterActor
@@ -17,11 +18,11 @@ from catalogue.restores import shown_time
 from catalogue.stored_data import refuse_mounts_in
 from clients.cluster import connection, runner_updates
 from clients.errors import NotFound
-from clients.ssh.compose import Runner
+from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
 from fleet.backup import volume_status
 from fleet.backup.repository import is_configured
-from fleet.cluster import job_names, job_secrets, volumes
+from fleet.cluster import adoption, job_names, job_secrets, volumes
 from fleet.compose import records
 from fleet.compose.application import Application
 from fleet.compose.job import job_of
@@ -34,6 +35,7 @@ from fleet.host import locks
 from fleet.messages import translate
 from fleet.models import Machine
 from fleet.remote_text import sanitize
+from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
@@ -45,6 +47,10 @@ from tasks.volumes.applications import certify, complete
 from tasks.volumes.backup import holder_of, save_volume
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.restore import source_of
+
+
+def lock_path(settings: Settings, name: str) -> Path:
+    return settings.locks_dir / f"application-{name}.lock"
 
 
 @dataclass(frozen=True)
@@ -76,6 +82,8 @@ class Lifecycle:
             lost = runner.compare(volume.path, approved).unmounted if volume else ()
             if lost and guard:
                 run_step("guard", lambda: guard({machine.name: Disturbance(abandons=lost)}))
+            if volume and not records.read(settings.home, self.name):
+                self._adopt(version, runner, volume)
             old = runner.pins(volume.path) if volume else {}
             pins = run_step("look up images", lambda: runner.resolve(application, {**old, **newer}))
             before = records.read(settings.home, self.name) or Record(present=version)
@@ -94,8 +102,11 @@ class Lifecycle:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before)))
             revision = runner.write(volume.path, "release.json", release)
+            version = version.model_copy(update={"revision": revision})
+            copy = Record(present=version, way_back=self._record().way_back)
+            runner.write(volume.path, RECORD, copy.model_dump_json())
             try:
-                self._start(version.model_copy(update={"revision": revision}), detach=detach)
+                self._start(version, detach=detach)
             finally:
                 runner.discard(before.images - self._record().images)
 
@@ -150,6 +161,23 @@ class Lifecycle:
             play_again("compose.yaml", [place.machine])
         return place.machine
 
+    def _adopt(self, version: Version, runner: Runner, volume: volumes.Volume) -> None:
+        """Record an application whose record is lost. Its database still has the old password."""
+        if names := ", ".join(adoption.changed_secrets(version, runner.release(volume.path))):
+            where = {"machine": volume.machine, "path": volume.path}
+            raise refusal("adoption-other-secrets", job=self.name, names=names, **where)
+        if is_configured(self.run.settings):
+            self._back_up()
+        self._keep(Record(present=version))
+        job_names.remember(self.run.settings.home, self.name)
+
+    def _back_up(self) -> str:
+        outcome = run_step("back up the volume", lambda: save_volume(self.run.settings, self.name))
+        if not outcome.backup:
+            raise BackupFailed(outcome.sentence())
+        self.log.info("%s", outcome.sentence())
+        return outcome.backup
+
     def _make_volume(self, machine: Machine, record: Record) -> volumes.Volume:
         self._keep(record)  # marks the volume as an application's
         job_names.remember(self.run.settings.home, self.name)
@@ -164,14 +192,11 @@ class Lifecycle:
         if not (record.present.revision and is_configured(settings)):
             return record.way_back
         has_worked = record.present.was_healthy or self._works()  # the backup pauses it
-        outcome = run_step("back up the volume", lambda: save_volume(settings, self.name))
-        if not outcome.backup:
-            raise BackupFailed(outcome.sentence())
-        self.log.info("%s", outcome.sentence())
+        backup = self._back_up()
         if record.way_back and not has_worked:
             return record.way_back
         time = shown_time(settings, datetime.now(UTC))
-        return WayBack(version=record.present, backup=outcome.backup, time=time)
+        return WayBack(version=record.present, backup=backup, time=time)
 
     def _works(self) -> bool:
         """No run sees a version become healthy after `--detach`, or after a slow start."""
@@ -218,7 +243,7 @@ class Lifecycle:
             volume_status.record(settings, volume, volume_status.Latest(size=0, files=0))
             for machine in holders:
                 self.actor.set_volume(machine, self.name, None)
-            asyncio.run(connection.ensure_agent_tokens(settings, fleet))  # publishes the moves
+            asyncio.run(connection.publish_blocked_volumes(settings, fleet, deleted=self.name))
 
     def _keep(self, record: Record) -> None:
         """Also keep the secrets: a database takes its password even if the deployment fails."""
@@ -238,7 +263,7 @@ class Lifecycle:
 
     def _locked(self) -> AbstractContextManager[None]:
         settings = self.run.settings
-        path = settings.locks_dir / f"application-{self.name}.lock"
+        path = lock_path(settings, self.name)
         return locks.hold(
             path, what=self.name, timeout=settings.lock_timeout, waiting=self.log.info
         )

@@ -2,7 +2,7 @@
 
 import json
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -22,11 +22,16 @@ _NO_PROBES = "env_aws,env_gce,env_azure,env_digitalocean,vault"
 class DevNomad:
     """One server and client, named `machine`. The files in `chroot` enable the `exec` driver.
 
-    With the URL of a `consul`, it registers services there.
+    With the URL of a `consul`, it registers services there. `volumes` are host volumes' folders.
     """
 
     def __init__(
-        self, folder: Path, machine: str, chroot: dict[str, str] | None = None, consul: str = ""
+        self,
+        folder: Path,
+        machine: str,
+        chroot: dict[str, str] | None = None,
+        consul: str = "",
+        volumes: Sequence[Path] = (),
     ) -> None:
         self.machine, self.port = machine, free_port()
         self.url = f"http://127.0.0.1:{self.port}"
@@ -53,6 +58,7 @@ class DevNomad:
                     "driver.allowlist": "raw_exec,exec" if chroot else "raw_exec",
                 },
                 **({"chroot_env": chroot} if chroot else {}),
+                **({"host_volume": {x.name: {"path": str(x)} for x in volumes}} if volumes else {}),
             },
         }
         folder.mkdir(parents=True, exist_ok=True)
@@ -121,10 +127,15 @@ class DevNomad:
 
 @contextmanager
 def dev_nomad(
-    folder: Path, machine: str = "lab-1", *, chroot: dict[str, str] | None = None, consul: str = ""
+    folder: Path,
+    machine: str = "lab-1",
+    *,
+    chroot: dict[str, str] | None = None,
+    consul: str = "",
+    volumes: Sequence[Path] = (),
 ) -> Iterator[DevNomad]:
     """A running agent; set `nomad_url` to its `url`."""
-    nomad = DevNomad(folder, machine, chroot, consul)
+    nomad = DevNomad(folder, machine, chroot, consul, volumes)
     try:
         wait_for("Nomad's client to be ready", nomad.is_ready)
         yield nomad

@@ -1,0 +1,13 @@
+# Differences between Muster's records and the cluster.
+
+adoption-unknown-machine = The volume { $name } is not backed up, because Muster does not know { $machine } as a member. Add the machine with `muster machine add`, then run: muster cluster repair
+adoption-unsafe-volume = { $machine } offers the volume { $name } in { $path }. Muster does not adopt this name or folder, so it is not backed up. If it is yours, add it to nomad_host_volumes in the inventory, then run: muster cluster create
+adoption-two-copies = { $machine } offers a copy of the volume { $name } in { $path }, which is not backed up: another machine may have the current data. Compare them. To use the newest backup on { $machine }, run `muster volume restore { $name } --to { $machine }`. Otherwise rename that folder, then run: muster cluster create
+adoption-moved-away = The volume { $name } has moved away from { $machine }, and no running member offers it. Switch its machine on, then run `muster cluster repair`. If that machine is lost: muster volume restore { $name } --to MACHINE
+adoption-volume-gone = { $machine } no longer offers the volume { $name }. If you removed it, repeat that: `muster volume remove { $name } --on { $machine }`. Otherwise: muster volume restore { $name }
+adoption-application-gone = { $machine } no longer has the application { $name }. If you deleted it, repeat that: `muster job remove { $name } --delete-data`. Otherwise: muster volume restore { $name }
+adoption-no-record = Muster knows the volume of the application { $name }, but not its Compose file. Its secrets are in { $path }/release.json on { $machine }. Deploy it again with them: muster job deploy FILE --name { $name } --set VARIABLE=VALUE
+adoption-not-compared = Muster could not compare its records ({ $name }) with the cluster. { $reason } Then run: muster cluster repair
+adoption-other-secrets = { $job } runs with other values of { $names }, which Muster no longer has.
+adoption-other-secrets-remedy = Take them from { $path }/release.json on { $machine }, and give them with --set.
+adoption-will-reschedule = { $job } is not stopped, but has no instance. Muster schedules it again.

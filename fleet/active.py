@@ -11,12 +11,15 @@ import time
 from contextlib import AbstractContextManager, suppress
 from pathlib import Path
 
+from pydantic import Field
+
 from fleet.errors import MusterError
 from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import DamagedFile, read_json
 
 FILE = "term.json"
 _LOCK_SECONDS = 30.0
@@ -46,14 +49,15 @@ class Standing(Frozen):
     term: Term = Term()
     successor: Term | None = None
     is_trial: bool = False
+    is_damaged: bool = Field(default=False, exclude=True)
 
     @property
     def is_active(self) -> bool:
-        return self.successor is None and not self.is_trial
+        return self.successor is None and not (self.is_trial or self.is_damaged)
 
     def after(self, seen: Term, holder: str) -> "Standing":
         """The standing of the home `holder` once it has seen a term. Pure."""
-        if self.is_trial or seen.rank <= (self.successor or self.term).rank:
+        if self.is_trial or self.is_damaged or seen.rank <= (self.successor or self.term).rank:
             return self
         # A later term of its own means that the home's files were rolled back.
         return self.model_copy(update={"term" if seen.holder == holder else "successor": seen})
@@ -61,13 +65,16 @@ class Standing(Frozen):
     def reason(self) -> tuple[str, dict[str, str]]:
         """Why the home is not active: the kind of its condition, and the messages' values."""
         if self.successor is None:
-            return "trial_copy", {}
+            return "term_damaged" if self.is_damaged else "trial_copy", {}
         return "stepped_down", {"host": self.successor.host, "url": self.successor.url or "none"}
 
 
 def read(settings: Settings) -> Standing:
-    """What a damaged file held is learnt again from the machines and the repositories."""
-    return Standing.from_file(settings.home / FILE) or Standing()
+    """A home whose file is damaged is not active: it may be a trial, or have been replaced."""
+    try:
+        return read_json(settings.home, settings.home / FILE, Standing) or Standing()
+    except DamagedFile:
+        return Standing(is_damaged=True)
 
 
 def is_active(settings: Settings) -> bool:

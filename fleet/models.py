@@ -20,7 +20,10 @@ class Frozen(BaseModel):
 
     @classmethod
     def from_file(cls, path: Path) -> Self | None:
-        """The model in a JSON file; None if the file is missing, unreadable or invalid."""
+        """The model in a JSON file; None if the file is missing, unreadable or invalid.
+
+        Only for caches and working files. `fleet.state.reading` tells damage from absence.
+        """
         with suppress(OSError, ValidationError):
             return cls.model_validate_json(path.read_bytes())
 

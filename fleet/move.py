@@ -11,6 +11,7 @@ from fleet.backup.contents import work_folder
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
+from fleet.state.reading import read_json
 
 FLOW = "move-control-node"
 Phase = Literal["prepared", "copying", "committing", "moved", "failed"]
@@ -39,7 +40,8 @@ def path(settings: Settings) -> Path:
 
 
 def read(settings: Settings) -> Move | None:
-    return Move.from_file(path(settings))
+    """Raises DamagedFile: the move may have been committed."""
+    return read_json(settings.home, path(settings), Move)
 
 
 def write(settings: Settings, move: Move, phase: Phase, failure: str = "") -> Move:

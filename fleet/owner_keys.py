@@ -7,12 +7,13 @@ from filelock import FileLock
 
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
+from fleet.state.reading import intact
 
 _LOCK_SECONDS = 30
 
 
 def read(settings: Settings) -> list[str]:
-    path = _path(settings)
+    path = intact(settings.home, _path(settings))
     return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
 
 

@@ -23,6 +23,7 @@ from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
+from fleet.state.reading import read_json
 from flows.build_netboot_assets import logged_progress
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
@@ -326,8 +327,7 @@ def order_path(settings: Settings) -> Path:
 
 def last_order(settings: Settings) -> dict[str, Any]:
     """The saved placement; empty if there is none."""
-    path = order_path(settings)
-    return json.loads(path.read_text("utf-8")) if path.exists() else {}
+    return read_json(settings.home, order_path(settings), dict[str, Any]) or {}
 
 
 def _files(run: Run, own: Place, engines: Engines, team: Team | None) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from fleet.host.atomic_files import sync_paths
 from fleet.host.ssh_options import known_hosts_path, write_known_hosts
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
+from fleet.state.reading import refuse_emptied
 
 FACTS_PATH = "/etc/ansible/facts.d/muster.fact"
 # Constants only, so that the remote shell has nothing to interpret.
@@ -47,6 +48,8 @@ class _Facts(Frozen):
 
 def ensure_operator_key(settings: Settings) -> Path:
     """Return the path of the SSH key that opens the machines; see `ensure_key`."""
+    if settings.ssh_key_file.is_relative_to(settings.home):  # a new key would open no machine
+        refuse_emptied(settings.home, settings.ssh_key_file)
     return ensure_key(settings.ssh_key_file)
 
 

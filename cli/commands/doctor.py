@@ -1,4 +1,4 @@
-"""`./muster doctor`: why a PC did not boot."""
+"""`./muster doctor`: why a PC did not boot, and which of the home's files are damaged."""
 
 from typing import TYPE_CHECKING, Annotated
 
@@ -29,9 +29,12 @@ def doctor(
     """Explain why a PC did not boot and what to do. If no PC is given, check this host.
 
     The doctor checks the logs of dnsmasq and nginx, the registry, the boot files and the frozen
-    mirror. The exit code is 1 if something keeps the PC from booting.
+    mirror; without a PC, also the files in Muster's home. The exit code is 1 if something keeps
+    the PC from booting, or a file is damaged.
     """
-    from netboot.doctor.model import Severity
+    from fleet.state.reading import damage
+    from fleet.state.survey import damaged_files
+    from netboot.doctor.model import Severity, blocks
     from netboot.doctor.observe import observe, observe_host
     from netboot.doctor.rules import diagnose, diagnose_host
 
@@ -39,7 +42,9 @@ def doctor(
     with registry(loaded) as opened:
         host = observe_host(loaded, opened, listen=listen)
         if reference is None:
-            findings = diagnose_host(host)
+            errors = [damage(loaded.home, loaded.home / x) for x in damaged_files(loaded.home)]
+            findings = [blocks("file-damaged", each.detail, "", each.remedy) for each in errors]
+            findings += diagnose_host(host)
         else:
             findings = diagnose(observe(loaded, opened, reference, host=host))
     if as_json:

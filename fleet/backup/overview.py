@@ -18,6 +18,7 @@ from fleet.host import control_node, locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import read_or_warn
 
 _KIT_DOWNLOAD = "kit-download.json"
 _UNUSUAL = re.compile(r"[=?]|://.*@")
@@ -121,7 +122,7 @@ def read(settings: Settings, listing: Listing) -> BackupOverview:
         latest = status.Status(failures=latest.failures)
     with suppress(OSError):
         entries = todo.read(settings.todo_file)
-    download = KitDownload.from_file(settings.home / _KIT_DOWNLOAD)
+    download = read_or_warn(settings.home, settings.home / _KIT_DOWNLOAD, KitDownload)
     is_current = kit and download and download.digest == _digest(kit)
     return BackupOverview(
         repository=shown_address(kit) if kit else None,

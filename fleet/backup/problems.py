@@ -50,12 +50,12 @@ def find(
 def _of_volumes(
     settings: Settings, session: Session, names: set[str], now: datetime
 ) -> list[Finding]:
-    if not (repository.is_configured(settings) and (latest := volume_status.read(settings))):
-        return []
     try:
+        if not (repository.is_configured(settings) and (latest := volume_status.read(settings))):
+            return []
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
     except SetupFailed as error:  # must not stop the other notifications
-        return [Finding(kind="volume_backup_failed", values={"reason": error.detail})]
+        return [Finding(kind="volume_backup_failed", values={"reason": str(error).rstrip(".")})]
     wanted = [each for each in known if volume_status.is_wanted(settings, each)]
     found = volume_status.problems(wanted, latest, now, MAX_AGE)
     with suppress(BackupFailed):  # then the backup fails, which has its own item

@@ -16,6 +16,7 @@ from fleet.host.addresses import own_addresses
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
+from fleet.state.reading import read_or_warn
 
 KIT = "recovery_kit.json"
 _CREDENTIALS = re.compile(r"(?<=://).*@")
@@ -119,7 +120,7 @@ def repository_of(settings: Settings) -> Repository:
         )
     address = settings.backup_repository.get_secret_value()
     password = settings.backup_password.get_secret_value()
-    kit = Repository.from_file(own_kit(settings))
+    kit = read_or_warn(settings.home, own_kit(settings), Repository)
     if kit and kit.address == address:  # it has the credentials, and the second repository
         return kit.model_copy(update={"password": password})
     if kit and kit.second and kit.second.address == address:

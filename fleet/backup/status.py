@@ -10,6 +10,7 @@ from pydantic import Field
 from fleet.backup.repository import KIT, Repository
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
+from fleet.state.reading import read_or_warn
 
 FLOWS = {"backup": "backup-home", "check": "check-backup"}
 _ID_FILE = "home-id.json"
@@ -45,8 +46,8 @@ def read(home: Path) -> Status:
 
     The kit's id wins, because a restore with that kit finds only the backups under its id.
     """
-    stored = Status.from_file(home / "backup.json") or Status()
-    for known in (Repository.from_file(home / KIT), _HomeId.from_file(home / _ID_FILE)):
+    stored = read_or_warn(home, home / "backup.json", Status) or Status()
+    for known in (Repository.from_file(home / KIT), read_or_warn(home, home / _ID_FILE, _HomeId)):
         if known and known.home_id:
             return stored.model_copy(update={"home_id": known.home_id})
     return stored

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Any, Literal
 
-from pydantic import TypeAdapter, ValidationError
+from pydantic import TypeAdapter
 
 from fleet.backup.choice import is_future
 from fleet.cluster.volumes import Volume
@@ -13,6 +13,7 @@ from fleet.conditions.finding import Finding
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import read_json
 
 _FILE = "volume-backups.json"
 _LONG_PAUSE = 0.75  # of its limit
@@ -57,11 +58,8 @@ def is_wanted(settings: Settings, volume: Volume) -> bool:
 
 
 def read(settings: Settings) -> dict[str, Latest]:
-    """The outcomes by volume id."""
-    try:
-        return _BY_VOLUME.validate_json((settings.home / _FILE).read_bytes())
-    except (FileNotFoundError, ValidationError):
-        return {}
+    """The outcomes by volume id. Raises DamagedFile: without them, an empty folder would pass."""
+    return read_json(settings.home, settings.home / _FILE, dict[str, Latest]) or {}
 
 
 def record(settings: Settings, volume: Volume, latest: Latest) -> None:

@@ -33,6 +33,7 @@ from fleet.health.models import Watched
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.settings import Settings
+from fleet.state.reading import intact
 
 DATACENTER = "muster"
 PROGRAMS = ("consul", "nomad")
@@ -57,7 +58,7 @@ def folder_of(settings: Settings) -> Path:
 
 def token_of(settings: Settings, program: str) -> str:
     """The management token of `consul` or `nomad`. Raises SetupFailed if it is lost."""
-    return _read(folder_of(settings) / f"{program}.token")
+    return _read(settings, folder_of(settings) / f"{program}.token")
 
 
 def pending_tokens(settings: Settings, program: str) -> list[str]:
@@ -86,7 +87,7 @@ def clear_pending(settings: Settings, program: str) -> None:
 def versions(settings: Settings) -> dict[str, str]:
     """Return the Consul and Nomad versions that the `hashicorp` role recorded."""
     paths = {program: folder_of(settings) / f"{program}.version" for program in PROGRAMS}
-    return {program: _read(path) for program, path in paths.items() if path.exists()}
+    return {program: _read(settings, path) for program, path in paths.items() if path.exists()}
 
 
 def record_version(settings: Settings, program: str, version: str) -> None:
@@ -101,7 +102,7 @@ def stage_version(settings: Settings, program: str, version: str) -> None:
 def offers(settings: Settings, machine: Machine) -> dict[str, dict[str, Any]]:
     """What `cluster_versions.yaml` found out about a member, by program."""
     files = (folder_of(settings) / machine.id).glob("*.offer")
-    return {file.stem: json.loads(_read(file)) for file in files}
+    return {file.stem: json.loads(_read(settings, file)) for file in files}
 
 
 def forget_offers(settings: Settings, machine: Machine) -> None:
@@ -118,7 +119,7 @@ def mark_as_given_up(settings: Settings, machine: Machine, *, given_up: bool = T
     marker = folder_of(settings) / machine.id / "given-up"
     if given_up:
         marker.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        marker.touch(0o600)
+        atomic_write(marker, "", 0o600)
     else:
         marker.unlink(missing_ok=True)
 
@@ -137,15 +138,15 @@ def node_token(settings: Settings, machine: Machine) -> str:
     """Return a member's ACL token, creating it on first use."""
     path = folder_of(settings) / machine.id / "node.token"
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    _once(path, _token)
-    return _read(path)
+    _once(settings, path, _token)
+    return _read(settings, path)
 
 
 def expert_key(settings: Settings) -> Path:
     """Return the API key file for the cluster's language models, creating it on first use."""
     path = settings.home / "keys" / "cluster_experts"
     path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-    _once(path, lambda: secrets.token_urlsafe(32))
+    _once(settings, path, lambda: secrets.token_urlsafe(32))
     return path
 
 
@@ -163,7 +164,7 @@ def has_joined_all(settings: Settings, machines: Sequence[Machine]) -> bool:
 
 
 def mark_as_formed(settings: Settings) -> None:
-    (folder_of(settings) / "formed").touch()
+    atomic_write(folder_of(settings) / "formed", "")
 
 
 def mark_as_forming(settings: Settings) -> None:
@@ -184,7 +185,7 @@ def want_servers(settings: Settings, number: int | None) -> None:
 def wanted_servers(settings: Settings, machines: int) -> int | None:
     """The server count that the owner requested, limited by the number of machines."""
     path = folder_of(settings) / "servers"
-    wanted = int(_read(path)) if path.exists() else None
+    wanted = int(_read(settings, path)) if path.exists() else None
     return wanted if wanted and wanted <= machines else None
 
 
@@ -199,8 +200,8 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for program in PROGRAMS:
-        _once(folder / f"{program}.gossip", _gossip_key)
-        _once(folder / f"{program}.token", _token)
+        _once(settings, folder / f"{program}.gossip", _gossip_key)
+        _once(settings, folder / f"{program}.token", _token)
     renewed = False
     for machine in members:
         node_token(settings, machine)
@@ -248,9 +249,9 @@ def names_of(machine: Machine) -> tuple[str, ...]:
     return (*_SERVER_NAMES, *names) if servers.is_server(machine) else names
 
 
-def _read(path: Path) -> str:
+def _read(settings: Settings, path: Path) -> str:
     try:
-        return path.read_text(encoding="ascii").strip()
+        return intact(settings.home, path).read_text(encoding="ascii").strip()
     except (OSError, UnicodeDecodeError) as error:
         raise SetupFailed(
             f"The cluster's secret {path} cannot be read: {error}.",
@@ -258,8 +259,8 @@ def _read(path: Path) -> str:
         ) from error
 
 
-def _once(path: Path, make: Callable[[], str]) -> None:
-    if not path.exists():
+def _once(settings: Settings, path: Path, make: Callable[[], str]) -> None:
+    if not intact(settings.home, path).exists():
         atomic_write(path, make().encode("ascii"), 0o600)
 
 

@@ -19,6 +19,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.redaction import Redactor
 from fleet.settings import Settings
+from fleet.state.reading import read_or_warn
 
 KEPT_ALLOCATIONS = 5
 _KEPT_DAYS = 90
@@ -84,11 +85,8 @@ class History:
 
     def stopped(self) -> list[dict[str, Any]]:
         """The kept specifications, without damaged ones."""
-        found = []
-        for path in self._stopped.glob("*.json"):
-            with suppress(OSError, ValueError):
-                found.append(json.loads(path.read_bytes()))
-        return found
+        files = self._stopped.glob("*.json")
+        return [spec for each in files if (spec := read_or_warn(self._home, each, dict[str, Any]))]
 
     def _path(self, job: str) -> Path:
         name = hashlib.sha256(job.encode(errors="replace")).hexdigest()[:32]

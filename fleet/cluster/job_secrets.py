@@ -16,6 +16,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.redaction import MASK, Redactor
+from fleet.state.reading import DamagedFile, read_json
 
 Hide = Callable[[str], str]
 
@@ -58,7 +59,8 @@ class Secrets(Frozen):
 
 
 def read(home: Path, job: str) -> Secrets:
-    return Secrets.from_file(_path(home, job)) or Secrets()
+    """Raises DamagedFile, so that no new password replaces one that is in use."""
+    return read_json(home, _path(home, job), Secrets) or Secrets()
 
 
 def keep(home: Path, job: str, secrets: Secrets) -> None:
@@ -75,17 +77,19 @@ def hide(home: Path, job: str, secrets: Secrets) -> None:
 
 
 def hide_in_output(home: Path, text: str) -> str:
-    """Mask all jobs' secrets in what a job has printed."""
+    """Mask all jobs' secrets in what a job has printed; all of it while some are unreadable."""
     folder = home / "jobs" / "secrets"
     try:
-        return _hider_of_all(folder, folder.stat().st_mtime_ns)(text)
+        return _hider_of_all(home, folder, folder.stat().st_mtime_ns)(text)
     except FileNotFoundError:
         return text
+    except DamagedFile as error:
+        return text and f"{MASK} {error.detail}"
 
 
 @lru_cache(maxsize=1)
-def _hider_of_all(folder: Path, _changed: int) -> Hide:
-    found = filter(None, map(Secrets.from_file, folder.glob("*.json")))
+def _hider_of_all(home: Path, folder: Path, _changed: int) -> Hide:
+    found = filter(None, (read_json(home, each, Secrets) for each in folder.glob("*.json")))
     texts = (text for each in found for text in each.texts if len(text) >= _DISTINCT)
     return Secrets(texts=tuple(texts)).hider()
 

@@ -13,16 +13,17 @@ from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path, PurePosixPath
 from typing import Any
 
-from pydantic import TypeAdapter, ValidationError
+from pydantic import TypeAdapter
 
 from fleet.cluster import job_names
 from fleet.cluster.credentials import folder_of
-from fleet.errors import InvalidRequest, SetupFailed
+from fleet.errors import InvalidRequest
 from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen, Machine
 from fleet.names import did_you_mean
 from fleet.settings import Settings
+from fleet.state.reading import read_json
 
 MOVED_KEY = "muster-volumes/moved"
 """The key in Consul that roles/nomad/files/check_volumes.py reads before Nomad starts."""
@@ -180,10 +181,12 @@ class Placement(Frozen):
 
 def read(settings: Settings) -> Placement:
     """Read the records. Raises SetupFailed if one is damaged."""
-    folder = folder_of(settings)
-    given = {file.stem: _read(file, dict[str, Folder]) for file in folder.glob("*.volumes")}
-    moves = _read(folder / _MOVES, tuple[Volume, ...]) if (folder / _MOVES).exists() else ()
-    added = {file.stem: _read(file, dict[str, dict[str, str]]) for file in folder.glob("*.added")}
+    home, folder = settings.home, folder_of(settings)
+    given = {x.stem: read_json(home, x, dict[str, Folder]) or {} for x in folder.glob("*.volumes")}
+    moves = read_json(home, folder / _MOVES, tuple[Volume, ...]) or ()
+    added = {
+        x.stem: read_json(home, x, dict[str, dict[str, str]]) or {} for x in folder.glob("*.added")
+    }
     applications = job_names.applications(settings.home)
     return Placement(given=given, moves=moves, added=added, applications=applications)
 
@@ -216,16 +219,6 @@ def forget(settings: Settings, volume: Volume) -> None:
 def _write_moves(settings: Settings, moves: Sequence[Volume]) -> None:
     text = TypeAdapter(Sequence[Volume]).dump_json(moves, indent=2)
     atomic_write(folder_of(settings) / _MOVES, text + b"\n", 0o600)
-
-
-def _read(file: Path, kind: Any) -> Any:
-    try:
-        return TypeAdapter(kind).validate_json(file.read_bytes())
-    except ValidationError:
-        raise SetupFailed(
-            f"The record of host volumes {file} is damaged.",
-            remedy="Take it from a backup: muster backup restore --to FOLDER",
-        ) from None
 
 
 def overlap(path: str, other: str) -> bool:

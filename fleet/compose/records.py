@@ -8,10 +8,9 @@ from pathlib import Path
 from fleet.cluster import job_names
 from fleet.compose.application import Application
 from fleet.configuration.job_files import JobFile
-from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
-from fleet.messages import localized
 from fleet.models import Frozen
+from fleet.state.reading import read_json
 
 
 class Version(Frozen):
@@ -49,9 +48,7 @@ def read(home: Path, name: str) -> Record | None:
     """None if no application has this name. Raises SetupFailed."""
     if name not in job_names.applications(home):
         return None
-    if record := Record.from_file(path := _folder(home) / f"{name}.json"):
-        return record
-    raise localized(SetupFailed, "application-record-damaged", path=str(path))
+    return read_json(home, _folder(home) / f"{name}.json", Record)
 
 
 def deployed(home: Path, name: str) -> JobFile | None:
@@ -61,7 +58,7 @@ def deployed(home: Path, name: str) -> JobFile | None:
 
 def kept_backups(home: Path) -> set[str]:
     """The backups that must outlast their retention, because going back needs them."""
-    found = map(Record.from_file, _folder(home).glob("*.json"))
+    found = (read_json(home, each, Record) for each in _folder(home).glob("*.json"))
     return {each.way_back.backup for each in found if each and each.way_back}
 
 

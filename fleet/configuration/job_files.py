@@ -23,6 +23,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen, Machine
 from fleet.names import near_names
+from fleet.state.reading import read_json
 
 # Windows appends and hides the last part.
 _PLAIN = re.compile(
@@ -245,9 +246,9 @@ def keep_draft(home: Path, job: JobFile) -> str:
 
 def draft(home: Path, identifier: str) -> JobFile:
     """The draft with this id. Raises InvalidRequest."""
-    if re.fullmatch("[0-9a-f]{32}", identifier):
-        with suppress(FileNotFoundError):
-            return JobFile.model_validate_json(_draft_path(home, identifier).read_bytes())
+    is_id = re.fullmatch("[0-9a-f]{32}", identifier)
+    if is_id and (found := read_json(home, _draft_path(home, identifier), JobFile)):
+        return found
     raise localized(InvalidRequest, "job-draft-gone")
 
 
@@ -269,9 +270,7 @@ def staged(home: Path, digest: str | None) -> JobFile | None:
     """The stored job with this digest, if there is one."""
     if digest is None or not re.fullmatch("[0-9a-f]{64}", digest):
         return None
-    with suppress(FileNotFoundError):
-        return JobFile.model_validate_json(_staged_path(home, digest).read_bytes())
-    return None
+    return read_json(home, _staged_path(home, digest), JobFile)
 
 
 def _staged_path(home: Path, digest: str) -> Path:

@@ -7,6 +7,7 @@ from pathlib import Path
 from fleet.errors import InvalidRequest
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
+from fleet.state.reading import intact
 
 _MAGIC = b"muster-sealed-1\n"
 _KEY_BYTES = 32
@@ -16,7 +17,7 @@ _NONCE_BYTES = 12
 def backup_key(settings: Settings) -> Path:
     """Return the path of the backup encryption key, creating the key on first use."""
     path = settings.home / "keys" / "backup_key"
-    if not path.exists():
+    if not intact(settings.home, path).exists():
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         atomic_write(path, f"{secrets.token_hex(_KEY_BYTES)}\n".encode("ascii"), 0o600)
     return path

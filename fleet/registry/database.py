@@ -17,6 +17,7 @@ from sqlalchemy.exc import ArgumentError
 from sqlalchemy.orm import Session
 
 from fleet.errors import SetupFailed
+from fleet.state.reading import refuse_emptied
 
 if TYPE_CHECKING:
     from alembic.config import Config
@@ -27,7 +28,7 @@ BUSY_TIMEOUT_MS = 30_000
 _TURN = 1297437524
 _REMEDY = (
     "Check MUSTER_DATABASE_URL, such as postgresql+psycopg://muster@/muster, and that the database "
-    "runs and is writable."
+    "runs and is writable. If it is damaged: muster backup restore"
 )
 
 
@@ -107,6 +108,7 @@ def _engine(url: URL) -> Engine:
         return create_engine(url, pool_size=10, max_overflow=30, pool_pre_ping=True)
     if url.database:
         Path(url.database).parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        refuse_emptied(Path(url.database).parent, Path(url.database))  # SQLite would start anew
     engine = create_engine(url, connect_args={"check_same_thread": False})
 
     @event.listens_for(engine, "connect")

@@ -59,6 +59,9 @@ class StoredFile:
     format: Format
     holds: str
     is_deletable: bool = False
+    remedy: Literal["restore", "database", "choose", "delete", "take-over", "kit", "outcomes"] = (
+        "restore"
+    )
 
     @property
     def patterns(self) -> list[str]:
@@ -72,6 +75,11 @@ def _choice(paths: str, form: Format, holds: str) -> StoredFile:
 def _database(path: str, holds: str) -> StoredFile:
     pages = read_by("SQLite", "fleet.state.checks:whole_pages")
     return StoredFile(path, Kind.HISTORY, pages, holds)
+
+
+def _database(path: str, holds: str) -> StoredFile:
+    pages = read_by("SQLite", "fleet.state.checks:whole_pages")
+    return StoredFile(path, Kind.HISTORY, pages, holds, remedy="database")
 
 
 def _marker(paths: str, holds: str) -> StoredFile:
@@ -177,6 +185,7 @@ FILES = (
         Kind.FACT,
         model("fleet.backup.status:_HomeId"),
         "the home's id in backups",
+        remedy="delete",
     ),
     StoredFile(
         "backup.json",
@@ -271,6 +280,7 @@ FILES = (
         Kind.CACHE,
         OBJECT,
         "the schedules that Muster has paused",
+        remedy="delete",
     ),
     StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
     StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),

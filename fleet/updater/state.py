@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, Literal, Self
 
 from fleet.configuration.product import IS_INSTALLED, PRODUCT
+from fleet.errors import SetupFailed
 from fleet.host import locks
 from fleet.host.atomic_files import atomic_write, sync_paths
 from fleet.updater.source import WORK, Source, Stored
@@ -129,9 +130,17 @@ class Workplace:
         sync_paths(self.folder)
 
     def read(self) -> UpdateStatus:
-        values = json.loads(self._status.read_bytes()) if self._status.exists() else {}
+        """Raises SetupFailed if the journal is damaged."""
         parts = {"offer": Offer, "latest": Attempt, "undoable": Attempt}
-        inner = {name: kind.of(values[name]) for name, kind in parts.items() if values.get(name)}
+        try:
+            values = json.loads(self._status.read_bytes()) if self._status.exists() else {}
+            inner = {key: kind.of(values[key]) for key, kind in parts.items() if values.get(key)}
+        except (ValueError, TypeError, AttributeError):
+            raise SetupFailed(
+                f"The updater's journal {self._status} is damaged, so the last update cannot be "
+                "rolled back.",
+                remedy="Delete the file, then run: ./muster self update",
+            ) from None
         return UpdateStatus.of(values | inner)
 
     def note(self, **changes: Any) -> None:

@@ -10,6 +10,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.local_expert import LocalExpertState, read_status
 from fleet.models import Machine
 from fleet.settings import Settings
+from fleet.state.reading import intact
 from flows.place_experts import Wish, last_order, models_lock, order_path, place_on
 from flows.runtime.runs import Run, now
 from flows.steps.cluster_jobs import on_jobs, redactor
@@ -65,7 +66,7 @@ def why_not(settings: Settings, *, state: str, is_placed: bool, jobs: Collection
 def _serve(run: Run, here: Machine, log: Log) -> str:
     settings = run.settings
     record = _record(settings)
-    state, _, earlier = (record.read_text("utf-8") if record.exists() else "").partition(" ")
+    state, _, earlier = read_record(settings).partition(" ")
     # A run that was killed leaves its placement behind.
     is_placed = bool(last_order(settings)) and not (
         state == _STARTED and _is_own(settings, earlier)
@@ -103,6 +104,12 @@ def _wish(model: str) -> Wish:
 def _is_own(settings: Settings, model: str) -> bool:
     """Whether the saved placement is the one that this module makes for the model."""
     return last_order(settings).get("wish") == _wish(model).model_dump()
+
+
+def read_record(settings: Settings) -> str:
+    """`started MODEL` or `done MODEL`; empty before the first run. Raises DamagedFile."""
+    record = intact(settings.home, _record(settings))
+    return record.read_text("utf-8") if record.exists() else ""
 
 
 def _record(settings: Settings) -> Path:

@@ -14,12 +14,20 @@ from prefect.client.schemas.responses import DeploymentResponse
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
 from fleet.standing_schedules import have_work
+from fleet.state.reading import read_or_warn
+
+_FILE = "prefect/paused.json"
+
+
+def noted_pauses(settings: Settings) -> dict[str, bool]:
+    """By deployment id. `update` rebuilds a damaged file from Prefect's history."""
+    return read_or_warn(settings.home, settings.home / _FILE, dict[str, bool]) or {}
 
 
 def update(settings: Settings) -> None:
     """End Muster's own pauses of deployments that now have work."""
-    has_work, file = have_work(settings), settings.home / "prefect" / "paused.json"
-    noted: dict[str, bool] = json.loads(file.read_text()) if file.exists() else {}
+    has_work, file = have_work(settings), settings.home / _FILE
+    noted = noted_pauses(settings)
     with get_client(sync_client=True) as client:
 
         def is_ours(deployment: DeploymentResponse) -> bool:

@@ -18,6 +18,7 @@ from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import intact
 from tasks.commands import environment
 
 BORN = datetime(2010, 1, 1, tzinfo=UTC)
@@ -37,6 +38,7 @@ class ArchiveKey:
     """The frozen mirror's signing key, one per Muster home. The private key has mode 0600."""
 
     def __init__(self, settings: Settings) -> None:
+        self._home = settings.home
         self.file = settings.home / "keys" / "frozen_mirror.asc"
 
     def ensure(self) -> PublicKey:
@@ -67,7 +69,7 @@ class ArchiveKey:
     @contextmanager
     def _keyring(self) -> Iterator[Path]:
         try:
-            secret = self.file.read_bytes()
+            secret = intact(self._home, self.file).read_bytes()
         except OSError as error:
             raise SetupFailed(
                 f"The key of the frozen mirror cannot be read: {error}.",

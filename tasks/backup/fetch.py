@@ -14,8 +14,10 @@ from fleet.backup.choice import best_first
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import Repository, read_kit, repository_of
 from fleet.errors import BackupFailed
+from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.survey import damaged_files
 from tasks.backup import databases, work
 from tasks.backup.locate import AskAddress, locate
 from tasks.backup.waking import wake_keepers
@@ -80,6 +82,8 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
             restic.check()
         manifest = fetch(restic, snapshot, folder, step)
         data = check_volumes(settings, step)
+        if names := ", ".join(map(str, damaged_files(folder / "home"))):
+            raise localized(BackupFailed, "stored-backup-damaged", backup=snapshot.id, names=names)
         status.update(settings.home, checked_at=began)
         work.succeeded(settings, "check", began)
     return Checked(

@@ -1,13 +1,216 @@
-"""Every file of a home is declared."""
+"""Every file of a home is declared, and its real reader tells damage from absence."""
 
+import os
+import shutil
+from collections.abc import Callable
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
-from fleet.backup import contents
+from agent_app.llm.connected import read_servers
+from cli.agent_keys import ensure_local_keys
+from fleet import active, move, owner_keys
+from fleet.backup import contents, overview, repository, status, volume_status
+from fleet.cluster import credentials, failed_repairs, job_secrets, model_choices, volumes
+from fleet.cluster.job_history import history_of
+from fleet.compose import records
+from fleet.configuration import job_files
+from fleet.configuration.secrets import read_secrets
+from fleet.editable import store
+from fleet.errors import MusterError
+from fleet.keys import Keyring, KeyRole
+from fleet.pki import authority, encryption
+from fleet.registry.database import open_registry
 from fleet.settings import Settings
-from fleet.state.survey import damaged_files, undeclared_files
-from tests.support.stored_homes import RELEASES, unpack_home
+from fleet.state.files import FILES, declaration_of
+from fleet.state.survey import damaged_files, is_damaged, undeclared_files
+from fleet.updater.state import Workplace
+from flows.place_experts import last_order
+from flows.steps import bootstrap_model, standing_schedules
+from tasks.assets.archive_key import ArchiveKey
+from tasks.assets.asset_pins import read_pins
+from tasks.models.own_models import known_models
+from tasks.ssh import ensure_operator_key
+from tests.support.cluster import ready_machine
+from tests.support.stored_homes import DATA, RELEASES, unpack_home
+
+Reader = Callable[[Settings], object]
+MEMBER = ready_machine("lab-1", "192.0.2.1", ()).model_copy(
+    update={"id": "cc31bd56-31a5-49e2-8041-4c6905ac9730"}
+)
+NOTES = "ab5aa97074c454a0632057e704220d9a.json"
+APPROVED = "149b7ecc75ab1f89b83c0076cb6452b8d0758c301eb264d905345c0e7b13077c"
+
+
+def prepare(settings: Settings) -> None:
+    credentials.prepare(settings, [MEMBER.model_copy(update={"name": "new"})], datetime.now(UTC))
+
+
+def issue(settings: Settings) -> None:
+    authority.ensure(authority.authority_of(settings), ["new.local"], datetime.now(UTC))
+
+
+REFUSE: dict[str, Reader] = {
+    "ca/ca.crt": issue,
+    "ca/ca.key": issue,
+    "keys/operator_ed25519": ensure_operator_key,
+    "keys/agent_chat_key": ensure_local_keys,
+    "keys/agent_operator_key": ensure_local_keys,
+    "keys/cluster_experts": credentials.expert_key,
+    "keys/backup_key": encryption.backup_key,
+    "keys/frozen_mirror.asc": lambda s: ArchiveKey(s).ensure(),
+    "cluster/ca.crt": prepare,
+    "cluster/ca.key": prepare,
+    "cluster/consul.gossip": prepare,
+    "cluster/nomad.token": lambda s: credentials.token_of(s, "nomad"),
+    f"cluster/{MEMBER.id}/node.token": prepare,
+    "cluster/nomad.version": credentials.versions,
+    "cluster/lab-1.volumes": volumes.read,
+    "cluster/lab-2.added": volumes.read,
+    "cluster/volume-moves.json": volumes.read,
+    "cluster/experts.json": last_order,
+    "cluster/bootstrap-model": bootstrap_model.read_record,
+    "cluster/servers": lambda s: credentials.wanted_servers(s, 3),
+    "cluster/model-choices.json": model_choices.read,
+    "jobs/applications/notes.json": lambda s: records.kept_backups(s.home),
+    f"jobs/secrets/{NOTES}": lambda s: job_secrets.read(s.home, "notes"),
+    f"jobs/approved/{APPROVED}.json": lambda s: job_files.staged(s.home, APPROVED),
+    "recovery_kit.json": repository.repository_of,
+    "volume-backups.json": volume_status.read,
+    "settings.json": lambda s: store.read(s.home),
+    "secrets.yaml": lambda s: read_secrets(s.secrets_file),
+    "models.yaml": known_models,
+    "owner_keys.pub": owner_keys.read,
+    "agent/keys.json": lambda s: Keyring(s).listing(),
+    "agent/servers.json": read_servers,
+    "assets/pins.json": read_pins,
+    "term.json": active.require_active,
+    "backup-work/move.json": move.read,
+    "registry.db": lambda s: open_registry(s.registry_url).close(),
+}
+WARN: dict[str, Reader] = {
+    "home-id.json": lambda s: status.read(s.home),
+    "backup.json": lambda s: status.read(s.home),
+    "kit-download.json": lambda s: overview.read(s, overview.Listing()),
+    f"jobs/stopped/{NOTES}": lambda s: history_of(s).stopped(),
+    "prefect/paused.json": standing_schedules.noted_pauses,
+}
+REBUILD: dict[str, Reader] = {
+    f"cluster/{MEMBER.id}/node.crt": prepare,
+    f"cluster/{MEMBER.id}/node.key": prepare,
+    "cluster/failed-repairs.json": lambda s: failed_repairs.write(s, failed_repairs.read(s)),
+}
+# Only the survey is tested with these.
+SURVEYED = (
+    "keys/operator_ed25519.pub",
+    "agent/examples.json",
+    "agent/agent.db",
+    "prefect/prefect.db",
+)
+MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub")
+NAMES = (*REFUSE, *WARN, *REBUILD, *SURVEYED)
+
+
+@pytest.fixture(scope="module")
+def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """A stored cluster's files and all others, with an empty registry: no machine is contacted."""
+    home = tmp_path_factory.mktemp("whole") / "home"
+    ignored = shutil.ignore_patterns("registry.sql", "inventory")
+    settings = Settings(home=shutil.copytree(DATA / "cluster-cce39396/home", home, ignore=ignored))
+    open_registry(settings.registry_url).close()
+    ensure_local_keys(settings)
+    ArchiveKey(settings).ensure()
+    Keyring(settings).create("phone", KeyRole.VIEWER, by="owner")
+    active.take_over(settings)
+    move.write(settings, move.Move(machine=MEMBER, run=""), "committing")
+    overview.record_download(settings, repository.repository_of(settings), "owner")
+    history_of(settings).keep_stopped("notes", {"ID": "notes"})
+    model_choices.record(settings, MEMBER.id, model_choices.ModelChoice())
+    credentials.want_servers(settings, 3)
+    store.write(home, {"machine_watts": 77})
+    texts = {
+        **dict.fromkeys(
+            ("agent/servers.json", "assets/pins.json", "cluster/failed-repairs.json"), "[]\n"
+        ),
+        **dict.fromkeys(
+            ("agent/examples.json", "cluster/experts.json", "prefect/paused.json"), "{}\n"
+        ),
+        "cluster/bootstrap-model": "done auto",
+        "secrets.yaml": "password: example",
+        "models.yaml": "models: []",
+        "owner_keys.pub": (home / "keys/operator_ed25519.pub").read_text(),
+    }
+    for name, text in texts.items():
+        (home / name).parent.mkdir(exist_ok=True)
+        (home / name).write_text(text)
+        (home / name).chmod(0o600)
+    for name in ("agent/agent.db", "prefect/prefect.db"):
+        shutil.copy(home / "registry.db", home / name)
+    return home
+
+
+@pytest.fixture
+def used(whole: Path, tmp_path: Path) -> Settings:
+    return Settings(home=shutil.copytree(whole, tmp_path / "home"))
+
+
+def test_every_checked_file_has_a_case_and_is_readable_while_intact(used: Settings, caplog) -> None:
+    tested = {declaration_of(Path(name)) for name in NAMES}
+    assert [] == [each.paths for each in FILES if each.format.check and each not in tested]
+    for read in (REFUSE | WARN | REBUILD).values():
+        read(used)
+    assert ([], []) == (damaged_files(used.home), undeclared_files(used.home))
+    assert "damaged" not in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("name", "share"),
+    [(x, share) for x in NAMES for share in (0, 0.37) if share or x not in MAY_BE_EMPTY],
+)
+def test_an_emptied_or_truncated_file_is_noticed(used: Settings, name: str, share, caplog) -> None:
+    file = used.home / name
+    os.truncate(file, int(file.stat().st_size * share))
+    left = file.read_bytes()
+    if name in REBUILD:
+        REBUILD[name](used)
+        assert left != file.read_bytes()
+        return
+    assert is_damaged(used.home, Path(name))
+    if name in REFUSE:
+        with pytest.raises(MusterError, match=file.name) as raised:
+            REFUSE[name](used)
+        assert (True, left) == (bool(raised.value.remedy), file.read_bytes())
+    elif name in WARN:
+        WARN[name](used)
+        assert f"{file} cannot be read" in caplog.text
+
+
+def test_a_plain_list_of_models_is_no_damage(used: Settings) -> None:
+    (used.home / "models.yaml").write_text("[]")
+    assert known_models(used)
+    assert [] == damaged_files(used.home)
+
+
+def test_a_damaged_term_stays_inactive_whatever_the_fleet_reports(used: Settings) -> None:
+    own = active.read(used).term
+    (used.home / active.FILE).write_text("")
+    assert not any(active.observe(used, seen).is_active for seen in (active.Term(), own))
+
+
+def test_a_jobs_output_is_withheld_until_its_secrets_are_repaired(used: Settings) -> None:
+    before = (file := used.home / "jobs/secrets" / NOTES).read_text()
+    file.write_text("")
+    assert "hello" not in job_secrets.hide_in_output(used.home, "hello")
+    file.write_text(before)
+    assert "hello" == job_secrets.hide_in_output(used.home, "hello")
+
+
+@pytest.mark.parametrize("text", ["", '{"latest": {', '{"latest": {"id": "1"}}', "[]"])
+def test_a_damaged_update_journal_is_explained(tmp_path: Path, text: str) -> None:
+    (tmp_path / "update-status.json").write_text(text)
+    with pytest.raises(MusterError, match=r"update-status\.json is damaged.*Delete"):
+        Workplace(tmp_path).read()
 
 
 @pytest.mark.parametrize("release", RELEASES)
@@ -16,7 +219,7 @@ def test_a_releases_files_are_declared_and_intact(release: str, tmp_path: Path) 
     assert ([], []) == (undeclared_files(home), damaged_files(home))
 
 
-def test_an_undeclared_file_is_listed_and_still_saved(tmp_path: Path) -> None:
-    (tmp_path / (name := Path("new.json"))).touch()
-    assert [name] == undeclared_files(tmp_path)
-    assert name in dict(contents.home_entries(Settings(home=tmp_path), ()))
+def test_an_undeclared_file_is_listed_and_still_saved(used: Settings) -> None:
+    (used.home / (name := Path("cluster/new.json"))).touch()
+    assert [name] == undeclared_files(used.home)
+    assert name in dict(contents.home_entries(used, ()))

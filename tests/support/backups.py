@@ -84,10 +84,16 @@ def use(settings: Settings, word: str) -> None:
         asyncio.run(store.run(lambda database: database.execute(f"CREATE TABLE {word} (x)")))
     (settings.site / "roles" / word).mkdir(mode=0o700, parents=True)
     (settings.site / "roles" / "README.md").write_text("mine")
-    names = ("keys/operator_ed25519", "secrets.yaml", f"{word}.txt", "assets/pins.json")
-    for path in (*(settings.home / name for name in names), settings.site / "playbook.yaml"):
+    files = {
+        settings.home / "keys/operator_ed25519": f"{word}\n-----END FAKE KEY-----",
+        settings.home / "secrets.yaml": f"{word}:",
+        settings.home / f"{word}.txt": word,
+        settings.home / "assets/pins.json": json.dumps([{"fake": word}]),
+        settings.site / "playbook.yaml": word,
+    }
+    for path, content in files.items():
         path.parent.mkdir(exist_ok=True)
-        path.write_text(word)
+        path.write_text(content)
         path.chmod(0o600)
 
 

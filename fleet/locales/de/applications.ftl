@@ -77,8 +77,6 @@ application-has-old-copy = { $machine } bietet noch eine alte Kopie der Daten vo
 application-has-old-copy-remedy = Schalte den Rechner ein und führe muster cluster repair aus, oder mustere ihn aus.
 application-other-backup = Die Rückkehr würde ein Backup von { $job } einspielen, das nicht freigegeben wurde.
 application-other-backup-remedy = Frage erneut: muster job rollback { $job }
-application-record-damaged = Der Eintrag der Anwendung { $path } ist beschädigt.
-application-record-damaged-remedy = Hole ihn aus einem Backup: muster backup restore --to FOLDER
 application-container = { $name }: { $health ->
         [healthy] gesund
         [unhealthy] gestört

@@ -77,8 +77,6 @@ application-has-old-copy = { $machine } still offers an old copy of the data of 
 application-has-old-copy-remedy = Switch it on and run muster cluster repair, or retire it.
 application-other-backup = Going back would restore a backup of { $job } that was not approved.
 application-other-backup-remedy = Ask again: muster job rollback { $job }
-application-record-damaged = The application's record { $path } is damaged.
-application-record-damaged-remedy = Take it from a backup: muster backup restore --to FOLDER
 application-container = { $name }: { $health ->
         [healthy] healthy
         [unhealthy] unhealthy

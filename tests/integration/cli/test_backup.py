@@ -34,6 +34,7 @@ from fleet.host.namespaces import run_in_namespace
 from fleet.registry.database import open_registry
 from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
+from fleet.state.survey import damaged_files
 from tasks.backup import restore, setup, work
 from tasks.backup.fetch import InRepository, opened
 from tasks.backup.prune import set_reserve
@@ -132,7 +133,7 @@ def test_a_restore_keeps_what_it_replaces(home: Settings, template, tmp_path: Pa
     assert "large" == (home.assets_dir / "mirror").read_text()
     assert "edited" == (previous / "site" / "playbook.yaml").read_text()
     kept = state_of(changed(home, home=previous / "home"))
-    assert (["new", "old"], "new") == (kept["machines"], kept["secrets.yaml"][0])
+    assert (["new", "old"], "new:") == (kept["machines"], kept["secrets.yaml"][0])
 
 
 def test_a_kit_restores_what_lay_outside_of_the_home(home: Settings, tmp_path: Path) -> None:
@@ -261,6 +262,27 @@ def test_damaged_state_files_change_no_restore(home, tmp_path: Path, has_own_kit
     assert saved == state_of(home)
 
 
+def test_a_damaged_file_is_reported_and_its_remedy_works(home: Settings, tmp_path: Path) -> None:
+    key = credentials.expert_key(home)
+    good = muster_json(home, "backup", "create")["id"]
+    key.write_text("")
+    assert f"{key} cannot be read" in muster_json(home, "backup", "create")["warnings"][0]
+    assert "keys/cluster_experts" in failure_of(home, "backup", "check")
+    assert "FOLDER/home/keys/cluster_experts" in muster(home, "doctor", "--json").stdout
+    muster_json(home, "backup", "restore", "--to", tmp_path / "old", "--backup", good)
+    (tmp_path / "old/home/keys/cluster_experts").replace(key)
+    muster_json(home, "backup", "create")
+    muster_json(home, "backup", "check")
+
+
+def test_a_takeover_repairs_damaged_journals(home: Settings) -> None:
+    for name in ("term.json", "backup-work/move.json"):
+        (home.home / name).write_text("")
+    assert "take-over" in failure_of(home, "backup", "create")
+    muster_json(home, "take-over", "--yes")
+    assert [] == damaged_files(home.home)
+
+
 def saved_volume(used: Settings, data: Path) -> tuple[Volume, FolderWithoutSsh]:
     volume = Volume(name="data", machine="a", origin="a", path=str(data))
     folder = FolderWithoutSsh(used, ready_machine("a", "192.0.2.1", ()), str(data))
@@ -343,7 +365,7 @@ def test_without_root_a_control_node_only_unpacks_a_backup(
     assert "sudo muster backup restore" in failure_of(home, "restore", "--yes")
     assert "services may not write" in failure_of(home, "backup", "setup")
     muster_json(home, "restore", "--to", folder)
-    assert "old" == (folder / "home" / "secrets.yaml").read_text()
+    assert "old:" == (folder / "home" / "secrets.yaml").read_text()
     assert "exists already" in failure_of(home, "restore", "--to", folder)
     assert before == state_of(home)
 

@@ -159,7 +159,7 @@ def test_a_home_that_was_rolled_back_stays_active(old) -> None:
     active.take_over(old)
     change_machine(old)
     before = active.read(old)
-    (old.home / active.FILE).write_bytes(b"\xff{")
+    (old.home / active.FILE).unlink()
     change_machine(old)
     assert before == active.read(old)
 

@@ -10,6 +10,8 @@ from pathlib import Path
 import pytest
 
 from catalogue.audit_log import AuditLog
+from catalogue.subjects.self_update import roll_back_muster
+from cli.operation_run import submit
 from fleet.audit import Requester
 from fleet.backup.repository import Repository, own_kit, write_kit
 from fleet.cluster import credentials, job_secrets, volumes
@@ -17,6 +19,7 @@ from fleet.editable import store
 from fleet.keys import Keyring, KeyRole
 from fleet.registry.database import open_registry
 from fleet.settings import CHECKOUT, Settings
+from fleet.updater.state import Attempt, now
 from tasks.backup import before_update
 from tests.support.backups import postgresql_databases
 from tests.support.health import add_ready
@@ -138,3 +141,16 @@ def test_damage_is_always_undone_and_a_failed_update_keeps_nothing(tmp_path, has
     assert (key, 77) == (credentials.expert_key(settings).read_text(), settings.machine_watts)
     assert servers == credentials.wanted_servers(settings, 9)
     assert has_served != (home / "drained/pc-1").exists()
+
+
+@pytest.mark.parametrize("outcome", ["updated", "unfinished"])
+def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome) -> None:
+    monkeypatch.setenv("MUSTER_HOME", str(home := tmp_path / "home"))
+    given = {"update": Attempt("1", "a", "b", now(), outcome=outcome), "home": home, "work": None}
+    record(Settings(home=home), "latecomer", "add_machine", "ok")
+    write(home, "agent/keys.json", "")
+    shown = list[str]()
+    submit(roll_back_muster, given, plan=True, show=lambda each: shown.append(each.preview()))
+    assert "will be forgotten: latecomer" in shown[0]
+    for words in ("Muster keeps", "revocation in them: agent/keys.json"):
+        assert (outcome == "updated") == (words in shown[0])

@@ -17,7 +17,7 @@ FIXED = "approval boot_files_missing clock_wrong dpkg_interrupted wrong_vote"
 # Muster is locked out, the page is down, or the remedy needs a shell on Muster's own computer.
 NEED_A_TERMINAL = """
     backup_restore_unfinished certificate_expiring home_disk_full page_down ssh_login_failing
-    stepped_down trial_copy
+    stepped_down term_damaged trial_copy
 """
 
 

@@ -1,0 +1,10 @@
+stored-damaged = { $path } ist nicht lesbar: Die Datei ist beschädigt oder gehört einem anderen Benutzer.
+stored-remedy-restore = Ersetze sie durch FOLDER/home/{ $name } aus einer Sicherung; --backup ID wählt eine ältere: muster backup restore --to FOLDER
+stored-remedy-database = Stelle die neueste Sicherung wieder her: muster backup restore
+stored-remedy-choose = Korrigiere sie, oder lösche sie und gib ihren Inhalt neu ein.
+stored-remedy-delete = Lösche sie; Muster legt eine neue an.
+stored-remedy-take-over = Wenn ein anderes Muster diese Rechner verwaltet, nutze jenes. Sonst führe aus: muster take-over
+stored-remedy-kit = Ersetze sie durch deine Kopie des Notfallpakets.
+stored-remedy-outcomes = Prüfe, ob die Festplatten der Volumes eingehängt sind, lösche die Datei und führe aus: muster backup create
+stored-backup-damaged = Die Sicherung { $backup } enthält beschädigte Dateien: { $names }
+stored-backup-damaged-remedy = Repariere sie, wie `muster doctor` es erklärt, und führe dann aus: muster backup create

@@ -1,0 +1,10 @@
+stored-damaged = { $path } cannot be read: it is damaged, or belongs to another user.
+stored-remedy-restore = Replace it with FOLDER/home/{ $name } from a backup; --backup ID chooses an older one: muster backup restore --to FOLDER
+stored-remedy-database = Restore the newest backup: muster backup restore
+stored-remedy-choose = Correct it, or delete it and enter its contents again.
+stored-remedy-delete = Delete it; Muster makes a new one.
+stored-remedy-take-over = If another Muster manages these machines, use that one. Otherwise run: muster take-over
+stored-remedy-kit = Replace it with your copy of the recovery kit.
+stored-remedy-outcomes = Check that the volumes' disks are mounted, delete the file, and run: muster backup create
+stored-backup-damaged = Backup { $backup } holds damaged files: { $names }
+stored-backup-damaged-remedy = Repair them as `muster doctor` explains, then run: muster backup create

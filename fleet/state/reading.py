@@ -1,0 +1,76 @@
+"""Read the home's files so that a damaged one never passes for a missing one."""
+
+import logging
+import os
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any, TypeVar
+
+from pydantic import TypeAdapter
+
+from fleet.errors import MusterError, SetupFailed
+from fleet.messages import translations
+from fleet.state.files import declaration_of
+from fleet.state.survey import is_damaged
+
+logger = logging.getLogger(__name__)
+T = TypeVar("T")
+
+
+class DamagedFile(SetupFailed):
+    """A file of the home exists, but cannot be read as its declared type."""
+
+
+def damage(home: Path, path: Path) -> MusterError:
+    """The error for a damaged file, with its declared remedy. It never quotes the file."""
+    declared = declaration_of(name := path.relative_to(home))
+    details = translations("stored-damaged", path=str(path))
+    remedy = f"stored-remedy-{declared.remedy if declared else 'restore'}"
+    remedies = translations(remedy, name=str(name))
+    error = DamagedFile(details["en"], remedy=remedies["en"])
+    error.translations = {code: (text, remedies[code]) for code, text in details.items()}
+    return error
+
+
+def intact(home: Path, path: Path) -> Path:
+    """Return the path, which may be missing. Raises DamagedFile."""
+    if is_damaged(home, path.relative_to(home)):
+        raise damage(home, path)
+    return path
+
+
+def read_json(home: Path, path: Path, kind: type[T]) -> T | None:
+    """The file's value; None if it is missing. Raises DamagedFile."""
+    try:
+        return _adapter(kind).validate_json(path.read_bytes())
+    except FileNotFoundError:
+        return None
+    except (OSError, ValueError):
+        if not os.path.exists(path):  # the home is another user's, or no folder
+            return None
+        raise damage(home, path) from None
+
+
+def read_or_warn(home: Path, path: Path, kind: type[T]) -> T | None:
+    """Like `read_json`, for work that must go on without the file: damage is only logged."""
+    try:
+        return read_json(home, path, kind)
+    except DamagedFile as error:
+        _warn_once(str(error))
+        return None
+
+
+def refuse_emptied(home: Path, path: Path) -> None:
+    """Raise DamagedFile for an empty file, unless the home has no machines that depend on it."""
+    if path.exists() and not path.stat().st_size and any(home.glob("known_hosts/*")):
+        raise damage(home, path)
+
+
+@cache
+def _adapter(kind: Any) -> TypeAdapter[Any]:
+    return TypeAdapter(kind)
+
+
+@lru_cache
+def _warn_once(text: str) -> None:
+    logger.warning("%s", text)

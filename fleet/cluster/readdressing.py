@@ -114,6 +114,16 @@ def plan(members: Sequence[Machine], seen: Mapping[str, Seen], urls: Mapping[str
     )
 
 
+def joining(seen: Seen, addresses: tuple[str, ...]) -> Edit:
+    """The edit after which a machine's agents join these servers at their next start."""
+    agents: dict[Program, AgentEdit] = {
+        program: AgentEdit(address=agent.address, servers=addresses, restarts=False)
+        for program, agent in seen.agents.items()
+        if agent.servers != addresses
+    }
+    return Edit(agents=agents, urls={})
+
+
 def address_for(machine: Machine, seen: Seen | None, program: Program) -> str:
     """An agent keeps an address that its machine still has: the owner may have chosen it."""
     if seen and (agent := seen.agents.get(program)):

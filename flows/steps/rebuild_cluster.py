@@ -1,15 +1,17 @@
 """Rebuild a cluster whose only server was a control node that has been restored onto a new disk."""
 
 import asyncio
+from collections.abc import Sequence
 
 from clients.cluster import backups
 from clients.cluster import connection as asked
 from fleet.backup import recovery
-from fleet.cluster import credentials, servers
+from fleet.cluster import credentials, readdressing, servers
 from fleet.models import Machine
 from flows.runtime.runs import Run, label_run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.join_cluster import join_cluster
+from tasks.addresses import remote
 from tasks.retry import Log
 
 
@@ -25,6 +27,7 @@ def rebuild_cluster(run: Run, server: Machine, log: Log) -> str:
     with machines_held(run, here, log):
         credentials.mark_as_forming(run.settings)
         join_cluster(run, [server.name], log)
+        run_step("give the clients its address", lambda: _point_at_server(run, server, here, log))
         if file := recovery.newest_cluster_backup(run.settings):
             run_step(
                 f"restore {file.name}",
@@ -36,3 +39,12 @@ def rebuild_cluster(run: Run, server: Machine, log: Log) -> str:
         if away := [machine.name for machine in here if machine.name not in joined]:
             return join_cluster(run, away, log, restart=True)
     return " ".join(status.sentences())
+
+
+def _point_at_server(run: Run, server: Machine, members: Sequence[Machine], log: Log) -> None:
+    """Another PC has another address. The clients read it when the restore restarts them."""
+    seen = remote.look(run.settings, members, log)
+    joins = (readdressing.address_for(server, seen.pop(server.name, None), "consul"),)
+    edits = {name: readdressing.joining(each, joins) for name, each in seen.items()}
+    with remote.rewritten(run.settings, [each for each in members if each.name in edits], edits):
+        log.info("The clients will join %s.", *joins)

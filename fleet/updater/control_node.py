@@ -42,6 +42,8 @@ _SYSTEM_FILES = (
     "usr/local/lib/muster",
     "usr/local/sbin/muster-*",
 )
+OF_MEMBERS = re.compile(r"muster-(disks|dns|graphics|health|job-names|peers|wake-on-lan)\b")
+"""Other roles' files among those. A rollback keeps them, since newer jobs may need them."""
 _STAYS = {NODE_SETTINGS: ("site", "first-boot.json", "update-status.json")}
 _MOST_RESTARTS = 2
 _HEALTH_SECONDS = 900
@@ -89,6 +91,8 @@ class ControlNode(Installation):
         user = pwd.getpwnam(self.variables["provisioning_api_user"])
         self.as_muster = {"user": user.pw_uid, "group": user.pw_gid, "extra_groups": []}
         self.musters_variables = {"HOME": user.pw_dir, "USER": user.pw_name}
+        pid_file = self.variables.get("pxe_server_nginx_pid", "/run/nginx.pid")
+        self._maintenance = Path(f"{pid_file}.maintenance")
 
     def prepare(self) -> None:
         self._unpack()
@@ -98,11 +102,12 @@ class ControlNode(Installation):
 
     @contextmanager
     def stopped(self) -> Iterator[None]:
-        """nginx stops too, so that nothing is accepted that a rollback would lose."""
+        """nginx goes on serving applications, but answers 503 for Muster until `_serve`."""
+        self._maintenance.touch()
         systemctl("daemon-reload")
         units = systemctl("show", "--property=ConsistsOf", "--value", _TARGET).split()
         # It fails for a unit whose file is broken. `end_leftovers` makes sure.
-        captured(["systemctl", "stop", "nginx.service", _TARGET, *units])
+        captured(["systemctl", "stop", _TARGET, *units])
         systemctl("reset-failed", "muster-*.service")
         self.end_leftovers()
         with ExitStack() as held:
@@ -143,8 +148,9 @@ class ControlNode(Installation):
         self._serve()
 
     def _serve(self) -> None:
+        self._maintenance.unlink(missing_ok=True)
         if (NODE_SETTINGS / "nginx.conf").exists():
-            systemctl("start", "nginx.service")
+            systemctl("reload-or-restart", "nginx.service")
         self._wait_until_healthy()
 
     def _unpack(self) -> None:
@@ -219,6 +225,7 @@ class ControlNode(Installation):
             for root in (Path("/"), self.saved)
             for pattern in _SYSTEM_FILES
             for path in root.glob(pattern)
+            if not OF_MEMBERS.match(path.name)
         }
         outer = sorted(path for path in found if path.parent not in found)
         return [self.product.resolve(), *self._installers_copy(), *outer]

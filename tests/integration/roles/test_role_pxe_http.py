@@ -393,6 +393,18 @@ def test_an_absent_api_means_the_local_disk(site: Site) -> None:
         assert TOKEN not in (folder / "nginx-error.log").read_text()
 
 
+def test_during_an_update_muster_answers_503_and_pcs_boot_their_disks(site: Site) -> None:
+    paths = ("/api/v1/jobs", "/readyz", f"/boot/seed/{TOKEN}")
+    (flag := site.wire.folder / "nginx.pid.maintenance").touch()
+    try:
+        assert {503} == {site.ask(path)[0] for path in paths}
+        assert LOCAL_BOOT in site.ask("/boot/ipxe?mac=a")[1]
+        assert (200, b"set answered=y\n") == site.ask("/boot/grub?mac=a")
+    finally:
+        flag.unlink()
+    assert {200} == {site.ask(path)[0] for path in paths}
+
+
 @pytest.mark.parametrize("path", [f"/boot/seed/{TOKEN}", f"/boot//se%65d/{TOKEN}"])
 def test_no_log_holds_a_seeds_token(site: Site, path: str) -> None:
     """The log tells that a seed was fetched, and not by which token."""

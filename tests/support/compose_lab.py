@@ -117,7 +117,7 @@ def compose_lab(stand: Stand) -> ComposeLab:
     if not is_configured(stand.settings):
         stand.muster("backup", "setup", str(stand.settings.home.parent / "repository"))
     client, server = sorted(stand.machines(), key=is_server)
-    lab, registry = ComposeLab(stand, server.name, client.name), f"{server.address}:5000"
+    lab = ComposeLab(stand, server.name, client.name)
     lab.shell(f"[ -e /usr/bin/miniflux ] && exit{SERVE_IMAGES}{_UNPACK}", lab.server)
     for recipe, owner in {
         "busybox": "library",
@@ -125,10 +125,14 @@ def compose_lab(stand: Stand) -> ComposeLab:
         "miniflux": "miniflux",
     }.items():
         push(stand, lab.server, recipe, f"{owner}/{recipe}:latest")
-    closed = "http://127.0.0.1:9"
+    for name in stand.names:
+        lab.shell(docker_settings(str(server.address)), name)
+    return lab
+
+
+def docker_settings(address: str) -> str:
+    """A script after which Docker pulls from the registry at this address, and from no other."""
+    registry, closed = f"{address}:5000", "http://127.0.0.1:9"
     daemon = {"registry-mirrors": [f"http://{registry}"], "insecure-registries": [registry]}
     text = json.dumps(daemon | {"proxies": {"https-proxy": closed}})
-    for name in stand.names:
-        script = f"mkdir -p /etc/docker; cd /etc/docker; [ -e daemon.json ] || echo '{text}'"
-        lab.shell(f"{script} >daemon.json", name)
-    return lab
+    return f"mkdir -p /etc/docker; cd /etc/docker; [ -e daemon.json ] || echo '{text}' >daemon.json"

@@ -85,7 +85,7 @@ class Node:
 
     def attempt(self, *command: str, timeout: float = 120) -> "subprocess.CompletedProcess[str]":
         return subprocess.run(
-            console_command(self.settings, NAME, command),
+            console_command(self.settings, self.machine.name, command),
             capture_output=True,
             text=True,
             check=False,

@@ -36,7 +36,7 @@ from tests.support.waiting import wait_for
 
 T = TypeVar("T")
 
-_DHCP_CLIENT = InjectedFile(
+DHCP_CLIENT = InjectedFile(
     "/etc/systemd/system/dhcp-client.service",
     b"""[Unit]
 Before=network-online.target avahi-daemon.service
@@ -79,7 +79,7 @@ class HomeNetwork:
         command = [*self._muster, "up", "--lan", "--lan-interface", network.BRIDGE]
         up = self._stack.enter_context(running(command, self._environment, said))
         for name in self.leases:
-            lab_machine.boot(self.settings, name, inject=[_DHCP_CLIENT])
+            lab_machine.boot(self.settings, name, inject=[DHCP_CLIENT])
             self.on(name, "apt-get update")
             self.on(name, "apt-get install --yes dhcpcd-base")
         subnet = lab_subnet(self.settings)

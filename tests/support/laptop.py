@@ -6,6 +6,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import tomllib
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -15,7 +16,7 @@ from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from cli.laboratory.control_agent import expert_packages
 from fleet.host import processes
 from fleet.host.checksums import sha256_of
-from fleet.settings import Settings
+from fleet.settings import CHECKOUT, Settings
 from lab import machine, network, pc
 from lab.proxy_process import ensure_proxy
 from lab.wheels import WHEELS, bring_wheels
@@ -68,6 +69,7 @@ class Laptop:
         self.stick, self.key = folder / "muster.iso", ""
         self.schedules: list[str] = []
         self.members: list[str] = []
+        self.product, self.chosen_settings = CHECKOUT, tomllib.loads(_SETTINGS)
         self.boot_machine()
 
     def boot_machine(self) -> None:
@@ -109,26 +111,29 @@ class Laptop:
 
     def use(self) -> None:
         """Make a stick, a cluster with a job, a schedule and a named key."""
-        self._make_site()
-        bring_wheels(self.stand.settings, self.node.machine, also=expert_packages())
-        pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
-        (self.node.root / "etc/pip.conf").write_text(pip)
+        self.make_site()
+        self.offer_wheels(self.node)
         self.start_up()
-        self._enrol(NAME)
+        self.enrol(NAME)
         self.muster("stick", str(self.stick))
-        self._wait_until_ready(NAME)
+        self.wait_until_ready(NAME)
         self.muster("cluster", "create", "--yes")
         self.muster("job", "deploy", str(self.folder / "site/sleeper.nomad"), "--yes")
         later = ("--when", "0 3 29 2 *", "--yes", "--json")
         self.schedules = [self.muster("exec", "--on", NAME, *later, "--", "true")["id"]]
         self.make_key("tablet")
 
+    def offer_wheels(self, node: Node) -> None:
+        bring_wheels(self.stand.settings, node.machine, also=expert_packages())
+        pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
+        (node.root / "etc/pip.conf").write_text(pip)
+
     def grow(self) -> None:
         """Add two more servers. The first keeps the backups."""
         for name in _OTHERS:
             machine.boot(self.stand.settings, name)
-            self._enrol(name)
-        self._wait_until_ready(*_OTHERS)
+            self.enrol(name)
+        self.wait_until_ready(*_OTHERS)
         self.muster("cluster", "create", "--servers=3", "--yes")
         self.muster("backup", "setup", "--on", _OTHERS[0], "--yes")
 
@@ -181,11 +186,11 @@ class Laptop:
         (new,) = (each["name"] for each in self.node.machines() if each["state"] == "discovered")
         assert f"This PC is {new}." in stand.serial("pc")
 
-    def _enrol(self, name: str) -> None:
+    def enrol(self, name: str) -> None:
         self._run_on(name, self.muster("machine", "add", name, "--json")["command"])
         self.members.append(name)
 
-    def _wait_until_ready(self, *names: str) -> None:
+    def wait_until_ready(self, *names: str) -> None:
         lines = [f"{name} is now in state ready" for name in names]
         self.wait("the machines", lambda: all(line in self.said() for line in lines), self.up)
 
@@ -193,14 +198,18 @@ class Laptop:
         command = machine.console_command(self.stand.settings, name, ["sh", "-c", script])
         return subprocess.check_output(command, text=True, timeout=SECONDS)
 
-    def _make_site(self) -> None:
+    def offer_cluster_programs(self, node: Node) -> dict[str, Any]:
+        """Returns the variables that name them, on the laptop and on that machine."""
         variables: dict[str, str] = {}
         for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
             file = ensure(self.stand.settings)
-            Path(shutil.copy(file, self.node.root / "srv" / name)).chmod(0o755)
+            Path(shutil.copy(file, node.root / "srv" / name)).chmod(0o755)
             place = f"{{{{ '/srv/{name}' if muster_here is defined else '{file}' }}}}"
             variables |= {f"{name}_file": place, f"{name}_file_sha256": sha256_of(file)}
-        make_site(site := self.folder / "site", variables)
+        return variables
+
+    def make_site(self) -> None:
+        make_site(site := self.folder / "site", self.offer_cluster_programs(self.node))
         (site / "muster.toml").write_text(_SETTINGS)
         (site / "sleeper.nomad").write_text(_JOB)
         # Ansible would use the home that /etc/passwd names, and nobody's does not exist.
@@ -213,6 +222,7 @@ class Laptop:
     def _command(self, *arguments: str) -> list[str]:
         variables = (f"HOME={self.folder}", f"PATH={os.environ['PATH']}", "LC_ALL=C.UTF-8")
         variables += (f"MUSTER_HOME={self.settings.home}", f"MUSTER_SITE={self.folder}/site")
+        variables += (f"PYTHONPATH={self.product}",)
         enter = ("ip", "netns", "exec", self.stand.netns, *_AS_USER, "env", "-i", *variables)
         return [*enter, sys.executable, "-P", "-m", "cli", *arguments]
 

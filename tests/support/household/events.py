@@ -1,0 +1,174 @@
+"""What happens to a household. Muster is only given the commands of its manual."""
+
+import secrets
+import shlex
+import shutil
+import subprocess
+from pathlib import Path
+
+import yaml
+
+from fleet.pki.authority import authority_of
+from tests.support import compose_images
+from tests.support.compose_lab import SERVE_IMAGES, docker_settings
+from tests.support.control_node import NAME
+from tests.support.household.client import APPLICATION, Client
+from tests.support.household.house import Application, House
+from tests.support.kernel_machine import INSTALL
+from tests.support.updates import git, publish, publish_checkout, publish_release
+
+RELEASE = "cce39396"
+KEEPER, OTHER, SPARE = "cellar", "loft", "spare"
+
+
+def buy_pcs(house: House) -> None:
+    """The laptop runs the release. KEEPER also stands for Docker Hub."""
+    laptop = house.laptop
+    laptop.make_site()
+    publish_release(house.source, RELEASE)
+    git(laptop.folder, "clone", "--quiet", "source", "clone")
+    laptop.product = laptop.folder / "clone"
+    subprocess.run(["chown", "-R", "nobody:", laptop.product], check=True)
+    for pc in (NAME, KEEPER, OTHER):
+        house.add_pc(pc)
+    house.on(KEEPER, SERVE_IMAGES)
+    program = Path(compose_images.__file__).read_text()
+    house.on(KEEPER, shlex.join(["python3", "-c", program, "busybox", "library/busybox:latest"]))
+    for pc in house.pcs:
+        house.on(pc, docker_settings(house.address(KEEPER)))
+    laptop.offer_wheels(laptop.node)
+
+
+def enrol(house: House) -> None:
+    house.laptop.start_up()
+    house.laptop.enrol(NAME)
+    house.laptop.wait_until_ready(NAME)
+    house.muster("cluster", "create", "--yes")
+    for pc in (KEEPER, OTHER):
+        house.laptop.enrol(pc)
+    house.laptop.wait_until_ready(KEEPER, OTHER)
+
+
+def set_up(house: House) -> None:
+    house.muster("backup", "setup", "--on", KEEPER, "--yes")
+    later = ("--when", "0 3 29 2 *", "--yes", "--json")
+    house.laptop.schedules = [house.muster("exec", "--on", NAME, *later, "--", "true")["id"]]
+    house.laptop.make_key("tablet")
+
+
+def deploy(house: House, name: str, machine: str) -> None:
+    port = 8081 + len(house.applications)
+    _deploy(house, name, machine, port, 1)
+    ca = authority_of(house.laptop.settings).browser_certificate
+    house.applications[name] = Application(Client(house.laptop.stand, ca, name), machine, port)
+
+
+def edit(house: House, name: str) -> None:
+    known = house.applications[name]
+    known.edition += 1
+    _deploy(house, name, known.machine, known.port, known.edition)
+
+
+def _deploy(house: House, name: str, machine: str, port: int, edition: int) -> None:
+    file = (Path("/root") if house.control else house.laptop.folder) / name / "compose.yaml"
+    seen = house.node.root / file.relative_to("/") if house.control else file
+    seen.parent.mkdir(exist_ok=True)
+    seen.write_text(APPLICATION)
+    values = (f"--set=PORT={port}", f"--set=EDITION={edition}", "--generate=PASSWORD")
+    house.muster("job", "deploy", str(file), f"--on={machine}", "--memory=128", "--yes", *values)
+
+
+def move_muster(house: House) -> None:
+    """The release refuses a machine that serves an application."""
+    served = [name for name, each in house.applications.items() if each.machine == NAME]
+    for name in served:
+        house.muster("job", "stop", name, "--yes")
+    house.muster("control-node", "move", NAME, "--yes")
+    house.control = NAME
+    house.node.allow_sandbox()
+    for name in served:
+        house.muster("job", "start", name, "--yes")
+
+
+def revoke_key(house: House) -> None:
+    house.muster("key", "revoke", "tablet", "--yes")
+    house.revoked.append(house.laptop.key)
+    made = house.muster("key", "create", "tablet", "--role=operator", "--yes", "--json")
+    house.laptop.key = made["key"]
+
+
+def change_setting(house: House) -> None:
+    house.watts += 1
+    house.muster("settings", "set", "machine_watts", str(house.watts), "--yes")
+
+
+def update(house: House) -> None:
+    publish_checkout(house.source)
+    publish(house.source, "Change", {"fleet/change.py": f"# {secrets.token_hex()}\n"})
+    house.muster("self", "update", "--from", house.bring_source(house.control), "--yes")
+
+
+def update_without_downtime(house: House) -> None:
+    clients = [each.client for each in house.applications.values()]
+    for client in clients:
+        client.failures.clear()
+    update(house)
+    assert [] == [failure for client in clients for failure in client.failures]
+
+
+def roll_back(house: House) -> None:
+    """Exit code 3 means that the playbook has failed afterwards, which is one of the checks."""
+    done = house.attempt("self", "rollback", "--yes")
+    assert done.returncode in {0, 3}, done.stdout + done.stderr
+
+
+def cut_power(house: House) -> None:
+    for pc in (running := list(house.pcs)):
+        house.switch_off(pc)
+    for pc in running:
+        house.switch_on(pc)
+
+
+def new_address(house: House) -> None:
+    """With another client id, the control node gets another lease."""
+    before = house.address(house.control)
+    script = f"""systemctl stop dhcp-client; rm -f /var/lib/dhcpcd/*.lease
+        sed -i 's/--clientid[^ ]*/--clientid=pc{secrets.token_hex(4)}/' \
+            /etc/systemd/system/dhcp-client.service
+        systemctl daemon-reload; systemctl start dhcp-client"""
+    house.on(house.control, script)
+    assert before != house.address(house.control)
+
+
+def replace_control_node(house: House) -> None:
+    """Its applications lose what they got after the last backup."""
+    house.switch_off(house.control)
+    for each in house.applications.values():
+        if each.machine == NAME:
+            each.client.acknowledged &= each.backed_up
+    house.add_pc(SPARE, NAME)
+    house.control = SPARE
+    house.on(SPARE, docker_settings(house.address(KEEPER)))
+    house.laptop.offer_wheels(house.node)
+    house.on(SPARE, f"{INSTALL} git; git clone -q {house.bring_source(SPARE)} /root/muster")
+    variables = house.laptop.offer_cluster_programs(house.node) | {
+        "provisioning_api_compiler": False,
+        "provisioning_api_embeddings": False,
+        "provisioning_api_settings": house.laptop.chosen_settings,
+    }
+    (house.root(SPARE) / "root/muster/inventory/group_vars/all.yml").write_text(
+        yaml.dump(variables)
+    )
+    house.on(SPARE, "muster/muster control-node install --no-boot-files --yes")
+    house.node.allow_sandbox()
+
+
+def restore_muster(house: House) -> None:
+    """With the kit from before the move."""
+    shutil.copy(house.laptop.settings.home / "recovery_kit.json", house.node.root / "root")
+    house.muster("backup", "restore", "recovery_kit.json", "--yes")
+
+
+def old_control_node_returns(house: House) -> None:
+    """While its successor is off, it could take the applications' names."""
+    house.switch_on(NAME)

@@ -23,8 +23,10 @@ _CONNECT_SECONDS = 5
 
 def verdict(
     standing: Standing, host: str, recorded: Term
-) -> Literal["active", "replaced", "member", "unclaimed"]:
+) -> Literal["active", "replaced", "member", "unclaimed", "unknown"]:
     """`recorded` is the latest term that a Muster has written to this machine. Pure."""
+    if standing.is_damaged:
+        return "unknown"
     if standing.successor is None:
         return "active"
     if standing.successor.host == host:  # the restore gave it this machine's identity and volumes

@@ -10,6 +10,7 @@ from fleet import active
 from fleet.active import Standing, Term
 from fleet.settings import CHECKOUT
 from lab.pxe import render
+from monitor import fence
 
 ROLE = CHECKOUT / "roles" / "provisioning_api"
 UNITS = [f"{name}.service" for name in ("muster-job-names", "muster-dnsmasq", "nomad", "consul")]
@@ -36,3 +37,7 @@ def test_a_replaced_control_node_is_fenced_until_it_takes_over(tmp_path: Path) -
     assert (tmp_path / "fenced").exists()
     assert [f"--no-block start {unit}" for unit in UNITS] == run_fence(tmp_path, Standing())
     assert not (tmp_path / "fenced").exists()
+
+
+def test_a_damaged_term_gives_no_verdict() -> None:
+    assert "unknown" == fence.verdict(Standing(is_damaged=True), "attic", Term())

@@ -73,6 +73,9 @@ def finish(status: str) -> None:
         if told["machines_behind"] and fleet:
             _update_runners(fleet)
             _wait_for_up()
+            if servers.members(fleet):
+                with suppress(flow_run.RunFailed):  # it has its own entry in TODO.md
+                    flow_run.run_to_end(settings(), flow_run.CHECK_CLUSTER, {})
             _configure(fleet)
     finally:
         if control_node.own_member(servers.members(fleet)):

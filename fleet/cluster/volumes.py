@@ -200,6 +200,12 @@ def set_added(
     atomic_write(folder_of(settings) / f"{machine}.added", f"{text}\n", 0o600)
 
 
+def set_given(settings: Settings, machine: str, given: dict[str, Folder]) -> None:
+    """Record the volumes that a machine offers, as the role `nomad` does."""
+    text = TypeAdapter(dict[str, Folder]).dump_json(given, indent=2)
+    atomic_write(folder_of(settings) / f"{machine}.volumes", text + b"\n", 0o600)
+
+
 def record_move(settings: Settings, volume: Volume) -> None:
     """Record a volume's new machine. The caller holds the backup lock."""
     _write_moves(settings, [*(x for x in read(settings).moves if x.id != volume.id), volume])
@@ -211,8 +217,7 @@ def forget(settings: Settings, volume: Volume) -> None:
     for machine in {volume.machine, *volume.former}:
         set_added(settings, machine, volume.name, None)
         rest = {n: x for n, x in placement.given.get(machine, {}).items() if n != volume.name}
-        text = TypeAdapter(dict[str, Folder]).dump_json(rest, indent=2)
-        atomic_write(folder_of(settings) / f"{machine}.volumes", text + b"\n", 0o600)
+        set_given(settings, machine, rest)
     _write_moves(settings, [each for each in placement.moves if each.id != volume.id])
 
 

@@ -2,22 +2,19 @@
 
 import asyncio
 from collections.abc import Sequence
-from contextlib import suppress
-
-from pydantic import TypeAdapter
+from contextlib import nullcontext, suppress
 
 from clients.cluster import connection, runner_updates, volume_jobs
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
 from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
+from fleet.backup import recovery
 from fleet.cluster import adoption, job_names, job_secrets, runners, volumes
-from fleet.cluster.credentials import folder_of
 from fleet.cluster.status import Finding
 from fleet.compose import records
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, Unreachable
 from fleet.host import locks
-from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
@@ -72,7 +69,9 @@ def _adopt_volumes(run: Run, members: Sequence[Machine], log: Log) -> adoption.D
         return first
     holders = {m.name: m for m in members if any(x.machine == m.name for x in first.adopt)}
     # A running deployment, move or removal looks the same, so decide again once it has ended.
-    with work.locked(run.settings), machines_held(run, list(holders.values()), log):
+    is_restore = recovery.is_under_way(run.settings)  # it holds the lock, and waits for this run
+    backups = nullcontext() if is_restore else work.locked(run.settings)
+    with backups, machines_held(run, list(holders.values()), log):
         decision = _decide(run, members)
         for volume in (each for each in decision.adopt if each.machine in holders):
             shell = Shell(run.settings, holders[volume.machine])
@@ -90,9 +89,7 @@ def _record_volume(settings: Settings, volume: volumes.Volume) -> None:
     elif name not in placement.added.get(machine, {}):
         options = {"read_only": "true"} if volume.read_only else {}
         volumes.set_added(settings, machine, name, {"path": volume.path} | options)
-    given = {**placement.given.get(machine, {}), name: volume}
-    text = TypeAdapter(dict[str, volumes.Folder]).dump_json(given, indent=2)
-    atomic_write(folder_of(settings) / f"{machine}.volumes", text + b"\n", 0o600)
+    volumes.set_given(settings, machine, {**placement.given.get(machine, {}), name: volume})
 
 
 def _decide(run: Run, members: Sequence[Machine]) -> adoption.Decision:

@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from agent_app.sandbox.compose import _downloaded
 from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from cli.laboratory.control_agent import expert_packages
 from fleet.host import processes
@@ -128,6 +129,17 @@ class Laptop:
         pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
         (node.root / "etc/pip.conf").write_text(pip)
 
+    def allow_compose_files(self) -> None:
+        """Compose cannot be downloaded here, and bubblewrap refuses the user's capability."""
+        program = _downloaded(self.stand.settings)
+        cache = self.folder / ".cache/muster" / program.parent.name
+        shutil.copytree(program.parent, cache, dirs_exist_ok=True)
+        (wrapper := self.folder / "bin/bwrap").parent.mkdir(exist_ok=True)
+        plain = "/usr/bin/setpriv --inh-caps=-all --ambient-caps=-all"
+        wrapper.write_text(f'#!/bin/sh\nexec {plain} /usr/bin/bwrap "$@"\n')
+        wrapper.chmod(0o755)
+        subprocess.run(["chown", "-R", "nobody:", self.folder / ".cache"], check=True)
+
     def grow(self) -> None:
         """Add two more servers. The first keeps the backups."""
         for name in _OTHERS:
@@ -220,7 +232,8 @@ class Laptop:
         (self.settings.home / "assets").symlink_to(self.stand.settings.home / "assets")
 
     def _command(self, *arguments: str) -> list[str]:
-        variables = (f"HOME={self.folder}", f"PATH={os.environ['PATH']}", "LC_ALL=C.UTF-8")
+        path = f"{self.folder}/bin:{os.environ['PATH']}"
+        variables = (f"HOME={self.folder}", f"PATH={path}", "LC_ALL=C.UTF-8")
         variables += (f"MUSTER_HOME={self.settings.home}", f"MUSTER_SITE={self.folder}/site")
         variables += (f"PYTHONPATH={self.product}",)
         enter = ("ip", "netns", "exec", self.stand.netns, *_AS_USER, "env", "-i", *variables)

@@ -6,6 +6,7 @@ from functools import partial
 
 import httpx
 
+from fleet.state import survey
 from tests.support.control_node import NAME
 from tests.support.household.house import House
 from tests.support.waiting import wait_for
@@ -18,7 +19,7 @@ _EXPECTED = {"boot_files_missing"}
 def problems(house: House) -> dict[str, str]:
     """The checks that fail, and why."""
     found = {}
-    for check in (names, records, status, choices, backup, playbook):
+    for check in (names, records, status, choices, backup, playbook, files):
         if check in {names, status, choices}:
             problem = _lasting(partial(_problem, check, house))
         else:
@@ -85,6 +86,12 @@ def backup(house: House) -> None:
 
 def playbook(house: House) -> None:
     house.muster("ansible", "playbook", "playbook.yaml")
+
+
+def files(house: House) -> None:
+    home = house.node.root / "var/lib/muster"
+    assert not (found := survey.undeclared_files(home)), f"undeclared: {found}"
+    assert not (found := survey.damaged_files(home)), f"damaged: {found}"
 
 
 def _problem(check: Callable[[House], None], house: House) -> str:

@@ -4,6 +4,8 @@ import secrets
 import shlex
 import shutil
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import yaml
@@ -25,6 +27,7 @@ def buy_pcs(house: House) -> None:
     """The laptop runs the release. KEEPER also stands for Docker Hub."""
     laptop = house.laptop
     laptop.make_site()
+    laptop.allow_compose_files()
     publish_release(house.source, RELEASE)
     git(laptop.folder, "clone", "--quiet", "source", "clone")
     laptop.product = laptop.folder / "clone"
@@ -108,18 +111,17 @@ def update(house: House) -> None:
     house.muster("self", "update", "--from", house.bring_source(house.control), "--yes")
 
 
-def update_without_downtime(house: House) -> None:
+@contextmanager
+def no_downtime(house: House) -> Iterator[None]:
     clients = [each.client for each in house.applications.values()]
     for client in clients:
         client.failures.clear()
-    update(house)
+    yield
     assert [] == [failure for client in clients for failure in client.failures]
 
 
 def roll_back(house: House) -> None:
-    """Exit code 3 means that the playbook has failed afterwards, which is one of the checks."""
-    done = house.attempt("self", "rollback", "--yes")
-    assert done.returncode in {0, 3}, done.stdout + done.stderr
+    house.muster("self", "rollback", "--yes")
 
 
 def cut_power(house: House) -> None:
@@ -170,5 +172,5 @@ def restore_muster(house: House) -> None:
 
 
 def old_control_node_returns(house: House) -> None:
-    """While its successor is off, it could take the applications' names."""
     house.switch_on(NAME)
+    house.on(NAME, "systemctl is-system-running --wait || :")

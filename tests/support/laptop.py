@@ -216,7 +216,7 @@ class Laptop:
         for name, ensure in (("consul", ensure_consul), ("nomad", ensure_nomad)):
             file = ensure(self.stand.settings)
             Path(shutil.copy(file, node.root / "srv" / name)).chmod(0o755)
-            place = f"{{{{ '/srv/{name}' if muster_here is defined else '{file}' }}}}"
+            place = f"{{{{ '/srv/{name}' if '/srv/{name}' is file else '{file}' }}}}"
             variables |= {f"{name}_file": place, f"{name}_file_sha256": sha256_of(file)}
         return variables
 

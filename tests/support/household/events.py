@@ -46,7 +46,7 @@ def enrol(house: House) -> None:
     house.laptop.start_up()
     house.laptop.enrol(NAME)
     house.laptop.wait_until_ready(NAME)
-    house.muster("cluster", "create", "--yes")
+    house.muster("cluster", "create", "--servers=1", "--yes")
     for pc in (KEEPER, OTHER):
         house.laptop.enrol(pc)
     house.laptop.wait_until_ready(KEEPER, OTHER)

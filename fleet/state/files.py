@@ -1,12 +1,13 @@
 """Every file in Muster's home, declared once.
 
-Backups, moves and rollbacks follow from this.
+Backups, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md follow from this.
 """
 
 from dataclasses import dataclass
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from pathlib import PurePath
+from typing import Literal
 
 from fleet.state.formats import (
     ANY,
@@ -52,6 +53,7 @@ class StoredFile:
     """`paths` are glob patterns, separated by spaces. A folder's pattern covers its contents.
 
     `is_deletable`: its absence has a meaning, so a rollback does not bring it back.
+    `remedy` names a message `stored-remedy-…`.
     """
 
     paths: str
@@ -69,12 +71,7 @@ class StoredFile:
 
 
 def _choice(paths: str, form: Format, holds: str) -> StoredFile:
-    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True)
-
-
-def _database(path: str, holds: str) -> StoredFile:
-    pages = read_by("SQLite", "fleet.state.checks:whole_pages")
-    return StoredFile(path, Kind.HISTORY, pages, holds)
+    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True, remedy="choose")
 
 
 def _database(path: str, holds: str) -> StoredFile:
@@ -102,12 +99,14 @@ FILES = (
         Kind.FACT,
         read_by("OpenSSH", "fleet.state.checks:public_key"),
         "their public halves",
+        remedy="delete",
     ),
     StoredFile(
         "keys/agent_chat_key keys/agent_operator_key",
         Kind.FACT,
         API_KEY,
         "the home's own API keys",
+        remedy="delete",
     ),
     StoredFile("keys/cluster_experts", Kind.FACT, API_KEY, "the key of the cluster's models"),
     StoredFile(
@@ -152,6 +151,7 @@ FILES = (
         text("text", "(started|done)( .*)?"),
         "whether a control node's model was placed",
         is_deletable=True,
+        remedy="delete",
     ),
     StoredFile("backups cluster/*.backup", Kind.FACT, ANY, "cluster snapshots", is_deletable=True),
     _marker("cluster/formed", "there is a cluster"),
@@ -179,6 +179,7 @@ FILES = (
         read_by("`fleet.backup.repository:Repository`", "fleet.backup.repository:read_kit"),
         "the recovery kit",
         is_deletable=True,
+        remedy="kit",
     ),
     StoredFile(
         "home-id.json",
@@ -192,18 +193,21 @@ FILES = (
         Kind.FACT,
         model("fleet.backup.status:Status"),
         "the latest backup and check",
+        remedy="delete",
     ),
     StoredFile(
         "volume-backups.json",
         Kind.FACT,
         model("fleet.backup.volume_status:Latest", dict),
         "the volumes' latest backups",
+        remedy="outcomes",
     ),
     StoredFile(
         "kit-download.json",
         Kind.FACT,
         model("fleet.backup.overview:KitDownload"),
         "the kit's last download",
+        remedy="delete",
     ),
     StoredFile("stick.version", Kind.FACT, TEXT, "the boot assets of the newest stick"),
     StoredFile("owed-handlers", Kind.FACT, ANY, "Ansible handlers still to run", is_deletable=True),
@@ -230,12 +234,14 @@ FILES = (
         Kind.JOURNAL,
         model("fleet.active:Standing"),
         "whether this copy of the home is the active Muster",
+        remedy="take-over",
     ),
     StoredFile(
         "backup-work/move.json",
         Kind.JOURNAL,
         model("fleet.move:Move"),
         "a move to a control node",
+        remedy="take-over",
     ),
     _database("registry.db", "machines, tokens, readings and the audit log"),
     _database("prefect/prefect.db", "runs and schedules"),
@@ -256,6 +262,7 @@ FILES = (
         Kind.HISTORY,
         model("fleet.configuration.job_files:JobFile"),
         "approved job files, and the page's drafts",
+        remedy="choose",
     ),
     StoredFile("jobs/history installs", Kind.HISTORY, ANY, "the logs of jobs and installations"),
     StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you"),

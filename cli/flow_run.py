@@ -6,17 +6,22 @@ import uuid
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing
 from datetime import datetime
+from functools import partial
 from itertools import islice
-from typing import Any
+from typing import Any, TypeVar
 
+import httpx
 import typer
 
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.failures import PREVIEW, reason_of
-from clients.prefect.models import FlowRun, LogLine
+from clients.prefect.models import Artifact, FlowRun, LogLine
 from fleet.errors import MusterError
 from fleet.operations.models import read_results
 from fleet.settings import Settings
+
+T = TypeVar("T")
 
 BOOTSTRAP_AGENT = "bootstrap-agent/bootstrap-agent"
 BUILD_CLUSTER = "build-cluster/build-cluster"
@@ -29,6 +34,8 @@ _PROGRESS_SECONDS = 10.0
 # Prefect delivers the last lines of a log after the run has ended.
 _LAST_LINES_SECONDS = 2.0
 _LONGEST_SECONDS = 4 * 3600.0
+# A run goes on while Prefect is overloaded or restarts.
+_OUTAGE_SECONDS = 300.0
 # What Prefect says about itself, and tracebacks: the reason of a failure comes last.
 _OF_PREFECT = re.compile(
     r"(Worker|Flow run|Hook) '|Running hook |Beginning (flow|subflow) run |Finished in state "
@@ -118,13 +125,36 @@ def run_to_end(
         run = start(prefect, deployment, parameters)
         typer.echo(f"run {settings.flow_run_url(run.id)}", err=True)
         follow(settings, prefect, run, tell, prints_results=False)
-        return {artifact.key: artifact.data for artifact in prefect.artifacts(run.id)}
+        return {artifact.key: artifact.data for artifact in artifacts(prefect, run)}
+
+
+def artifacts(prefect: Prefect, run: FlowRun) -> tuple[Artifact, ...]:
+    return _retried(partial(prefect.artifacts, run.id))
 
 
 def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> FlowRun:
     key = f"{deployment.partition('/')[0]}-{uuid.uuid4().hex}"
     tags = (PREVIEW,) if parameters.get("check") else ()
-    return prefect.create_run(deployment, parameters, idempotency_key=key, name="", tags=tags)
+    return _retried(
+        lambda: prefect.create_run(deployment, parameters, idempotency_key=key, name="", tags=tags),
+        only_timeouts=True,  # fail at once if Muster is not running
+    )
+
+
+def _retried(request: Callable[[], T], *, only_timeouts: bool = False) -> T:
+    """Repeat an idempotent request during an outage of Prefect. Raises ServiceUnreachable."""
+    deadline, pause = time.monotonic() + _OUTAGE_SECONDS, 0.0
+    while True:
+        try:
+            return request()
+        except ServiceUnreachable as error:
+            is_transient = not only_timeouts or isinstance(error.__cause__, httpx.ReadTimeout)
+            if not is_transient or time.monotonic() >= deadline:
+                raise
+            if not pause:
+                typer.echo(f"{error.detail} Retrying for {_OUTAGE_SECONDS:.0f} s.", err=True)
+        pause = min(pause + _FOLLOW_SECONDS, _SLOWEST_FOLLOW_SECONDS)
+        time.sleep(pause)
 
 
 def follow(
@@ -166,7 +196,7 @@ def follow(
         has_failed = current.state_type != "COMPLETED"
         reason = reason_of(current.state.message if current.state else None, "see its log")
         has_results = has_failed and prints_results and current.is_operation
-        results = read_results(prefect.artifacts(run.id)) if has_results else ()
+        results = read_results(artifacts(prefect, run)) if has_results else ()
         outcome = " ".join([reason, *(f"{each.machine} {each.detail}" for each in results)])
     finally:  # also after Ctrl-C, or when Prefect stops answering
         for text in progress.failures_missing_from(outcome):
@@ -203,9 +233,9 @@ def lines_until(
     """
     told, over_since, began = 0, None, time.monotonic()
     while True:
-        is_over = has_ended()
+        is_over = _retried(has_ended)
         if run := run_id():
-            lines = prefect.logs(run, offset=told)
+            lines = _retried(partial(prefect.logs, run, offset=told))
             told += len(lines)
             yield from lines
         over_since = (over_since or time.monotonic()) if is_over else None

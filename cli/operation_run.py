@@ -16,7 +16,7 @@ from catalogue.confirmation import Need, Source, name_to_type
 from catalogue.operation import Operation
 from catalogue.requests import Request, flow_parameters, title
 from catalogue.submission import Submission, Submitted
-from cli.flow_run import RunFailed, follow
+from cli.flow_run import RunFailed, artifacts, follow
 from cli.output.render import print_json
 from cli.registry import registry, settings_for_machines
 from clients.prefect.client import Prefect
@@ -94,7 +94,7 @@ def follow_log(done: Submitted | None, *, as_json: bool = False) -> dict[str | N
     typer.echo(f"run {settings.flow_run_url(done.run.id)}", err=True)
     with closing(Prefect(settings)) as prefect:
         follow(settings, prefect, done.run, partial(typer.echo, err=as_json), prints_results=False)
-        return {each.key: each.data for each in prefect.artifacts(done.run.id)}
+        return {each.key: each.data for each in artifacts(prefect, done.run)}
 
 
 def operate(
@@ -158,7 +158,7 @@ def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool
         follow(settings, prefect, run, progress, 0 if "machines" in run.parameters else 2)
     except RunFailed as error:
         failure = error
-    (print_json if as_json else _print_results)(read_results(prefect.artifacts(run.id)))
+    (print_json if as_json else _print_results)(read_results(artifacts(prefect, run)))
     if failure:
         raise failure
 

@@ -4,11 +4,14 @@ import json
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
+import httpx
 import pytest
 from typer.testing import CliRunner
 
+from cli import flow_run
 from cli.flow_run import RunFailed, follow
 from cli.main import make_app
+from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.operations.models import RESULTS
 from tests.integration.agent_app.tools.test_operation_tools import site
@@ -94,3 +97,35 @@ def test_a_failed_task_is_still_printed_after_ctrl_c(site, prefect):
         follow(site, client, client.run(run), tell)
     prefect.set_state(run, "CANCELLED")
     assert ["FAILED: lab-2: Copy it: No space left"] == [each.partition(" ")[2] for each in told]
+
+
+def test_a_run_is_started_once_and_followed_although_responses_time_out(site, prefect, monkeypatch):
+    send, asked, created, told = httpx.Client.send, set(), set(), []
+
+    def lose_first_response(client, request):
+        response, path = send(client.http, request), request.url.path
+        if path.endswith("/create_flow_run") and (run := response.json()["id"]) not in created:
+            created.add(run)
+            prefect.log(run, "All is well")
+            prefect.set_state(run, "COMPLETED", "")
+        if path in asked:
+            return response
+        asked.add(path)
+        return httpx.ReadTimeout("")
+
+    monkeypatch.setattr(Prefect, "_sent", lose_first_response)
+    monkeypatch.setattr(flow_run, "_SLOWEST_FOLLOW_SECONDS", 0.01)
+    flow_run.run_to_end(site, flow_run.CHECK_CLUSTER, {}, tell=told.append)
+    assert (1, ["All is well"]) == (len(created), [line.partition(" ")[2] for line in told])
+
+
+def test_a_stopped_prefect_fails_a_start_at_once_and_a_wait_later(site, monkeypatch, capsys):
+    monkeypatch.setattr(flow_run, "_OUTAGE_SECONDS", 1)
+    with closing(Prefect(site)) as client:
+        monkeypatch.setattr(client, "_sent", lambda _: httpx.ConnectError(""))
+        with pytest.raises(ServiceUnreachable):
+            flow_run.start(client, flow_run.CHECK_CLUSTER, {})
+        assert "" == capsys.readouterr().err
+        with pytest.raises(ServiceUnreachable):
+            list(flow_run.lines_until(client, lambda: "a-run", lambda: False))
+        assert 1 == capsys.readouterr().err.count("Retrying")

@@ -247,7 +247,8 @@ def pytest_collection_finish() -> None:
 # Below the ports that the kernel gives to those who connect: none of them takes one that was
 # chosen here before its server binds it. No port is chosen twice, nor by two processes of one run.
 _SHARES = 4
-_SHARE = int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw")) % _SHARES
+_WORKER = os.environ.get("PYTEST_XDIST_WORKER") or os.environ.get("LONG_QUEUE_WORKER", "0")
+_SHARE = int(_WORKER.removeprefix("gw")) % _SHARES
 _PORTS = iter(random.sample(range(20_000 + _SHARE, 32_000, _SHARES), 12_000 // _SHARES))
 
 

@@ -1,12 +1,12 @@
 """Run the stages of `./muster test`, all of them even after a failure, and print a summary."""
 
 import os
-import signal
 import subprocess
 import sys
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
+from itertools import groupby
 from pathlib import Path
 
 from rich.console import Console
@@ -14,6 +14,7 @@ from rich.text import Text
 
 from cli.dev import metal_stamp, prerequisites, presses, stages
 from cli.dev.junit import read_failures, read_passes, read_skips, read_unretried
+from cli.dev.long_queue import LongQueue, deferred_interrupt
 from cli.dev.stages import Outcome, Stage
 from cli.output.render import print_table
 from fleet.settings import CHECKOUT, load_settings
@@ -37,7 +38,12 @@ def run(arguments: Sequence[str]) -> int:
     whole = not pytest_arguments
     if whole and stages.REST in names:
         presses.forget()
-    outcomes = run_stages(wanted, REPORTS)
+    queue, outcomes = LongQueue(CHECKOUT, REPORTS / stages.LONG, _environment()), list[Outcome]()
+    for queued, group in groupby(wanted, lambda stage: stage.queued):
+        if queued:
+            outcomes += queue.run(list(group), fresh=stages.FRESH in pytest_arguments)
+        else:
+            outcomes += run_stages(list(group), REPORTS)
     if whole and stages.has_all_presses(outcomes):
         outcomes += run_stages([stages.PRESSES], REPORTS)
     if whole and any(outcome.stage.name == stages.METAL and outcome.passed for outcome in outcomes):
@@ -124,16 +130,8 @@ def _run_pytest(stage: Stage, report: Path, *more: str) -> int:
     """Run a stage's command and return its exit code. pytest writes `report`."""
     program, *options = stage.command
     command = [program, *stage.paths, *options, f"--junitxml={report}", *more]
-    # Ctrl-C reaches pytest too. Wait for its teardown, or its servers and machines would stay.
-    interrupts: list[int] = []
-    handler = signal.signal(signal.SIGINT, lambda number, _: interrupts.append(number))
-    try:
-        done = subprocess.run(command, cwd=CHECKOUT, env=_environment(), check=False)
-    finally:
-        signal.signal(signal.SIGINT, handler)
-    if interrupts:
-        raise KeyboardInterrupt
-    return done.returncode
+    with deferred_interrupt():
+        return subprocess.call(command, cwd=CHECKOUT, env=_environment())
 
 
 def _environment() -> dict[str, str]:
@@ -169,4 +167,4 @@ def _result(outcome: Outcome) -> Text:
         return Text("no test selected", style="yellow")
     if outcome.skips:
         return Text(f"passed, {len(outcome.skips)} skipped", style="yellow")
-    return Text("passed", style="green")
+    return Text("passed earlier" if outcome.cached else "passed", style="green")

@@ -4,7 +4,8 @@ Each must pass alone, within 30 minutes on 2 idle cores once the caches are fill
 `cluster` first compiles llama.cpp, and `models` downloads 6 GB.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from fnmatch import fnmatch
 
 from fleet.errors import InvalidRequest
 from fleet.settings import CHECKOUT
@@ -76,6 +77,8 @@ SHARDS = {
         "e2e/test_mission_control_lab.py",
         "e2e/test_retry_in_browser.py",
     ),
+    # cli/dev/
+    "queue": ("integration/cli/test_long_queue.py",),
     # fleet/cluster/, clients/cluster/, the cluster's recovery
     "recovery": ("integration/flows/test_cluster_recovery.py",),
     # backups, restores and the guard on a control node
@@ -85,6 +88,37 @@ SHARDS = {
     # fleet/updater/, cli/self_update/
     "update": ("e2e/test_self_update.py",),
 }
+# The files directly in this folder share one laboratory, so they are one entry of the queue.
+_PAGE = "e2e/page"
+# Entries that need both cores: QEMU, real models and the household.
+ALONE = (
+    "e2e/kernel/*",
+    "e2e/test_control_laboratory.py",
+    "e2e/test_pc_boot.py",
+    _PAGE,
+    "e2e/test_cluster_up.py",
+    "e2e/test_small_model.py",
+    "e2e/test_vision.py",
+    "integration/roles/test_control_node.py",
+    "integration/roles/test_control_node_restore.py",
+    "e2e/test_household*.py",
+)
+
+
+def entries_of(names: Iterable[str]) -> dict[str, tuple[str, ...]]:
+    """The queue's entries for these shards: each one's path below tests/, and its files."""
+    entries: dict[str, tuple[str, ...]] = {}
+    for file in sorted({file for name in names for file in files_of(name)}):
+        if "mark.long" in (CHECKOUT / file).read_text("utf-8"):
+            entry = (
+                _PAGE if file.startswith(f"tests/{_PAGE}/test_") else file.removeprefix("tests/")
+            )
+            entries[entry] = (*entries.get(entry, ()), file)
+    return entries
+
+
+def runs_alone(entry: str) -> bool:
+    return any(fnmatch(entry, pattern) for pattern in ALONE)
 
 
 def files_of(shard: str) -> tuple[str, ...]:

@@ -16,7 +16,8 @@ def test(context: typer.Context) -> None:
 
     `./muster test long` runs tests that take minutes each: control node setup by the playbook,
     frozen packages, killed runs and PC boots. `--shard NAME` runs one part;
-    cli/dev/shards.py says which shard covers which folders.
+    cli/dev/shards.py says which shard covers which folders. Files that have passed on this commit
+    do not run again, unless you add `--fresh`.
 
     `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a
     new control node to a spoken answer (-k journey): an estimated six hours without KVM. It runs

@@ -1,5 +1,6 @@
 """Which stages `./muster test` runs, and its verdict."""
 
+import fnmatch
 import os
 import re
 import sys
@@ -167,6 +168,24 @@ def test_every_long_test_is_in_exactly_one_shard():
     long = [p for p in conftest.TESTS.rglob("test_*.py") if re.search(r"mark\.long", p.read_text())]
     assert long
     assert [] == [path for path in long if sharded.count(path) != 1]
+    queued = [CHECKOUT / path for stage in make_stages(["long"], []) for path in stage.paths]
+    assert sorted(long) == sorted(queued)
+
+
+def test_the_queue_takes_a_shards_files():
+    stages = make_stages(["long"], ["--shard", "boot", "--fresh", "-x"])
+    expected = [("e2e/test_pc_boot.py", True), ("integration/tasks/test_assets_build.py", False)]
+    assert expected == [(stage.name, stage.alone) for stage in stages]
+    assert all(s.queued and "-x" in s.command and "--fresh" not in s.command for s in stages)
+    entries = shards.entries_of(shards.SHARDS)
+    assert [] == [pattern for pattern in shards.ALONE if not fnmatch.filter(entries, pattern)]
+
+
+@pytest.mark.parametrize(
+    "words", ["-k a", "-xka", "-m root", "--lf", "--co", "--deselect=a", "a.py"]
+)
+def test_a_selection_bypasses_the_queue_and_so_is_no_pass(words: str):
+    assert [False] == [stage.queued for stage in make_stages(["long"], words.split())]
 
 
 @pytest.mark.parametrize("name", shards.SHARDS)
@@ -175,10 +194,9 @@ def test_a_shard_has_tests(name: str):
 
 
 def test_shards_are_chosen_by_name():
-    stages = make_stages(["long"], ["--shard", "boot,api", "-x", "--shard=page"])
+    stages = make_stages(["long"], ["--shard", "boot,api", "-s", "--shard=page"])
     assert ["long-boot", "long-api", "long-page"] == [stage.name for stage in stages]
-    assert ("-x", shards.files_of("boot")) == (stages[0].command[-1], stages[0].paths)
-    assert len(shards.SHARDS) == len(make_stages(["long"], []))
+    assert ("-s", shards.files_of("boot")) == (stages[0].command[-1], stages[0].paths)
     for stage, arguments in (("long", ["--shard"]), ("unit", ["--shard", "api"])):
         with pytest.raises(InvalidRequest):
             make_stages([stage], arguments)
@@ -241,7 +259,7 @@ def test_whole_installations_run_when_they_are_named():
     """Half an hour of them is not among what every run does."""
     assert "metal" not in [stage.name for stage in make_stages(FULL, ())]
     assert "long" not in [stage.name for stage in make_stages(FULL, ())]
-    [stage] = make_stages(("long",), ("-x",))
+    [stage] = make_stages(("long",), ("-k", "boot"))
     assert "long" == stage.command[stage.command.index("-m") + 1]
     [stage] = make_stages(("metal",), ("-x",))
     assert (("tests/metal",), "-x") == (stage.paths, stage.command[-1])

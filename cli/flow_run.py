@@ -34,8 +34,8 @@ _PROGRESS_SECONDS = 10.0
 # Prefect delivers the last lines of a log after the run has ended.
 _LAST_LINES_SECONDS = 2.0
 _LONGEST_SECONDS = 4 * 3600.0
-# A run goes on while Prefect is overloaded or restarts.
-_OUTAGE_SECONDS = 300.0
+# A run goes on while Prefect is overloaded or restarts. After a move, Prefect stays stopped.
+_OVERLOAD_SECONDS, _RESTART_SECONDS = 300.0, 30.0
 # What Prefect says about itself, and tracebacks: the reason of a failure comes last.
 _OF_PREFECT = re.compile(
     r"(Worker|Flow run|Hook) '|Running hook |Beginning (flow|subflow) run |Finished in state "
@@ -143,16 +143,18 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
 
 def _retried(request: Callable[[], T], *, only_timeouts: bool = False) -> T:
     """Repeat an idempotent request during an outage of Prefect. Raises ServiceUnreachable."""
-    deadline, pause = time.monotonic() + _OUTAGE_SECONDS, 0.0
+    began, pause = time.monotonic(), 0.0
     while True:
         try:
             return request()
         except ServiceUnreachable as error:
             is_transient = not only_timeouts or isinstance(error.__cause__, httpx.ReadTimeout)
-            if not is_transient or time.monotonic() >= deadline:
+            is_stopped = isinstance(error.__cause__, httpx.ConnectError)
+            seconds = _RESTART_SECONDS if is_stopped else _OVERLOAD_SECONDS
+            if not is_transient or time.monotonic() >= began + seconds:
                 raise
             if not pause:
-                typer.echo(f"{error.detail} Retrying for {_OUTAGE_SECONDS:.0f} s.", err=True)
+                typer.echo(f"{error.detail} Retrying for {seconds:.0f} s.", err=True)
         pause = min(pause + _FOLLOW_SECONDS, _SLOWEST_FOLLOW_SECONDS)
         time.sleep(pause)
 

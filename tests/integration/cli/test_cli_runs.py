@@ -120,7 +120,7 @@ def test_a_run_is_started_once_and_followed_although_responses_time_out(site, pr
 
 
 def test_a_stopped_prefect_fails_a_start_at_once_and_a_wait_later(site, monkeypatch, capsys):
-    monkeypatch.setattr(flow_run, "_OUTAGE_SECONDS", 1)
+    monkeypatch.setattr(flow_run, "_RESTART_SECONDS", 1)
     with closing(Prefect(site)) as client:
         monkeypatch.setattr(client, "_sent", lambda _: httpx.ConnectError(""))
         with pytest.raises(ServiceUnreachable):

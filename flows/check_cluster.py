@@ -25,7 +25,14 @@ from flows.runtime.step import run_step, step
 from flows.steps import reconcile
 from flows.steps.cluster_jobs import on_jobs
 from flows.steps.expert_repair import repair_models
-from flows.steps.join_cluster import CERTIFICATES, PLAYBOOK, form_cluster, join_cluster, play
+from flows.steps.join_cluster import (
+    CERTIFICATES,
+    PLAYBOOK,
+    form_cluster,
+    join_cluster,
+    play,
+    wait_for_votes,
+)
 from tasks.retry import Log
 from tasks.volumes.applications import certify
 
@@ -39,7 +46,7 @@ def check_cluster() -> str:
 
     Renews expiring and expired certificates, corrects wrong clocks, replaces a server whose disk
     begins to fail, promotes more servers once there are enough machines, and gives members back
-    their language models.
+    their language models. Fails if a running server stays without its vote.
     """
     run, log = current_run(), get_run_logger()
     if not credentials.is_formed(run.settings):
@@ -80,6 +87,13 @@ def check_cluster() -> str:
         log.warning(text)
     entries = [run.todo_entry(f"{_FLOW}+{f.topic}", f.where, _FLOW, f.text) for f in findings]
     todo.update(run.settings.todo_file, entries, todo.no_longer_found(_FLOW, entries, now))
+    return _outcome(run, status, texts, log)
+
+
+def _outcome(run: Run, status: ClusterStatus, texts: Sequence[str], log: Log) -> str:
+    """Raises DeadlineExceeded unless a missing vote was only an election or a server's start."""
+    if status.without_vote:
+        wait_for_votes(run)
     if not texts:
         log.info("the cluster is well")
     return " ".join(texts)
@@ -161,13 +175,7 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         choices = cluster.choose(members, wanted=wanted)
         changing = {c.machine.name for c in choices if c.is_server != cluster.is_server(c.machine)}
         broken = names & {member.name for member in status.members if not member.is_in}
-        problems = []
-        for name in sorted(broken):
-            try:
-                join_cluster(run, [name], log, restart=True)
-            except MusterError as error:
-                problems.append(Finding(topic="member", where=name, text=str(error)))
-        if problems:
+        if problems := _rejoin(run, members, broken, names, log):
             return problems
         if changing and changing <= names:
             form_cluster(run, [c for c in choices if c.machine.name in names], log)
@@ -181,6 +189,37 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
             log.info("fetching HashiCorp's new signing key on %s", ", ".join(stale))
             join_cluster(run, stale, log)
     return []
+
+
+def _rejoin(
+    run: Run, members: Sequence[Machine], broken: set[str], held: set[str], log: Log
+) -> list[Finding]:
+    """Restart the broken members, and report those that stay out."""
+    problems = []
+    for name in sorted(broken):
+        try:
+            join_cluster(run, [name], log, restart=True)
+        except MusterError as error:
+            problems.append(Finding(topic="member", where=name, text=str(error)))
+    if problems and _restart_stuck_leader(run, members, held, log):
+        working = {each.name for each in _read_status(run, members).members if each.is_in}
+        problems = [each for each in problems if each.where not in working]
+    return problems
+
+
+def _restart_stuck_leader(run: Run, members: Sequence[Machine], held: set[str], log: Log) -> bool:
+    """Only the leader promotes a server, so restarting that server may not help."""
+    leader = _read_status(run, members).stuck_leader
+    if leader is None or leader.name not in held:
+        return False
+    log.warning("a server still has no vote, so the leader %s restarts", leader.name)
+    try:
+        join_cluster(run, [leader.name], log, restart=True)
+        wait_for_votes(run)
+    except MusterError as error:
+        log.warning("%s", error)
+        return False
+    return True
 
 
 def _outdated(run: Run, members: Sequence[Machine]) -> list[str]:

@@ -6,13 +6,14 @@ every server takes part, because any of them may be needed for the newest entrie
 """
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Literal
 from urllib.parse import urlsplit
 
 from pydantic import Field
 
 from fleet.cluster import servers
+from fleet.cluster.status import ClusterStatus
 from fleet.models import Frozen, Machine
 
 Program = Literal["consul", "nomad"]
@@ -122,6 +123,33 @@ def joining(seen: Seen, addresses: tuple[str, ...]) -> Edit:
         if agent.servers != addresses
     }
     return Edit(agents=agents, urls={})
+
+
+def restart(seen: Seen) -> Edit:
+    """The edit that restarts a machine's agents with their present files."""
+    agents: dict[Program, AgentEdit] = {
+        program: AgentEdit(address=agent.address, servers=agent.servers, restarts=True)
+        for program, agent in seen.agents.items()
+    }
+    return Edit(agents=agents, urls={})
+
+
+def lagging(
+    status: ClusterStatus, seen: Mapping[str, Seen], restarted: Collection[str]
+) -> set[str]:
+    """The members that answer over SSH, but have not taken their place in the cluster.
+
+    Their files prove nothing: an earlier run may have written them and then failed.
+    """
+    here = [each for each in status.members if seen.get(each.name, Seen()).agents]
+    if not all(each.has_leader for each in here):
+        return {each.name for each in here if each.is_server}
+    return {
+        each.name
+        for each in here
+        if not each.is_in
+        if each.name in restarted or not each.is_alive or each in status.without_vote
+    }
 
 
 def address_for(machine: Machine, seen: Seen | None, program: Program) -> str:

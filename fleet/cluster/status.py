@@ -78,6 +78,17 @@ class ClusterStatus(Frozen):
         return [member for member in self.members if not member.is_alive and not member.is_off]
 
     @property
+    def without_vote(self) -> list[Member]:
+        """The servers that are alive, but lack their vote in Consul or Nomad."""
+        return [server for server in self.servers if server.is_alive and not server.votes]
+
+    @property
+    def stuck_leader(self) -> Member | None:
+        """The leader, if another server lacks its vote although both of its agents work."""
+        waiting = [s for s in self.without_vote if s.runs_jobs is not False and not s.leads]
+        return self.leader if waiting else None
+
+    @property
     def may_fail(self) -> int:
         """How many more server failures the cluster can tolerate."""
         missing = sum(not server.is_alive or not server.votes for server in self.servers)

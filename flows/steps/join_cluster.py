@@ -54,7 +54,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
             "create Consul tokens", lambda: asked.ensure_agent_tokens(run.settings, members)
         )
     tags = ("all", "rejoin") if restart else ()
-    play(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
+    (play_again if restart else play)(PLAYBOOK, joining, *(tags if is_formed else ("nomad",)))
     for machine in joining:
         credentials.mark_as_up_to_date(run.settings, machine)
         credentials.mark_as_given_up(run.settings, machine, given_up=False)
@@ -93,6 +93,17 @@ def wait_for_leader(run: Run) -> None:
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
         _polled_step("wait for a leader", lambda: _complete(run, members, ()))
+
+
+def wait_for_votes(run: Run) -> None:
+    """Wait until every server that is alive votes. Raises DeadlineExceeded."""
+
+    async def all_vote() -> None:
+        status = await _complete(run, servers.members(run.records.fleet()), ())
+        if names := ", ".join(each.name for each in status.without_vote):
+            raise ServiceUnreachable(f"Servers without a vote: {names}.")
+
+    _polled_step("wait for the servers' votes", all_vote)
 
 
 def verify_consul(run: Run, machines: Sequence[Machine], log: Log) -> None:

@@ -12,6 +12,7 @@ from clients.errors import Refused, ServiceUnreachable
 from fleet import lan
 from fleet.cluster import credentials, readdressing, servers, stale_addresses
 from fleet.cluster.readdressing import Plan, Seen
+from fleet.cluster.status import ClusterStatus
 from fleet.errors import DeadlineExceeded, MusterError
 from fleet.host import progress
 from fleet.messages import localized
@@ -30,6 +31,7 @@ from tasks.ssh import pin_fleet
 _SERVER_SECONDS = 120.0
 # Nomad's servers accept a known name at a new address only after they have forgotten the old one.
 _JOINING_SECONDS = 420.0
+_GRACE_SECONDS = 180.0
 _POLL_SECONDS = 3.0
 
 
@@ -112,17 +114,15 @@ class Readdressing:
                 self._apply("update stored addresses", names & self._plan().edits.keys())
 
     def verify(self) -> None:
-        names = self._restarted & self._seen.keys()
-
-        def all_joined() -> None:
-            status = asyncio.run(connection.read_status(self._settings, self._members()))
-            away = [each.name for each in status.members if each.name in names and not each.is_in]
-            if away or not status.leader:
-                raise ServiceUnreachable(f"Still waiting for: {', '.join(away) or 'a leader'}.")
-
-        if names and self._expects_leader():
-            with unit_logs.quoting_agents(self._settings, self._named(names)):
-                self._wait("wait for members", all_joined)
+        """Wait for the members that answer. Restart those that stay out, and then the leader."""
+        for suspects in (self._lagging, _stuck_leader):
+            with suppress(DeadlineExceeded):
+                self._wait_for_members(_GRACE_SECONDS)
+                return
+            with suppress(ServiceUnreachable, Refused):  # the last wait reports it
+                self._restart(suspects)
+        with unit_logs.quoting_agents(self._settings, self._named(self._seen)):
+            self._wait_for_members(_JOINING_SECONDS)
 
     def finish(self) -> str:
         """Return what was done. Raises ServersMissing."""
@@ -142,8 +142,37 @@ class Readdressing:
         self._log.info("%s", told := told or "All machines have the present addresses.")
         return told
 
-    def _apply(self, step: str, names: Collection[str]) -> None:
-        plan, machines = self._plan(), self._named(names)
+    def _wait_for_members(self, seconds: float) -> None:
+        def all_joined() -> None:
+            away = sorted(self._lagging(status := self._status()))
+            if away or (self._restarted and not status.leader):
+                what = ", ".join(away if status.leader else ["a leader", *away])
+                raise ServiceUnreachable(f"Still waiting for: {what}.")
+
+        if self._reaches_quorum():
+            self._wait("wait for members", all_joined, seconds)
+
+    def _restart(self, suspects: Callable[[ClusterStatus], set[str]]) -> None:
+        """Look again under the locks: another run may have been rebooting or promoting them."""
+        self._refresh(set(self._seen))
+        names = suspects(self._status())
+        with machines_held(self._run, self._named(names), self._log):
+            self._refresh(names)
+            names &= suspects(self._status()) & self._seen.keys()
+            if names and self._reaches_quorum():
+                edits = {name: readdressing.restart(self._seen[name]) for name in names}
+                plan = Plan(edits=edits, voters={}, missing=(), demoted=())
+                self._apply("restart Consul and Nomad", names, plan)
+                self._restarted |= names
+
+    def _status(self) -> ClusterStatus:
+        return asyncio.run(connection.read_status(self._settings, self._members()))
+
+    def _lagging(self, status: ClusterStatus) -> set[str]:
+        return readdressing.lagging(status, self._seen, self._restarted)
+
+    def _apply(self, step: str, names: Collection[str], plan: Plan | None = None) -> None:
+        plan, machines = plan or self._plan(), self._named(names)
         edits = plan.edits
 
         def rewrite() -> None:
@@ -202,9 +231,11 @@ class Readdressing:
 
     def _expects_leader(self) -> bool:
         """False if too many servers are off, or the cluster has no leader for another reason."""
+        return self._reaches_quorum() and bool(self._restarted or self._led_servers())
+
+    def _reaches_quorum(self) -> bool:
         found = [m.name in self._seen for m in self._members() if servers.is_server(m)]
-        has_quorum = 2 * sum(found) > len(found) and not self._plan().missing
-        return has_quorum and bool(self._restarted or self._led_servers())
+        return 2 * sum(found) > len(found) and not self._plan().missing
 
     def _led_servers(self) -> list[Machine]:
         led = [n for n, s in self._seen.items() if all(a.has_leader for a in s.agents.values())]
@@ -221,6 +252,10 @@ class Readdressing:
 
     def _named(self, names: Collection[str]) -> list[Machine]:
         return [each for each in self._fleet if each.name in names]
+
+
+def _stuck_leader(status: ClusterStatus) -> set[str]:
+    return {status.stuck_leader.name} if status.stuck_leader else set()
 
 
 def _addresses(fleet: Sequence[Machine]) -> dict[str, str | None]:

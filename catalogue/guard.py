@@ -256,7 +256,8 @@ def _of_cluster(disturbances: Disturbances, situation: Situation) -> Iterator[Lo
         yield Loss("quorum", Text("loss-quorum"))
     elif any(_costs_quorum({name}, status) for name in away):
         has_spare = failure_tolerance(len(status.servers)) > 0
-        yield Loss("quorum" if has_spare else "only-server", Text("loss-quorum"), False, has_spare)
+        text = Text("loss-only-server" if len(status.servers) == 1 else "loss-quorum")
+        yield Loss("quorum" if has_spare else "only-server", text, False, has_spare)
     jobs = _interrupted(gone(f"nomad {_DRIVERS}"), allocations)
     eligible = {each.name for each in status.members if each.runs_jobs and not each.is_drained}
     for name, each in touching.items():

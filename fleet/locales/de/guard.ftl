@@ -1,4 +1,5 @@
 loss-quorum = Der Cluster verliert sein Quorum: Kein Job kann starten oder umziehen, bis genug Server zurück sind.
+loss-only-server = Der Cluster hat nur einen Server, daher kann während des Neustarts kein Job starten oder umziehen.
 loss-jobs = { $count ->
         [one] Der Job { $jobs } läuft nirgends sonst und wird unterbrochen.
        *[other] Die Jobs { $jobs } laufen nirgends sonst und werden unterbrochen.

@@ -353,6 +353,12 @@ def test_quorum(change, names, seen, expected):
     assert set(expected.split()) == kinds(dict.fromkeys(names, change), seen)
 
 
+def test_restarting_the_only_servers_nomad_is_no_lost_quorum():
+    [loss] = guard.losses({"a": Disturbance(restarts=("nomad",))}, situation(servers="a"))
+    assert ("only-server", False) == (loss.kind, loss.needs_force)
+    assert loss.text.to("en").endswith("no job can start or move during the restart.")
+
+
 def test_jobs_that_lose_their_last_instance_are_named():
     running = (
         *(Allocation(job="web", machine=name) for name in "cd"),

@@ -11,6 +11,7 @@ from fleet.remote_text import sanitize
 from fleet.updater.control_node import ControlNode
 from fleet.updater.files import remove
 from fleet.updater.installation import Installation
+from fleet.updater.offers import replace_dead_source
 from fleet.updater.state import Attempt, Plan, Workplace, now
 from fleet.updater.under_up import Clone, Package
 
@@ -95,6 +96,8 @@ class _Update:
             with self.muster.stopped():
                 # The code first: the old version restores its own data.
                 self.muster.restore()
+                if has_served:
+                    replace_dead_source(self.muster.product, self.muster.offer)
                 self.muster.ask_muster(
                     "restore", self.attempt.id, "served" if has_served else "failed"
                 )

@@ -6,8 +6,9 @@ from dataclasses import asdict, replace
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.host.atomic_files import atomic_write
 from fleet.updater import git
-from fleet.updater.source import Source, build_of, plain_url, source_of
+from fleet.updater.source import RECORD, Source, build_of, plain_url, source_of
 from fleet.updater.state import Offer, Plan, Workplace, now
 
 _NAME_ONE = "Name a git repository or a wheel on this computer: ./muster self update --from SOURCE"
@@ -55,6 +56,15 @@ def parse(named: str) -> Source:
 def record_of(offer: Offer, *, is_package: bool) -> str:
     """The source record of the copy that this offer installs."""
     return Source.of(asdict(offer) | {"by_update": True, "is_package": is_package}).to_json()
+
+
+def replace_dead_source(product: Path, offer: Offer) -> None:
+    """After a rollback, keep the update's source if the restored one is not on this computer."""
+    if not (product / RECORD).exists():
+        return
+    old = source_of(product)
+    if not (old.is_remote or (old.url and Path(old.url).exists())):
+        atomic_write(product / RECORD, replace(old, url=offer.url, ref=offer.ref).to_json())
 
 
 def require_protected(source: Path, name: str) -> None:

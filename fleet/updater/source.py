@@ -6,7 +6,8 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict, dataclass, fields, replace
+from functools import partial
 from pathlib import Path
 from typing import Any, Self
 from urllib.parse import unquote, urlsplit
@@ -50,6 +51,10 @@ class Source(Stored):
     def is_wheel(self) -> bool:
         return self.url.endswith(".whl")
 
+    @property
+    def is_remote(self) -> bool:
+        return ":" in self.url and not self.url.startswith("/")
+
 
 def source_of(product: Path = PRODUCT) -> Source:
     """The source of a clone, a package, or a copy of either."""
@@ -60,6 +65,21 @@ def source_of(product: Path = PRODUCT) -> Source:
     if (product / RECORD).exists() and (found is None or f"/{WORK}/" in found.url):
         return Source.of(json.loads((product / RECORD).read_bytes()))
     return found or Source()
+
+
+def upstream_of(source: Source) -> Source:
+    """For another computer: the remote that a local clone follows, if that has this version."""
+    found, visited = source, set[str]()
+    while found.url.startswith("/") and found.url not in visited and shutil.which("git"):
+        visited.add(found.url)
+        ask = partial(_ask_git, clone := Path(found.url))
+        branch = ask("rev-parse", "--abbrev-ref", found.ref)
+        base = ask("merge-base", source.commit, f"{branch}@{{upstream}}")
+        if not (base and base.startswith(source.commit)):
+            break
+        followed = _of_clone(clone, branch)
+        found = replace(source, url=followed.url, ref=followed.ref)
+    return found if found.is_remote else source
 
 
 def plain_url(url: str) -> str:
@@ -75,12 +95,14 @@ def build_of(name: str) -> tuple[int, str]:
     return (int(found[1]), found[2]) if found else (0, "")
 
 
-def _of_clone(clone: Path) -> Source:
-    def ask(*words: str) -> str:
-        command = ["git", "-c", f"safe.directory={clone}", "-C", str(clone), *words]
-        return subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip()
+def _ask_git(clone: Path, *words: str) -> str:
+    command = ["git", "-c", f"safe.directory={clone}", "-C", str(clone), *words]
+    return subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip()
 
-    branch = ask("branch", "--show-current")
+
+def _of_clone(clone: Path, branch: str = "") -> Source:
+    ask = partial(_ask_git, clone)
+    branch = branch or ask("branch", "--show-current")
     remote = ask("config", f"branch.{branch}.remote") or "origin"
     commit = ask("merge-base", "HEAD", "@{upstream}") or ask("rev-parse", "HEAD")
     url = plain_url(ask("remote", "get-url", remote))

@@ -14,7 +14,7 @@ from fleet.configuration.product import PRODUCT
 from fleet.keys import digest_of
 from fleet.models import Frozen, Machine
 from fleet.settings import EDITABLE, Settings
-from fleet.updater.source import RECORD, source_of
+from fleet.updater.source import RECORD, source_of, upstream_of
 from tasks.move.target import Files
 
 REQUEST = "request.json"
@@ -54,7 +54,7 @@ def installation(settings: Settings, machine: Machine) -> Files:
     return {
         **{f"source/{name}": path for name, path in source},
         **{f"site/{name}": path for name, path in _site(settings).items()},
-        f"source/{RECORD}": source_of().to_json().encode(),
+        f"source/{RECORD}": upstream_of(source_of()).to_json().encode(),
         # Last, so that an archive that ends early installs nothing.
         REQUEST: request.model_dump_json().encode(),
     }

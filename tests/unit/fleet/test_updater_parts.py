@@ -20,7 +20,7 @@ from fleet.errors import MusterError
 from fleet.settings import CHECKOUT, Settings
 from fleet.updater import control_node, offers, service
 from fleet.updater.files import carry_over, mirror
-from fleet.updater.source import RECORD, Source, plain_url, source_of
+from fleet.updater.source import RECORD, Source, plain_url, source_of, upstream_of
 from fleet.updater.state import Offer, Plan, Workplace
 from tasks.backup import before_update
 from tests.support.updates import git, publish
@@ -60,6 +60,29 @@ def test_a_clones_source_is_the_branch_that_it_follows(tmp_path: Path) -> None:
 def test_a_package_keeps_its_source_until_it_is_installed_by_hand(tmp_path, url, source) -> None:
     product = tree(package(tmp_path, {"url": f"file://{url}"}), {RECORD: Source("/kept").to_json()})
     assert source == source_of(product).url
+
+
+@pytest.mark.parametrize("ref", ["HEAD", "main", "refs/heads/main"])
+def test_a_local_source_leads_to_the_upstream_that_has_its_commit(tmp_path, ref) -> None:
+    commit = publish(tmp_path / "source", "First")
+    git(tmp_path, "clone", "--quiet", "source", "first")
+    git(tmp_path, "clone", "--quiet", "first", "second")
+    local = Source(str(tmp_path / "second"), ref, commit[:8], 1)
+    assert local == upstream_of(local)
+    git(tmp_path / "first", "remote", "set-url", "origin", "https://token@example.org/m")
+    assert Source("https://example.org/m", "refs/heads/main", commit[:8], 1) == upstream_of(local)
+    own = Source(local.url, ref, publish(tmp_path / "second", "The owner's"))
+    for kept in (own, Source(), Source(local.url), Source(str(tmp_path / "gone.whl"))):
+        assert kept == upstream_of(kept)
+
+
+@pytest.mark.parametrize(
+    ("old", "kept"), [("/gone/m", "/new"), ("", "/new"), ("/", "/"), ("git@a:m", "git@a:m")]
+)
+def test_a_rollback_brings_back_no_dead_source(tmp_path, old, kept) -> None:
+    product = tree(tmp_path, {RECORD: Source(old, commit="old").to_json()})
+    offers.replace_dead_source(product, Offer("/new", commit="new"))
+    assert Source(kept, commit="old") == source_of(product)
 
 
 def test_the_guides_url_names_a_host_and_leads_to_the_clone() -> None:

@@ -1,15 +1,17 @@
 """Whether Muster can move to a machine, and what its owner should know first."""
 
 import re
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
-from catalogue.operation import refusal
+from catalogue.operation import Cluster, refusal
+from catalogue.subjects.network import parse_ports
 from clients.ssh.shell import Shell
 from fleet.backup import repository
 from fleet.backup.problems import is_real
 from fleet.cluster import servers
 from fleet.configuration.product import PRODUCT
-from fleet.errors import BackupFailed
+from fleet.errors import BackupFailed, MusterError
 from fleet.host import control_node
 from fleet.host.addresses import own_addresses
 from fleet.messages import Text
@@ -18,8 +20,10 @@ from fleet.move import page_url
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from fleet.states import MachineState
+from fleet.updater.source import source_of, upstream_of
 
-_PORTS = (80, 443, 4200, 8000, 8100)
+_HTTPS = 443
+_PORTS = (80, _HTTPS, 4200, 8000, 8100)
 # Estimates. A PC with 2 GB reports a little less.
 _DISK_GB, _MEMORY_GB = 4, 1.7
 _LOOK = r"""
@@ -29,7 +33,7 @@ echo "bits=$(getconf LONG_BIT)"
 echo "hostname=$(uname -n)"
 echo "memory=$(awk '/^MemTotal/ {print $2}' /proc/meminfo)"
 echo "free=$(df --output=avail -k /opt | tail -n 1)"
-echo "ports=$(ss -Hltn | awk '{sub(/.*:/, "", $4); printf "%s ", $4}')"
+ss -Htulnp
 [ ! -e /etc/muster/standby ] || echo standby=yes
 [ ! -e /etc/systemd/system/muster.target ] || echo muster=yes
 [ -d /var/lib/muster-move ] || for each in /etc/muster/site /usr/local/src/muster /opt/muster; do
@@ -38,7 +42,7 @@ done
 """
 
 
-def check_move(settings: Settings, machine: Machine) -> None:
+def check_move(settings: Settings, machine: Machine, fleet: Sequence[Machine] = ()) -> None:
     """Raise InvalidRequest unless Muster can move there now, or an SSH error."""
     name = machine.name
     if control_node.addresses():
@@ -51,11 +55,27 @@ def check_move(settings: Settings, machine: Machine) -> None:
         raise refusal("move-to-laboratory", machine=name)
     if settings.playbook.parent not in {settings.site, PRODUCT}:
         raise refusal("move-playbook-outside", playbook=str(settings.playbook))
-    check_facts(settings, name, Shell(settings, machine).output(["sh", "-c", _LOOK]))
+    output = Shell(settings, machine).output(["sh", "-c", _LOOK])
+    check_facts(settings, name, output, lambda: _jobs_by_port(Cluster(settings, [*fleet]), name))
 
 
-def check_facts(settings: Settings, name: str, output: str) -> None:
-    """Raise InvalidRequest if the machine that printed this cannot be a control node. Pure."""
+def _jobs_by_port(cluster: Cluster, name: str) -> dict[int, str]:
+    """The ports that Nomad has given out on a machine; empty if it does not answer."""
+    with suppress(MusterError):
+        return {
+            int(address.rpartition(":")[2]): job.name
+            for job in cluster.jobs(lambda jobs: jobs.listing())
+            for allocation in job.allocations
+            if allocation.machine == name
+            for address in allocation.addresses.values()
+        }
+    return {}
+
+
+def check_facts(
+    settings: Settings, name: str, output: str, jobs: Callable[[], Mapping[int, str]] = dict
+) -> None:
+    """Raise InvalidRequest if the machine that printed this cannot be a control node."""
     facts = dict(re.findall(r"(?m)^(\w+)= *(.*?) *$", output))
 
     def gigabytes(key: str) -> float:
@@ -63,7 +83,7 @@ def check_facts(settings: Settings, name: str, output: str) -> None:
         return int(kibibytes[0]) * 1024 / 1e9 if kibibytes else 0
 
     def refuse(key: str, found: str) -> Exception:
-        return refusal(key, machine=name, found=sanitize(found, 80), disk=_DISK_GB)
+        return refusal(key, machine=name, found=sanitize(found, 200), disk=_DISK_GB)
 
     if (facts.get("system"), facts.get("bits")) != ("debian 13", "64"):
         raise refuse("move-system", f"{facts.get('system', '?')}, {facts.get('bits', '?')} bit")
@@ -77,15 +97,28 @@ def check_facts(settings: Settings, name: str, output: str) -> None:
         raise refuse("move-memory", f"{gigabytes('memory'):.1f}")
     if gigabytes("free") < _DISK_GB:
         raise refuse("move-disk", f"{gigabytes('free'):.1f}")
-    needed = map(str, (*_PORTS, settings.lan_https_port, settings.lan_http_port))
-    if taken := [port for port in needed if port in facts.get("ports", "").split()]:
-        raise refuse("move-ports", ", ".join(taken))
+    needed = (*_PORTS, settings.lan_https_port, settings.lan_http_port)
+    taken = {
+        each.port: each.process or "?"
+        for each in parse_ports(output)
+        if each.protocol == "tcp" and each.port in needed
+        # The nginx that serves applications will serve the control node too.
+        if (each.port, each.process) != (_HTTPS, "nginx")
+    }
+    if taken:
+        owners = {**taken, **jobs()}
+        raise refuse("move-ports", ", ".join(f"{port} ({owners[port]})" for port in taken))
 
 
-def preview(settings: Settings, machine: Machine) -> list[Text]:
+def preview(settings: Settings, machine: Machine, fleet: Sequence[Machine] = ()) -> list[Text]:
     keys = ["move-installs", "move-takes", "move-stops"]
     keys += ["move-restarts-nomad"] if servers.LABEL in machine.labels else []
+    if [each.name for each in servers.members(fleet) if servers.is_server(each)] == [machine.name]:
+        keys.append("move-only-server")
     lines = [Text(key, machine=machine.name, url=page_url(machine)) for key in keys]
+    source = upstream_of(source_of())
+    key = "move-source" if source.is_remote else "move-leaves-source"
+    lines.append(Text(key, machine=machine.name, source=source.url or "?"))
     return lines + backup_advice(settings, machine)
 
 

@@ -11,6 +11,6 @@ def move_control_node(cluster: Cluster, machine: MachineName) -> Change:
     from catalogue import moving  # noqa: PLC0415 - slow
 
     chosen = cluster.named(machine)
-    moving.check_move(cluster.settings, chosen)
-    lines = moving.preview(cluster.settings, chosen)
+    moving.check_move(cluster.settings, chosen, cluster.fleet)
+    lines = moving.preview(cluster.settings, chosen, cluster.fleet)
     return Change(paragraphs(lines), pins={"machine": chosen.name})

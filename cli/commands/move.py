@@ -3,6 +3,7 @@
 import time
 from contextlib import suppress
 from functools import partial
+from ipaddress import ip_address
 from typing import TYPE_CHECKING, Annotated
 
 import typer
@@ -11,7 +12,7 @@ from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json
 from cli.output.steps import shown_steps
 from cli.registry import settings_for_machines
-from fleet.errors import SetupFailed
+from fleet.errors import HostKeysChanged, InvalidRequest, SetupFailed, Unreachable
 
 if TYPE_CHECKING:
     from fleet.move import Move
@@ -26,6 +27,9 @@ def move(
     plan: Plan = False,
     yes: Yes = False,
     as_json: AsJson = False,
+    address: Annotated[
+        str | None, typer.Option(help="After the move: its new IP address, if it is not found.")
+    ] = None,
 ) -> None:
     """Move Muster, with everything, from this computer to a machine that is always on.
 
@@ -34,15 +38,18 @@ def move(
     """
     from catalogue.subjects.control_node import move_control_node
     from cli.operation_run import follow_log, submit
-    from cli.up.moving import located, show_end
+    from cli.up.moving import show_end
     from clients.errors import ServiceUnreachable
     from fleet import move as moves
     from fleet.active import is_active
+    from fleet.messages import localized
 
     settings = settings_for_machines()
     record = moves.read(settings)
     has_moved = record and record.phase == "moved" and not is_active(settings)
     if plan or not (record and has_moved and record.machine.name == machine.lower()):
+        if address:
+            raise localized(InvalidRequest, "move-address-unused", machine=machine)
         done = submit(move_control_node, {"machine": machine}, plan=plan, yes=yes, as_json=as_json)
         if done is None or done.run is None:
             return
@@ -51,12 +58,32 @@ def move(
         with shown_steps(as_json=as_json)("`muster up` hands over"):
             record = _outcome(settings, done.run.id)
     else:
-        record = located(settings, record)
-    links = show_end(settings, record, partial(typer.echo, err=as_json))
+        record = _located(settings, record, address)
+    there = record.machine
+    try:
+        links = show_end(settings, record, partial(typer.echo, err=as_json))
+    except (Unreachable, HostKeysChanged) as error:  # their remedies need an active Muster
+        words = {"machine": there.name, "address": there.address or "?", "cause": error.detail}
+        raise localized(type(error), "move-not-found", **words) from error
     if as_json:
         link = next((word for word in " ".join(links).split() if "sign-in=" in word), None)
-        there = record.machine
         print_json({"machine": there.name, "url": moves.page_url(there), "sign_in": link})
+
+
+def _located(settings: "Settings", record: "Move", address: str | None) -> "Move":
+    """The move with its machine at this address, or where the LAN that `up` served has it."""
+    from cli.up.moving import located
+    from fleet import lan
+    from fleet.messages import localized
+
+    if not address:
+        return located(lan.as_served(settings), record)
+    try:
+        there = record.machine.model_copy(update={"address": str(ip_address(address))})
+    except ValueError:
+        name = record.machine.name
+        raise localized(InvalidRequest, "move-address-unused", machine=name) from None
+    return record.model_copy(update={"machine": there})
 
 
 def _outcome(settings: "Settings", run: str) -> "Move":

@@ -10,20 +10,27 @@ from pathlib import Path
 
 import pytest
 
-from catalogue.moving import check_facts
+from catalogue.moving import check_facts, preview
+from cli.commands import move as command
 from cli.up.environment import environment
 from cli.up.moving import run_until_moved
-from fleet import active, move, todo
-from fleet.errors import InvalidRequest, SetupFailed
+from fleet import active, lan, move, todo
+from fleet.errors import InvalidRequest, SetupFailed, Unreachable
+from fleet.host.network_cards import Card
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
+from fleet.updater.source import Source
 from tasks.move import contents
 from tasks.move.target import SCRIPT, Target
 from tests.support.cluster import ready_machine
 
 MACHINE = ready_machine("attic", "192.0.2.1", ())
 RECORD = move.Move(machine=MACHINE, run="0" * 32)
-FIT = "system=debian 13\nbits=64\nhostname=attic\nmemory=1900000\nfree=  9000000\nports=22 8080 \n"
+FIT = "system=debian 13\nbits=64\nhostname=attic\nmemory=1900000\nfree=  9000000\n"
+SOCKET = (
+    'tcp LISTEN 0 511 0.0.0.0:{} 0.0.0.0:* users:(("{name}",pid=7,fd=5),("{name}",pid=8,fd=5))\n'
+)
+FIT += SOCKET.format(22, name="sshd") + SOCKET.format(443, name="nginx")
 
 
 class Killed(BaseException):
@@ -177,11 +184,44 @@ def test_a_clones_own_files_become_a_site(laptop) -> None:
         ("used=/etc/muster/site", "a Muster of its own"),
         ("memory=900000", "has 0.9 GB"),
         ("free=lots", "4 GB of free disk space"),
-        ("ports=22 8143 80 80", "attic: 80, 8143"),
+        (SOCKET.format(443, name="caddy"), r"attic: 443 \(caddy\)\."),
+        (SOCKET.format(80, name="nginx"), r"attic: 80 \(nginx\)\."),
+        (SOCKET.format(8143, name="docker-proxy"), r"attic: 8143 \(notes\)\."),
     ],
 )
 def test_an_unfit_machine_is_refused(laptop, fact, reason) -> None:
     check_facts(laptop, "attic", FIT)
-    check_facts(laptop, "attic", f"{FIT}muster=yes\nstandby=yes\nports=80")
+    check_facts(
+        laptop, "attic", f"{FIT}muster=yes\nstandby=yes\n" + SOCKET.format(80, name="nginx")
+    )
     with pytest.raises(InvalidRequest, match=reason):
-        check_facts(laptop, "attic", FIT + fact)
+        check_facts(laptop, "attic", FIT + fact, lambda: {8143: "notes", 8080: "wiki"})
+
+
+@pytest.mark.parametrize(("names", "url"), [("a", "/gone"), ("abc", "https://example.org/m")])
+def test_the_preview_warns_of_one_server_and_a_local_source(laptop, monkeypatch, names, url):
+    monkeypatch.setattr("catalogue.moving.source_of", lambda: Source(url))
+    fleet = [MACHINE.model_copy(update={"name": n, "labels": {"cluster": "server"}}) for n in names]
+    text = " ".join(line.to("en") for line in preview(laptop, fleet[0], fleet))
+    assert url in text
+    assert (names == "a") == ("only server" in text) == ("--from" in text)
+
+
+def test_the_laptop_finds_the_control_node_at_a_new_address(laptop, root, monkeypatch, capsys):
+    """Unlike `up`, the command has no --lan. The network is a fake."""
+    up(laptop, moves=True)
+    lan.record_address(lan.at_address(laptop, "192.0.2.9"))
+    card = Card("eth0", "192.0.2.9")
+    monkeypatch.setattr("fleet.own_names.recent_cards", lambda: [card])
+    found = {MACHINE.id: "192.0.2.2"}
+    monkeypatch.setattr("monitor.address_search.AddressSearch.find", lambda *_: found)
+    searching = laptop.model_copy(update={"mdns": True})
+    monkeypatch.setattr(command, "settings_for_machines", lambda: searching)
+    for given in (None, "192.0.2.3"):
+        command.move("attic", address=given)
+        assert f"@{given or '192.0.2.2'} " in capsys.readouterr().out
+    with pytest.raises(InvalidRequest, match="new IP address"):
+        command.move("attic", address="attic.local")
+    (root / "off").touch()
+    with pytest.raises(Unreachable, match="move attic --address"):
+        command.move("attic")

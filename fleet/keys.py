@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from enum import StrEnum
+from pathlib import Path
 from typing import Literal
 
 from filelock import FileLock
@@ -108,6 +109,12 @@ def outside_denied() -> MusterError:
 def digest_of(secret: str) -> str:
     """The SHA-256 of a key, ticket or cookie, in hex."""
     return hashlib.sha256(secret.encode("utf-8", "surrogateescape")).hexdigest()
+
+
+def revoke_all(path: Path) -> None:
+    """Remove the named keys from a copy of the file. The other keys keep their restrictions."""
+    if stored := _KeyFile.from_file(path):
+        atomic_write(path, stored.model_copy(update={"keys": {}}).model_dump_json(), 0o600)
 
 
 def _owners_digest(settings: Settings) -> str | None:

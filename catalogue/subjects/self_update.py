@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from fleet.updater.state import UpdateStatus
 
 _MOST_LISTED = 30
+_DATABASES = ("registry", "prefect", "agent")
 
 
 def version_to_install(status: "UpdateStatus") -> str:
@@ -55,19 +56,22 @@ def update_muster(host: Host, status: Found, work: Work, version: Pinned = "") -
     needs_registry=False,
 )
 def roll_back_muster(
-    state: State, update: Found, home: Found, work: Work, version: Pinned = ""
+    state: State, update: Found, home: Found, kept: Found, work: Work, version: Pinned = ""
 ) -> StateSteps:
-    """Go back to the version and the databases from before the last update."""
+    """Go back to the version from before the last update."""
     from fleet.active import require_active
 
     require_active(state.settings)
     if home != state.settings.home:
         raise refusal("self-rollback-other-home", home=str(home))
     since = datetime.fromisoformat(update.at)
+    time = f"{since.astimezone(state.settings.zone):%F %H:%M}"
+    fates = {name: "kept" if name in kept else "rewound" for name in _DATABASES}
     lines = [
-        Text("self-rollback-plan", time=f"{since.astimezone(state.settings.zone):%F %H:%M}"),
+        *(Text(f"self-rollback-{name}-{fate}", time=time) for name, fate in fates.items()),
         *(_kept(state) if update.outcome == "updated" else [Text("self-rollback-unfinished")]),
-        *_recorded_since(state, since),
+        *(() if "registry" in kept else _recorded_since(state, since)),
+        Text("self-rollback-plan"),
         Text("self-rollback-rest", folder=str(home / "before-update" / f"{update.id}-replaced")),
     ]
     actor = yield Change(paragraphs(lines), pins={"version": update.old})
@@ -76,14 +80,20 @@ def roll_back_muster(
 
 
 def _kept(state: State) -> list[Text]:
-    from fleet.state.files import declaration_of
+    from fleet.state.files import NAMED_KEYS, OWNER_KEYS, declaration_of
     from fleet.state.survey import damaged_files
 
-    damaged = damaged_files(state.settings.home)
-    names = ", ".join(str(x) for x in damaged if (each := declaration_of(x)) and each.kind.is_kept)
+    damaged = [
+        name
+        for name in damaged_files(state.settings.home)
+        if (declared := declaration_of(name)) and declared.kind.is_kept
+    ]
+    keys = [str(name) for name in damaged if name in {NAMED_KEYS, OWNER_KEYS}]
+    others = ", ".join(name for name in map(str, damaged) if name not in keys)
     return [
         Text("self-rollback-kept"),
-        *([Text("self-rollback-damaged", names=names)] if names else ()),
+        *(Text("self-rollback-keys", name=name) for name in keys),
+        *([Text("self-rollback-damaged", names=others)] if others else ()),
     ]
 
 

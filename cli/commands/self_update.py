@@ -58,7 +58,7 @@ def update(
 
 @app.command("rollback")
 def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
-    """Go back to the version and the databases from before the last update.
+    """Go back to the version from before the last update.
 
     It first lists what would be lost. It also undoes an update that was interrupted.
     """
@@ -67,20 +67,23 @@ def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> N
     from fleet.host.privileges import as_root, drop
     from fleet.updater import engine, launch
     from fleet.updater.state import Workplace
-    from tasks.backup.before_update import prepare_rollback
+    from tasks.backup.before_update import kept_databases, prepare_rollback
 
     place = Workplace.of_product()
     attempt = launch.undoable(place)
     home = engine.installation_of(place, attempt).home
     drop()
+    has_served = attempt.outcome == "updated"
+    kept = kept_databases(settings(strict=False), attempt.id) if has_served else []
 
     def start() -> None:
-        if attempt.outcome == "updated":
+        if has_served:
             prepare_rollback(settings(strict=False), attempt.id)
         with as_root():
             launch.roll_back(place)
 
-    _submit(roll_back_muster, {"update": attempt, "home": home, "work": start}, plan, yes, as_json)
+    given = {"update": attempt, "home": home, "kept": [each.name for each in kept], "work": start}
+    _submit(roll_back_muster, given, plan, yes, as_json)
 
 
 @app.command("status")

@@ -6,7 +6,7 @@ Backups, rollbacks, `doctor`, `backup check` and docs/reference/stored-files.md 
 from dataclasses import dataclass
 from enum import StrEnum
 from fnmatch import fnmatchcase
-from pathlib import PurePath
+from pathlib import Path, PurePath
 from typing import Literal
 
 from fleet.state.formats import (
@@ -26,6 +26,8 @@ from fleet.state.formats import (
     text,
     yaml_of,
 )
+
+NAMED_KEYS, OWNER_KEYS = Path("agent/keys.json"), Path("owner_keys.pub")
 
 
 class Kind(StrEnum):
@@ -53,6 +55,7 @@ class StoredFile:
     """`paths` are glob patterns, separated by spaces. A folder's pattern covers its contents.
 
     `is_deletable`: its absence has a meaning, so a rollback does not bring it back.
+    `database`: a rollback keeps the file if it keeps that database.
     `remedy` names a message `stored-remedy-…`.
     """
 
@@ -64,6 +67,7 @@ class StoredFile:
     remedy: Literal["restore", "database", "choose", "delete", "take-over", "kit", "outcomes"] = (
         "restore"
     )
+    database: Literal["registry", "prefect", "agent"] | None = None
 
     @property
     def patterns(self) -> list[str]:
@@ -253,26 +257,43 @@ FILES = (
         ANY,
         "copies and notes of migrations",
     ),
-    StoredFile("prefect/storage", Kind.HISTORY, ANY, "the results of tasks"),
+    StoredFile("prefect/storage", Kind.HISTORY, ANY, "the results of tasks", database="prefect"),
     StoredFile(
-        "agent/snapshots agent/workspaces agent/debug", Kind.HISTORY, ANY, "conversations' files"
+        "agent/snapshots agent/workspaces agent/debug",
+        Kind.HISTORY,
+        ANY,
+        "conversations' files",
+        database="agent",
     ),
     StoredFile(
         "jobs/approved/*.json jobs/drafts/*.json",
         Kind.HISTORY,
         model("fleet.configuration.job_files:JobFile"),
         "approved job files, and the page's drafts",
+        database="prefect",
         remedy="choose",
     ),
-    StoredFile("jobs/history installs", Kind.HISTORY, ANY, "the logs of jobs and installations"),
-    StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you"),
+    StoredFile(
+        "jobs/history installs",
+        Kind.HISTORY,
+        ANY,
+        "the logs of jobs and installations",
+        database="registry",
+    ),
+    StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you", database="prefect"),
     StoredFile(
         "hub-downloads legacy-downloads",
         Kind.HISTORY,
         MARKER,
         "whether the home predates the setting `offline`",
     ),
-    StoredFile("inventory known_hosts", Kind.CACHE, ANY, "the registry's view for Ansible and SSH"),
+    StoredFile(
+        "inventory known_hosts",
+        Kind.CACHE,
+        ANY,
+        "the registry's view for Ansible and SSH",
+        database="registry",
+    ),
     StoredFile(
         "cluster/*/pinned cluster/*/etc-copied cluster/*/volumes-recorded cluster/*/dns-*",
         Kind.CACHE,
@@ -287,12 +308,14 @@ FILES = (
         Kind.CACHE,
         OBJECT,
         "the schedules that Muster has paused",
+        database="prefect",
         remedy="delete",
     ),
     StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
     StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),
     StoredFile("expert.json vision.json", Kind.CACHE, ANY, "the local model server's status"),
-    StoredFile("version todo-told-until", Kind.CACHE, TEXT, "what Muster has already reported"),
+    StoredFile("version", Kind.CACHE, TEXT, "the version that last ran"),
+    StoredFile("todo-told-until", Kind.CACHE, TEXT, "how far `TODO.md` goes", database="prefect"),
     StoredFile("agent/*.lock ca/.lock cluster/.lock keys/*.lock", Kind.CACHE, MARKER, "locks"),
     StoredFile("logs", Kind.LOG, TEXT, "the logs of Muster's processes"),
     StoredFile("assets", Kind.WORK, ANY, "boot files and the frozen mirror"),

@@ -1,7 +1,8 @@
 """The copy of the home and the databases that a rollback restores. Muster must be stopped.
 
 It is in the home, so it needs neither a backup repository nor the network. The fleet does not go
-back in time, so a rollback first carries facts, choices and the audit log over into the copy.
+back in time, so a rollback first carries facts, choices and the audit log over into the copy. It
+rewinds a database only if the older version could not open it.
 """
 
 import filecmp
@@ -21,13 +22,14 @@ from fleet.backup import contents
 from fleet.backup.repository import repository_of
 from fleet.errors import BackupFailed
 from fleet.host.atomic_files import sync_paths
+from fleet.keys import revoke_all
 from fleet.registry import audit
 from fleet.settings import Settings
-from fleet.state.files import FILES, Kind, declaration_of
+from fleet.state.files import FILES, NAMED_KEYS, OWNER_KEYS, Kind, declaration_of
 from fleet.state.survey import is_damaged
 from fleet.updater.files import mirror, remove
 from tasks.backup import postgresql, sqlite
-from tasks.backup.databases import after_restore, copy_path, databases_of, verify
+from tasks.backup.databases import Database, after_restore, copy_path, databases_of, verify
 
 # In a copy whose own version carries changes over. It knows best what it can read.
 _CARRIES_OVER = "carries-over"
@@ -64,12 +66,16 @@ def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
     if not (_copies(settings) / f"{name}-replaced").exists():
         with suppress(BackupFailed, OSError):
             save(settings, f"{name}-replaced")
+    kept = kept_databases(settings, name) if has_served else []
     if has_served:
-        _carry_over(settings, folder)
+        _carry_over(settings, folder, kept)
     _restore_files(settings, folder / "home")
     for database in databases_of(settings):
         copy = copy_path(folder, database.name, database.engine)
         statements = after_restore(database, datetime.now(UTC))
+        if database in kept:
+            database.execute(statements)
+            continue
         if database.engine == "postgresql":
             postgresql.load(database.url, copy, statements, commit=True)
             continue
@@ -84,7 +90,14 @@ def prepare_rollback(settings: Settings, name: str) -> None:
     """Bring a copy up to date if 0.5.0 will restore it. Muster may run; call it as its user."""
     folder = _existing_copy(settings, name)
     if not (folder / _CARRIES_OVER).exists():
-        _carry_over(settings, folder)
+        kept = kept_databases(settings, name)
+        _renew_dumps(folder, kept)
+        _carry_over(settings, folder, kept)
+
+
+def kept_databases(settings: Settings, name: str) -> list[Database]:
+    """The databases that the rollback of a successful update does not rewind."""
+    return [each for each in databases_of(settings) if each.can_replace(_copies(settings) / name)]
 
 
 def prune(settings: Settings, keep: Collection[str]) -> None:
@@ -101,7 +114,26 @@ def _existing_copy(settings: Settings, name: str) -> Path:
     return folder
 
 
-def _carry_over(settings: Settings, folder: Path) -> None:
+def _renew_dumps(folder: Path, databases: list[Database]) -> None:
+    """Replace the copy's dumps, once all new ones are read back. Raises BackupFailed."""
+    remove(partial := folder / "partial")
+    try:
+        for each in databases:
+            each.dump(partial)
+            verify(partial, each.name, each.engine)
+        for new in sorted(partial.glob("*/*")):
+            entry = new.relative_to(partial)
+            if not (former := folder / "superseded" / entry).exists():
+                _copy(folder / entry, former)
+            sync_paths(new)
+            sync_paths(new.replace(folder / entry).parent)
+    except OSError as error:
+        raise BackupFailed(f"{folder} cannot be written: {error.strerror}.") from error
+    finally:
+        remove(partial)
+
+
+def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:
     """Update the copy with the intact facts and choices. `superseded/` gets what it had."""
     saved, present = folder / "home", _entries(settings)
     files = {entry for entry, real in present.items() if real.is_file()}
@@ -119,9 +151,30 @@ def _carry_over(settings: Settings, folder: Path) -> None:
             sync_paths(copy, copy.parent)
         elif declared.is_deletable and entry not in present:
             copy.unlink()
+    _carry_companions(saved, present, {each.name for each in kept})
+    _withdraw_access(settings.home, saved)
     # Into the copy, because a running Muster would empty the home's own spool.
     waiting = AuditSpool(settings.home / DEFERRED).read()
     AuditSpool(saved / DEFERRED).extend([*_audit_since(settings, folder), *waiting])
+
+
+def _carry_companions(saved: Path, present: dict[Path, Path], databases: set[str]) -> None:
+    """Replace the copy's files that belong to these databases."""
+    companions = [each for each in FILES if each.database in databases]
+    for path in [x for each in companions for p in each.patterns for x in saved.glob(p)]:
+        remove(path)
+    for entry, source in present.items():
+        if declaration_of(entry) in companions:
+            with suppress(FileNotFoundError):  # a running Muster has just deleted it
+                _copy(source, saved / entry)
+
+
+def _withdraw_access(home: Path, saved: Path) -> None:
+    """A damaged list of keys does not show which were revoked, so none of them comes back."""
+    if is_damaged(home, NAMED_KEYS):
+        revoke_all(saved / NAMED_KEYS)
+    if is_damaged(home, OWNER_KEYS):
+        remove(saved / OWNER_KEYS)
 
 
 def _audit_since(settings: Settings, folder: Path) -> list[Spooled]:

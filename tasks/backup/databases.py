@@ -7,6 +7,7 @@ from pathlib import Path
 from sqlalchemy import URL, make_url
 
 from fleet.backup.contents import Engine
+from fleet.errors import BackupFailed
 from fleet.settings import Settings
 from tasks.backup import postgresql, sqlite
 
@@ -41,6 +42,24 @@ class Database:
             sqlite.dump(self.files[-1], copy)
         else:
             postgresql.dump(self.url, copy)
+
+    def execute(self, statements: list[str]) -> None:
+        if self.files:
+            sqlite.execute(self.files[-1], statements)
+        else:
+            postgresql.execute(self.url, statements)
+
+    def can_replace(self, backup: Path) -> bool:
+        """Whether it is readable, and has the same schema revision as its copy in a backup."""
+        copy = copy_path(backup, self.name, self.engine)
+        table = "schema_scripts" if self.name == "agent" else "alembic_version"
+        try:
+            if not self.files:
+                return postgresql.dumped_values(copy, table) == postgresql.values(self.url, table)
+            sqlite.verify(self.files[-1])
+            return sqlite.values(copy, table) == sqlite.values(self.files[-1], table)
+        except BackupFailed:
+            return False
 
 
 def databases_of(settings: Settings) -> list[Database]:

@@ -1,6 +1,7 @@
 """Dump and load PostgreSQL databases with its own programs. Each function raises BackupFailed."""
 
 import os
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -42,6 +43,23 @@ def load(url: URL, copy: Path, afterwards: Sequence[str], *, commit: bool) -> No
     after = ["SET search_path = public", *afterwards, "COMMIT" if commit else "ROLLBACK"]
     _run(*_PSQL, *_commands(before), f"--file={script}", *_commands(after), url=url)
     script.unlink()
+
+
+def execute(url: URL, statements: Sequence[str]) -> None:
+    """Run statements in one transaction."""
+    _run(*_PSQL, *_commands(["BEGIN", *statements, "COMMIT"]), url=url)
+
+
+def values(url: URL, table: str) -> set[str]:
+    """The contents of a table that has one column."""
+    return set(_run(*_PSQL, *_commands([f"COPY {table} TO STDOUT"]), url=url).splitlines())
+
+
+def dumped_values(copy: Path, table: str) -> set[str]:
+    """Like `values`, for a dump."""
+    script = _run("pg_restore", "--data-only", f"--table={table}", "--file=-", str(copy))
+    rows = re.search(r"(?ms) FROM stdin;\n(.*?)^\\\.$", script)
+    return set(rows[1].splitlines() if rows else ())
 
 
 def other_sessions(url: URL) -> int:

@@ -41,6 +41,12 @@ def execute(copy: Path, statements: Sequence[str]) -> None:
                 connection.execute(statement)
 
 
+def values(database: Path, table: str) -> set[str]:
+    """The contents of a table that has one column."""
+    with _opened(database) as connection:
+        return {row[0] for row in connection.execute(f"SELECT * FROM {table}")}  # noqa: S608 - ours
+
+
 @contextmanager
 def _opened(database: Path) -> Iterator[sqlite3.Connection]:
     try:

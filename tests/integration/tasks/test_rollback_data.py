@@ -9,9 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from agent_app.storage.store import Store
 from catalogue.audit_log import AuditLog
 from catalogue.subjects.self_update import roll_back_muster
 from cli.operation_run import submit
+from fleet import owner_keys
 from fleet.audit import Requester
 from fleet.backup.repository import Repository, own_kit, write_kit
 from fleet.cluster import credentials, job_secrets, volumes
@@ -20,7 +22,8 @@ from fleet.keys import Keyring, KeyRole
 from fleet.registry.database import open_registry
 from fleet.settings import CHECKOUT, Settings
 from fleet.updater.state import Attempt, now
-from tasks.backup import before_update
+from tasks.backup import before_update, postgresql, sqlite
+from tasks.backup.databases import databases_of
 from tests.support.backups import postgresql_databases
 from tests.support.health import add_ready
 from tests.support.stored_homes import DATA
@@ -30,6 +33,11 @@ from fleet.settings import load_settings
 from tasks.backup import before_update
 before_update.save(load_settings(), "1")
 """
+FAKE_PREFECT = [
+    "CREATE TABLE alembic_version AS SELECT 'first' AS version_num",
+    "CREATE TABLE flow_run (state_type TEXT, next_scheduled_start_time TIMESTAMP)",
+    "CREATE TABLE schedule AS SELECT 'deleted' AS name",
+]
 RESTORE_TWICE_AND_READ = """
 import json, types
 from catalogue.audit_log import AuditLog
@@ -79,9 +87,16 @@ def record(settings: Settings, machine: str, action: str, outcome: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("version", "engine"), [("0.5.0", "sqlite"), ("0.5.0", "postgresql"), ("this", "sqlite")]
+    ("version", "engine", "migrated"),
+    [
+        ("0.5.0", "sqlite", None),
+        ("0.5.0", "postgresql", None),
+        ("0.5.0", "postgresql", "registry"),
+        ("this", "sqlite", "registry"),
+        ("this", "postgresql", "prefect"),
+    ],
 )
-def test_a_rollback_keeps_facts_revocations_and_the_audit_log(tmp_path, request, version, engine):
+def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version, engine, migrated):
     def run(script: str) -> bytes:
         code = CHECKOUT if version == "this" else request.getfixturevalue("released")
         variables = os.environ | {f"MUSTER_{k.upper()}": str(v) for k, v in values.items()}
@@ -89,12 +104,16 @@ def test_a_rollback_keeps_facts_revocations_and_the_audit_log(tmp_path, request,
 
     values = {"home": (home := tmp_path / "home")}
     if engine == "postgresql":
-        urls = postgresql_databases(request.getfixturevalue("postgresql_server"))
-        values["database_url"] = urls["database_url"]
+        values |= postgresql_databases(request.getfixturevalue("postgresql_server"))
     settings = Settings(**values)
     write(home, "cluster/pc-1.volumes", '{"photos": {"path": "/srv/photos"}}')
     Keyring(settings).create("lost-phone", KeyRole.OPERATOR, by="owner")
     record(settings, "pc-1", "create_key", "ok")
+    databases = {each.name: each for each in databases_of(settings)}
+    if (prefect := databases["prefect"]).files:
+        write(home, "prefect/prefect.db", "")
+    prefect.execute(FAKE_PREFECT)
+    Store(settings.agent_dir / "agent.db").close()
     run(SAVE)
 
     placement, notes = volumes.read(settings), "jobs/applications/notes.json"
@@ -108,10 +127,18 @@ def test_a_rollback_keeps_facts_revocations_and_the_audit_log(tmp_path, request,
     store.write(home, {"machine_watts": 77})
     record(settings, "pc-2", "revoke_key", "ok")
     record(settings, "pc-3", "roll_back_muster", "started")
+    write(home, "known_hosts/pc-2", "key")
+    prefect.execute(
+        ["UPDATE schedule SET name = 'made'", "INSERT INTO flow_run VALUES ('RUNNING', NULL)"]
+    )
+    if migrated:
+        databases[migrated].execute(["UPDATE alembic_version SET version_num = 'next'"])
+    kept = {each.name for each in before_update.kept_databases(settings, "1")}
+    assert databases.keys() - {migrated} == kept
     before_update.prepare_rollback(settings, "1")
 
     assert {
-        "machines": ["pc-1"],
+        "machines": ["pc-1", "pc-2", "pc-3"] if "registry" in kept else ["pc-1"],
         "volumes": ["notes on pc-1", "photos on pc-2"],
         "application": "notes",
         "secrets": {"A": "b"},
@@ -121,6 +148,32 @@ def test_a_rollback_keeps_facts_revocations_and_the_audit_log(tmp_path, request,
         "audit": ["roll_back_muster ok", "revoke_key ok", "create_key ok"],
     } == json.loads(run(RESTORE_TWICE_AND_READ))
     assert 0o600 == own_kit(settings).stat().st_mode & 0o777
+    assert ("registry" in kept) == (home / "known_hosts/pc-2").exists()
+    assert [{"made" if "prefect" in kept else "deleted"}, set()] == [
+        sqlite.values(prefect.files[-1], x) if prefect.files else postgresql.values(prefect.url, x)
+        for x in ("schedule", "flow_run")
+    ]
+
+
+@pytest.mark.parametrize("size", [0, 8192])
+def test_a_damaged_database_is_rewound(settings: Settings, size: int) -> None:
+    record(settings, "pc-1", "add_machine", "ok")
+    before_update.save(settings, "1")
+    os.truncate(settings.home / "registry.db", size)
+    assert [] == before_update.kept_databases(settings, "1")
+    before_update.restore(settings, "1")
+    assert 1 == len(sqlite.values(settings.home / "registry.db", "machines"))
+
+
+def test_a_damaged_list_of_keys_revives_none(settings: Settings) -> None:
+    lost = Keyring(settings).create("lost-phone", KeyRole.OPERATOR, by="owner")
+    public = (DATA / "cluster-cce39396/home/keys/operator_ed25519.pub").read_text()
+    write(settings.home, "owner_keys.pub", public)
+    before_update.save(settings, "1")
+    for name in ("agent/keys.json", "owner_keys.pub"):
+        os.truncate(settings.home / name, 30)
+    before_update.restore(settings, "1")
+    assert (None, []) == (Keyring(settings).authenticate(lost.key), owner_keys.read(settings))
 
 
 @pytest.mark.parametrize(("has_served", "servers"), [(True, 5), (False, 3)])
@@ -143,14 +196,18 @@ def test_damage_is_always_undone_and_a_failed_update_keeps_nothing(tmp_path, has
     assert has_served != (home / "drained/pc-1").exists()
 
 
-@pytest.mark.parametrize("outcome", ["updated", "unfinished"])
-def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome) -> None:
+@pytest.mark.parametrize(
+    ("outcome", "kept"), [("updated", ["registry"]), ("updated", ["prefect"]), ("unfinished", [])]
+)
+def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome, kept) -> None:
     monkeypatch.setenv("MUSTER_HOME", str(home := tmp_path / "home"))
     given = {"update": Attempt("1", "a", "b", now(), outcome=outcome), "home": home, "work": None}
+    given["kept"] = kept
     record(Settings(home=home), "latecomer", "add_machine", "ok")
     write(home, "agent/keys.json", "")
     shown = list[str]()
     submit(roll_back_muster, given, plan=True, show=lambda each: shown.append(each.preview()))
-    assert "will be forgotten: latecomer" in shown[0]
-    for words in ("Muster keeps", "revocation in them: agent/keys.json"):
+    assert ("registry" in kept) != ("will be forgotten: latecomer" in shown[0])
+    assert ("prefect" in kept) != ("Schedules and runs go back" in shown[0])
+    for words in ("Muster keeps", "agent/keys.json is damaged, so Muster forgets all keys"):
         assert (outcome == "updated") == (words in shown[0])

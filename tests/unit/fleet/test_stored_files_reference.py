@@ -15,7 +15,8 @@ def test_the_reference_lists_every_declared_file() -> None:
     for each in FILES:
         paths = ", ".join(f"`{pattern}`" for pattern in each.patterns)
         checked = "yes" if each.format.check and each.kind is not Kind.CACHE else "no"
-        text += f"| {paths} | {each.holds} | {each.kind} | {each.format.name} | {checked} |\n"
+        kind = f"{each.kind}, with {each.database}" if each.database else each.kind
+        text += f"| {paths} | {each.holds} | {kind} | {each.format.name} | {checked} |\n"
     if WANTS_UPDATE:
         PAGE.write_text(text, "utf-8")
     assert text == PAGE.read_text("utf-8"), "Run this test with MUSTER_TEST_UPDATE=1."

@@ -3,7 +3,7 @@
 import fcntl
 import os
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from functools import partial
@@ -14,6 +14,7 @@ from pydantic import ValidationError
 
 from fleet.audit import AuditReport
 from fleet.models import Frozen
+from fleet.state.reading import warn_once
 
 DEFERRED = Path("run/audit.jsonl")
 """The home's spool. A restore leaves `run` in place."""
@@ -42,8 +43,10 @@ class AuditSpool:
     def read(self) -> list[Spooled]:
         found = list[Spooled]()
         for line in self.path.read_bytes().splitlines() if self.path.exists() else ():
-            with suppress(ValidationError):
-                found.append(Spooled.model_validate_json(line))
+            try:
+                found += [Spooled.model_validate_json(line)] if line else []
+            except ValidationError:
+                warn_once(f"A line of {self.path} cannot be read. The audit log may lack an entry.")
         return found
 
     def clear(self) -> None:

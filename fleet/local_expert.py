@@ -18,6 +18,7 @@ from fleet.errors import InvalidRequest
 from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
+from fleet.state.reading import warn_if_damaged
 
 Role = Literal["expert", "vision"]
 """This host's servers: one for the chat, and one for a model that only describes pictures."""
@@ -124,8 +125,9 @@ def choice_path(home: Path, role: Role = "expert") -> Path:
 
 def read_choice(home: Path, role: Role = "expert") -> str | None:
     """The model that the user chose with `choose_model`, or None."""
+    warn_if_damaged(home, choice_path(home, role))
     try:
-        return choice_path(home, role).read_text(encoding="utf-8").strip() or None
+        return choice_path(home, role).read_text("utf-8", "replace").strip() or None
     except FileNotFoundError:
         return None
 

@@ -7,13 +7,14 @@ from filelock import FileLock
 
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import Settings
-from fleet.state.reading import intact
+from fleet.state.reading import intact, warn_if_empty
 
 _LOCK_SECONDS = 30
 
 
 def read(settings: Settings) -> list[str]:
     path = intact(settings.home, _path(settings))
+    warn_if_empty(path)
     return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
 
 
@@ -21,7 +22,9 @@ def update(settings: Settings, change: Callable[[list[str]], list[str]]) -> bool
     """Replace the keys with what `change` makes of them. Returns whether they differ."""
     with FileLock(settings.locks_dir / "owner-keys.lock", timeout=_LOCK_SECONDS):
         before = read(settings)
-        if (after := change(before)) != before:
+        if not (after := change(before)):
+            _path(settings).unlink(missing_ok=True)  # an empty file would look like damage
+        elif after != before:
             atomic_write(_path(settings), "".join(f"{key}\n" for key in after))
         return after != before
 

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any, Generic, TypeVar
 
 from fleet.errors import SetupFailed
+from fleet.host.atomic_files import atomic_write
 
 T = TypeVar("T")
 Values = Sequence[Any] | Mapping[str, Any]
@@ -160,8 +161,20 @@ def _checkpoint(path: Path) -> None:
         log.warning("the write-ahead log was not taken over: %s", error)
 
 
+def _create(path: Path) -> None:
+    """The file appears with its first page, so that an empty one always means damage."""
+    for end in ("-wal", "-shm", "-journal"):  # of a database that was moved away
+        Path(f"{path.resolve()}{end}").unlink(missing_ok=True)
+    with closing(sqlite3.connect(":memory:")) as new:
+        new.execute("PRAGMA user_version = 0")
+        atomic_write(path.resolve(), new.serialize(), 0o600)
+
+
 def _open(path: Path, scripts: Path) -> sqlite3.Connection:
-    path.touch(mode=0o600)
+    if not path.exists():
+        _create(path)
+    elif path.stat().st_size <= 1:  # SQLite would start anew
+        raise sqlite3.DatabaseError("the file is empty")
     connection = sqlite3.connect(path, timeout=_BUSY_SECONDS, isolation_level=None)
     connection.row_factory = sqlite3.Row
     try:

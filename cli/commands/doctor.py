@@ -32,9 +32,9 @@ def doctor(
     mirror; without a PC, also the files in Muster's home. The exit code is 1 if something keeps
     the PC from booting, or a file is damaged.
     """
-    from fleet.state.reading import damage
-    from fleet.state.survey import damaged_files
-    from netboot.doctor.model import Severity, blocks
+    from fleet.state.reading import damage, empty_warning
+    from fleet.state.survey import damaged_files, empty_files
+    from netboot.doctor.model import Severity, blocks, warns
     from netboot.doctor.observe import observe, observe_host
     from netboot.doctor.rules import diagnose, diagnose_host
 
@@ -44,6 +44,8 @@ def doctor(
         if reference is None:
             errors = [damage(loaded.home, loaded.home / x) for x in damaged_files(loaded.home)]
             findings = [blocks("file-damaged", each.detail, "", each.remedy) for each in errors]
+            empty = [empty_warning(loaded.home / x) for x in empty_files(loaded.home)]
+            findings += [warns("file-empty", each.detail, "", each.remedy) for each in empty]
             findings += diagnose_host(host)
         else:
             findings = diagnose(observe(loaded, opened, reference, host=host))

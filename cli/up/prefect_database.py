@@ -14,18 +14,24 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from fleet.host.atomic_files import atomic_write
+from fleet.state.reading import damage
 
 _UPGRADE = (sys.executable, "-m", "prefect", "server", "database", "upgrade", "--yes")
+# The first stands for a missing table. A full disk or a lock is no damage.
+_DAMAGE = {"SQLITE_ERROR", "SQLITE_CORRUPT", "SQLITE_NOTADB"}
 
 
 def ensure_prepared(environment: Mapping[str, str]) -> dict[str, str]:
     """Prepare the database if needed; return the variables that make the server skip that work.
 
     After a failure there are none, so the server migrates by itself and reports what is wrong.
+    Raises DamagedFile.
     """
     note = database_note(environment)
     if note is None:
         return {}
+    if note.exists():  # without it, the database may be half created
+        _require_intact(note.with_suffix(""))
     skipped = {"PREFECT_SERVER_DATABASE_MIGRATE_ON_START": "false"}
     if not note.with_suffix("").exists():
         skipped["PREFECT_SERVER_REGISTER_BLOCKS_ON_START"] = "false"
@@ -33,6 +39,16 @@ def ensure_prepared(environment: Mapping[str, str]) -> dict[str, str]:
         print("preparing Prefect's database, once", flush=True)  # noqa: T201
         prepare(note, Path(environment["MUSTER_CACHE_DIR"]))
     return skipped if is_noted(note) else {}
+
+
+def _require_intact(database: Path) -> None:
+    if database.exists():
+        try:
+            with closing(sqlite3.connect(database, timeout=60)) as connection:
+                connection.execute("SELECT * FROM alembic_version")
+        except sqlite3.DatabaseError as error:
+            if error.sqlite_errorname in _DAMAGE:
+                raise damage(database.parents[1], database) from error
 
 
 def database_note(environment: Mapping[str, str]) -> Path | None:

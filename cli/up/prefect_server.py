@@ -22,6 +22,7 @@ from urllib.parse import urlsplit
 
 from cli.up.long_poll import LongPoll
 from cli.up.prefect_database import ensure_prepared
+from fleet.state.reading import DamagedFile
 
 # Housekeeping that Prefect does every 5 to 20 s by default. No run waits for it.
 _INTERVALS = {
@@ -169,7 +170,10 @@ def serve() -> None:
 
 def main() -> None:
     """Migrate the database if needed, then serve."""
-    os.environ.update(ensure_prepared(os.environ))
+    try:
+        os.environ.update(ensure_prepared(os.environ))
+    except DamagedFile as error:
+        sys.exit(str(error))
     print("starting Prefect's server", flush=True)  # noqa: T201
     serve()
 

@@ -33,7 +33,7 @@ from fleet.health.models import Watched
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.settings import Settings
-from fleet.state.reading import intact
+from fleet.state.reading import intact, warn_if_damaged
 
 DATACENTER = "muster"
 PROGRAMS = ("consul", "nomad")
@@ -63,8 +63,9 @@ def token_of(settings: Settings, program: str) -> str:
 
 def pending_tokens(settings: Settings, program: str) -> list[str]:
     """The management tokens that an unfinished restore may have made valid."""
+    warn_if_damaged(settings.home, path := folder_of(settings) / f"{program}.pending")
     try:
-        return (folder_of(settings) / f"{program}.pending").read_text("ascii").split()
+        return path.read_text("ascii").split()
     except FileNotFoundError:
         return []
 

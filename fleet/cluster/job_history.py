@@ -70,7 +70,7 @@ class History:
 
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""
-        return Record.from_file(self._path(job)) or Record(job=job)
+        return read_or_warn(self._home, self._path(job), Record) or Record(job=job)
 
     def write(self, record: Record) -> None:
         """Store a record, and delete those that have not changed for a long time."""

@@ -10,6 +10,7 @@ from typing import Any
 from fleet.configuration.file_names import require_file
 from fleet.configuration.written import read_yaml
 from fleet.errors import SetupFailed
+from fleet.state.reading import warn_if_empty
 
 
 def read_secrets(path: Path) -> dict[str, Any]:
@@ -29,6 +30,7 @@ def read_secrets(path: Path) -> dict[str, Any]:
     except FileNotFoundError:
         return {}
     if content is None:
+        warn_if_empty(path)
         return {}
     if isinstance(content, str) and content.startswith("$ANSIBLE_VAULT"):
         raise SetupFailed(

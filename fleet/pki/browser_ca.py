@@ -27,6 +27,7 @@ from fleet.pki.authority import (
     locked,
     read_facts,
 )
+from fleet.state.reading import warn_once
 
 DOMAIN = "local"
 # All private ranges, so that browsers keep their CA when a new router brings another subnet.
@@ -70,7 +71,13 @@ def _has_signed(authority: Authority, machines: x509.Certificate) -> bool:
             for path in (authority.cross_certificate, authority.browser_certificate)
         )
         cross.verify_directly_issued_by(root)
-    except (FileNotFoundError, ValueError, InvalidSignature):
+    except FileNotFoundError:
+        return False
+    except (ValueError, InvalidSignature):
+        warn_once(
+            f"{authority.browser_certificate} cannot be read or does not match its "
+            "cross-certificate. Muster makes a new one, which your devices must trust again."
+        )
         return False
     return cross.public_key() == machines.public_key()
 

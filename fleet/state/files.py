@@ -12,12 +12,14 @@ from typing import Literal
 from fleet.state.formats import (
     ANY,
     API_KEY,
+    LINE,
     MARKER,
     OBJECT,
     OBJECTS,
     PEM,
     TEXT,
     UUID,
+    UUIDS,
     VERSION,
     Format,
     json_of,
@@ -27,6 +29,18 @@ from fleet.state.formats import (
     yaml_of,
 )
 
+Remedy = Literal[
+    "restore",
+    "database",
+    "choose",
+    "delete",
+    "take-over",
+    "kit",
+    "outcomes",
+    "repeat",
+    "stick",
+    "reboot",
+]
 NAMED_KEYS, OWNER_KEYS = Path("agent/keys.json"), Path("owner_keys.pub")
 
 
@@ -55,6 +69,7 @@ class StoredFile:
     """`paths` are glob patterns, separated by spaces. A folder's pattern covers its contents.
 
     `is_deletable`: its absence has a meaning, so a rollback does not bring it back.
+    `may_be_empty`: the owner or a release may have left it empty, so that only causes a warning.
     `database`: a rollback keeps the file if it keeps that database.
     `remedy` names a message `stored-remedy-…`.
     """
@@ -64,9 +79,8 @@ class StoredFile:
     format: Format
     holds: str
     is_deletable: bool = False
-    remedy: Literal["restore", "database", "choose", "delete", "take-over", "kit", "outcomes"] = (
-        "restore"
-    )
+    may_be_empty: bool = False
+    remedy: Remedy = "restore"
     database: Literal["registry", "prefect", "agent"] | None = None
 
     @property
@@ -74,8 +88,16 @@ class StoredFile:
         return self.paths.split()
 
 
-def _choice(paths: str, form: Format, holds: str) -> StoredFile:
-    return StoredFile(paths, Kind.CHOICE, form, holds, is_deletable=True, remedy="choose")
+def _choice(paths: str, form: Format, holds: str, *, may_be_empty: bool = False) -> StoredFile:
+    return StoredFile(
+        paths,
+        Kind.CHOICE,
+        form,
+        holds,
+        is_deletable=True,
+        may_be_empty=may_be_empty,
+        remedy="choose",
+    )
 
 
 def _database(path: str, holds: str) -> StoredFile:
@@ -91,12 +113,14 @@ def _marker(paths: str, holds: str) -> StoredFile:
 FILES = (
     StoredFile("ca/ca.crt ca/ca.key", Kind.FACT, PEM, "Muster's CA"),
     StoredFile(
-        "ca/*.crt ca/*.key ca/domain.pem ca/applications ca/acme",
+        "ca/*.crt ca/*.key ca/domain.pem ca/applications/*.crt ca/applications/*.key",
         Kind.FACT,
-        ANY,
+        PEM,
         "the certificates of the page and the applications",
         is_deletable=True,
+        remedy="delete",
     ),
+    StoredFile("ca/acme", Kind.FACT, ANY, "lego's account and certificates", is_deletable=True),
     StoredFile("keys/operator_ed25519 keys/backup_ed25519", Kind.FACT, PEM, "Muster's SSH keys"),
     StoredFile(
         "keys/*.pub",
@@ -121,14 +145,30 @@ FILES = (
     StoredFile("cluster/*.gossip", Kind.FACT, text("Base64", r"[\w+/]{43}="), "gossip keys"),
     StoredFile("cluster/*.token", Kind.FACT, UUID, "management tokens"),
     StoredFile("cluster/*/node.token", Kind.FACT, UUID, "a member's token"),
-    StoredFile("cluster/*/node.crt cluster/*/node.key", Kind.FACT, ANY, "a member's certificate"),
+    StoredFile(
+        "cluster/*/node.crt cluster/*/node.key",
+        Kind.FACT,
+        PEM,
+        "a member's certificate",
+        remedy="delete",
+    ),
     StoredFile("cluster/*.version", Kind.FACT, VERSION, "what new members install"),
     StoredFile(
-        "cluster/*.pending cluster/*.upgrade",
+        "cluster/*.pending",
         Kind.FACT,
-        TEXT,
-        "an unfinished restore or upgrade of the cluster",
+        UUIDS,
+        "an unfinished restore of the cluster",
         is_deletable=True,
+        may_be_empty=True,
+        remedy="repeat",
+    ),
+    StoredFile(
+        "cluster/*.upgrade",
+        Kind.FACT,
+        VERSION,
+        "the version that an upgrade installs",
+        is_deletable=True,
+        remedy="delete",
     ),
     StoredFile(
         "cluster/*.volumes",
@@ -213,20 +253,43 @@ FILES = (
         "the kit's last download",
         remedy="delete",
     ),
-    StoredFile("stick.version", Kind.FACT, TEXT, "the boot assets of the newest stick"),
-    StoredFile("owed-handlers", Kind.FACT, ANY, "Ansible handlers still to run", is_deletable=True),
+    StoredFile(
+        "stick.version", Kind.FACT, LINE, "the boot assets of the newest stick", remedy="stick"
+    ),
+    StoredFile(
+        "owed-handlers/*.json",
+        Kind.FACT,
+        OBJECT,
+        "Ansible handlers still to run",
+        is_deletable=True,
+        remedy="reboot",
+    ),
+    StoredFile("owed-handlers/*.[0-9]*", Kind.CACHE, ANY, "such a file while it is written"),
     StoredFile("agent/audit-outbox.jsonl", Kind.FACT, TEXT, "audit reports that wait"),
     _choice("settings.json", read_by("JSON object", "fleet.state.checks:settings"), "settings"),
-    _choice("secrets.y*ml secrets.y*ml.txt", yaml_of(dict | None), "secret Ansible variables"),
-    _choice("models.y*ml models.y*ml.txt", yaml_of(dict | list | None), "your own models"),
     _choice(
-        "owner_keys.pub", read_by("OpenSSH", "fleet.state.checks:public_keys"), "your SSH keys"
+        "secrets.y*ml secrets.y*ml.txt",
+        yaml_of(dict | None),
+        "secret Ansible variables",
+        may_be_empty=True,
+    ),
+    _choice(
+        "models.y*ml models.y*ml.txt",
+        yaml_of(dict | list | None),
+        "your own models",
+        may_be_empty=True,
+    ),
+    _choice(
+        "owner_keys.pub",
+        read_by("OpenSSH", "fleet.state.checks:public_keys"),
+        "your SSH keys",
+        may_be_empty=True,
     ),
     _choice("agent/keys.json", model("fleet.keys:_KeyFile"), "named keys and their roles"),
     _choice("agent/servers.json", OBJECTS, "connected model servers"),
     _choice("agent/examples.json", OBJECT, "sentences learnt from your choices"),
     _choice("assets/pins.json", OBJECTS, "accepted unsigned installer packages"),
-    _choice("expert-model vision-model", TEXT, "this host's chosen models"),
+    _choice("expert-model vision-model", LINE, "this host's chosen models"),
     _choice("cluster/servers", text("number", "[0-9]+"), "how many servers you want"),
     _choice(
         "cluster/model-choices.json",
@@ -274,10 +337,18 @@ FILES = (
         remedy="choose",
     ),
     StoredFile(
-        "jobs/history installs",
+        "jobs/history/*.json",
+        Kind.HISTORY,
+        model("fleet.cluster.job_history:Record"),
+        "the ends of jobs' logs",
+        remedy="delete",
+        database="registry",
+    ),
+    StoredFile(
+        "installs",
         Kind.HISTORY,
         ANY,
-        "the logs of jobs and installations",
+        "the logs of installations",
         database="registry",
     ),
     StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you", database="prefect"),
@@ -301,7 +372,13 @@ FILES = (
         "the changes of roles that a member has",
     ),
     StoredFile("cluster/*/runner", Kind.CACHE, TEXT, "the digest of a member's runner"),
-    StoredFile("cluster/*/*.offer", Kind.CACHE, ANY, "the versions that a member can install"),
+    StoredFile(
+        "cluster/*/*.offer",
+        Kind.CACHE,
+        OBJECT,
+        "the versions that a member can install",
+        remedy="repeat",
+    ),
     StoredFile("cluster/failed-repairs.json", Kind.CACHE, OBJECTS, "repairs that failed"),
     StoredFile(
         "prefect/paused.json",

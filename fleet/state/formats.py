@@ -44,9 +44,10 @@ def yaml_of(kind: Any) -> Format:
     )
 
 
-def text(name: str, pattern: str) -> Format:
+def text(name: str, pattern: str, *, strip: bool = True) -> Format:
     def check(path: Path) -> None:
-        if not re.fullmatch(pattern, path.read_text(encoding="utf-8").strip()):
+        content = path.read_text(encoding="utf-8")
+        if not re.fullmatch(pattern, content.strip() if strip else content):
             raise ValueError(name)
 
     return Format(name, check)
@@ -68,5 +69,7 @@ OBJECT = json_of("JSON object", dict[str, Any])
 OBJECTS = json_of("JSON list", list[dict[str, Any]])
 PEM = text("PEM", r"[^\0]*-----END [A-Z0-9 ]+-----")
 UUID = text("UUID", r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+UUIDS = text("UUIDs", r"([0-9a-f-]{36}\s*)*")
+LINE = text("one line", r".*\n\s*", strip=False)
 API_KEY = text("API key", r"[!-~]{32,256}")
 VERSION = text("version", r"\d+\.\d+\.\d+\S*")

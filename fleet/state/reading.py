@@ -9,9 +9,9 @@ from typing import Any, TypeVar
 from pydantic import TypeAdapter
 
 from fleet.errors import MusterError, SetupFailed
-from fleet.messages import translations
+from fleet.messages import localized, translations
 from fleet.state.files import declaration_of
-from fleet.state.survey import is_damaged
+from fleet.state.survey import is_damaged, is_empty
 
 logger = logging.getLogger(__name__)
 T = TypeVar("T")
@@ -56,13 +56,31 @@ def read_or_warn(home: Path, path: Path, kind: type[T]) -> T | None:
     try:
         return read_json(home, path, kind)
     except DamagedFile as error:
-        _warn_once(str(error))
+        warn_once(str(error))
         return None
+
+
+def warn_if_damaged(home: Path, path: Path) -> bool:
+    """Like `intact`, for work that must go on. Returns whether the file is damaged."""
+    if found := is_damaged(home, path.relative_to(home)):
+        warn_once(str(damage(home, path)))
+    else:
+        warn_if_empty(path)
+    return found
+
+
+def empty_warning(path: Path) -> MusterError:
+    return localized(DamagedFile, "stored-empty", path=str(path))
+
+
+def warn_if_empty(path: Path) -> None:
+    if is_empty(path):
+        warn_once(str(empty_warning(path)))
 
 
 def refuse_emptied(home: Path, path: Path) -> None:
     """Raise DamagedFile for an empty file, unless the home has no machines that depend on it."""
-    if path.exists() and not path.stat().st_size and any(home.glob("known_hosts/*")):
+    if is_empty(path) and any(home.glob("known_hosts/*")):
         raise damage(home, path)
 
 
@@ -72,5 +90,5 @@ def _adapter(kind: Any) -> TypeAdapter[Any]:
 
 
 @lru_cache
-def _warn_once(text: str) -> None:
+def warn_once(text: str) -> None:
     logger.warning("%s", text)

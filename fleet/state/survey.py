@@ -27,6 +27,19 @@ def damaged_files(home: Path) -> list[Path]:
     return sorted(name for name in found if is_damaged(home, name))
 
 
+def is_empty(path: Path) -> bool:
+    try:
+        return not path.stat().st_size
+    except OSError:
+        return False
+
+
+def empty_files(home: Path) -> list[Path]:
+    """The files that are empty, either on purpose or by damage, relative to the home."""
+    found = (x for each in FILES if each.may_be_empty for p in each.patterns for x in home.glob(p))
+    return sorted(path.relative_to(home) for path in found if is_empty(path))
+
+
 def undeclared_files(home: Path) -> list[Path]:
     """The files that no declaration covers, relative to the home, except those being written."""
     found = list[Path]()

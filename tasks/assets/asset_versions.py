@@ -28,6 +28,7 @@ from fleet.host.atomic_files import sync_paths
 from fleet.host.checksums import sha256_of
 from fleet.host.locks import exclusively
 from fleet.settings import Settings
+from fleet.state.reading import warn_if_damaged
 from tasks.cache import Progress, staging
 
 _LOCK_TIMEOUT = 3600.0
@@ -155,7 +156,8 @@ def prune(settings: Settings, before: str | None = None) -> list[str]:
     """
     live = live_id(settings)
     others = [m.id for m in list_versions(settings) if m.id != live]
-    note = stick_note(settings)
+    if warn_if_damaged(settings.home, note := stick_note(settings)):
+        return []  # the stick may need any of them
     stick = note.read_text().strip() if note.exists() else None
     kept = {live, before, stick, *others[: settings.assets_keep]}
     removed: list[str] = []

@@ -27,8 +27,8 @@ from fleet.models import Frozen, Machine
 from fleet.registry import machines
 from fleet.registry.database import newest_revision, open_registry
 from fleet.settings import Settings
-from fleet.state.reading import damage
-from fleet.state.survey import damaged_files
+from fleet.state.reading import damage, empty_warning
+from fleet.state.survey import damaged_files, empty_files
 from tasks.backup import identity, prune, work
 from tasks.backup.databases import databases_of
 from tasks.backup.waking import wake_keepers
@@ -81,6 +81,7 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
     warnings += [
         str(damage(settings.home, settings.home / x)) for x in damaged_files(settings.home)
     ]
+    warnings += [str(empty_warning(settings.home / x)) for x in empty_files(settings.home)]
     if not is_apart:
         warnings.append("The repository is not on a second disk, so it would die with this one.")
     return Saved(

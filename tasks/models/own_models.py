@@ -18,6 +18,7 @@ from fleet.host.locks import exclusively
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import warn_if_empty
 from tasks.cache import Progress
 from tasks.models.download_policy import why_not_automatic
 from tasks.models.file_download import beginning
@@ -173,6 +174,7 @@ def remember(settings: Settings, model: Model) -> None:
 
 
 def _read(path: Path) -> Sequence[Model]:
+    warn_if_empty(path)
     try:
         found = read_yaml(path, as_texts=True) or {}
         return _Own.model_validate({"models": found} if isinstance(found, list) else found).models

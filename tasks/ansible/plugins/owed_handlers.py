@@ -14,6 +14,7 @@ from urllib.parse import quote
 from ansible import context
 from ansible.playbook.handler import Handler
 from ansible.plugins.callback import CallbackBase
+from ansible.utils.display import Display
 
 if TYPE_CHECKING:
     from ansible.executor.stats import AggregateStats
@@ -158,6 +159,9 @@ def _answers(handler: Handler, notifications: list[str]) -> bool:
 def _read(path: Path) -> Owed:
     try:
         found = json.loads(path.read_text(encoding="utf-8"))
+    except FileNotFoundError:
+        return {}
     except (OSError, ValueError):
+        Display().warning(f"{path} cannot be read, so a restart may be missed. See: muster doctor")
         return {}
     return found if isinstance(found, dict) else {}

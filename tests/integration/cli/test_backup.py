@@ -275,6 +275,12 @@ def test_a_damaged_file_is_reported_and_its_remedy_works(home: Settings, tmp_pat
     muster_json(home, "backup", "check")
 
 
+def test_an_empty_file_that_may_be_intended_causes_warnings(home: Settings) -> None:
+    home.secrets_file.write_text("")
+    assert "secrets.yaml is empty" in muster_json(home, "backup", "create")["warnings"][0]
+    assert "secrets.yaml is empty" in muster(home, "doctor", "--json").stdout
+
+
 def test_a_takeover_repairs_damaged_journals(home: Settings) -> None:
     for name in ("term.json", "backup-work/move.json"):
         (home.home / name).write_text("")

@@ -8,6 +8,7 @@ from catalogue.operation import Change, HostSteps, Risk, StateSteps, refusal
 from catalogue.parameters import Pinned
 from catalogue.state import Host, State
 from catalogue.subjects.own_host import Found, Work, local
+from fleet.errors import MusterError
 from fleet.messages import Text, paragraphs
 
 if TYPE_CHECKING:
@@ -106,7 +107,7 @@ def _recorded_since(state: State, since: datetime) -> list[Text | str]:
         with state.registry.read() as session:
             added = [each.name for each in machines.listing(session) if each.created_at > since]
             entries = audit.listing(session, limit=audit.MOST_KEPT)
-    except SQLAlchemyError:
+    except (SQLAlchemyError, MusterError):
         return [Text("self-rollback-unknown")]
     changes = [
         each.what

@@ -1,7 +1,7 @@
 """`./muster self`: update Muster, and go back."""
 
 from dataclasses import asdict, replace
-from typing import TYPE_CHECKING, Annotated
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
@@ -104,7 +104,7 @@ def status(as_json: AsJson = False) -> None:
 
 
 def _submit(
-    entry: "Operation", given: dict[str, object], plan: bool, yes: bool, as_json: bool
+    entry: "Operation", given: dict[str, Any], plan: bool, yes: bool, as_json: bool
 ) -> None:
     from catalogue.requests import Request, title
     from cli.operation_run import submit

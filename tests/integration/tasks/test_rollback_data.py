@@ -6,12 +6,15 @@ import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from typer.testing import CliRunner
 
 from agent_app.storage.store import Store
 from catalogue.audit_log import AuditLog
 from catalogue.subjects.self_update import roll_back_muster
+from cli.commands.self_update import app
 from cli.operation_run import submit
 from fleet import owner_keys
 from fleet.audit import Requester
@@ -211,3 +214,19 @@ def test_the_preview_promises_only_what_is_kept(tmp_path, monkeypatch, outcome, 
     assert ("prefect" in kept) != ("Schedules and runs go back" in shown[0])
     for words in ("Muster keeps", "agent/keys.json is damaged, so Muster forgets all keys"):
         assert (outcome == "updated") == (words in shown[0])
+
+
+def test_the_command_previews_an_intact_and_a_damaged_registry(settings, monkeypatch) -> None:
+    def preview() -> str:
+        words, variables = ["rollback", "--plan"], settings.to_environment()
+        return CliRunner().invoke(app, words, env=variables, catch_exceptions=False).output
+
+    fake_update = Attempt("1", "a", "b", now(), outcome="updated")
+    fake_installation = SimpleNamespace(home=settings.home)
+    monkeypatch.setattr("fleet.updater.launch.undoable", lambda _: fake_update)
+    monkeypatch.setattr("fleet.updater.engine.installation_of", lambda *_: fake_installation)
+    record(settings, "pc-1", "add_machine", "ok")
+    before_update.save(settings, "1")
+    assert "readings stay as they are" in preview()
+    os.truncate(settings.home / "registry.db", 8192)
+    assert "readings go back" in preview()

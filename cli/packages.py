@@ -8,7 +8,7 @@ from cli.output.next_command import UP, UpFailed, as_root
 from cli.output.progress import Reporter
 from fleet.boot.assets import STICK_PACKAGES
 from fleet.errors import SetupFailed
-from lab.packages import install_packages, missing_packages
+from fleet.host.packages import install_packages, missing_packages
 from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
 
 # Ansible connects with ssh.

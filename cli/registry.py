@@ -41,13 +41,9 @@ def settings(*, strict: bool = True) -> Settings:
 
 def settings_for_machines(*, strict: bool = True) -> Settings:
     """Return the settings, plus the SSH proxy for lab machines if the lab network is up."""
-    from fleet.host.namespaces import namespace_path
-    from lab.addresses import lab_names, ssh_proxy_entry
+    from cli.laboratory.access import with_ssh_proxy
 
-    loaded = settings(strict=strict)
-    if not namespace_path(lab_names(loaded.home).netns).exists():
-        return loaded
-    return loaded.model_copy(update={"ssh_proxies": (ssh_proxy_entry(loaded), *loaded.ssh_proxies)})
+    return with_ssh_proxy(settings(strict=strict))
 
 
 @contextmanager

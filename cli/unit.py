@@ -17,11 +17,10 @@ from clients import lego
 from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.processes import with_words
-from fleet.host.stall_timeout import Activity, activity_of
+from fleet.host.stall_timeout import Activity, activity_of, wait_until
 from fleet.pki.authority import authority_of, ensure, server_names
 from fleet.pki.page import ensure_page
 from fleet.settings import CHECKOUT, Settings, load_settings
-from lab.processes import wait_until
 from tasks.ssh import ensure_operator_key
 
 _ANSWER_SECONDS = 30.0

@@ -95,7 +95,8 @@ def agent_memory(*, voice: bool, total: int) -> int:
 
 
 def _version() -> str:
-    """Return a fingerprint of Muster's code and settings."""
+    """Return a fingerprint of Muster's code, settings and policy."""
     files = (CHECKOUT / ".checkout.tar", config_file(control_node.SETTINGS))
+    files += (control_node.SITE / "policy.yaml",)
     seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
     return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

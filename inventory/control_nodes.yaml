@@ -11,12 +11,11 @@ control_nodes:
          if pxe_server_tls_certificate | default('')
             == provisioning_api_home | default('/var/lib/muster') ~ '/ca/server.crt'
          else '' }}
-    pxe_server_page_domain: >-
-      {{ (provisioning_api_moved_settings | default({}) | combine(provisioning_api_settings | default({}))).domain
-         | default('', true) | trim | trim('.') }}
+    __muster_owner_settings: >-
+      {{ provisioning_api_moved_settings | default({}) | combine(provisioning_api_settings | default({})) }}
+    pxe_server_page_domain: "{{ __muster_owner_settings.domain | default('', true) | trim | trim('.') }}"
     # The agent behind the role pxe_server's nginx, unless provisioning_api runs without it.
     pxe_server_agent: >-
-      {{ '127.0.0.1:' ~ (provisioning_api_settings | default({})).agent_port
-                        | default(provisioning_api_agent_port | default(8000))
-         if (provisioning_api_settings | default({})).agent | default(provisioning_api_agent | default(true)) | bool
+      {{ '127.0.0.1:' ~ __muster_owner_settings.agent_port | default(provisioning_api_agent_port | default(8000))
+         if __muster_owner_settings.agent | default(provisioning_api_agent | default(true)) | bool
          else '' }}

@@ -5,20 +5,18 @@ The kernel reuses pids, but never the combination of pid, start time and boot id
 
 import os
 import signal
-import time
-from collections.abc import Callable, Iterable
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
 import psutil
 
 from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.stall_timeout import Activity, StallTimeout
+from fleet.host.stall_timeout import wait_until
 from fleet.models import Frozen
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name
-_POLL = 0.05
 _KILL_SECONDS = 10.0
 
 
@@ -101,21 +99,3 @@ def start_failed(what: str, *logs: Path, lines: int = 3) -> SetupFailed:
         f"{what} did not start: {' / '.join(last) or 'no output'}",
         remedy=f"The whole output is in {' and '.join(map(str, logs))}.",
     )
-
-
-def wait_until(
-    condition: Callable[[], bool],
-    *,
-    what: str,
-    timeout: float,
-    look: Callable[[], Activity] = Activity,
-) -> None:
-    """Poll until `condition` holds; the timeout restarts whenever `look` shows progress.
-
-    Raises DeadlineExceeded, naming `what`.
-    """
-    patience = StallTimeout(look, timeout=timeout)
-    while not condition():
-        if patience.is_over():
-            raise DeadlineExceeded(f"Waited {timeout:.0f} s for {what}.")
-        time.sleep(_POLL)

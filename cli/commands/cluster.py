@@ -40,11 +40,10 @@ def create(
     import asyncio
 
     from catalogue.subjects.cluster import build_cluster
-    from cli.laboratory.fallback_repository import NOTICE
+    from cli.laboratory.fallback_repository import NOTICE, fallback_folder
     from cli.operation_run import follow_log, submit
     from clients.cluster.connection import present
     from fleet.cluster import servers as cluster
-    from lab.store import fallback_folder
 
     loaded = settings_for_machines()
     known = cluster.candidates(known_machines(loaded))

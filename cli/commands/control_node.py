@@ -4,6 +4,7 @@ import sys
 from contextlib import redirect_stdout
 from enum import StrEnum
 from ipaddress import IPv4Network
+from pathlib import Path
 from typing import Annotated
 
 import typer
@@ -37,6 +38,14 @@ def install(
     subnet: Annotated[
         str | None, typer.Option(help="The addresses of a network of its own: 10.20.0.0/24.")
     ] = None,
+    kit: Annotated[
+        Path | None,
+        typer.Option(
+            "--from", metavar="KIT", help="Then restore this recovery kit's newest backup."
+        ),
+    ] = None,
+    # `backup restore` runs the installer with this: a backup that root has unpacked.
+    site_from: Annotated[Path | None, typer.Option(hidden=True)] = None,
     boot_files: Annotated[bool, typer.Option(help="Build the boot files.")] = True,
     accept_unsigned: AcceptUnsigned = False,
     plan: Annotated[bool, typer.Option("--plan", help="Only show what would be done.")] = False,
@@ -54,15 +63,23 @@ def install(
     from cli.control_node.install_plan import describe
     from cli.control_node.network_choice import Wish
     from cli.output.progress import Reporter
+    from fleet.backup.repository import read_kit
+    from fleet.host.control_node import STANDBY
     from fleet.settings import load_settings
+    from tasks.control_node import predecessor
 
     wish = Wish(card=card, mode=mode.value if mode else None, subnet=_subnet(subnet))
     settings, site = load_settings(), site_folder()
-    is_built, links = False, []
+    if site_from:
+        steps.take_over(settings, site, predecessor.of_backup(site_from), wish, Reporter())
+        return
+    then = [f"Then it restores the newest backup in {read_kit(kit).name}."] if kit else []
+    is_unfinished = bool(kit) and STANDBY.exists()
+    is_built, links, code = False, [], 0
     with redirect_stdout(sys.stderr if as_json else sys.stdout):
         reporter = Reporter()
         planned = steps.make_plan(settings, site, wish, reporter, boot_files=boot_files)
-        for line in describe(planned):
+        for line in (*describe(planned), *then):
             reporter.print_plain(line)
         for line in planned.warnings:
             reporter.say(f"! {line}", "yellow")
@@ -70,7 +87,8 @@ def install(
             _confirm(yes=yes)
             what = f"Install or update the control node {planned.name}"
             with audited(settings, "install_control_node", what, on_control_node=True):
-                steps.install(settings, site, planned, reporter)
+                steps.install(settings, site, planned, reporter, standby=is_unfinished)
+            code = _restore(kit) if kit else 0
             is_built = boot_files and steps.build_boot_files(accept_unsigned=accept_unsigned)
             links = steps.sign_in_lines()
             for line in links:
@@ -87,9 +105,23 @@ def install(
             remedy="Correct the cause above, then run: sudo muster assets build",
         )
     typer.echo(_NEXT if is_built else "Next: sudo muster assets build (or import)", err=as_json)
+    raise typer.Exit(code)
 
 
 app.command("move")(move)
+
+
+def _restore(kit: Path) -> int:
+    """Returns the exit code of a finished restore."""
+    from cli.commands.status import NEEDS_ATTENTION
+    from cli.control_node.install import restore
+
+    if (code := restore(kit.absolute())) not in {0, NEEDS_ATTENTION}:
+        raise SetupFailed(
+            "The control node is installed, but the restore is unfinished.",
+            remedy=f"Correct the cause above, then run: sudo muster backup restore {kit}",
+        )
+    return code
 
 
 def _subnet(text: str | None) -> IPv4Network | None:

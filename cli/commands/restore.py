@@ -41,14 +41,20 @@ def restore(
     as_json: AsJson = False,
     second: Second = False,
     address: Address = None,
+    keep_site: Annotated[
+        bool,
+        typer.Option("--keep-site", help="On a new control node, skip the site and its settings."),
+    ] = False,
 ) -> None:
     """Replace Muster's home, its databases and the site's files with a backup.
 
     The backup is verified first, then Muster is stopped. The replaced state is kept in the home. A
     control node is started again, with its cluster. If the restore is interrupted, run it again.
-    Any other Muster of these machines steps down once this one runs.
+    Any other Muster of these machines steps down once this one runs. The exit code is 3 if a job
+    is still down.
     """
     from cli.auditing import audited
+    from cli.commands.status import NEEDS_ATTENTION
     from cli.output.restore_report import report
     from fleet.host import control_node
     from tasks.backup.restore import check_trial
@@ -63,12 +69,17 @@ def restore(
         raise InvalidRequest("A control node cannot run a trial.", remedy="Use --to FOLDER.")
     if trial:
         check_trial(loaded)
-    replace = _restore_control_node if is_node else partial(_replace, trial=trial)
+    if keep_site and not is_node:
+        raise InvalidRequest("--keep-site is only for a control node.", remedy="Leave it out.")
+    on_node = partial(_restore_control_node, keep_site=keep_site)
+    replace = on_node if is_node else partial(_replace, trial=trial)
     with audited(loaded, "restore_home", "Replace Muster's home with a backup"):
         done = replace(loaded, choose, backup, yes=yes, as_json=as_json)
-        report(loaded, done, as_json=as_json)
+        report(settings_for_machines(strict=False) if is_node else loaded, done, as_json=as_json)
         if not (is_node or trial):
             _check_settings(loaded, done.plan.site)
+    if done.down:
+        raise typer.Exit(NEEDS_ATTENTION)
 
 
 def _replace(
@@ -79,6 +90,7 @@ def _replace(
     yes: bool,
     as_json: bool,
     trial: bool = False,
+    keep_site: bool = False,
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
     from cli.control_node import recovery, units
@@ -99,6 +111,9 @@ def _replace(
         old = f"{settings.home} and {'the databases' if is_node else _SITE}"
         new = f"the backup of {source.backup.time.astimezone():%F %R} from {source.backup.host}"
         typer.confirm(f"Stop Muster, and replace {old} with {new}?", abort=True, err=True)
+    if is_node and not keep_site:
+        recovery.restore_site(settings, source, step)
+        settings = settings_for_machines(strict=False)
     return work.restore(
         settings,
         source,
@@ -110,7 +125,13 @@ def _replace(
 
 
 def _restore_control_node(
-    settings: "Settings", choose: Choose, backup: str | None, *, yes: bool, as_json: bool
+    settings: "Settings",
+    choose: Choose,
+    backup: str | None,
+    *,
+    yes: bool,
+    as_json: bool,
+    keep_site: bool,
 ) -> "Restored":
     from cli.control_node.recovery import finish
     from fleet.backup import contents, recovery
@@ -130,7 +151,8 @@ def _restore_control_node(
         if done and is_replaced and backup is None:
             typer.echo(_FINISHING, err=True)
         else:
-            done = _replace(settings, choose, backup, yes=yes, as_json=as_json)
+            done = _replace(settings, choose, backup, yes=yes, as_json=as_json, keep_site=keep_site)
+            settings = settings_for_machines(strict=False)
         tell = partial(typer.echo, err=as_json)
         return finish(settings, done, shown_steps(as_json=as_json), tell)
 

@@ -4,7 +4,6 @@
 also after a power cut. tasks/move/target.sh is the other half.
 """
 
-import json
 import shutil
 import sys
 from contextlib import suppress
@@ -15,9 +14,9 @@ from pathlib import Path
 import typer
 
 from cli import flow_run
-from cli.control_node import cards, computer, local_play, recovery, units
+from cli.control_node import cards, computer, recovery, units
 from cli.control_node import install as installer
-from cli.control_node.install_plan import CHECKOUT, HOME, MOVED
+from cli.control_node.install_plan import CHECKOUT, HOME
 from cli.control_node.network_choice import Wish
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
@@ -28,16 +27,14 @@ from fleet.errors import BackupFailed, MusterError
 from fleet.host import control_node, privileges
 from fleet.host.atomic_files import atomic_write
 from fleet.settings import load_settings
-from lab.processes import wait_until
 from tasks.backup import restore, work
 from tasks.backup.fetch import InFolder
+from tasks.control_node import predecessor
 from tasks.move.contents import REQUEST, Request
 
 _REPEAT = "If the move does not go on by itself, fix the cause and repeat its command."
 _WORK = Path("/var/lib/muster-move")
 _LOG = Path("/var/log/muster-move.log")
-# Not in the inventory, which every user can read.
-_SETTINGS = control_node.SETTINGS.with_name("moved-settings.json")
 # Not muster-*: a restore resets the failure counts of those.
 _UNIT = Path("/etc/systemd/system/finish-muster-move.service")
 _UNIT_TEXT = f"""\
@@ -70,22 +67,8 @@ def install() -> None:
     request = Request.model_validate_json((_WORK / "new" / REQUEST).read_bytes())
     settings, site, reporter = load_settings(), computer.site_folder(), Reporter()
     names = {str(each.ip): card.name for card in cards.read_cards() for each in card.addresses}
-    atomic_write(_SETTINGS, json.dumps(request.settings, indent=2) + "\n", 0o600)
-    variables = {
-        MOVED: f"{{{{ lookup('ansible.builtin.file', '{_SETTINGS}') | from_json }}}}",
-        "provisioning_api_agent": request.settings.get("agent", True),
-        "pxe_server_moved_https_listen": [str(request.https_port)],
-        "pxe_server_moved_http_listen": [str(request.http_port)],
-    }
     wish = Wish(card=names.get(request.address), mode="beside-router")
-    local_play.write_variables(site, installer.own_name(), variables)
-    plan = installer.make_plan(settings, site, wish, reporter, boot_files=False)
-    installer.install(settings, site, plan, reporter, standby=True)
-    wait_until(
-        lambda: request.https_port in computer.listeners(),
-        what=f"nginx to listen on port {request.https_port}, which the stick needs",
-        timeout=settings.start_timeout,
-    )
+    installer.take_over(settings, site, predecessor.of_move(request), wish, reporter)
 
 
 def load(old_host: str) -> None:

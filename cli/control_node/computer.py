@@ -1,5 +1,6 @@
 """Look at the computer that is to become a control node."""
 
+import glob
 import os
 import platform
 import pwd
@@ -13,7 +14,7 @@ from cli.control_node.install_plan import HOME, Computer
 from cli.up.claim import holder
 from fleet.configuration.product import PRODUCT
 from fleet.configuration.site import find_site
-from fleet.host.control_node import SETTINGS
+from fleet.host.control_node import SETTINGS, SITE
 from fleet.settings import Settings
 
 _ROLES_MARK = "# Made by Muster's role"
@@ -22,7 +23,15 @@ _ROLES_MARK = "# Made by Muster's role"
 def site_folder() -> Path:
     """The site for the inventory. Not /etc/muster itself, which will hold secrets."""
     site = find_site(os.environ.get("MUSTER_SITE"))
-    return site / "site" if site == SETTINGS.parent else site
+    # After a restore, the clone that installed the control node is no longer its site.
+    has_left_clone = site == PRODUCT and bool(glob.glob(f"{SITE}/inventory/installed-*.yaml"))
+    return SITE if has_left_clone or site == SETTINGS.parent else site
+
+
+def owns_nginx(folder: Path = Path("/etc/nginx")) -> bool:
+    """Whether nginx serves only Muster's applications, which a control node goes on serving."""
+    sites = {path.name for path in (*folder.glob("conf.d/*.conf"), *folder.glob("sites-enabled/*"))}
+    return sites - {"default"} == {"muster-compose.conf"}
 
 
 def observe(settings: Settings, site: Path) -> Computer:

@@ -13,12 +13,15 @@ from cli.control_node.install_plan import Plan
 from cli.control_node.network_choice import Wish
 from cli.output.progress import Reporter
 from cli.packages import ensure_packages
+from fleet.configuration.product import PRODUCT
 from fleet.errors import InvalidName, SetupFailed
 from fleet.host.atomic_files import atomic_write
-from fleet.host.control_node import STANDBY, has_agent
+from fleet.host.control_node import OWNER_SETTINGS, SITE, STANDBY, has_agent
 from fleet.host.programs import run_checked
+from fleet.host.stall_timeout import wait_until
 from fleet.names import check_name
-from fleet.settings import Settings
+from fleet.settings import Settings, load_settings
+from tasks.control_node import owner_settings, predecessor
 
 _MUSTER = str(COMMAND)
 # The control node configures itself over SSH, as one of its own machines.
@@ -31,13 +34,17 @@ def make_plan(
     """Look at this computer and its inventory, and decide. Raises SetupFailed."""
     here = computer.observe(settings, site)
     install_plan.check_computer(here)
+    if OWNER_SETTINGS.exists():
+        load_settings(site=SITE)  # a wrong setting would keep the services from starting
     name = own_name()
     with reporter.step("inventory and network cards"):
         written = local_play.written_variables(site, name)
         owners = local_play.owners_variables(site, settings.home, name)
         inventory = written | owners
         if not here.is_control_node:
-            install_plan.check_ports(computer.listeners(), inventory)
+            install_plan.check_ports(
+                computer.listeners(), inventory, owns_nginx=computer.owns_nginx()
+            )
         wish = network_choice.wish_of(options, inventory)
         found = network_choice.without_own_address(cards.read_cards(), inventory)
         probed = cards.probe(network_choice.cards_to_probe(found, wish))
@@ -71,7 +78,7 @@ def install(
         atomic_write(STANDBY, "")
     elif STANDBY.exists():
         raise SetupFailed(
-            "A move to this computer is unfinished.",
+            "A move to this computer is unfinished, or a restore is.",
             remedy=f"On the old computer: muster control-node move {plan.name}. If that one is "
             "lost, run here: sudo muster backup restore KIT",
         )
@@ -87,14 +94,48 @@ def install(
         )
 
 
+def take_over(
+    settings: Settings, site: Path, old: predecessor.Predecessor, wish: Wish, reporter: Reporter
+) -> None:
+    """Install a control node on standby, with another Muster's site, settings and ports.
+
+    A move and a restore both do this before they replace the home. Raises MusterError.
+    """
+    name, target = own_name(), SITE if site == PRODUCT else site
+    predecessor.add_files(old, target)
+    owner_settings.add(old.settings)
+    if old.left_out:
+        reporter.say(
+            f"! Left out, as settings of the old computer: {', '.join(old.left_out)}", "yellow"
+        )
+    variables = {**old.variables, **local_play.written_variables(site, name)}
+    local_play.write_variables(target, name, variables)
+    if target != site:
+        local_play.inventory_file(site, name).unlink(missing_ok=True)
+        reporter.say(f"The site folder is now {target}.")
+    plan = make_plan(settings, target, wish, reporter, boot_files=False)
+    install(settings, target, plan, reporter, standby=True)
+    ports = {str(each) for each in plan.variables.get(predecessor.HTTPS_PORTS, ())}
+    wait_until(
+        lambda: ports <= set(map(str, computer.listeners())),
+        what=f"nginx to listen on port {', '.join(ports)}, which the stick needs",
+        timeout=settings.start_timeout,
+    )
+
+
+def restore(kit: Path) -> int:
+    """Run the new control node's `backup restore` on this terminal, and return its exit code."""
+    return _run_shown("backup", "restore", str(kit), "--yes")
+
+
+def _run_shown(*arguments: str) -> int:
+    sys.stdout.flush()
+    return subprocess.call([_MUSTER, *arguments], env=node_environment(), stdout=sys.stdout)
+
+
 def build_boot_files(*, accept_unsigned: bool) -> bool:
     """Build them on this terminal, where the build may ask its question. True if it worked."""
-    command = [_MUSTER, "assets", "build", *(["--accept-unsigned"] if accept_unsigned else [])]
-    sys.stdout.flush()
-    return (
-        subprocess.run(command, env=node_environment(), stdout=sys.stdout, check=False).returncode
-        == 0
-    )
+    return not _run_shown("assets", "build", *(["--accept-unsigned"] if accept_unsigned else []))
 
 
 def sign_in_lines() -> list[str]:

@@ -8,10 +8,9 @@ from typing import Any
 from cli.control_node.network_choice import Network, variables
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
+from tasks.control_node.predecessor import MOVED
 
 CHECKOUT, HOME = Path("/opt/muster"), Path("/var/lib/muster")
-MOVED = "provisioning_api_moved_settings"
-"""In the entry of a control node that was a machine of the fleet first."""
 _RANGE = ("pxe_server_range_start", "pxe_server_range_end")
 _OPTIONAL = (*_RANGE, "provisioning_api_card", "provisioning_api_card_address")
 # The owner is logged in here, perhaps by password and without any SSH key.
@@ -92,12 +91,17 @@ def check_computer(computer: Computer) -> None:
         )
 
 
-def check_ports(listeners: Mapping[int, str], inventory: Mapping[str, Any]) -> None:
+def check_ports(
+    listeners: Mapping[int, str], inventory: Mapping[str, Any], *, owns_nginx: bool = False
+) -> None:
     """Raise SetupFailed if a program listens on a TCP port that a new control node needs."""
     own = {"port": 8100, "prefect_port": 4200, "agent_port": 8000}
     needed = [
-        "80",
-        "443",
+        *(
+            str(p)
+            for p in (80, 443)
+            if not (owns_nginx and listeners.get(p, "").startswith("nginx "))
+        ),
         *(str(inventory.get(f"provisioning_api_{k}", v)) for k, v in own.items()),
     ]
     taken = [f"{port} by {who}" for port, who in sorted(listeners.items()) if str(port) in needed]

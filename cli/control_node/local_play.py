@@ -13,7 +13,6 @@ from typing import Any
 import yaml
 
 from cli.control_node.handover import INSTALLER
-from cli.control_node.install_plan import MOVED
 from cli.up.supervisor import tail
 from fleet.configuration.inventory_files import check_inventories
 from fleet.configuration.product import PRODUCT
@@ -21,6 +20,9 @@ from fleet.configuration.site import ansible_environment, defaults, inventories
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.programs import run_checked
+from fleet.updater.control_node import as_extra_vars
+from tasks.control_node import owner_settings
+from tasks.control_node.predecessor import MOVED
 
 LOG = Path("/var/log/muster-install.log")
 _PROGRAMS = Path(sys.executable).parent
@@ -110,7 +112,14 @@ def play(
             "provisioning_api_installer": str(INSTALLER),
         }
         command = [_PROGRAMS / "ansible-playbook", _playbook(site), f"--limit={name}"]
-        if MOVED in written_variables(site, name):
+        is_moved = MOVED in written_variables(site, name)
+        if (chosen := owner_settings.read()) or is_moved:
+            # In a file, because every user can read a command line.
+            atomic_write(
+                private := Path(folder, "owner.yaml"), as_extra_vars({MOVED: chosen}), 0o600
+            )
+            command.append(f"--extra-vars=@{private}")
+        if is_moved or standby:
             # The other roles need the machine's variables in the registry, so flows run them.
             command += ["--tags=provisioning_api,pxe_server,bootstrap_agent", "--skip-tags=common"]
             extra["muster_careful"] = True

@@ -6,18 +6,22 @@ Every step looks at the present state first, so the whole can be repeated after 
 import asyncio
 import os
 import socket
+import subprocess
+import sys
 import time
 from collections.abc import Callable
 from contextlib import closing, suppress
 from datetime import UTC, datetime
 from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from cli import flow_run
-from cli.control_node import units
-from cli.registry import known_machines, registry
+from cli.control_node import handover, units
+from cli.registry import known_machines, on_jobs, registry
 from clients.cluster.connection import led, on_nomad
 from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import ALIVE
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
@@ -29,15 +33,17 @@ from fleet.host import control_node
 from fleet.host.privileges import as_root
 from fleet.host.programs import captured
 from fleet.host.ssh_logins import login
+from fleet.host.stall_timeout import wait_until
 from fleet.models import Job, Machine
 from fleet.registry import jobs, machines, tokens, watches
 from fleet.settings import Settings
 from fleet.states import MachineState
-from lab.processes import wait_until
 from netboot.first_boot import installer
 from tasks import ssh
 from tasks.backup import identity, work
-from tasks.backup.restore import Restored
+from tasks.backup.fetch import InRepository
+from tasks.backup.plan import check_fit
+from tasks.backup.restore import Restored, Source
 from tasks.volumes.restore import restore_missing
 
 Tell = Callable[[str], None]
@@ -50,6 +56,7 @@ _FOLLOW_ATTEMPTS = 10
 _MONITOR_SECONDS = 60.0
 # A job that was retried counts as recovered after a minute.
 _JOBS_SECONDS = 120.0
+_JOBS_POLL_SECONDS = 3.0
 
 
 def check_cluster_fits(unpacked: Path) -> None:
@@ -63,13 +70,35 @@ def check_cluster_fits(unpacked: Path) -> None:
         )
 
 
+def restore_site(settings: Settings, source: Source, step: work.Steps) -> None:
+    """Have the installer add the site, settings and ports of another Muster's backup.
+
+    Muster is on standby afterwards, and the settings must be read again. Raises BackupFailed.
+    """
+    is_own = source.backup.home_id == status.read(settings.home).home_id
+    if is_own or not (isinstance(source, InRepository) and control_node.has_installer()):
+        return
+    # Root's Ansible runs these files, so they must not pass through the service user's home.
+    with as_root(), TemporaryDirectory(prefix="muster-restore-", dir="/var/tmp") as private:
+        (folder := Path(private, "backup")).mkdir()
+        check_fit(settings, source.unpack(folder, step))
+        check_cluster_fits(folder)
+        command = [handover.COMMAND, "control-node", "install", f"--site-from={folder}"]
+        if subprocess.call(command, env=handover.node_environment(), stdout=sys.stderr):
+            raise BackupFailed(
+                "The backup's site and settings could not be applied. The home is unchanged.",
+                remedy="Fix the cause above, and repeat `muster backup restore KIT`. To restore "
+                "without them, add --keep-site.",
+            )
+
+
 def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> Restored:
     """Bring back the control node's identity, its services and its cluster.
 
     The caller holds the backup lock. Raises BackupFailed.
     """
     try:
-        _finish(settings, done, step, tell)
+        down = _finish(settings, done, step, tell)
     except MusterError as error:
         raise BackupFailed(
             f"The home and the databases are restored, but the rest is unfinished. {error.detail}",
@@ -79,10 +108,12 @@ def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> 
     is_new_disk = recovery.is_open(settings, "volumes")
     status.record(settings.home, "backup", None)  # one that was refused meanwhile
     recovery.end(settings)
-    return done.model_copy(update={"is_new_disk": is_new_disk})
+    return done.model_copy(update={"is_new_disk": is_new_disk, "down": down})
 
 
-def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> None:
+def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> tuple[str, ...]:
+    """Returns the jobs that are still down."""
+    down: tuple[str, ...] = ()
     fleet = known_machines(settings)
     own = control_node.own_machine(fleet)
     is_from_elsewhere = not (
@@ -121,9 +152,10 @@ def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) ->
                 _run(settings, flow_run.BOOTSTRAP_AGENT, tell)
         with step("check the cluster"):
             _run(settings, flow_run.CHECK_CLUSTER, tell)
-            _wait_for_jobs(settings, tell)
+            down = _wait_for_jobs(settings, tell)
     with step("check the machines' health"):
         _wait_for_monitor(settings)
+    return down
 
 
 def _restore_identity(settings: Settings, done: Restored, fleet: list[Machine]) -> None:
@@ -256,20 +288,24 @@ def _wait_for_agents_job(settings: Settings) -> None:
         )
 
 
-def _wait_for_jobs(settings: Settings, tell: Tell) -> None:
-    """Wait until the monitor no longer reports jobs as down, or name those that remain."""
+def _wait_for_jobs(settings: Settings, tell: Tell) -> tuple[str, ...]:
+    """Wait until neither Nomad nor the monitor has a job that is down; return those that remain."""
     deadline = time.monotonic() + _JOBS_SECONDS
     with registry(settings) as opened:
         while True:
             with opened.read() as session:
                 found = [each for watch in watches.listing(session) for each in watch.findings]
-            down = {each.subject for each in found if each.kind in {"job_down", "model_down"}}
-            if not down:
-                return
+            reported = {each.subject for each in found if each.kind in {"job_down", "model_down"}}
+            try:
+                down = {job.name for job in on_jobs(settings, Jobs.listing) if job.is_down}
+            except MusterError:  # Nomad is busy, or the cluster has none
+                down = reported
+            if not (down or reported):
+                return ()
             if time.monotonic() > deadline:
-                tell(f"Still down: {', '.join(sorted(down))}. See: muster status")
-                return
-            time.sleep(1)
+                tell(f"Still down: {', '.join(sorted(down | reported))}. See: muster status")
+                return tuple(sorted(down))
+            time.sleep(_JOBS_POLL_SECONDS)
 
 
 def _wait_for_monitor(settings: Settings) -> None:

@@ -13,9 +13,9 @@ from fleet.failure_output import cause_in
 from fleet.host import control_node, locks
 from fleet.host.privileges import as_root
 from fleet.host.programs import output_or_nothing
+from fleet.host.stall_timeout import wait_until
 from fleet.operations.units import FAILED_UNIT, last_log_lines
 from fleet.settings import Settings
-from lab.processes import wait_until
 
 _TARGET = "muster.target"
 _LOCK_SECONDS = 2.0

@@ -5,6 +5,8 @@ import shlex
 import socket
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
 
 import typer
 
@@ -14,6 +16,8 @@ from fleet import active
 from fleet.backup import recovery, repository
 from fleet.boot.assets import live_id
 from fleet.cluster import credentials, volumes
+from fleet.configuration.files import read_config
+from fleet.errors import SetupFailed
 from fleet.host import control_node
 from fleet.host.privileges import as_root
 from fleet.settings import Settings
@@ -90,16 +94,31 @@ def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
             yield f"The volume {volume} has no backup, so its jobs wait. See: muster volume list"
     if credentials.is_formed(settings) and not done.is_new_disk:
         yield "Jobs and volumes were not touched. To restore them too, see docs/guides/backup.md."
-    if parts := sorted({str(done.folder / copy.parts[0]) for copy in plan.skipped.values()}):
+    for job in done.down:
+        yield f"The job {job} is still down. Try: muster job start {job}"
+    if copies := [str(copy) for copy in plan.skipped.values() if _differs(done, copy)]:
         yield (
-            "Site and settings come from the playbook, and were left as they are. The backup's "
-            f"differ: {', '.join(parts)}"
+            f"Site and settings that were here already were kept. In {done.folder}, the backup's "
+            f"differ: {', '.join(copies)}"
+        )
+    if done.is_new_disk:
+        yield (
+            "If the old PC returns, it is fenced once it reaches another machine: it stops its "
+            "jobs, names and DHCP. With Muster 0.5.0 or older it is not, so keep that one off."
         )
     if not repository.is_configured(settings) or (
         settings.backup_repository is None
         and repository.is_read_only(settings, repository.repository_of(settings))
     ):
         yield "Choose where this control node keeps its backups: muster backup setup"
+
+
+def _differs(done: Restored, copy: Path) -> bool:
+    """Whether a skipped file matters. The inventory entry describes the old computer."""
+    if copy == Path("site/muster.toml"):
+        with suppress(SetupFailed):
+            return read_config(done.folder / copy) != read_config(control_node.OWNER_SETTINGS)
+    return not copy.match("site/inventory/installed-*")
 
 
 def _own_volumes(settings: Settings) -> list[tuple[volumes.Volume, bool]]:

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal
 
 from cli.commands.sign_in import sign_in_lines
+from cli.laboratory.access import clean_up
 from cli.local_expert.news import ModelNews
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
@@ -34,7 +35,6 @@ from fleet import active
 from fleet.boot.assets import live_id
 from fleet.errors import MusterError, SetupFailed
 from fleet.settings import Settings
-from lab.teardown import cleanup_leftovers
 from tasks.models.download_policy import mark_home
 from tasks.ssh import ensure_operator_key
 
@@ -317,7 +317,7 @@ def _clean_up_leftovers(session: Session, *, crashed: bool) -> None:
     ended = preflight.end_leftovers(session.settings)
     found = [f"{ended} processes"] if ended else []
     if crashed or session.laboratory:
-        found += cleanup_leftovers(session.settings)
+        found += clean_up(session.settings)
     if found:
         session.reporter.say(f"Cleaned up what was left: {', '.join(found)}.")
 

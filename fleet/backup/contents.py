@@ -5,7 +5,7 @@ In the repository, a backup of a home has these parts:
     manifest.json   see `Manifest`
     home/           Muster's home, without the live databases
     databases/      a consistent copy of each database
-    site/           the site folder
+    site/           the site folder, with the owner's settings in muster.toml
     files/          files that settings name outside of those two folders
     identity/       a control node's SSH host keys and its ids in the cluster
 """
@@ -50,6 +50,7 @@ _OWNERS_IN_CLONE = (
     "inventory/static.yaml",
     "inventory/group_vars/control_nodes.yml",
 )
+_OUR_INVENTORY = ("control_nodes.yaml", "facts.yaml", "plugins", "registry.yaml")
 
 Engine = Literal["sqlite", "postgresql"]
 
@@ -167,6 +168,17 @@ def files_below(folder: Path) -> list[Path]:
     return sorted(path.relative_to(folder) for path in found)
 
 
+def added_to_copy(product: Path) -> list[str]:
+    """The owner's inventory and roles in a control node's copy of a clone, which has no git."""
+    found = [each for each in product.glob("inventory/*") if each.name not in _OUR_INVENTORY]
+    for role in product.glob("roles/*/"):
+        meta = role / "meta/main.yml"
+        if not (meta.is_file() and b"namespace: muster\n" in meta.read_bytes()):
+            found.append(role)
+    paths = (path for each in found for path in (each, *each.rglob("*")))
+    return sorted(str(path.relative_to(product)) for path in paths if path.is_file())
+
+
 def _walk(
     folder: Path,
     name: Path,
@@ -202,7 +214,7 @@ def _existing(folder: Path, names: Collection[str]) -> Iterator[tuple[Path, Path
 def _untracked() -> list[str]:
     """The files that the owner has added to Muster's clone."""
     if not (PRODUCT / ".git").exists():
-        return []
+        return added_to_copy(PRODUCT)
     git = ["git", "-c", f"safe.directory={PRODUCT}", "-C", str(PRODUCT)]
     listing = subprocess.check_output([*git, "ls-files", "-z", "--others", "--exclude-standard"])
     return [os.fsdecode(name) for name in listing.split(b"\0") if name]

@@ -12,7 +12,7 @@ from fleet.editable import addresses, drafts, store
 from fleet.editable.listing import in_words, label, lines, override, present, words
 from fleet.editable.models import Change, Difference, Edit, Proposal
 from fleet.errors import InvalidRequest, MusterError, StorageFailed
-from fleet.host import locks
+from fleet.host import control_node, locks
 from fleet.messages import Text, has_message, localized, translations
 from fleet.names import did_you_mean
 from fleet.settings import EDITABLE, Settings, validated
@@ -122,6 +122,8 @@ def _edits_of(settings: Settings, change: Change) -> list[Edit]:
 def _mark(name: str) -> store.Editable:
     if name not in EDITABLE:
         key = "setting-not-editable" if name in Settings.model_fields else "setting-unknown"
+        if name in Settings.model_fields and control_node.addresses():
+            key = "setting-of-installer" if control_node.has_installer() else "setting-of-playbook"
         raise localized(InvalidRequest, key, name=name[:63], hint=did_you_mean(name, EDITABLE))
     return EDITABLE[name]
 

@@ -7,9 +7,10 @@ from pydantic import SecretStr
 
 from fleet.backup import repository
 from fleet.cluster import volumes
+from fleet.configuration.files import read_config
 from fleet.editable import addresses
 from fleet.editable.models import Entry, Option, Setting
-from fleet.errors import MusterError
+from fleet.errors import MusterError, SetupFailed
 from fleet.host import control_node
 from fleet.messages import Text, has_message, translations
 from fleet.settings import EDITABLE, Settings
@@ -56,6 +57,9 @@ def override(settings: Settings, name: str) -> Text | None:
     if source.startswith("MUSTER_"):
         return Text("setting-from-variable", variable=source)
     is_generated = source == str(control_node.SETTINGS) and control_node.addresses()
+    with suppress(SetupFailed):  # the owner may be editing the file
+        if is_generated and name in read_config(control_node.OWNER_SETTINGS):
+            return Text("setting-from-site", name=name)
     key = "setting-from-inventory" if is_generated else "setting-from-file"
     return Text(key, name=name, file=source)
 

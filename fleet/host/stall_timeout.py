@@ -16,6 +16,9 @@ from typing import Any
 
 import psutil
 
+from fleet.errors import DeadlineExceeded
+
+_CONDITION_POLL_SECONDS = 0.05
 # An idle server uses less CPU time than this share of the timeout.
 _IDLE_SHARE = 0.005
 # A server that hangs may still use CPU time for timers, so the whole wait is limited to this many
@@ -143,3 +146,21 @@ def _size(file: Path) -> int:
         return file.stat().st_size
     except OSError:
         return 0
+
+
+def wait_until(
+    condition: Callable[[], bool],
+    *,
+    what: str,
+    timeout: float,
+    look: Callable[[], Activity] = Activity,
+) -> None:
+    """Poll until `condition` holds; the timeout restarts whenever `look` shows progress.
+
+    Raises DeadlineExceeded, naming `what`.
+    """
+    patience = StallTimeout(look, timeout=timeout)
+    while not condition():
+        if patience.is_over():
+            raise DeadlineExceeded(f"Waited {timeout:.0f} s for {what}.")
+        time.sleep(_CONDITION_POLL_SECONDS)

@@ -15,6 +15,8 @@ from contextlib import AbstractContextManager, ExitStack, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+from pydantic import Field
+
 from clients.restic import Snapshot
 from fleet import active
 from fleet.backup import contents, recovery, status
@@ -48,6 +50,8 @@ class Restored(Frozen):
     folder: Path
     is_new_disk: bool = False
     """Whether a control node had lost its data as a member of the cluster."""
+    down: tuple[str, ...] = Field(default=(), exclude=True)
+    """The jobs that should run, but still have no instance."""
 
     @property
     def previous(self) -> Path:

@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from pathlib import Path
-from typing import Any
+from typing import Any, get_args
 
 import yaml
 from pydantic import Field, SecretStr
@@ -28,7 +28,6 @@ _OF_THIS_COMPUTER = (
     *("api_namespace_binds", "agent_open_on_loopback", "agent_origins", "boot_url"),
     *("prefect_auth_string", "ssh_proxies", "trusted_proxies", "verbose"),
 )
-# Every user of a control node can read its copy of the site.
 _NOT_OF_THE_SITE = (".*", "muster.toml*", "*recovery_kit*", "*.iso", "inventory/installed-*")
 _FOR_DEVELOPERS = ("CONTRIBUTING.md", "bench", "muster_product", "tests", "var")
 
@@ -86,9 +85,26 @@ def owners_settings(settings: Settings) -> dict[str, Any]:
         if isinstance(value, tuple):  # `up` has added these, and a control node adds them too
             value = tuple(each for each in value if each not in own_keys)
         is_set = settings.is_overridden(name) if name in EDITABLE else value != field.default
-        if is_set and not (isinstance(value, Path | None) or _matches(name, _OF_THIS_COMPUTER)):
+        if is_set and value is not None and is_portable(name):
             found[name] = value.get_secret_value() if isinstance(value, SecretStr) else value
     return found
+
+
+def is_portable(name: str) -> bool:
+    """Whether a setting holds on another computer too."""
+    kind = field.annotation if (field := Settings.model_fields.get(name)) else None
+    return Path not in (kind, *get_args(kind)) and not _matches(name, _OF_THIS_COMPUTER)
+
+
+def is_of_site(name: Path) -> bool:
+    """Whether a file of the site goes to a new control node as it is."""
+    return not _matches(str(name), _NOT_OF_THE_SITE)
+
+
+def without_partial_roles(files: dict[Path, Path]) -> dict[Path, Path]:
+    """Drop a clone's additions to Muster's roles. In a site, they would hide those roles."""
+    roles = {name.parts[:2] for name in files if name.match("roles/*/tasks/main.*")}
+    return {n: path for n, path in files.items() if n.parts[0] != "roles" or n.parts[:2] in roles}
 
 
 def _site(settings: Settings) -> dict[str, Path]:
@@ -102,20 +118,18 @@ def _site(settings: Settings) -> dict[str, Path]:
         str(name): path
         for name, path in found.items()
         if path.is_file() and not any(map(path.is_relative_to, private))
-        if not _matches(str(name), _NOT_OF_THE_SITE)
+        if is_of_site(name)
     }
     named = {"playbook.yaml": settings.playbook, "policy.yaml": settings.agent_policy}
     return files | {name: path.resolve() for name, path in named.items() if path and path.is_file()}
 
 
 def _in_clone(saved: dict[Path, Path]) -> dict[Path, Path]:
-    """Add what the owner may have committed. Drop parts of roles, which would hide Muster's."""
+    """Add what the owner may have committed."""
     ours = (*_parts(), *_FOR_DEVELOPERS)
     added = [path for path in sorted(PRODUCT.glob("[!.]*")) if path.name not in ours]
     added += sorted(PRODUCT.glob("inventory/*_vars"))
-    roles = {name.parts[:2] for name in saved if name.match("roles/*/tasks/main.*")}
-    kept = {n: path for n, path in saved.items() if n.parts[0] != "roles" or n.parts[:2] in roles}
-    return kept | {name: path for each in added for name, path in _files_in(each)}
+    return without_partial_roles(saved) | dict(entry for x in added for entry in _files_in(x))
 
 
 def _parts() -> list[str]:

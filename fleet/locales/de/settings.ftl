@@ -79,12 +79,17 @@ settings-unchanged = Die Einstellungen haben diese Werte schon.
 setting-from-variable = Die Umgebungsvariable { $variable } legt das fest. Um es hier zu ändern, entferne sie und starte Muster neu.
 setting-from-file = { $file } legt das fest. Um es hier zu ändern, entferne dort { $name } und starte Muster neu.
 setting-from-inventory = provisioning_api_settings im Inventar legt das fest. Um es hier zu ändern, entferne dort { $name } und führe das Playbook des Control Node aus.
+setting-from-site = /etc/muster/site/muster.toml legt das fest. Um es hier zu ändern, entferne dort { $name } und führe `sudo muster control-node install` aus.
 setting-overridden = { $label }: { $reason }
 
 setting-unknown = Es gibt keine Einstellung „{ $name }“. { $hint }
 setting-unknown-remedy = `muster settings` zeigt die, die du ändern kannst.
 setting-not-editable = { $name } lässt sich nicht ändern, während Muster läuft.
 setting-not-editable-remedy = Setze es in muster.toml und starte Muster neu.
+setting-of-installer = { $name } lässt sich nicht ändern, während Muster läuft.
+setting-of-installer-remedy = Setze es in /etc/muster/site/muster.toml und führe `sudo muster control-node install` aus. Steht es in deinem Inventar unter provisioning_api_settings, ändere es stattdessen dort.
+setting-of-playbook = { $name } lässt sich nicht ändern, während Muster läuft.
+setting-of-playbook-remedy = Setze es im Inventar unter provisioning_api_settings und führe das Playbook des Control Node aus.
 setting-is-secret = { $label } ist geheim und darf in keinem Werkzeugaufruf stehen.
 setting-is-secret-remedy = Gib es auf der Seite unter Einstellungen ein, oder mit `muster settings`.
 setting-no-list = { $label } ist keine Liste von URLs.

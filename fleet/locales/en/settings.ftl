@@ -86,6 +86,7 @@ settings-unchanged = The settings have these values already.
 setting-from-variable = The environment variable { $variable } sets this. To edit it here, unset the variable and restart Muster.
 setting-from-file = { $file } sets this. To edit it here, remove { $name } from that file and restart Muster.
 setting-from-inventory = provisioning_api_settings in the inventory sets this. To edit it here, remove { $name } there and run the control node's playbook.
+setting-from-site = /etc/muster/site/muster.toml sets this. To edit it here, remove { $name } from that file and run `sudo muster control-node install`.
 setting-overridden = { $label }: { $reason }
 
 ## Errors
@@ -94,6 +95,10 @@ setting-unknown = There is no setting “{ $name }”. { $hint }
 setting-unknown-remedy = `muster settings` lists those that you can change.
 setting-not-editable = { $name } cannot be changed while Muster runs.
 setting-not-editable-remedy = Set it in muster.toml, and restart Muster.
+setting-of-installer = { $name } cannot be changed while Muster runs.
+setting-of-installer-remedy = Set it in /etc/muster/site/muster.toml, and run `sudo muster control-node install`. If provisioning_api_settings in your inventory has it, change it there instead.
+setting-of-playbook = { $name } cannot be changed while Muster runs.
+setting-of-playbook-remedy = Set it in provisioning_api_settings in the inventory, and run the control node's playbook.
 setting-is-secret = { $label } is a secret, and a tool call must not contain one.
 setting-is-secret-remedy = Enter it on the page under Settings, or with `muster settings`.
 setting-no-list = { $label } is not a list of URLs.

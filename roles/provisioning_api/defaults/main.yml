@@ -21,7 +21,7 @@ provisioning_api_compiler: true
 # Settings beside those above, as docs/reference/settings.md describes them: a map of name to text, number,
 # true, false, or list of texts. Secrets come from a vault.
 provisioning_api_settings: {}
-# Set by `muster control-node move`: the old computer's settings. Those above win.
+# Set by `muster control-node install`: the content of /etc/muster/site/muster.toml. Those above win.
 provisioning_api_moved_settings: {}
 
 # The checkout on the machine that runs Ansible, and where it goes. What is copied are its parts,

@@ -61,7 +61,7 @@ argument_specs:
         type: dict
         default: {}
       provisioning_api_moved_settings:
-        description: The settings of the computer that Muster has moved from.
+        description: The content of /etc/muster/site/muster.toml, as the installer passes it.
         type: dict
         default: {}
       provisioning_api_source:

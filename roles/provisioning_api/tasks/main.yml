@@ -27,6 +27,11 @@
   ansible.builtin.import_tasks: source.yml
   tags: [source]
 
+- name: Keep the owner's site and settings
+  ansible.builtin.import_tasks: site.yml
+  tags: [source, settings]
+  when: provisioning_api_installer | length > 0 and not ansible_check_mode
+
 - name: Make the databases
   ansible.builtin.import_tasks: database.yml
   tags: [database]

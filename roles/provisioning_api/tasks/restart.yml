@@ -1,10 +1,11 @@
 ---
 # This compares times instead of relying on handlers, which an interrupted run loses. A process needs a
-# restart if its unit, the settings or the checkout are newer than it.
+# restart if its unit, the settings, the site or the checkout are newer than it.
 - name: Find processes that are older than their code or settings
   ansible.builtin.shell:
     cmd: |
       common="{{ __provisioning_api_config }} {{ provisioning_api_checkout }}/.checkout.tar"
+      common="$common {{ __provisioning_api_own_site }}"
       for unit in {{ __provisioning_api_wanted_units | map(attribute='name') | join(' ') }}; do
         file=/etc/systemd/system/muster-$unit.service
         began=$(systemctl show --timestamp=us+utc --value --property=ExecMainStartTimestamp "muster-$unit.service")

@@ -26,7 +26,7 @@
 
     # The control node configures machines as its owner's site says. Its settings are its own.
     - name: Pack the site folder beside it
-      when: __provisioning_api_has_site | bool
+      when: __provisioning_api_has_site | bool and not __provisioning_api_links_site | bool
       ansible.builtin.command:
         argv:
           - tar
@@ -46,6 +46,19 @@
           - --transform=flags=r;s,^\.,site,
           - "--directory={{ __provisioning_api_site }}"
           - .
+      delegate_to: localhost
+      become: false
+      changed_when: false
+      check_mode: false
+
+    - name: Pack a link to the control node's own site # noqa: command-instead-of-module
+      when: __provisioning_api_links_site | bool
+      ansible.builtin.shell:
+        chdir: "{{ provisioning_api_scratch.path }}"
+        cmd: |
+          set -e
+          ln --symbolic {{ __provisioning_api_own_site }} site
+          tar --append --file=checkout.tar --mtime=@0 --owner=0 --group=0 --numeric-owner site
       delegate_to: localhost
       become: false
       changed_when: false

@@ -59,6 +59,10 @@ __provisioning_api_site: "{{ lookup('ansible.builtin.env', 'MUSTER_SITE') }}"
 __provisioning_api_has_site: >-
   {{ __provisioning_api_site is directory
      and __provisioning_api_site | realpath != provisioning_api_source | realpath }}
+# A site in this folder is used in place. Any other is copied, since the services cannot read it.
+__provisioning_api_own_site: /etc/muster/site
+__provisioning_api_links_site: >-
+  {{ provisioning_api_installer | length > 0 and provisioning_api_installer_site == __provisioning_api_own_site }}
 
 __provisioning_api_config: /etc/muster/muster.toml
 __provisioning_api_run: "{{ provisioning_api_checkout }}/.venv/bin/python -P -m cli.unit"

@@ -10,6 +10,30 @@
     validate: /usr/sbin/nginx -t -c %s
   notify: Reload nginx
 
+# A reload reads the file that nginx was started with, and a restart would interrupt the applications.
+# The mount leaves Debian's file as it is. It ends at the next boot, when the unit below takes effect.
+- name: Give the configuration to an nginx that serves applications already
+  ansible.builtin.shell:
+    cmd: |
+      set -e
+      ls /run/muster-compose/*.conf >/dev/null 2>&1 || exit 0
+      master=$(tr -d '\0' <"/proc/$(cat {{ pxe_server_nginx_pid }})/cmdline") || exit 0
+      case $master in
+        */etc/muster/nginx.conf*) exit 0 ;;
+        nginx:*) ;;
+        *) exit 0 ;;
+      esac
+      if ! [ /run/muster-nginx.conf -ef /etc/nginx/nginx.conf ]; then
+        echo 'include /etc/muster/nginx.conf;' >/run/muster-nginx.conf
+        mount --bind /run/muster-nginx.conf /etc/nginx/nginx.conf
+        echo mounted
+      fi
+      echo adopted
+  register: pxe_server_adopted
+  changed_when: "'mounted' in pxe_server_adopted.stdout"
+  when: not ansible_check_mode
+  notify: Reload nginx
+
 - name: Make the folder for additions to nginx's unit
   ansible.builtin.file:
     path: /etc/systemd/system/nginx.service.d
@@ -25,7 +49,7 @@
     owner: root
     group: root
     mode: "0644"
-  notify: Restart nginx
+  notify: "{{ 'Reload nginx' if pxe_server_adopted.stdout | default('') else 'Restart nginx' }}"
 
 - name: Start nginx, now and at every boot
   ansible.builtin.systemd_service:
@@ -55,6 +79,7 @@
   changed_when: pxe_server_newer.stdout | length > 0
   failed_when: false
   check_mode: false
+  when: pxe_server_adopted.stdout | default('') | length == 0
   notify: Restart nginx
 
 # Now, not at the end: nginx still runs with Debian's settings. If the tasks for dnsmasq failed, it would

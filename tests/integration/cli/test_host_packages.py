@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from fleet.errors import SetupFailed
+from fleet.host import packages
 from fleet.settings import CHECKOUT
-from lab import packages
 from lab.processes import wait_until
 
 
@@ -60,7 +60,7 @@ def test_an_installation_that_was_begun_comes_to_its_end(tmp_path: Path, number:
     begun, wait, ended = (tmp_path / name for name in ("begun", "wait", "ended"))
     os.mkfifo(wait)
     script = f"touch '{begun}'; read line < '{wait}'; touch '{ended}'"
-    code = "import sys; from lab.packages import run_to_its_end as r; r(['sh', '-c', sys.argv[1]])"
+    code = "import sys, fleet.host.packages as p; p.run_to_its_end(['sh', '-c', sys.argv[1]])"
     with subprocess.Popen(
         [sys.executable, "-c", code, script], cwd=CHECKOUT, stderr=subprocess.DEVNULL
     ) as waiting:

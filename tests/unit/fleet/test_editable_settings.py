@@ -230,3 +230,13 @@ def test_the_command_uses_the_same_store(site) -> None:
 def test_without_backups_a_script_shortens_the_retention_unasked(site) -> None:
     done = CliRunner().invoke(app, ["settings", "set", "backup_keep_weekly", "1"])
     assert (0, {"backup_keep_weekly": 1}) == (done.exit_code, store.read(site.home))
+
+
+def test_a_control_node_names_the_place_of_its_settings(site, monkeypatch, tmp_path) -> None:
+    monkeypatch.setattr(control_node, "addresses", lambda: {"127.0.0.1"})
+    places = {tmp_path: "/etc/muster/site/muster.toml", tmp_path / "none": "provisioning_api_"}
+    for folder, place in places.items():
+        monkeypatch.setattr(control_node, "SITE", folder)
+        with pytest.raises(InvalidRequest) as refused:
+            save(site, voice="true")
+        assert f"Set it in {place}" in str(refused.value.remedy)

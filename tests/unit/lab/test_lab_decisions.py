@@ -7,11 +7,11 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import Mirrors
+from fleet.host.packages import not_installed
 from lab import cgroups
 from lab.cgroups import CgroupKind, detect_kind, enter_group, plan_for
 from lab.image import base_name, find_keyring, source_lines
 from lab.launch import LaunchSpec, check_inner_path, nspawn_command
-from lab.packages import not_installed
 from lab.processes import is_alive, mark_process, parse_stat
 from lab.teardown import mounts_below
 

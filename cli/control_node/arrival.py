@@ -14,10 +14,8 @@ from pathlib import Path
 import typer
 
 from cli import flow_run
-from cli.control_node import cards, computer, recovery, units
+from cli.control_node import computer, recovery, units
 from cli.control_node import install as installer
-from cli.control_node.install_plan import CHECKOUT, HOME
-from cli.control_node.network_choice import Wish
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
 from cli.output.steps import shown_steps
@@ -29,7 +27,9 @@ from fleet.host.atomic_files import atomic_write
 from fleet.settings import load_settings
 from tasks.backup import restore, work
 from tasks.backup.fetch import InFolder
-from tasks.control_node import predecessor
+from tasks.control_node import cards, predecessor
+from tasks.control_node.install_plan import CHECKOUT, HOME
+from tasks.control_node.network_choice import Wish
 from tasks.move.contents import REQUEST, Request
 
 _REPEAT = "If the move does not go on by itself, fix the cause and repeat its command."

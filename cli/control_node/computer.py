@@ -10,12 +10,12 @@ from pathlib import Path
 
 import psutil
 
-from cli.control_node.install_plan import HOME, Computer
 from cli.up.claim import holder
 from fleet.configuration.product import PRODUCT
 from fleet.configuration.site import find_site
 from fleet.host.control_node import SETTINGS, SITE
 from fleet.settings import Settings
+from tasks.control_node.install_plan import HOME, Computer
 
 _ROLES_MARK = "# Made by Muster's role"
 

@@ -7,10 +7,8 @@ import sys
 from ipaddress import IPv4Interface
 from pathlib import Path
 
-from cli.control_node import cards, computer, install_plan, local_play, network_choice
+from cli.control_node import computer
 from cli.control_node.handover import COMMAND, node_environment
-from cli.control_node.install_plan import Plan
-from cli.control_node.network_choice import Wish
 from cli.output.progress import Reporter
 from cli.packages import ensure_packages
 from fleet.configuration.product import PRODUCT
@@ -21,7 +19,16 @@ from fleet.host.programs import run_checked
 from fleet.host.stall_timeout import wait_until
 from fleet.names import check_name
 from fleet.settings import Settings, load_settings
-from tasks.control_node import owner_settings, predecessor
+from tasks.control_node import (
+    cards,
+    install_plan,
+    local_play,
+    network_choice,
+    owner_settings,
+    predecessor,
+)
+from tasks.control_node.install_plan import Plan
+from tasks.control_node.network_choice import Wish
 
 _MUSTER = str(COMMAND)
 # The control node configures itself over SSH, as one of its own machines.

@@ -15,9 +15,6 @@ from pathlib import Path
 import psutil
 
 from cli.local_expert.cluster_jobs import ModelJobs
-from cli.local_expert.server import ModelServer, idle_timeout, prefix_options, server_command
-from cli.local_expert.status import ModelDownload, StatusWriter, retry_delay
-from cli.local_expert.vision import VisionServer
 from cli.output.progress import Reporter
 from cli.packages import ensure_toolchain
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
@@ -26,6 +23,9 @@ from fleet.local_expert import LocalExpertState, choice_path, lock_path, read_ch
 from fleet.settings import Settings, load_settings
 from tasks.cache import Progress
 from tasks.llama_cpp import llama_engine
+from tasks.local_expert.server import ModelServer, idle_timeout, prefix_options, server_command
+from tasks.local_expert.status import ModelDownload, StatusWriter, retry_delay
+from tasks.local_expert.vision import VisionServer
 from tasks.models import model_files, own_models
 from tasks.models.download_policy import mark_home
 from tasks.models.model_choice import read_host

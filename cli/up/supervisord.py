@@ -31,7 +31,7 @@ SHARED = (
     "catalogue.submission",
     "clients.muster_api",
     "fleet.pki.authority",
-    "cli.local_expert.vision",
+    "tasks.local_expert.vision",
     "tasks.models.own_models",
 )
 """What several programs need. None may open a descriptor when it is imported."""

@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import cache
@@ -11,6 +12,8 @@ from pathlib import Path
 PRODUCT = Path(__file__).resolve().parents[2]
 # Only a wheel has this file, as it puts everything into one package.
 IS_INSTALLED = (PRODUCT / "__init__.py").is_file()
+INSTALLER = (Path(sys.executable).parent if IS_INSTALLED else PRODUCT) / "muster"
+"""The program that runs this copy of Muster."""
 
 
 def playbook_path(path: Path) -> Path:

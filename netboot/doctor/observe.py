@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from sqlalchemy.exc import SQLAlchemyError
 
+from clients.dhcp_probe import servers_on
 from fleet.boot import assets
 from fleet.boot.firmware import PACKAGES
 from fleet.errors import MusterError
@@ -20,7 +21,6 @@ from fleet.registry import events, grant_rules, grants, machines
 from fleet.registry.database import Registry
 from fleet.settings import Settings
 from netboot.doctor import dnsmasq_log, nginx_log
-from netboot.doctor.dhcp_probe import servers_on
 from netboot.doctor.model import Case, Host, Request
 
 # Older log lines are ignored: people diagnose a PC soon after it failed to boot.

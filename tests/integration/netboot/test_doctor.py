@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from clients.dhcp_probe import servers_on
 from fleet.host.namespaces import run_in_namespace
 from fleet.models import DiskSelector, GrantKind
 from fleet.pki import authority
@@ -18,7 +19,6 @@ from fleet.registry import grants, installs, seeds
 from fleet.registry.database import Registry, open_registry
 from fleet.registry.discovery import BootFacts
 from fleet.settings import Settings
-from netboot.doctor.dhcp_probe import servers_on
 from netboot.doctor.model import Host
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose

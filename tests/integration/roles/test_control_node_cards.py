@@ -19,7 +19,7 @@ dnsmasq --conf-file=/dev/null --port=0 --no-ping --pid-file= --dhcp-leasefile="$
 """
 _PROBE = """
 import json
-from cli.control_node.cards import probe, read_cards
+from tasks.control_node.cards import probe, read_cards
 (probed,) = (card for card in probe(["enp2s0"]) if card.name == "enp2s0")
 (after,) = (card for card in read_cards() if card.name == "enp2s0")
 print(json.dumps([probed.has_cable, probed.dhcp_servers, after.is_up]))

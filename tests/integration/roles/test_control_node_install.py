@@ -87,7 +87,7 @@ def test_the_second_card_serves_a_network_of_its_own(node: Node) -> None:
     assert "10.20.0.1/24" in node.inside("ip", "-brief", "address", "show", "enp2s0")
     node.inside("systemctl", "is-enabled", "muster-address.service")
     node.inside("curl", "-fs", "--cacert", "/var/lib/muster/ca/ca.crt", "https://10.20.0.1/healthz")
-    ask = "from cli.control_node.cards import dhcp_servers; print(*dhcp_servers('switch'))"
+    ask = "from tasks.control_node.cards import dhcp_servers; print(*dhcp_servers('switch'))"
     assert "10.20.0.1" == node.inside(f"{_CLONE}/.venv/bin/python", "-c", ask).strip()
 
 

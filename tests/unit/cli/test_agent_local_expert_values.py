@@ -12,8 +12,6 @@ from hypothesis import strategies as st
 from typer.testing import CliRunner
 
 from cli.local_expert.news import ModelNews
-from cli.local_expert.server import idle_timeout, server_command
-from cli.local_expert.status import Pace, explain, retry_delay
 from cli.main import app
 from fleet.errors import InvalidRequest, SetupFailed
 from fleet.host import locks
@@ -33,6 +31,8 @@ from tasks.llama_cpp.llama_build import parse_percent
 from tasks.llama_cpp.llama_engine import choose_wheel
 from tasks.llama_cpp.llama_recipe import Recipe
 from tasks.llama_cpp.toolchain import cpu_level, jobs, read_cpu_flags
+from tasks.local_expert.server import idle_timeout, server_command
+from tasks.local_expert.status import Pace, explain, retry_delay
 from tasks.models import add_model, model_files, own_models
 from tasks.models.model_choice import Choice
 from tasks.models.model_files import DATA_FILE, find_model, read_catalogue

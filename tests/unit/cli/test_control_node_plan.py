@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from cli.control_node import install_plan, local_play, network_choice
-from cli.control_node.cards import Card, parse_cards
-from cli.control_node.install_plan import Computer
-from cli.control_node.network_choice import Network, Wish, choose
 from fleet.errors import SetupFailed
+from tasks.control_node import install_plan, local_play, network_choice
+from tasks.control_node.cards import Card, parse_cards
+from tasks.control_node.install_plan import Computer
+from tasks.control_node.network_choice import Network, Wish, choose
 
 HOME = Card(
     name="enp1s0",

@@ -110,6 +110,7 @@ def test_only_what_is_older_than_its_files_restarts(tmp_path: Path) -> None:
             if "ansible.builtin.shell" in each
         ]
         script = Template(look, undefined=StrictUndefined).render(
+            __provisioning_api_own_site=tmp_path / "site",
             __provisioning_api_wanted_units=[{"name": name} for name in names],
             __provisioning_api_config=settings,
             provisioning_api_checkout=tmp_path,

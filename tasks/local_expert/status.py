@@ -5,12 +5,12 @@ import time
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from cli.local_expert.server import ModelServer
 from clients.errors import ServiceUnreachable
 from fleet.cluster.model_fit import gigabytes
 from fleet.errors import MusterError, SetupFailed
 from fleet.local_expert import LocalExpertState, LocalExpertStatus, ModelOffer, Role, write_status
 from fleet.settings import Settings
+from tasks.local_expert.server import ModelServer
 from tasks.models import model_files
 from tasks.models.model_choice import Choice
 from tasks.models.model_files import Model

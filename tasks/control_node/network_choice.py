@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from ipaddress import IPv4Interface, IPv4Network
 from typing import Any, Literal
 
-from cli.control_node.cards import Card
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
+from tasks.control_node.cards import Card
 
 Mode = Literal["beside-router", "own-network"]
 Routes = Sequence[IPv4Network]

@@ -5,9 +5,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from cli.control_node.network_choice import Network, variables
 from fleet.errors import SetupFailed
 from fleet.models import Frozen
+from tasks.control_node.network_choice import Network, variables
 from tasks.control_node.predecessor import MOVED
 
 CHECKOUT, HOME = Path("/opt/muster"), Path("/var/lib/muster")

@@ -2,11 +2,11 @@
 
 from collections.abc import Callable
 
-from cli.local_expert.server import ModelServer
-from cli.local_expert.status import ModelDownload, StatusWriter
 from fleet.errors import SetupFailed
 from fleet.local_expert import LocalExpertState, status_path
 from fleet.settings import Settings
+from tasks.local_expert.server import ModelServer
+from tasks.local_expert.status import ModelDownload, StatusWriter
 from tasks.models.model_files import Model
 
 

@@ -5,6 +5,7 @@ import os
 import re
 import subprocess
 import sys
+from collections import deque
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -12,10 +13,8 @@ from typing import Any
 
 import yaml
 
-from cli.control_node.handover import INSTALLER
-from cli.up.supervisor import tail
 from fleet.configuration.inventory_files import check_inventories
-from fleet.configuration.product import PRODUCT
+from fleet.configuration.product import INSTALLER, PRODUCT
 from fleet.configuration.site import ansible_environment, defaults, inventories
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -69,6 +68,12 @@ def owners_variables(site: Path, home: Path, name: str) -> dict[str, Any]:
     with TemporaryDirectory() as folder:
         member = Path(folder, "member.yaml")
         member.write_text(yaml.safe_dump(_entry(name, {})))
+        others = set(site.glob("inventory/[!.]*")) - {inventory_file(site, name)}
+        # Ansible rejects an inventory folder that has only variables.
+        if all(each.name in {"group_vars", "host_vars"} for each in others):
+            environment["ANSIBLE_INVENTORY"] = str(PRODUCT / "inventory")
+            for each in others:
+                Path(folder, each.name).symlink_to(each)
         environment["ANSIBLE_INVENTORY"] += f",{member}"
         beside = _playbook(site).parent
         output = run_checked(
@@ -99,6 +104,7 @@ def play(
     """Run the playbook on this computer, without SSH. Raises SetupFailed."""
     environment = _environment(site, home)
     atomic_write(LOG, "", 0o600)
+    last = deque[str](maxlen=15)
     # Not /run, from which Debian runs no programs.
     with TemporaryDirectory(dir="/var/tmp") as folder, LOG.open("w", buffering=1) as log:
         Path(folder).chmod(0o755)
@@ -138,11 +144,13 @@ def play(
         ) as process:
             for line in process.stdout or ():
                 log.write(line)
+                if line.strip():
+                    last.append(line)
                 if task := re.match(r"(?:TASK|RUNNING HANDLER) \[(.*)\]", line):
                     on_task(task[1])
     if process.returncode:
         raise SetupFailed(
-            f"The playbook failed:\n{tail(LOG, 15)}",
+            f"The playbook failed:\n{''.join(last).rstrip()}",
             remedy=f"Correct the cause, and run the same command again. The whole log is {LOG}.",
         )
 

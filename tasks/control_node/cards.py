@@ -11,9 +11,9 @@ from contextlib import contextmanager, suppress
 from ipaddress import IPv4Interface, IPv4Network
 from typing import Any
 
+from clients.dhcp_probe import discover, offered_by
 from fleet.host.programs import run_checked
 from fleet.models import Frozen
-from netboot.doctor.dhcp_probe import discover, offered_by
 
 # Gigabit Ethernet negotiates for a few seconds, and dnsmasq checks an address for three.
 _CABLE_SECONDS, _DHCP_SECONDS = 6.0, 8.0

@@ -1,0 +1,1 @@
+"""The model servers on this computer: their processes, downloads and status."""

@@ -16,7 +16,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.redaction import MASK, Redactor
-from fleet.state.reading import DamagedFile, read_json
+from fleet.state.reading import DamagedFile, read_json, warn_once
 
 Hide = Callable[[str], str]
 
@@ -59,8 +59,19 @@ class Secrets(Frozen):
 
 
 def read(home: Path, job: str) -> Secrets:
-    """Raises DamagedFile, so that no new password replaces one that is in use."""
-    return read_json(home, _path(home, job), Secrets) or Secrets()
+    """Raises DamagedFile, so that no new password replaces one that is in use.
+
+    An application's record also has its secrets, so there the damage is only logged.
+    """
+    try:
+        return read_json(home, _path(home, job), Secrets) or Secrets()
+    except DamagedFile as error:
+        from fleet.compose import records  # noqa: PLC0415 - it imports this module
+
+        if (deployed := records.deployed(home, job)) is None:
+            raise
+        warn_once(str(error))
+        return deployed.secrets()
 
 
 def keep(home: Path, job: str, secrets: Secrets) -> None:

@@ -93,7 +93,6 @@ REFUSE: dict[str, Reader] = {
     "cluster/servers": lambda s: credentials.wanted_servers(s, 3),
     "cluster/model-choices.json": model_choices.read,
     "jobs/applications/notes.json": lambda s: records.kept_backups(s.home),
-    f"jobs/secrets/{NOTES}": lambda s: job_secrets.read(s.home, "notes"),
     f"jobs/approved/{APPROVED}.json": lambda s: job_files.staged(s.home, APPROVED),
     "recovery_kit.json": repository.repository_of,
     "volume-backups.json": volume_status.read,
@@ -118,6 +117,7 @@ WARN: dict[str, Reader] = {
     f"jobs/stopped/{NOTES}": lambda s: history_of(s).stopped(),
     "prefect/paused.json": standing_schedules.noted_pauses,
     f"jobs/history/{NOTES}": lambda s: history_of(s).read("notes"),
+    f"jobs/secrets/{NOTES}": lambda s: job_secrets.read(s.home, "notes"),
     "ca/browser-ca.crt": certify,
     "cluster/nomad.pending": lambda s: credentials.pending_tokens(s, "nomad"),
     "expert-model": lambda s: local_expert.read_choice(s.home),
@@ -290,6 +290,15 @@ def test_a_damaged_term_stays_inactive_whatever_the_fleet_reports(used: Settings
     own = active.read(used).term
     (used.home / active.FILE).write_text("")
     assert not any(active.observe(used, seen).is_active for seen in (active.Term(), own))
+
+
+def test_damaged_secrets_come_from_the_applications_record_or_are_refused(used: Settings) -> None:
+    before = job_secrets.read(used.home, "notes")
+    (used.home / "jobs/secrets" / NOTES).write_text("")
+    assert job_secrets.Secrets() != before == job_secrets.read(used.home, "notes")
+    (used.home / "jobs/applications/notes.json").unlink()
+    with pytest.raises(MusterError, match=NOTES):
+        job_secrets.read(used.home, "notes")
 
 
 def test_a_jobs_output_is_withheld_until_its_secrets_are_repaired(used: Settings) -> None:

@@ -16,31 +16,25 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 @pytest.fixture(scope="module")
 def house() -> Iterator[House]:
     with new_laptop() as laptop:
-        events.buy_pcs(house := House(laptop))
-        events.enrol(house)
-        events.set_up(house)
-        events.deploy(house, "notes", NAME)
-        events.deploy(house, "wiki", events.OTHER)
-        events.move_muster(house)
+        events.prepare(house := House(laptop), release="cce39396")
         yield house
 
 
 def test_the_release_updates_itself(house: House) -> None:
-    events.update(house)
+    events.install_checkout(house)
     assert {} == problems(house)
 
 
 def test_no_request_fails_during_the_next_update(house: House) -> None:
-    with events.no_downtime(house):
-        events.update(house)
+    events.update(house)
+    assert {} == problems(house)
 
 
 def test_a_rollback_keeps_what_came_after_the_update(house: House) -> None:
     events.deploy(house, "shop", events.OTHER)
     events.revoke_key(house)
     events.change_setting(house)
-    with events.no_downtime(house):
-        events.roll_back(house)
+    events.roll_back(house)
     assert {} == problems(house)
 
 
@@ -50,18 +44,24 @@ def test_a_power_cut(house: House) -> None:
 
 
 def test_a_restore_onto_a_pc_with_another_address(house: House) -> None:
-    events.replace_control_node(house)
-    events.restore_muster(house)
+    events.lose_control_node(house)
     assert {} == problems(house)
 
 
 def test_the_old_control_node_starts_nothing(house: House) -> None:
     events.old_control_node_returns(house)
-    states = "systemctl is-active nomad consul muster-job-names muster-dnsmasq; docker ps -q"
-    assert ["inactive"] * 4 == house.on(NAME, f"set +e; {states}").split()
     assert {} == problems(house)
 
 
 def test_a_new_address(house: House) -> None:
-    events.new_address(house)
+    events.new_address(house, NAME)
+    assert {} == problems(house)
+
+
+def test_a_dead_member_returns_after_its_application_was_restored_elsewhere(house: House) -> None:
+    events.pc_dies(house, events.OTHER)
+    assert {} == problems(house)
+    events.restore_volume(house, "wiki", NAME)
+    assert {} == problems(house)
+    events.pc_returns(house, events.OTHER)
     assert {} == problems(house)

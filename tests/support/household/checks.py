@@ -1,6 +1,8 @@
 """What must hold after every event."""
 
 import json
+import logging
+import time
 from collections.abc import Callable
 from functools import partial
 
@@ -8,9 +10,11 @@ import httpx
 
 from fleet.state import survey
 from tests.support.control_node import NAME
-from tests.support.household.house import House
+from tests.support.household.house import KEEPER, House
 from tests.support.waiting import wait_for
 
+log = logging.getLogger("household")
+log.setLevel(logging.INFO)
 _SETTLE_SECONDS = 420
 # No test builds the replacement's boot files.
 _EXPECTED = {"boot_files_missing"}
@@ -19,11 +23,13 @@ _EXPECTED = {"boot_files_missing"}
 def problems(house: House) -> dict[str, str]:
     """The checks that fail, and why."""
     found = {}
-    for check in (names, records, status, choices, backup, playbook, files):
+    for check in (names, records, choices, backup, playbook, status, files):
+        began = time.monotonic()
         if check in {names, status, choices}:
             problem = _lasting(partial(_problem, check, house))
         else:
             problem = _problem(check, house)
+        log.info("  %s: %s (%d s)", check.__name__, problem or "ok", time.monotonic() - began)
         if problem:
             found[check.__name__] = problem
     return found
@@ -31,15 +37,17 @@ def problems(house: House) -> dict[str, str]:
 
 def names(house: House) -> None:
     """Each name answers from exactly one machine, with the last edition."""
-    for name, each in house.applications.items():
+    for name, each in house.living.items():
         wanted, found = house.address(house.pc_of(each.machine)), each.client.addresses()
         assert {wanted} == found, f"{name}.local is at {found}, not at {wanted}"
         assert str(each.edition) == each.client.get(""), f"{name} has an earlier edition"
+    for name in house.applications.keys() - house.living:
+        assert not house.applications[name].client.addresses(), f"another PC answers for {name}"
 
 
 def records(house: House) -> None:
     """Each application takes records, and has all that it has acknowledged."""
-    for name, each in house.applications.items():
+    for name, each in house.living.items():
         sent = set(each.client.acknowledged)
         wait_for(f"{name} to take a record", partial(sent.__lt__, each.client.acknowledged))
         lost = sent - set(each.client.get("records").split())
@@ -47,16 +55,20 @@ def records(house: House) -> None:
 
 
 def status(house: House) -> None:
-    """All applications answer, so nothing needs the owner."""
+    """Dead PCs are reported with the applications that are down, and nothing else is."""
     done = house.attempt("status", "--json")
     assert done.stdout, done.stderr
     shown = [each for each in json.loads(done.stdout)["attention"] if each["kind"] not in _EXPECTED]
-    assert not shown, [(each["kind"], each["text"]) for each in shown]
+    texts = [(each["kind"], each["machine"], each["text"]) for each in shown]
+    assert house.dead == {pc for kind, pc, _ in texts if kind == "offline"}, texts
+    assert all(any(pc in str(each) for pc in house.dead) for each in texts), texts
+    for name in house.applications.keys() - house.living:
+        assert name in str(texts), f"{name} is down, but not in {texts}"
 
 
 def choices(house: House) -> None:
     """Settings, secrets, schedules and revocations hold."""
-    for name, each in house.applications.items():
+    for name, each in house.living.items():
         each.password = each.password or each.client.get("password")
         assert each.password == each.client.get("password"), f"{name} has another password"
     keys = dict.fromkeys(house.revoked, 401) | {house.laptop.key: 200}
@@ -66,32 +78,43 @@ def choices(house: House) -> None:
     assert house.laptop.schedules == schedules, schedules
     settings = {each["name"]: each["value"] for each in house.muster("settings", "list", "--json")}
     assert house.watts == float(settings["machine_watts"]), settings
+    chosen = house.laptop.chosen_settings["connect_timeout"]
+    assert chosen == float(settings["connect_timeout"]), "the laptop's muster.toml is not in force"
 
 
 def backup(house: House) -> None:
-    """Every volume is in the next backup."""
+    """Every volume is in the next backup, or the backup names the dead PC."""
 
     def saved() -> dict[tuple[str, str], str]:
         listed = house.muster("volume", "list", "--json")
         return {(each["name"], each["machine"]): each["saved_at"] for each in listed}
 
     before = saved()
-    sent = {name: set(each.client.acknowledged) for name, each in house.applications.items()}
-    house.muster("backup", "create", "--yes")
+    sent = {name: set(each.client.acknowledged) for name, each in house.living.items()}
+    _run_despite_dead_pcs(house, "backup", "create", "--yes")
+    if KEEPER in house.dead:
+        return
     new = dict(saved().items() - before.items())
-    for name, each in house.applications.items():
+    for name, each in house.living.items():
         assert new.get((name, each.machine)), f"{name} on {each.machine} is not in the backup"
         each.backed_up = sent[name]
 
 
 def playbook(house: House) -> None:
-    house.muster("ansible", "playbook", "playbook.yaml")
+    limit = [f"--limit=all:!{pc}" for pc in house.dead]
+    house.muster("ansible", "playbook", "playbook.yaml", *limit)
 
 
 def files(house: House) -> None:
     home = house.node.root / "var/lib/muster"
     assert not (found := survey.undeclared_files(home)), f"undeclared: {found}"
     assert not (found := survey.damaged_files(home)), f"damaged: {found}"
+
+
+def _run_despite_dead_pcs(house: House, *arguments: str) -> None:
+    done = house.attempt(*arguments)
+    said = done.stdout + done.stderr
+    assert 0 == done.returncode or any(pc in said for pc in house.dead), said
 
 
 def _problem(check: Callable[[House], None], house: House) -> str:

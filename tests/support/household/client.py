@@ -3,6 +3,7 @@
 import itertools
 import ssl
 import time
+from collections.abc import Iterable
 from pathlib import Path
 from threading import Event, Thread
 
@@ -39,10 +40,10 @@ _PAUSE_SECONDS = 0.5
 class Client:
     """Writes to one application. Like a phone, it keeps an address until a request fails."""
 
-    def __init__(self, stand: LanStand, ca: Path, name: str) -> None:
+    def __init__(self, stand: LanStand, ca: Path, name: str, written: Iterable[str] = ()) -> None:
         self._stand, self._host, self._address = stand, f"{name}.local", ""
         self._trust, self._stopped = ssl.create_default_context(cafile=ca), Event()
-        self.acknowledged, self.failures = set[str](), list[str]()
+        self.acknowledged, self.failures = set(written), list[str]()
         writer = Thread(target=self._write)
         writer.start()
         stand.running.callback(writer.join)
@@ -73,7 +74,7 @@ class Client:
         return text.strip()
 
     def _write(self) -> None:
-        for record in map(str, itertools.count()):
+        for record in map(str, itertools.count(max(map(int, self.acknowledged), default=0) + 1)):
             if self._stopped.wait(_PAUSE_SECONDS):
                 return
             try:

@@ -10,25 +10,40 @@ from pathlib import Path
 
 import yaml
 
-from fleet.pki.authority import authority_of
 from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.control_node import NAME
-from tests.support.household.client import APPLICATION, Client
-from tests.support.household.house import Application, House
+from tests.support.household.client import APPLICATION
+from tests.support.household.house import KEEPER, OTHER, SPARE, House
 from tests.support.kernel_machine import INSTALL
 from tests.support.updates import git, publish, publish_checkout, publish_release
 
-RELEASE = "cce39396"
-KEEPER, OTHER, SPARE = "cellar", "loft", "spare"
+
+def prepare(house: House, release: str = "") -> None:
+    """Three PCs and two applications, set up and moved by a release, or else by this checkout."""
+    buy_pcs(house, release)
+    enrol(house)
+    set_up(house)
+    deploy(house, "notes", NAME)
+    deploy(house, "wiki", OTHER)
+    if release:  # it refuses a machine that serves an application
+        house.muster("job", "stop", "notes", "--yes")
+        move_muster(house)
+        house.muster("job", "start", "notes", "--yes")
+    else:
+        with no_downtime(house):
+            move_muster(house)
 
 
-def buy_pcs(house: House) -> None:
-    """The laptop runs the release. KEEPER also stands for Docker Hub."""
+def buy_pcs(house: House, release: str) -> None:
+    """KEEPER also stands for Docker Hub."""
     laptop = house.laptop
     laptop.make_site()
     laptop.allow_compose_files()
-    publish_release(house.source, RELEASE)
+    if release:
+        publish_release(house.source, release)
+    else:
+        publish_checkout(house.source)
     git(laptop.folder, "clone", "--quiet", "source", "clone")
     laptop.product = laptop.folder / "clone"
     subprocess.run(["chown", "-R", "nobody:", laptop.product], check=True)
@@ -62,8 +77,7 @@ def set_up(house: House) -> None:
 def deploy(house: House, name: str, machine: str) -> None:
     port = 8081 + len(house.applications)
     _deploy(house, name, machine, port, 1)
-    ca = authority_of(house.laptop.settings).browser_certificate
-    house.applications[name] = Application(Client(house.laptop.stand, ca, name), machine, port)
+    house.add_application(name, machine, port)
 
 
 def edit(house: House, name: str) -> None:
@@ -78,19 +92,34 @@ def _deploy(house: House, name: str, machine: str, port: int, edition: int) -> N
     seen.parent.mkdir(exist_ok=True)
     seen.write_text(APPLICATION)
     values = (f"--set=PORT={port}", f"--set=EDITION={edition}", "--generate=PASSWORD")
-    house.muster("job", "deploy", str(file), f"--on={machine}", "--memory=128", "--yes", *values)
+    with no_downtime(house, but=name):
+        house.muster(
+            "job", "deploy", str(file), f"--on={machine}", "--memory=128", "--yes", *values
+        )
+
+
+def move_volume(house: House, name: str, machine: str) -> None:
+    with no_downtime(house, but=name):
+        house.muster("volume", "move", name, "--to", machine, "--yes")
+    house.applications[name].machine = machine
+
+
+def restore_volume(house: House, name: str, machine: str) -> None:
+    with no_downtime(house, but=name):
+        house.muster("volume", "restore", name, "--to", machine, "--yes", "--force")
+    house.applications[name].machine = machine
+    house.applications[name].accept_loss()
 
 
 def move_muster(house: House) -> None:
-    """The release refuses a machine that serves an application."""
-    served = [name for name, each in house.applications.items() if each.machine == NAME]
-    for name in served:
-        house.muster("job", "stop", name, "--yes")
     house.muster("control-node", "move", NAME, "--yes")
     house.control = NAME
     house.node.allow_sandbox()
-    for name in served:
-        house.muster("job", "start", name, "--yes")
+
+
+def add_servers(house: House) -> None:
+    with no_downtime(house):
+        house.muster("cluster", "create", "--servers=3", "--yes")
 
 
 def revoke_key(house: House) -> None:
@@ -106,14 +135,20 @@ def change_setting(house: House) -> None:
 
 
 def update(house: House) -> None:
+    with no_downtime(house):
+        install_checkout(house)
+
+
+def install_checkout(house: House) -> None:
     publish_checkout(house.source)
     publish(house.source, "Change", {"fleet/change.py": f"# {secrets.token_hex()}\n"})
     house.muster("self", "update", "--from", house.bring_source(house.control), "--yes")
 
 
 @contextmanager
-def no_downtime(house: House) -> Iterator[None]:
-    clients = [each.client for each in house.applications.values()]
+def no_downtime(house: House, but: str = "") -> Iterator[None]:
+    """The previews promise that other jobs keep running."""
+    clients = [each.client for name, each in house.living.items() if name != but]
     for client in clients:
         client.failures.clear()
     yield
@@ -121,7 +156,16 @@ def no_downtime(house: House) -> Iterator[None]:
 
 
 def roll_back(house: House) -> None:
-    house.muster("self", "rollback", "--yes")
+    with no_downtime(house):
+        house.muster("self", "rollback", "--yes")
+
+
+def pc_dies(house: House, pc: str) -> None:
+    house.switch_off(pc)
+
+
+def pc_returns(house: House, pc: str) -> None:
+    house.switch_on(pc)
 
 
 def cut_power(house: House) -> None:
@@ -131,15 +175,20 @@ def cut_power(house: House) -> None:
         house.switch_on(pc)
 
 
-def new_address(house: House) -> None:
-    """With another client id, the control node gets another lease."""
-    before = house.address(house.control)
+def new_address(house: House, machine: str) -> None:
+    """With another client id, a PC gets another lease."""
+    before = house.address(pc := house.pc_of(machine))
     script = f"""systemctl stop dhcp-client; rm -f /var/lib/dhcpcd/*.lease
         sed -i 's/--clientid[^ ]*/--clientid=pc{secrets.token_hex(4)}/' \
             /etc/systemd/system/dhcp-client.service
         systemctl daemon-reload; systemctl start dhcp-client"""
-    house.on(house.control, script)
-    assert before != house.address(house.control)
+    house.on(pc, script)
+    assert before != house.address(pc)
+
+
+def lose_control_node(house: House) -> None:
+    replace_control_node(house)
+    restore_muster(house)
 
 
 def replace_control_node(house: House) -> None:
@@ -147,7 +196,7 @@ def replace_control_node(house: House) -> None:
     house.switch_off(house.control)
     for each in house.applications.values():
         if each.machine == NAME:
-            each.client.acknowledged &= each.backed_up
+            each.accept_loss()
     house.add_pc(SPARE, NAME)
     house.control = SPARE
     house.on(SPARE, docker_settings(house.address(KEEPER)))
@@ -174,3 +223,5 @@ def restore_muster(house: House) -> None:
 def old_control_node_returns(house: House) -> None:
     house.switch_on(NAME)
     house.on(NAME, "systemctl is-system-running --wait || :")
+    states = "systemctl is-active nomad consul muster-job-names muster-dnsmasq; docker ps -q"
+    assert ["inactive"] * 4 == (found := house.on(NAME, f"set +e; {states}").split()), found

@@ -4,11 +4,13 @@ import json
 import shlex
 import shutil
 import subprocess
+from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
+from fleet.pki.authority import authority_of
 from lab import machine
 from lab.provision import machine_files
 from tests.support.control_node import NAME, Node
@@ -17,6 +19,8 @@ from tests.support.household.client import Client
 from tests.support.kernel_machine import INSTALL
 from tests.support.laptop import SECONDS, Laptop
 from tests.support.waiting import wait_for
+
+KEEPER, OTHER, SPARE = "cellar", "loft", "spare"
 
 
 @dataclass
@@ -27,6 +31,10 @@ class Application:
     edition: int = 1
     password: str = ""
     backed_up: set[str] = field(default_factory=set)
+
+    def accept_loss(self) -> None:
+        """The owner gives up what came after the last backup."""
+        self.client.acknowledged &= self.backed_up
 
 
 class House:
@@ -43,6 +51,23 @@ class House:
         found = machine.get_machine(self.lab, self.control)
         leased = replace(found, address=self.address(self.control))
         return Node(self.lab, leased, self.laptop.folder)
+
+    @property
+    def dead(self) -> set[str]:
+        return {KEEPER, OTHER} - set(self.pcs)
+
+    @property
+    def living(self) -> dict[str, Application]:
+        """The applications whose PC is on."""
+        return {name: x for name, x in self.applications.items() if x.machine not in self.dead}
+
+    def add_application(
+        self, name: str, machine: str, port: int, written: Iterable[str] = ()
+    ) -> Application:
+        ca = authority_of(self.laptop.settings).browser_certificate
+        client = Client(self.laptop.stand, ca, name, written)
+        self.applications[name] = Application(client, machine, port)
+        return self.applications[name]
 
     def attempt(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
         if not self.control:

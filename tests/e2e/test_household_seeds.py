@@ -1,0 +1,42 @@
+"""Random sequences of events, each on a clone of a household that this checkout has set up.
+
+`MUSTER_TEST_SEEDS="7 8"` runs other seeds. Every fifth seed, from 1 on, has three servers.
+"""
+
+import logging
+import os
+import tempfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.support.household import clones, events
+from tests.support.household.checks import problems
+from tests.support.household.house import House
+from tests.support.household.sequences import sequence
+from tests.support.laptop import new_laptop
+
+pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
+SEEDS = [int(each) for each in os.environ.get("MUSTER_TEST_SEEDS", "1 2 3 4 5").split()]
+log = logging.getLogger("household")
+
+
+@pytest.fixture(scope="module")
+def prepared() -> Iterator[Path]:
+    with tempfile.TemporaryDirectory(prefix="muster-household-") as folder:
+        with new_laptop() as laptop:
+            events.prepare(house := House(laptop))
+            assert {} == problems(house)
+            clones.save(house, Path(folder))
+        yield Path(folder)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_every_check_holds_after_each_event(prepared: Path, seed: int) -> None:
+    with clones.clone(prepared) as house:
+        assert {} == problems(house)
+        for event, *arguments in [("add_servers",)] * (seed % 5 == 1) + sequence(seed):
+            log.info("seed %d: %s", seed, step := " ".join([event, *arguments]))
+            getattr(events, event)(house, *arguments)
+            assert {} == problems(house), step

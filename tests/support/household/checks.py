@@ -80,6 +80,10 @@ def choices(house: House) -> None:
     assert house.watts == float(settings["machine_watts"]), settings
     chosen = house.laptop.chosen_settings["connect_timeout"]
     assert chosen == float(settings["connect_timeout"]), "the laptop's muster.toml is not in force"
+    house.on(house.control, "grep -q hush- /etc/muster/muster.toml")
+    house.on(house.control, "ls /opt/muster/site/sleeper.nomad; ss -Hltn sport 8143 | grep .")
+    readable = "runuser -u nobody -- grep -rls hush- /etc/muster /opt/muster/site/ || :"
+    assert not (found := house.on(house.control, readable)), f"anybody can read {found}"
 
 
 def backup(house: House) -> None:

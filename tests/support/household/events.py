@@ -205,19 +205,18 @@ def replace_control_node(house: House) -> None:
     variables = house.laptop.offer_cluster_programs(house.node) | {
         "provisioning_api_compiler": False,
         "provisioning_api_embeddings": False,
-        "provisioning_api_settings": house.laptop.chosen_settings,
     }
     (house.root(SPARE) / "root/muster/inventory/group_vars/all.yml").write_text(
         yaml.dump(variables)
     )
-    house.on(SPARE, "muster/muster control-node install --no-boot-files --yes")
-    house.node.allow_sandbox()
 
 
 def restore_muster(house: House) -> None:
     """With the kit from before the move."""
     shutil.copy(house.laptop.settings.home / "recovery_kit.json", house.node.root / "root")
-    house.muster("backup", "restore", "recovery_kit.json", "--yes")
+    install = "muster/muster control-node install --from recovery_kit.json --no-boot-files --yes"
+    house.on(SPARE, install)
+    house.node.allow_sandbox()
 
 
 def old_control_node_returns(house: House) -> None:

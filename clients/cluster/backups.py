@@ -38,6 +38,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
 from fleet.pki import encryption
 from fleet.settings import Settings
+from fleet.state.reading import warn_if_damaged
 
 logger = logging.getLogger(__name__)
 
@@ -186,6 +187,7 @@ async def _restore_nomad(
     # After an interrupted restore the servers report the backup's allocations, so what they
     # reported before it is kept.
     record = credentials.folder_of(settings) / "allocations.pending"
+    warn_if_damaged(settings.home, record)
     alive = running.intersection(record.read_text().split()) if record.exists() else running
     atomic_write(record, "\n".join(sorted(alive)), 0o600)
     await _restore_snapshot(settings, machines, "nomad", parts)

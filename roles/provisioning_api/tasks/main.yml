@@ -3,6 +3,11 @@
   ansible.builtin.import_tasks: validate.yml
   tags: [always]
 
+- name: Read the owner's settings
+  ansible.builtin.import_tasks: owner_settings.yml
+  tags: [always]
+  when: provisioning_api_installer | length == 0
+
 - name: Check the version
   ansible.builtin.import_tasks: version.yml
   tags: [source]

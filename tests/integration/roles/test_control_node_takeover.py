@@ -6,11 +6,12 @@ import sys
 import tomllib
 from pathlib import Path
 
+import pytest
 import yaml
 
 from fleet.settings import CHECKOUT
 from fleet.updater.control_node import as_extra_vars
-from tasks.control_node import local_play
+from tasks.control_node import local_play, owner_settings
 
 _NGINX = """pid /run/nginx.pid; error_log /run/error.log; events {}
 http { access_log off; include /run/muster-compose/*.conf; %s }"""
@@ -54,6 +55,27 @@ def test_an_update_moves_the_settings_into_the_site(tmp_path: Path) -> None:
     assert (moved, False) == (tomllib.loads((site / "muster.toml").read_text()), legacy.exists())
     found = [(x.stat().st_mode & 0o7777, x.owner(), x.group()) for x in (site, *site.iterdir())]
     assert [(0o750, "root", "nogroup"), (0o640, "root", "nogroup")] == found
+
+
+@pytest.mark.parametrize("chosen", [{}, {"domain": "home.example", "stt_key": "hush-{{ 4711 }}"}])
+def test_a_playbook_run_by_hand_keeps_the_sites_settings(tmp_path: Path, chosen: dict) -> None:
+    if chosen:
+        owner_settings.add(chosen, tmp_path / "muster.toml")
+    content = "{{ [provisioning_api_moved_settings, pxe_server_page_domain] | to_json }}"
+    write = {"copy": {"content": content, "dest": str(result := tmp_path / "result")}}
+    tasks = [write | {"tags": "always"}]
+    play = {"hosts": "control_nodes", "roles": ["provisioning_api"], "tasks": tasks}
+    (file := tmp_path / "play.yaml").write_text(yaml.safe_dump([play]))
+    urls = {f"provisioning_api_{x}_url": "http://localhost" for x in ("public", "boot", "agent")}
+    local_play.write_variables(tmp_path, "localhost", urls | {"ansible_connection": "local"})
+    command = [sys.executable, "-m", "ansible", "playbook", "-v", "--tags=always", file]
+    command += ["-i", "inventory/control_nodes.yaml", "-i", tmp_path / "inventory"]
+    command += ["-e", f"__provisioning_api_own_site={tmp_path}"]
+    done = subprocess.run(
+        command, cwd=CHECKOUT, input="", capture_output=True, text=True, check=False
+    )
+    assert (0, False) == (done.returncode, "hush-" in done.stdout), done
+    assert [chosen, chosen.get("domain", "")] == json.loads(result.read_text())
 
 
 def test_a_site_may_have_only_variables_beside_the_entry(tmp_path: Path) -> None:

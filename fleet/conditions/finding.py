@@ -55,8 +55,8 @@ class Finding(BaseModel, frozen=True, from_attributes=True):
             return self.text  # earlier releases stored no values
         variant = self.remedy_variant if part == "remedy" else ""
         key = "-".join(filter(None, ("condition", self.kind.replace("_", "-"), part, variant)))
-        if part and not has_message(key):
-            return ""
+        if (part or self.text) and not has_message(key):
+            return "" if part else self.text  # a rollback keeps the findings of a later release
         return translate(key, language, machine=self.machine, subject=self.subject, **self.values)
 
 

@@ -111,6 +111,12 @@ def test_a_problem_that_an_earlier_release_stored_stays_open(settings):
     assert ["filesystem / is 95% full"] == [each.message("en") for each in health.problems]
 
 
+def test_a_problem_that_a_later_release_stored_is_shown_until_the_next_check(settings):
+    later = Finding(kind="of_a_later_release", text="the fan has stopped", since=NOW)
+    assert [later.text] == [each.text for each in conditions([later], [], NOW, "de")]
+    assert () == after_check(Health(problems=(later,)), Check("id", NOW), settings).problems
+
+
 RULES = (*rules.RULES, *cluster.RULES, *muster.RULES)
 
 

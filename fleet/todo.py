@@ -18,6 +18,7 @@ from pathlib import Path
 from filelock import FileLock
 
 from fleet.redaction import Redactor
+from fleet.state.reading import warn_if_empty
 
 HEADER = """\
 # TODO
@@ -126,6 +127,7 @@ def update(
     path = path.resolve()  # replace the target of a symbolic link, not the link
     path.parent.mkdir(parents=True, exist_ok=True)
     with FileLock(f"{path}.lock", timeout=_LOCK_SECONDS):
+        warn_if_empty(path)
         # People edit this file too, so keep bytes that are not UTF-8 as they are.
         before = path.read_text(encoding="utf-8", errors=_AS_IT_IS) if path.exists() else ""
         after = with_entries(resolved(before, resolves) if resolves else before, *clean)
@@ -174,6 +176,7 @@ def no_longer_found(check: str, findings: Sequence[Entry], now: datetime) -> Res
 
 def read(path: Path) -> list[Listed]:
     """The entries in the file's order. Empty if there is no file."""
+    warn_if_empty(path)
     return parse(path.read_text(encoding="utf-8", errors="replace")) if path.exists() else []
 
 

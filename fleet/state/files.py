@@ -351,7 +351,14 @@ FILES = (
         "the logs of installations",
         database="registry",
     ),
-    StoredFile("TODO.md", Kind.HISTORY, TEXT, "failures that need you", database="prefect"),
+    StoredFile(
+        "TODO.md",
+        Kind.HISTORY,
+        TEXT,
+        "failures that need you",
+        may_be_empty=True,
+        database="prefect",
+    ),
     StoredFile(
         "hub-downloads legacy-downloads",
         Kind.HISTORY,

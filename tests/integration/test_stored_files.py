@@ -275,6 +275,14 @@ def test_truncated_notes_are_read(used: Settings, size: int) -> None:
     assert ([], False) == (todo.read(used.todo_file), is_noted(note))
 
 
+@pytest.mark.parametrize("use", [todo.read, todo.update])
+def test_an_emptied_todo_file_is_reported(used: Settings, use, caplog) -> None:
+    used.todo_file.write_text("")
+    use(used.todo_file)
+    assert f"{used.todo_file} is empty" in caplog.text
+    assert [Path("TODO.md")] == empty_files(used.home)
+
+
 def test_removing_the_last_key_leaves_no_empty_file(used: Settings) -> None:
     assert owner_keys.update(used, lambda _: [])
     assert ([], []) == (owner_keys.read(used), empty_files(used.home))

@@ -14,7 +14,7 @@ import psutil
 
 from bench.figures import Figure
 from bench.plane import START_SECONDS, free_port, running_plane, running_up, settings_in, wait_for
-from cli.http_check import answers
+from clients.http_check import answers
 from clients.prefect.client import Prefect
 from clients.prefect.models import FINAL_STATES
 from fleet.host import processes

@@ -128,6 +128,10 @@ def run_to_end(
         return {artifact.key: artifact.data for artifact in artifacts(prefect, run)}
 
 
+def find(prefect: Prefect, run_id: str) -> FlowRun:
+    return _retried(partial(prefect.run, run_id))
+
+
 def artifacts(prefect: Prefect, run: FlowRun) -> tuple[Artifact, ...]:
     return _retried(partial(prefect.artifacts, run.id))
 

@@ -9,11 +9,11 @@ import os
 import sys
 from datetime import UTC, datetime
 
-from cli.http_check import answers
 from cli.up import control_plane
 from cli.up.migrate_registry import make_registry
 from cli.up.preflight import make_folders
 from clients import lego
+from clients.http_check import answers
 from fleet.backup.contents import refuse_unfinished_restore
 from fleet.errors import MusterError, SetupFailed
 from fleet.host.processes import with_words

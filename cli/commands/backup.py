@@ -353,8 +353,8 @@ def _on_machine(settings: "Settings", name: str) -> "Repository":
 
 def _start_schedules(settings: "Settings") -> None:
     """Resume the nightly backup. If Muster is not running, its next start does that."""
-    from cli.http_check import answers
     from cli.up.claim import holder
+    from clients.http_check import answers
     from clients.prefect.environment import prefect_environment
     from fleet.host import control_node
 

@@ -59,12 +59,12 @@ def install(
     """
     from cli.auditing import audited
     from cli.control_node import install as steps
-    from cli.control_node.computer import site_folder
     from cli.output.progress import Reporter
     from fleet.backup.repository import read_kit
     from fleet.host.control_node import STANDBY
     from fleet.settings import load_settings
     from tasks.control_node import predecessor
+    from tasks.control_node.computer import site_folder
     from tasks.control_node.install_plan import describe
     from tasks.control_node.network_choice import Wish
 

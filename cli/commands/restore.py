@@ -93,11 +93,12 @@ def _replace(
     keep_site: bool = False,
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
-    from cli.control_node import recovery, units
+    from cli.control_node import recovery
     from cli.up import stop
     from fleet.host import control_node, privileges
     from tasks.backup import restore as work
     from tasks.backup.waking import wake_keepers
+    from tasks.control_node import membership, units
 
     step, is_node = shown_steps(as_json=as_json), bool(control_node.addresses())
     stopped = partial(units.stopped if is_node else stop.stopped, settings)
@@ -119,7 +120,7 @@ def _replace(
         source,
         stopped,
         step,
-        recovery.check_cluster_fits if is_node else None,
+        membership.check_cluster_fits if is_node else None,
         is_trial=trial,
     )
 

@@ -14,8 +14,8 @@ from pathlib import Path
 import typer
 
 from cli import flow_run
-from cli.control_node import computer, recovery, units
 from cli.control_node import install as installer
+from cli.control_node import recovery
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
 from cli.output.steps import shown_steps
@@ -27,7 +27,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.settings import load_settings
 from tasks.backup import restore, work
 from tasks.backup.fetch import InFolder
-from tasks.control_node import cards, predecessor
+from tasks.control_node import cards, computer, membership, predecessor, units
 from tasks.control_node.install_plan import CHECKOUT, HOME
 from tasks.control_node.network_choice import Wish
 from tasks.move.contents import REQUEST, Request
@@ -83,7 +83,7 @@ def load(old_host: str) -> None:
         restore.resume(settings, None, stopped, step)
     backup = Snapshot(id="move", time=datetime.now(UTC), host=old_host, home_id="")
     source = InFolder(_WORK / "state", backup)
-    restore.restore(settings, source, stopped, step, recovery.check_cluster_fits)
+    restore.restore(settings, source, stopped, step, membership.check_cluster_fits)
 
 
 def finish() -> None:

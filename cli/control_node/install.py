@@ -7,10 +7,10 @@ import sys
 from ipaddress import IPv4Interface
 from pathlib import Path
 
-from cli.control_node import computer
 from cli.control_node.handover import COMMAND, node_environment
 from cli.output.progress import Reporter
 from cli.packages import ensure_packages
+from cli.up.claim import holder
 from fleet.configuration.product import PRODUCT
 from fleet.errors import InvalidName, SetupFailed
 from fleet.host.atomic_files import atomic_write
@@ -21,6 +21,7 @@ from fleet.names import check_name
 from fleet.settings import Settings, load_settings
 from tasks.control_node import (
     cards,
+    computer,
     install_plan,
     local_play,
     network_choice,
@@ -39,7 +40,7 @@ def make_plan(
     settings: Settings, site: Path, options: Wish, reporter: Reporter, *, boot_files: bool
 ) -> Plan:
     """Look at this computer and its inventory, and decide. Raises SetupFailed."""
-    here = computer.observe(settings, site)
+    here = computer.observe(settings, site, _up_pid)
     install_plan.check_computer(here)
     if OWNER_SETTINGS.exists():
         load_settings(site=SITE)  # a wrong setting would keep the services from starting
@@ -72,6 +73,10 @@ def make_plan(
         builds_boot_files=boot_files,
         warnings=install_plan.warnings(here, network, has_entry=bool(written)),
     )
+
+
+def _up_pid(settings: Settings) -> int | None:
+    return found.pid if (found := holder(settings)) else None
 
 
 def install(

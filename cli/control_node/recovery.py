@@ -12,18 +12,16 @@ import time
 from collections.abc import Callable
 from contextlib import closing, suppress
 from datetime import UTC, datetime
-from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from cli import flow_run
-from cli.control_node import handover, units
+from cli.control_node import handover
 from cli.registry import known_machines, on_jobs, registry
-from clients.cluster.connection import led, on_nomad
+from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import ALIVE
-from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.backup import recovery, repository, status
 from fleet.cluster import credentials, servers
@@ -44,30 +42,17 @@ from tasks.backup import identity, work
 from tasks.backup.fetch import InRepository
 from tasks.backup.plan import check_fit
 from tasks.backup.restore import Restored, Source
+from tasks.control_node import membership, units
 from tasks.volumes.restore import restore_missing
 
 Tell = Callable[[str], None]
 
-# The role consul writes it, and retiring a member deletes it.
-_MEMBERS_CA = Path("/etc/consul.d/muster/ca.crt")
 # Missing with `bootstrap_agent_joins: false`.
 _CALLED_HOME = Path(installer.CONFIG_PATH)
-_FOLLOW_ATTEMPTS = 10
 _MONITOR_SECONDS = 60.0
 # A job that was retried counts as recovered after a minute.
 _JOBS_SECONDS = 120.0
 _JOBS_POLL_SECONDS = 3.0
-
-
-def check_cluster_fits(unpacked: Path) -> None:
-    """Raise BackupFailed if this computer is in another cluster than the backup's."""
-    saved, present = unpacked / "home" / "cluster" / "ca.crt", _members_ca()
-    if present and saved.exists() and saved.read_bytes().strip() != present:
-        raise BackupFailed(
-            "This control node is a member of another cluster than the one in the backup. Nothing "
-            "was changed.",
-            remedy=f"Take it out of that one first: muster machine retire {socket.gethostname()}",
-        )
 
 
 def restore_site(settings: Settings, source: Source, step: work.Steps) -> None:
@@ -82,7 +67,7 @@ def restore_site(settings: Settings, source: Source, step: work.Steps) -> None:
     with as_root(), TemporaryDirectory(prefix="muster-restore-", dir="/var/tmp") as private:
         (folder := Path(private, "backup")).mkdir()
         check_fit(settings, source.unpack(folder, step))
-        check_cluster_fits(folder)
+        membership.check_cluster_fits(folder)
         command = [handover.COMMAND, "control-node", "install", f"--site-from={folder}"]
         if subprocess.call(command, env=handover.node_environment(), stdout=sys.stderr):
             raise BackupFailed(
@@ -120,10 +105,10 @@ def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) ->
         done.plan.manifest.is_partial or done.plan.backup.host == socket.gethostname()
     )
     with step("start Muster"):
-        _restore_identity(settings, done, fleet)
-        must_enrol = not _is_configured(settings, own) if own else _CALLED_HOME.exists()
+        membership.restore_identity(settings, done, fleet)
+        must_enrol = not membership.is_configured(settings, own) if own else _CALLED_HOME.exists()
         # Before it accepts the restored key: until then `cluster recover` counts it as lost.
-        leaderless = _without_leader(settings, fleet, own) if must_enrol else []
+        leaderless = membership.without_leader(settings, fleet, own) if must_enrol else []
         here = _open_to_itself(settings, own) if own and not leaderless else None
         units.start(settings)
     if leaderless:
@@ -158,55 +143,6 @@ def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) ->
     return down
 
 
-def _restore_identity(settings: Settings, done: Restored, fleet: list[Machine]) -> None:
-    ssh.pin_fleet(settings, fleet)  # the timer's files have no known_hosts, which monitoring needs
-    own = control_node.own_machine(fleet)
-    if own and servers.LABEL in own.labels and not _members_ca():
-        recovery.add(settings, "volumes", "cluster")
-    lost = recovery.lost_server(settings, fleet)
-    if lost:
-        credentials.mark_as_forming(settings)  # so that no run waits for a leader
-    if own and own.id == done.plan.manifest.control_node:
-        # Among other servers it joins like a reinstalled member, under new ids.
-        names = (*identity.HOST_KEYS, *(identity.CLUSTER_IDS if lost else ()))
-        with as_root():
-            identity.put_back(done.folder, names, done.previous)
-        units.systemctl("try-reload-or-restart", "ssh.service")
-
-
-def _members_ca() -> bytes | None:
-    with as_root(), suppress(FileNotFoundError):
-        return _MEMBERS_CA.read_bytes().strip()
-    return None
-
-
-def _is_configured(settings: Settings, own: Machine) -> bool:
-    """Whether this disk is the machine that the registry describes."""
-    if own.state is not MachineState.READY or own.address not in control_node.addresses():
-        return False
-    try:
-        ssh.verify(settings, own)
-    except MusterError:
-        return False
-    return True
-
-
-def _without_leader(settings: Settings, fleet: list[Machine], own: Machine | None) -> list[str]:
-    """The cluster's other servers, if they have no leader: no machine can join then."""
-    others = [each for each in fleet if servers.is_server(each) and each != own]
-
-    async def connect() -> None:
-        async with led(settings, others):
-            pass
-
-    try:
-        if others and credentials.is_formed(settings):
-            asyncio.run(connect())
-    except MusterError:
-        return [each.name for each in others]
-    return []
-
-
 def _open_to_itself(settings: Settings, own: Machine) -> Machine:
     """Let Muster log in to this computer before its call home; return the machine as it is now."""
     address = own.address if own.address in control_node.addresses() else "127.0.0.1"
@@ -239,25 +175,12 @@ def _enrol(settings: Settings, own: Machine | None, tell: Tell) -> None:
         wait_until(lambda: started() is not None, what=what, timeout=settings.start_timeout)
         run_id = str(job.flow_run_id) if (job := started()) else ""
     with closing(Prefect(settings)) as prefect:
-        _follow(settings, prefect, run_id, tell)
+        flow_run.follow(settings, prefect, flow_run.find(prefect, run_id), tell)
 
 
 def _run(settings: Settings, deployment: str, tell: Tell, **parameters: object) -> None:
     with closing(Prefect(settings)) as prefect:
-        _follow(settings, prefect, flow_run.start(prefect, deployment, parameters).id, tell)
-
-
-def _follow(settings: Settings, prefect: Prefect, run_id: str, tell: Tell) -> None:
-    """Follow a run to its end. While all jobs start at once, Prefect may answer too late."""
-    tell_once = cache(tell)  # each attempt reads the log from its start
-    for retries in reversed(range(_FOLLOW_ATTEMPTS)):
-        try:
-            return flow_run.follow(settings, prefect, prefect.runs([run_id])[run_id], tell_once)
-        except ServiceUnreachable:
-            if not retries:
-                raise
-            time.sleep(settings.transient_retry_delay)
-    return None
+        flow_run.follow(settings, prefect, flow_run.start(prefect, deployment, parameters), tell)
 
 
 def _install(script: str, token: str) -> None:

@@ -53,7 +53,7 @@ SHARDS = {
     ),
     # updates, rollbacks, restores and fencing of a moved control node with applications
     "household": ("e2e/test_household*.py",),
-    # cli/control_node/
+    # cli/control_node/, tasks/control_node/
     "install": ("integration/roles/test_control_node_install.py",),
     # what needs Debian 13's own kernel: limits, Docker and DNS in the cluster's roles, the data
     # disk, the backup's pause

@@ -4,11 +4,11 @@ import platform
 import subprocess
 import sys
 
-from cli.http_check import answers
 from cli.output.progress import Reporter
 from cli.up.preflight import Port, check_ports
 from cli.up.supervisor import Program
 from clients import model_hub
+from clients.http_check import answers
 from fleet.host.programs import run_checked
 from fleet.settings import Settings
 from lab import control_node, machine

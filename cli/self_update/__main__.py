@@ -10,10 +10,10 @@ from contextlib import suppress
 import psutil
 
 from cli import flow_run
-from cli.http_check import answers
 from cli.registry import known_machines, settings, settings_for_machines
 from cli.up.claim import holder, lock_path
 from clients.cluster import runner_updates
+from clients.http_check import answers
 from fleet import move
 from fleet.audit import Requester
 from fleet.backup import contents

@@ -5,7 +5,6 @@ import sys
 import time
 from collections.abc import Callable, Sequence
 
-from cli.http_check import answers
 from cli.output.progress import Reporter, Step
 from cli.up import supervisor
 from cli.up.background import BackgroundCommand
@@ -14,6 +13,7 @@ from cli.up.deployed import is_deployed, note_deployed
 from cli.up.environment import environment
 from cli.up.preflight import serves_local_expert
 from cli.up.supervisor import Program, Supervisor
+from clients.http_check import answers
 from clients.prefect.environment import engine_socket
 from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
 from fleet.host import processes

@@ -9,7 +9,7 @@ from pathlib import Path
 import httpx
 from pydantic import TypeAdapter
 
-from cli.http_check import local_client
+from clients.http_check import local_client
 from fleet import lan
 from fleet.host.programs import output_or_nothing
 from fleet.models import Machine

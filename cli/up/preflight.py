@@ -13,11 +13,9 @@ import psutil
 from cli.output.next_command import UP, UpFailed
 from cli.up.claim import run_dir, temporary_dir
 from fleet.errors import SetupFailed
-from fleet.host import processes
 from fleet.lan import address_of
 from fleet.settings import Settings
 
-_GRACE_SECONDS = 8.0
 # How similar a variable must be to a setting to count as misspelt; others may use our prefix too.
 _NEARLY = 0.85
 _FIRST_UNPRIVILEGED, _LAST_PORT = 1024, 65535
@@ -183,9 +181,3 @@ def _holder(port: int) -> str:
             except psutil.Error:
                 break
     return "another program"
-
-
-def end_leftovers(settings: Settings) -> int:
-    """Stop processes left by an earlier `up` in this Muster home; return how many."""
-    left = processes.marked(processes.HOME_MARK, str(settings.home))
-    return processes.end(left, grace=_GRACE_SECONDS) if left else 0

@@ -34,6 +34,7 @@ from cli.up.updates import LastVersion
 from fleet import active
 from fleet.boot.assets import live_id
 from fleet.errors import MusterError, SetupFailed
+from fleet.host.processes import end_leftovers
 from fleet.settings import Settings
 from tasks.models.download_policy import mark_home
 from tasks.ssh import ensure_operator_key
@@ -314,7 +315,7 @@ def _clean_up_leftovers(session: Session, *, crashed: bool) -> None:
 
     Laboratory machines that somebody booted by hand keep running, unless `up` needs a laboratory.
     """
-    ended = preflight.end_leftovers(session.settings)
+    ended = end_leftovers(session.settings.home)
     found = [f"{ended} processes"] if ended else []
     if crashed or session.laboratory:
         found += clean_up(session.settings)

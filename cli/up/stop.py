@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 
 from cli.up.claim import holder, lock_path
-from cli.up.preflight import end_leftovers
 from fleet.errors import DeadlineExceeded
 from fleet.host import locks
+from fleet.host.processes import end_leftovers
 from fleet.settings import Settings
 
 
@@ -27,5 +27,5 @@ def stopped(settings: Settings) -> Iterator[None]:
                 f"`muster up` still runs on {settings.home} after {timeout:.0f} s.",
                 remedy="Stop it with Ctrl-C in its terminal, then try again.",
             ) from None
-        end_leftovers(settings)
+        end_leftovers(settings.home)
         yield

@@ -10,6 +10,7 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import suppress
+from pathlib import Path
 
 import psutil
 
@@ -108,3 +109,9 @@ def _values(name: str) -> Iterator[tuple[psutil.Process, str]]:
                 process = psutil.Process(pid)
                 if (value := process.environ().get(name)) is not None:
                     yield process, value
+
+
+def end_leftovers(home: Path, grace: float = 8.0) -> int:
+    """Stop the processes that an earlier Muster has left in this home; return how many."""
+    left = marked(HOME_MARK, str(home))
+    return end(left, grace=grace) if left else 0

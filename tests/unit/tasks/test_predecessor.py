@@ -7,11 +7,10 @@ from pathlib import Path
 import pytest
 import yaml
 
-from cli.control_node import computer
 from fleet.backup.contents import MANIFEST, Manifest, added_to_copy
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT
-from tasks.control_node import install_plan, owner_settings, predecessor
+from tasks.control_node import computer, install_plan, owner_settings, predecessor
 
 PORTS = {"pxe_server_moved_https_listen": ["8143"], "pxe_server_moved_http_listen": ["8180"]}
 GROUP_VARS = "inventory/group_vars/machines.yaml"

@@ -5,13 +5,13 @@ import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 
-from cli.http_check import answers
-from cli.up.preflight import end_leftovers
+from clients.http_check import answers
 from fleet.backup import contents
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.failure_output import cause_in
 from fleet.host import control_node, locks
 from fleet.host.privileges import as_root
+from fleet.host.processes import end_leftovers
 from fleet.host.programs import output_or_nothing
 from fleet.host.stall_timeout import wait_until
 from fleet.operations.units import FAILED_UNIT, last_log_lines
@@ -102,7 +102,7 @@ def _without_agent(settings: Settings) -> Iterator[None]:
     with ExitStack() as held:
         while True:
             with as_root():
-                end_leftovers(settings)
+                end_leftovers(settings.home)
             try:
                 held.enter_context(locks.hold(lock, what="The agent", timeout=_LOCK_SECONDS))
                 break

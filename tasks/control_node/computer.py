@@ -5,12 +5,12 @@ import os
 import platform
 import pwd
 import sys
+from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
 import psutil
 
-from cli.up.claim import holder
 from fleet.configuration.product import PRODUCT
 from fleet.configuration.site import find_site
 from fleet.host.control_node import SETTINGS, SITE
@@ -34,15 +34,14 @@ def owns_nginx(folder: Path = Path("/etc/nginx")) -> bool:
     return sites - {"default"} == {"muster-compose.conf"}
 
 
-def observe(settings: Settings, site: Path) -> Computer:
-    """What this computer is, and what Muster has left on it."""
+def observe(settings: Settings, site: Path, up_pid: Callable[[Settings], int | None]) -> Computer:
+    """What this computer is, and what Muster has left on it. `up_pid` finds a home's `up`."""
     try:
         system = platform.freedesktop_os_release()
     except OSError:
         system = {}
     homes = [settings.model_copy(update={"home": home}) for home in _homes(settings)]
     used = [each for each in homes if os.path.exists(each.home / "run" / "up.lock")]
-    running = next(filter(None, map(holder, used)), None)
     is_control_node = Path("/etc/systemd/system/muster.target").exists()
     return Computer(
         system=system,
@@ -52,7 +51,7 @@ def observe(settings: Settings, site: Path) -> Computer:
         sources=(PRODUCT, Path(sys.prefix), site.resolve()),
         in_the_way=() if is_control_node else _in_the_way([each.home for each in used]),
         up_home=used[0].home if used else None,
-        up_pid=running.pid if running else None,
+        up_pid=next(filter(None, map(up_pid, used)), None),
     )
 
 

@@ -396,6 +396,7 @@ FILES = (
         remedy="delete",
     ),
     StoredFile("prefect/*.toml prefect/.*", Kind.CACHE, ANY, "Prefect's own notes"),
+    StoredFile(".ansible", Kind.CACHE, ANY, "Ansible's sockets and temporary files"),
     StoredFile("agent/memory", Kind.CACHE, ANY, "the search index of memories"),
     StoredFile("expert.json vision.json", Kind.CACHE, ANY, "the local model server's status"),
     StoredFile("version", Kind.CACHE, TEXT, "the version that last ran"),

@@ -3,7 +3,9 @@
 import json
 import logging
 import time
+import tomllib
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 import httpx
@@ -22,17 +24,17 @@ _EXPECTED = {"boot_files_missing"}
 
 def problems(house: House) -> dict[str, str]:
     """The checks that fail, and why."""
-    found = {}
-    for check in (names, records, choices, backup, playbook, status, files):
-        began = time.monotonic()
-        if check in {names, status, choices}:
-            problem = _lasting(partial(_problem, check, house))
-        else:
-            problem = _problem(check, house)
-        log.info("  %s: %s (%d s)", check.__name__, problem or "ok", time.monotonic() - began)
-        if problem:
-            found[check.__name__] = problem
-    return found
+
+    def run(check: Callable[[House], None]) -> tuple[str, str]:
+        began, attempt = time.monotonic(), partial(_problem, check, house)
+        problem = _lasting(attempt) if check in {names, status, choices} else attempt()
+        seconds = time.monotonic() - began
+        log.info("  %s: %s (%d s)", check.__name__, problem[-2000:] or "ok", seconds)
+        return check.__name__, problem
+
+    stages = ((names, choices), (records,), (backup, playbook), (status, files))
+    with ThreadPoolExecutor() as pool:
+        return {name: why for stage in stages for name, why in pool.map(run, stage) if why}
 
 
 def names(house: House) -> None:
@@ -78,9 +80,9 @@ def choices(house: House) -> None:
     assert house.laptop.schedules == schedules, schedules
     settings = {each["name"]: each["value"] for each in house.muster("settings", "list", "--json")}
     assert house.watts == float(settings["machine_watts"]), settings
-    chosen = house.laptop.chosen_settings["connect_timeout"]
-    assert chosen == float(settings["connect_timeout"]), "the laptop's muster.toml is not in force"
-    house.on(house.control, "grep -q hush- /etc/muster/muster.toml")
+    in_force = tomllib.loads(house.on(house.control, "cat /etc/muster/muster.toml"))
+    for name in ("connect_timeout", "stt_key"):
+        assert house.laptop.chosen_settings[name] == in_force.get(name), f"{name} is lost"
     house.on(house.control, "ls /opt/muster/site/sleeper.nomad; ss -Hltn sport 8143 | grep .")
     readable = "runuser -u nobody -- grep -rls hush- /etc/muster /opt/muster/site/ || :"
     assert not (found := house.on(house.control, readable)), f"anybody can read {found}"

@@ -21,7 +21,6 @@ def save(house: House, folder: Path) -> None:
     for pc in pcs:
         house.switch_off(pc)
     for pc in pcs:
-        machine.stop(house.lab, pc)
         _copy(machine_folder(house.lab, pc), folder / pc)
     for name in _LAPTOP_FILES:
         _copy(laptop.folder / name, folder / name)

@@ -111,6 +111,7 @@ class House:
 
     def switch_off(self, pc: str) -> None:
         machine.crash(self.lab, pc)
+        machine.stop(self.lab, pc)  # otherwise the kernel would still answer at its address
         self.pcs.remove(pc)
 
     def pc_of(self, name: str) -> str:

@@ -1,7 +1,7 @@
 """The shards of `./muster test long`.
 
 Each must pass alone, within 30 minutes on 2 idle cores once the caches are filled. On a new host,
-`cluster` first compiles llama.cpp, and `models` downloads 6 GB.
+`cluster` first compiles llama.cpp, and `models` downloads 6 GB. `household` takes hours.
 """
 
 from collections.abc import Iterable, Sequence

@@ -146,7 +146,7 @@ SURVEYED = (
 MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub", "cluster/nomad.pending")
 WITH_OWN_TEST = ("agent/audit-outbox.jsonl", "backups", "TODO.md", "prefect/prefect.db.version")
 UNCHECKED = {
-    "another program's": "ca/acme registry.db-wal prefect/storage prefect/memo_store.toml",
+    "another program's": ".ansible ca/acme registry.db-wal prefect/storage prefect/memo_store.toml",
     "of any content": "agent/workspaces installs",
     "never read": "agent/memory owed-handlers/pc.1",
     "rewritten while Muster runs": "expert.json todo-told-until",

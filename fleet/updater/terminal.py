@@ -70,7 +70,7 @@ def report(place: Workplace, status: UpdateStatus, *, is_running: bool) -> list[
     elif latest.outcome == "updated":
         lines += [f"✓ Muster is updated from {latest.old} to {latest.new}."]
     else:
-        lines += [f"✓ Muster is at {latest.old}, with its databases from before the update."]
+        lines += [f"✓ Muster is at {latest.old}, the version from before the update."]
     if latest.outcome != "unfinished" and (status.machines_behind or status.machines_error):
         lines += [f"! Not all machines are up to date yet. {status.machines_error}".strip()]
         if status.machines_behind and not is_running:

@@ -8,12 +8,12 @@ import logging
 import shutil
 import subprocess
 import uuid
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 from subprocess import PIPE
-from typing import TypeVar
+from typing import TYPE_CHECKING, TypeVar
 
 import yaml
 
@@ -21,6 +21,7 @@ from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from clients.cluster import connection as asked
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
+from clients.cluster.recovery import survivors
 from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
 from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
@@ -35,13 +36,16 @@ from lab.addresses import lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
 from tasks import inventory
 from tasks.ansible import playbook_runs
-from tasks.ansible.results import End, Event, PlaybookResult
-from tasks.nomad.deployment import deploy, follow
+from tasks.ansible.results import Event, PlaybookResult
+from tasks.nomad.deployment import follow
 from tasks.retry import retry_transient
 from tasks.ssh import ensure_operator_key, pin_host_keys
 from tests.support.laboratory import inside
 from tests.support.laboratory import laboratory as laboratory_of
 from tests.support.waiting import wait_for
+
+if TYPE_CHECKING:
+    from tests.support.cluster_flows import Flows
 
 T = TypeVar("T")
 
@@ -75,51 +79,22 @@ class Cluster:
             self.machines[name] = ready_machine(name, booted.address, shown.splitlines())
             pin_host_keys(self.settings, self.machines[name])
 
+    def _flows(self) -> "Flows":
+        # Prefect is slow to import, and most users of this module run no flow.
+        from tests.support.cluster_flows import Flows  # noqa: PLC0415
+
+        return Flows(self.settings, self.machines, self._play)
+
     def form(self) -> None:
-        """Make one cluster of all machines, and wait until it is whole."""
-        self.choose()
-        self.join(*self.machines)
+        """Choose the servers, also anew, and make one cluster of all machines."""
+        self._flows().form()
 
-    def change(self) -> None:
-        """Choose the servers anew, and change them as the flows do."""
-        choices = servers.choose(list(self.machines.values()))
-        voters = [each.name for each in self.look().servers if each.votes]
-        for turn in servers.turns(choices, voters):
-            self._label(turn)
-            self.join(*(choice.machine.name for choice in turn))
+    def join(self, *names: str) -> None:
+        self._flows().join(names)
 
-    def join(self, *names: str) -> int:
-        """Bring machines into the cluster as the flows do; returns how many tokens it made."""
-        credentials.prepare(self.settings, list(self.machines.values()), datetime.now(UTC))
-        is_formed = credentials.is_formed(self.settings)
-        tags: list[tuple[str, ...]] = [()] if is_formed else [("consul",), ("nomad",)]
-        if not is_formed:
-            self._played(self.play(only=names, tags=tags.pop(0)))
-        made = self.ensure_agent_tokens()
-        self._played(self.play(only=names, tags=tags.pop(0)))
-        wait_for("the members to do their part", lambda: self._has_all(names))
-        credentials.mark_as_formed(self.settings)
-        return made
-
-    def _played(self, result: PlaybookResult) -> None:
-        assert End.SUCCESSFUL == result.end, result
-
-    def _has_all(self, names: Collection[str]) -> bool:
-        try:
-            asyncio.run(asked.bootstrap_nomad(self.settings, list(self.machines.values())))
-            status = self.look()
-        except (ServiceUnreachable, Refused):  # each server learns of a new token a little later
-            return False
-        return status.leader is not None and all(
-            member.is_in for member in status.members if member.name in names
-        )
-
-    def choose(self, *, wanted: int | None = None) -> None:
+    def choose(self) -> None:
         """Choose the servers among all machines."""
-        self._label(servers.choose(list(self.machines.values()), wanted=wanted))
-
-    def _label(self, choices: Sequence[servers.Choice]) -> None:
-        for choice in choices:
+        for choice in servers.choose(list(self.machines.values())):
             labels = {servers.LABEL: servers.SERVER if choice.is_server else servers.CLIENT}
             name = choice.machine.name
             self.machines[name] = choice.machine.model_copy(update={"labels": labels})
@@ -130,12 +105,14 @@ class Cluster:
         """Prepare the secrets, and run one of the product's playbooks on all members, or on those
         named alone.
         """
-        members = list(self.machines.values())
-        credentials.prepare(self.settings, members, datetime.now(UTC))
-        inventory.refresh(self.settings, lambda: members)
+        credentials.prepare(self.settings, list(self.machines.values()), datetime.now(UTC))
+        return self._play(playbook, only or list(self.machines), tags)
+
+    def _play(self, playbook: str, names: Sequence[str], tags: Sequence[str]) -> PlaybookResult:
+        inventory.refresh(self.settings, lambda: list(self.machines.values()))
         request = playbook_runs.PlaybookRun(
             playbook=CHECKOUT / "playbooks" / playbook,
-            limit=tuple(only or self.machines),
+            limit=tuple(names),
             tags=tuple(tags),
             flow_run_id=f"test-{uuid.uuid4().hex}",
         )
@@ -153,36 +130,22 @@ class Cluster:
         self.machines[name] = self.machines[name].model_copy(update={"address": new})
         pin_host_keys(self.settings, self.machines[name])
 
-    def recover(self, *names: str) -> None:
-        """Do what the flow `recover-cluster` does, with these servers left."""
-        for name, known in self.machines.items():
-            if name not in names:
-                labels = {servers.LABEL: servers.CLIENT}
-                self.machines[name] = known.model_copy(update={"labels": labels})
-        credentials.mark_as_forming(self.settings)
-        self._played(self.play("cluster_recovery.yaml", names))
-        self.join(*names)
+    def recover(self) -> None:
+        """Run `recover-cluster` once it is needed: a leader outlives an accident briefly."""
+        fleet = list(self.machines.values())
+        wait_for("the outage", lambda: asyncio.run(survivors(self.settings, fleet)).is_needed)
+        self._flows().recover()
 
     def ensure_agent_tokens(self) -> int:
-        """Give the members their tokens, once there is a leader; returns how many are new."""
-        made: list[int] = []
-
-        def works() -> bool:
-            with suppress(ServiceUnreachable):
-                made.append(
-                    asyncio.run(
-                        asked.ensure_agent_tokens(self.settings, list(self.machines.values()))
-                    )
-                )
-            return bool(made)
-
-        wait_for("the members to get their tokens", works)
-        return made[0]
+        """Give the members their tokens; returns how many are new."""
+        fleet = list(self.machines.values())
+        return retry_transient(self.settings, _LOG)(
+            lambda: asyncio.run(asked.ensure_agent_tokens(self.settings, fleet))
+        )
 
     def deploy(self, name: str = "web", **variables: object) -> Deployment | None:
-        """Do what the flow `deploy-expert` does, with a job of the stage's site."""
-        text = job_templates.render(self.settings.site, name, variables)
-        return self.on_nomad(lambda jobs: deploy(jobs, text, Redactor(), _LOG))
+        """Render and deploy a job of the site, with those steps of `deploy-expert`."""
+        return self._flows().deploy(name, variables)
 
     def follow(self, change: Callable[[Jobs], str | None]) -> Deployment | None:
         """Follow the deployment that a change begins."""
@@ -268,7 +231,11 @@ class Cluster:
 
     def is_whole(self) -> bool:
         """Whether somebody leads and every member does its part."""
-        return self._has_all(self.machines)
+        try:
+            status = self.look()
+        except (ServiceUnreachable, Refused):
+            return False
+        return status.leader is not None and all(member.is_in for member in status.members)
 
     def ask(self, name: str, path: str, token: str = "") -> object:
         """Consul's answer on a machine; what it says instead of JSON as text."""

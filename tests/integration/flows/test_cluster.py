@@ -455,7 +455,8 @@ def test_more_machines_join_and_nobody_notices(three: Cluster) -> None:
     three.boot("d", "e")
     three.choose()
     with three.probed("a") as missed:
-        assert 2 == three.join("d", "e")
+        three.join("d", "e")
+    assert 0 == three.ensure_agent_tokens()
     assert [] == missed
     assert before == processes()
     assert ["d", "e"] == [each.name for each in three.look().members if not each.is_server]

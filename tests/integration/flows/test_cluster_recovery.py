@@ -30,11 +30,11 @@ def test_new_addresses_for_everybody(three: Cluster) -> None:
     """The same servers agree at their new addresses."""
     for name in three.machines:
         three.move(name)
-    three.recover("a", "b", "c")
+    three.recover()
     wait_for("the cluster to be whole again", three.is_whole)
     for name in three.machines:
         three.move(name)
-    three.recover("a", "b", "c")
+    three.recover()
     wait_for("the cluster to be whole at its first addresses", three.is_whole)
 
 
@@ -43,7 +43,7 @@ def test_two_of_three_servers_are_lost(three: Cluster) -> None:
     for name in ("b", "c"):
         laboratory.destroy(three.settings, name)
     wait_for("the leader to be gone", lambda: not three.is_reachable())
-    three.recover("a")
+    three.recover()
     assert ["a"] == [member.name for member in three.look().servers]
     three.boot("b", "c")
     three.choose()
@@ -124,7 +124,7 @@ def test_the_only_server_is_replaced(tmp_path: Path) -> None:
         two.machines["a"] = two.machines["a"].model_copy(
             update={"hardware": Hardware(disks=(disk,))}
         )
-        two.change()
+        two.form()
         assert ["b"] == [member.name for member in two.look().members if member.votes]
         assert {"a", "b"} == two.hosts("web")
         assert "a word" == two.kept()

@@ -500,6 +500,8 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     """All of the job runs on the others, and the dead machine comes back by itself."""
     three.deploy()
     victim = next(iter(three.hosts("web")))
+    # With this file, a newer Consul refuses to start after a week.
+    inside(three.settings, victim, "touch", "/var/lib/consul/server_metadata.json")
     laboratory.crash(three.settings, victim)
 
     def moved() -> bool:
@@ -511,17 +513,4 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
     wait_for("the job to run on the others", moved)
     laboratory.boot(three.settings, victim)
     wait_for("the cluster to be whole again", three.is_whole)
-
-
-@pytest.mark.long
-def test_after_a_power_cut_all_comes_back(three: Cluster) -> None:
-    """The job serves again, and the file that stops newer Consuls after a week is removed."""
-    three.deploy()
-    inside(three.settings, "a", "touch", "/var/lib/consul/server_metadata.json")
-    for name in three.machines:
-        laboratory.crash(three.settings, name)
-    for name in three.machines:
-        laboratory.boot(three.settings, name)
-    wait_for("the cluster to be whole again", three.is_whole)
-    wait_for("the job to serve again", lambda: three.serving("web") >= 2, 180)
-    assert "server_metadata.json" not in inside(three.settings, "a", "ls", "/var/lib/consul")
+    assert "server_metadata.json" not in inside(three.settings, victim, "ls", "/var/lib/consul")

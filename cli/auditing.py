@@ -10,6 +10,7 @@ from catalogue.audit_log import defer
 from cli.control_node import handover
 from cli.operation_run import requester
 from fleet.audit import AuditReport
+from fleet.configuration.product import COMMAND
 from fleet.settings import Settings
 
 _SECONDS = 120
@@ -42,7 +43,7 @@ def audited(
 def _hand_over(report: AuditReport) -> None:
     """Only the control node's command line has its settings and its user."""
     subprocess.run(
-        [str(handover.COMMAND), "audit", "--record"],
+        [str(COMMAND), "audit", "--record"],
         input=report.model_dump_json().encode(),
         env=handover.node_environment(),
         capture_output=True,

@@ -26,7 +26,6 @@ T = TypeVar("T")
 BOOTSTRAP_AGENT = "bootstrap-agent/bootstrap-agent"
 BUILD_CLUSTER = "build-cluster/build-cluster"
 CHECK_CLUSTER = "check-cluster/check-cluster"
-RECOVER_CLUSTER = "recover-cluster/recover-cluster"
 RUN_PLAYBOOK = "run-playbook/run-playbook"
 # Each poll costs Prefect's server CPU time that the run needs, so a long run is polled less often.
 _FOLLOW_SECONDS, _SLOWEST_FOLLOW_SECONDS, _FOLLOW_SHARE = 0.5, 3.0, 0.05

@@ -58,11 +58,12 @@ def install(
     builds the boot files and prints the sign-in link.
     """
     from cli.auditing import audited
-    from cli.control_node import install as steps
+    from cli.control_node import install as terminal
     from cli.output.progress import Reporter
     from fleet.backup.repository import read_kit
     from fleet.host.control_node import STANDBY
     from fleet.settings import load_settings
+    from tasks.control_node import install as steps
     from tasks.control_node import predecessor
     from tasks.control_node.computer import site_folder
     from tasks.control_node.install_plan import describe
@@ -71,26 +72,28 @@ def install(
     wish = Wish(card=card, mode=mode.value if mode else None, subnet=_subnet(subnet))
     settings, site = load_settings(), site_folder()
     if site_from:
-        steps.take_over(settings, site, predecessor.of_backup(site_from), wish, Reporter())
+        old = predecessor.of_backup(site_from)
+        steps.take_over(settings, site, old, wish, terminal.frontend(Reporter()))
         return
     then = [f"Then it restores the newest backup in {read_kit(kit).name}."] if kit else []
     is_unfinished = bool(kit) and STANDBY.exists()
     is_built, links, code = False, [], 0
     with redirect_stdout(sys.stderr if as_json else sys.stdout):
         reporter = Reporter()
-        planned = steps.make_plan(settings, site, wish, reporter, boot_files=boot_files)
+        frontend = terminal.frontend(reporter)
+        planned = steps.make_plan(settings, site, wish, frontend, boot_files=boot_files)
         for line in (*describe(planned), *then):
             reporter.print_plain(line)
         for line in planned.warnings:
-            reporter.say(f"! {line}", "yellow")
+            frontend.warn(line)
         if not plan:
             _confirm(yes=yes)
             what = f"Install or update the control node {planned.name}"
             with audited(settings, "install_control_node", what, on_control_node=True):
-                steps.install(settings, site, planned, reporter, standby=is_unfinished)
+                steps.install(settings, site, planned, frontend, standby=is_unfinished)
             code = _restore(kit) if kit else 0
-            is_built = boot_files and steps.build_boot_files(accept_unsigned=accept_unsigned)
-            links = steps.sign_in_lines()
+            is_built = boot_files and terminal.build_boot_files(accept_unsigned=accept_unsigned)
+            links = terminal.sign_in_lines()
             for line in links:
                 reporter.print_plain(line)
     if as_json:

@@ -93,12 +93,12 @@ def _replace(
     keep_site: bool = False,
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
-    from cli.control_node import recovery
+    from cli.control_node.install import apply_site
     from cli.up import stop
     from fleet.host import control_node, privileges
     from tasks.backup import restore as work
     from tasks.backup.waking import wake_keepers
-    from tasks.control_node import membership, units
+    from tasks.control_node import membership, recovery, units
 
     step, is_node = shown_steps(as_json=as_json), bool(control_node.addresses())
     stopped = partial(units.stopped if is_node else stop.stopped, settings)
@@ -113,7 +113,7 @@ def _replace(
         new = f"the backup of {source.backup.time.astimezone():%F %R} from {source.backup.host}"
         typer.confirm(f"Stop Muster, and replace {old} with {new}?", abort=True, err=True)
     if is_node and not keep_site:
-        recovery.restore_site(settings, source, step)
+        recovery.restore_site(settings, source, step, apply_site)
         settings = settings_for_machines(strict=False)
     return work.restore(
         settings,
@@ -134,11 +134,12 @@ def _restore_control_node(
     as_json: bool,
     keep_site: bool,
 ) -> "Restored":
-    from cli.control_node.recovery import finish
+    from cli.control_node.recovery import frontend
     from fleet.backup import contents, recovery
     from fleet.host import privileges
     from tasks.backup import work
     from tasks.backup.restore import Restored
+    from tasks.control_node.recovery import finish
 
     privileges.drop()
     if not privileges.is_dropped():
@@ -154,8 +155,7 @@ def _restore_control_node(
         else:
             done = _replace(settings, choose, backup, yes=yes, as_json=as_json, keep_site=keep_site)
             settings = settings_for_machines(strict=False)
-        tell = partial(typer.echo, err=as_json)
-        return finish(settings, done, shown_steps(as_json=as_json), tell)
+        return finish(settings, done, frontend(settings, as_json=as_json))
 
 
 def _chosen(

@@ -1,1 +1,1 @@
-"""What only a control node needs: its systemd units, and its recovery after a restore."""
+"""The command line's side of a control node. The work is in tasks/control_node/."""

@@ -1,105 +1,38 @@
-"""`python -m cli.control_node.arrival STEP`: a move's steps on the new control node, as root.
+"""`python -m cli.control_node.arrival STEP`: run a step of tasks/control_node/arrival.py."""
 
-`install` and `load` leave it on standby. After the commit, systemd runs `finish` until it succeeds,
-also after a power cut. tasks/move/target.sh is the other half.
-"""
-
-import shutil
 import sys
 from contextlib import suppress
-from datetime import UTC, datetime
-from functools import partial
-from pathlib import Path
-
-import typer
 
 from cli import flow_run
-from cli.control_node import install as installer
 from cli.control_node import recovery
+from cli.control_node.install import frontend
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter
 from cli.output.steps import shown_steps
-from clients.restic import Snapshot
-from fleet.backup import recovery as recovery_record
 from fleet.errors import BackupFailed, MusterError
-from fleet.host import control_node, privileges
-from fleet.host.atomic_files import atomic_write
-from fleet.settings import load_settings
-from tasks.backup import restore, work
-from tasks.backup.fetch import InFolder
-from tasks.control_node import cards, computer, membership, predecessor, units
-from tasks.control_node.install_plan import CHECKOUT, HOME
-from tasks.control_node.network_choice import Wish
-from tasks.move.contents import REQUEST, Request
+from fleet.settings import Settings
+from tasks.backup.work import Steps
+from tasks.control_node import arrival
 
 _REPEAT = "If the move does not go on by itself, fix the cause and repeat its command."
-_WORK = Path("/var/lib/muster-move")
-_LOG = Path("/var/log/muster-move.log")
-# Not muster-*: a restore resets the failure counts of those.
-_UNIT = Path("/etc/systemd/system/finish-muster-move.service")
-_UNIT_TEXT = f"""\
-[Unit]
-Description=The end of Muster's move to this computer
-ConditionPathExists=!{control_node.STANDBY}
-Wants=network-online.target
-After=network-online.target postgresql.service ssh.service
-# Otherwise the boot would not count as finished until the move is.
-DefaultDependencies=no
-StartLimitIntervalSec=1d
-StartLimitBurst=4
-
-[Service]
-Type=oneshot
-User=root
-Environment=MUSTER_CONFIG={control_node.SETTINGS} PYTHONUNBUFFERED=1 LC_ALL=C.UTF-8
-ExecStart={CHECKOUT}/.venv/bin/python -P -m cli.control_node.arrival finish
-StandardOutput=append:{_LOG}
-Restart=on-failure
-RestartSec=20
-
-[Install]
-WantedBy=multi-user.target
-"""
 
 
 def install() -> None:
-    """Install a control node on standby, which also listens on the old computer's ports."""
-    request = Request.model_validate_json((_WORK / "new" / REQUEST).read_bytes())
-    settings, site, reporter = load_settings(), computer.site_folder(), Reporter()
-    names = {str(each.ip): card.name for card in cards.read_cards() for each in card.addresses}
-    wish = Wish(card=names.get(request.address), mode="beside-router")
-    installer.take_over(settings, site, predecessor.of_move(request), wish, reporter)
+    arrival.install(frontend(Reporter()))
 
 
 def load(old_host: str) -> None:
-    """Replace the home and the databases with the backup that has arrived."""
-    atomic_write(_LOG, "", 0o600)
-    atomic_write(_UNIT, _UNIT_TEXT)
-    units.systemctl("enable", _UNIT.name)
-    privileges.drop(HOME.owner())
-    settings, step = load_settings(strict=False), shown_steps(as_json=False)
-    stopped = partial(units.stopped, settings)
-    if restore.can_resume(settings):
-        restore.resume(settings, None, stopped, step)
-    backup = Snapshot(id="move", time=datetime.now(UTC), host=old_host, home_id="")
-    source = InFolder(_WORK / "state", backup)
-    restore.restore(settings, source, stopped, step, membership.check_cluster_fits)
+    arrival.load(old_host, shown_steps(as_json=False))
 
 
 def finish() -> None:
-    """Start Muster, run its agent on the cluster, and give the machines its address."""
-    privileges.drop(HOME.owner())
-    settings, step = load_settings(), shown_steps(as_json=False)
-    with work.locked(settings):
-        if done := restore.Restored.from_file(recovery_record.record(settings)):
-            recovery.finish(settings, done, step, typer.echo)
+    arrival.finish(recovery.frontend, _follow_addresses)
+
+
+def _follow_addresses(settings: Settings, step: Steps) -> None:
     # A machine that is off must not fail the move. The run has its own entry in TODO.md.
     with suppress(flow_run.RunFailed), step("give the machines the new address"):
         flow_run.run_to_end(settings, "follow-addresses/follow-addresses", {})
-    with privileges.as_root():
-        units.systemctl("disable", "--no-reload", _UNIT.name)
-        _UNIT.unlink()
-        shutil.rmtree(_WORK / "state", ignore_errors=True)
 
 
 if __name__ == "__main__":

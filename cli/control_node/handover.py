@@ -6,14 +6,11 @@ Otherwise `./muster status` would report on the clone's own home, which nothing 
 import os
 import shlex
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 
 from cli import completion
-from fleet.configuration.product import INSTALLER
+from fleet.configuration.product import COMMAND, INSTALLER
 from fleet.errors import SetupFailed
 
-COMMAND = Path("/usr/local/bin/muster")
-"""The control node's command line. It names its installer: see `muster.sh.j2`."""
 # These need the caller's source, shell, site folder or sound card.
 _LOCAL = frozenset({"ansible", "bench", "completion", "control-node", "init", "talk", "test"})
 _ANOTHER_MUSTER = ("MUSTER_CONFIG", "MUSTER_HOME", "MUSTER_SITE")

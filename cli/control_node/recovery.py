@@ -1,241 +1,33 @@
-"""Make a control node work again after a restore has replaced its home and databases.
+"""Show a control node's recovery, and the logs of its runs."""
 
-Every step looks at the present state first, so the whole can be repeated after an interruption.
-"""
-
-import asyncio
-import os
-import socket
-import subprocess
-import sys
-import time
-from collections.abc import Callable
-from contextlib import closing, suppress
-from datetime import UTC, datetime
+from collections.abc import Mapping
+from functools import partial
 from pathlib import Path
-from tempfile import TemporaryDirectory
+
+import typer
 
 from cli import flow_run
-from cli.control_node import handover
-from cli.registry import known_machines, on_jobs, registry
-from clients.cluster.connection import on_nomad
-from clients.cluster.nomad import Nomad
-from clients.cluster.nomad_jobs import Jobs
-from clients.cluster.nomad_responses import ALIVE
-from clients.prefect.client import Prefect
-from fleet.backup import recovery, repository, status
-from fleet.cluster import credentials, servers
-from fleet.errors import BackupFailed, MusterError
-from fleet.failure_output import cause_in
-from fleet.host import control_node
-from fleet.host.privileges import as_root
-from fleet.host.programs import captured
-from fleet.host.ssh_logins import login
-from fleet.host.stall_timeout import wait_until
-from fleet.models import Job, Machine
-from fleet.registry import jobs, machines, tokens, watches
+from cli.output.steps import shown_steps
+from cli.registry import open_prefect
 from fleet.settings import Settings
-from fleet.states import MachineState
 from netboot.first_boot import installer
-from tasks import ssh
-from tasks.backup import identity, work
-from tasks.backup.fetch import InRepository
-from tasks.backup.plan import check_fit
-from tasks.backup.restore import Restored, Source
-from tasks.control_node import membership, units
-from tasks.volumes.restore import restore_missing
+from tasks.control_node.recovery import FirstBoot, Frontend
 
-Tell = Callable[[str], None]
-
-# Missing with `bootstrap_agent_joins: false`.
-_CALLED_HOME = Path(installer.CONFIG_PATH)
-_MONITOR_SECONDS = 60.0
-# A job that was retried counts as recovered after a minute.
-_JOBS_SECONDS = 120.0
-_JOBS_POLL_SECONDS = 3.0
+_FIRST_BOOT = FirstBoot(
+    installer.installer, installer.operator_keys, Path(installer.CONFIG_PATH), installer.UNIT_NAME
+)
 
 
-def restore_site(settings: Settings, source: Source, step: work.Steps) -> None:
-    """Have the installer add the site, settings and ports of another Muster's backup.
+def frontend(settings: Settings, *, as_json: bool = False) -> Frontend:
+    tell = partial(typer.echo, err=as_json)
 
-    Muster is on standby afterwards, and the settings must be read again. Raises BackupFailed.
-    """
-    is_own = source.backup.home_id == status.read(settings.home).home_id
-    if is_own or not (isinstance(source, InRepository) and control_node.has_installer()):
-        return
-    # Root's Ansible runs these files, so they must not pass through the service user's home.
-    with as_root(), TemporaryDirectory(prefix="muster-restore-", dir="/var/tmp") as private:
-        (folder := Path(private, "backup")).mkdir()
-        check_fit(settings, source.unpack(folder, step))
-        membership.check_cluster_fits(folder)
-        command = [handover.COMMAND, "control-node", "install", f"--site-from={folder}"]
-        if subprocess.call(command, env=handover.node_environment(), stdout=sys.stderr):
-            raise BackupFailed(
-                "The backup's site and settings could not be applied. The home is unchanged.",
-                remedy="Fix the cause above, and repeat `muster backup restore KIT`. To restore "
-                "without them, add --keep-site.",
-            )
+    def run(flow: str, parameters: Mapping[str, object]) -> None:
+        with open_prefect(settings) as prefect:
+            started = flow_run.start(prefect, f"{flow}/{flow}", parameters)
+            flow_run.follow(settings, prefect, started, tell)
 
+    def follow(run_id: str) -> None:
+        with open_prefect(settings) as prefect:
+            flow_run.follow(settings, prefect, flow_run.find(prefect, run_id), tell)
 
-def finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> Restored:
-    """Bring back the control node's identity, its services and its cluster.
-
-    The caller holds the backup lock. Raises BackupFailed.
-    """
-    try:
-        down = _finish(settings, done, step, tell)
-    except MusterError as error:
-        raise BackupFailed(
-            f"The home and the databases are restored, but the rest is unfinished. {error.detail}",
-            remedy=f"{error.remedy or 'Fix the cause.'}\n  Then finish the restore: "
-            "muster backup restore. To begin again with another backup, add --backup ID.",
-        ) from error
-    is_new_disk = recovery.is_open(settings, "volumes")
-    status.record(settings.home, "backup", None)  # one that was refused meanwhile
-    recovery.end(settings)
-    return done.model_copy(update={"is_new_disk": is_new_disk, "down": down})
-
-
-def _finish(settings: Settings, done: Restored, step: work.Steps, tell: Tell) -> tuple[str, ...]:
-    """Returns the jobs that are still down."""
-    down: tuple[str, ...] = ()
-    fleet = known_machines(settings)
-    own = control_node.own_machine(fleet)
-    is_from_elsewhere = not (
-        done.plan.manifest.is_partial or done.plan.backup.host == socket.gethostname()
-    )
-    with step("start Muster"):
-        membership.restore_identity(settings, done, fleet)
-        must_enrol = not membership.is_configured(settings, own) if own else _CALLED_HOME.exists()
-        # Before it accepts the restored key: until then `cluster recover` counts it as lost.
-        leaderless = membership.without_leader(settings, fleet, own) if must_enrol else []
-        here = _open_to_itself(settings, own) if own and not leaderless else None
-        units.start(settings)
-    if leaderless:
-        raise BackupFailed(
-            f"The cluster's servers {', '.join(leaderless)} have no leader.",
-            remedy="Switch them on. If some are lost: muster cluster recover. If all are lost, "
-            "retire them: muster machine retire NAME",
-        )
-    if here and recovery.is_open(settings, "volumes") and repository.is_configured(settings):
-        with step("restore its jobs' volumes"):
-            restore_missing(settings, here)
-    if must_enrol:
-        with step("configure the control node as one of its machines"):
-            _enrol(settings, own, tell)
-    if recovery.lost_server(settings, known_machines(settings)):
-        with step("rebuild the cluster"):
-            _run(settings, flow_run.RECOVER_CLUSTER, tell)
-    if credentials.is_formed(settings):
-        if member := control_node.own_member(servers.members(known_machines(settings))):
-            if not must_enrol and is_from_elsewhere:
-                with step("offer Muster's folders to the agent's job"):
-                    play = {"limit": member.name, "playbook": "cluster.yaml", "tags": ["nomad"]}
-                    _run(settings, flow_run.RUN_PLAYBOOK, tell, **play)
-            with step("run the agent on the cluster"):
-                _wait_for_agents_job(settings)
-                _run(settings, flow_run.BOOTSTRAP_AGENT, tell)
-        with step("check the cluster"):
-            _run(settings, flow_run.CHECK_CLUSTER, tell)
-            down = _wait_for_jobs(settings, tell)
-    with step("check the machines' health"):
-        _wait_for_monitor(settings)
-    return down
-
-
-def _open_to_itself(settings: Settings, own: Machine) -> Machine:
-    """Let Muster log in to this computer before its call home; return the machine as it is now."""
-    address = own.address if own.address in control_node.addresses() else "127.0.0.1"
-    here = own.model_copy(update={"address": address, "ssh_host_keys": identity.host_keys()})
-    ssh.pin_host_keys(settings, here)
-    keys, users = installer.operator_keys(settings), {"root", login(settings, here).user}
-    with as_root():
-        for user in users:
-            identity.authorize(user, keys)
-    return here
-
-
-def _enrol(settings: Settings, own: Machine | None, tell: Tell) -> None:
-    """Call home with a new token, which also updates the address, hardware and host keys."""
-    now = datetime.now(UTC)
-    with registry(settings) as opened:
-        with opened.write() as session:
-            machine = own or machines.add(session, socket.gethostname(), now=now)
-            token = tokens.mint(session, machine, now=now, life=settings.token_life)
-        _install(installer.installer(settings), token)
-
-        def started() -> Job | None:
-            time.sleep(1)
-            with opened.read() as session:
-                called = tokens.token_row(session, token).ssh_host_keys is not None
-                found = jobs.listing(session, machine=machine.id, limit=1) if called else ()
-            return next((job for job in found if job.flow_run_id), None)
-
-        what = f"{machine.name} to call home; see `journalctl -u {installer.UNIT_NAME}`"
-        wait_until(lambda: started() is not None, what=what, timeout=settings.start_timeout)
-        run_id = str(job.flow_run_id) if (job := started()) else ""
-    with closing(Prefect(settings)) as prefect:
-        flow_run.follow(settings, prefect, flow_run.find(prefect, run_id), tell)
-
-
-def _run(settings: Settings, deployment: str, tell: Tell, **parameters: object) -> None:
-    with closing(Prefect(settings)) as prefect:
-        flow_run.follow(settings, prefect, flow_run.start(prefect, deployment, parameters), tell)
-
-
-def _install(script: str, token: str) -> None:
-    with as_root():
-        done = captured(["sh"], input=script, env=os.environ | {"MUSTER_TOKEN": token})
-    if done.returncode:
-        raise BackupFailed(f"The control node cannot enrol itself: {cause_in(done.stderr)}")
-
-
-def _wait_for_agents_job(settings: Settings) -> None:
-    """Let Nomad finish restarting the job: a new version needs the port of every older one."""
-    members = servers.members(known_machines(settings))
-
-    def is_settled(nomad: Nomad) -> bool:
-        time.sleep(1)
-        with nomad.errors():
-            found = nomad.api.job.get_allocations("pipecatapp")
-        states = {(each["ClientStatus"], each["DesiredStatus"]) for each in found}
-        return all(
-            state not in ALIVE or (state, wish) == ("running", "run") for state, wish in states
-        )
-
-    with suppress(MusterError):  # the flow that follows reports what is wrong
-        wait_until(
-            lambda: asyncio.run(on_nomad(settings, members, is_settled)),
-            what="the agent's job",
-            timeout=settings.start_timeout,
-        )
-
-
-def _wait_for_jobs(settings: Settings, tell: Tell) -> tuple[str, ...]:
-    """Wait until neither Nomad nor the monitor has a job that is down; return those that remain."""
-    deadline = time.monotonic() + _JOBS_SECONDS
-    with registry(settings) as opened:
-        while True:
-            with opened.read() as session:
-                found = [each for watch in watches.listing(session) for each in watch.findings]
-            reported = {each.subject for each in found if each.kind in {"job_down", "model_down"}}
-            try:
-                down = {job.name for job in on_jobs(settings, Jobs.listing) if job.is_down}
-            except MusterError:  # Nomad is busy, or the cluster has none
-                down = reported
-            if not (down or reported):
-                return ()
-            if time.monotonic() > deadline:
-                tell(f"Still down: {', '.join(sorted(down | reported))}. See: muster status")
-                return tuple(sorted(down))
-            time.sleep(_JOBS_POLL_SECONDS)
-
-
-def _wait_for_monitor(settings: Settings) -> None:
-    """Wait for a first check of each machine. The report names those that have none."""
-    deadline = time.monotonic() + _MONITOR_SECONDS
-    while settings.health_every and time.monotonic() < deadline:
-        ready = [m for m in known_machines(settings) if m.state is MachineState.READY]
-        if all(machine.health.status != "unknown" for machine in ready):
-            return
-        time.sleep(1)
+    return Frontend(shown_steps(as_json=as_json), tell, run, follow, _FIRST_BOOT)

@@ -67,7 +67,7 @@ SHARDS = {
     # the small model's prompt and grammar, with the real SmolLM3 3B (a download of 6 GB); vision,
     # with SmolVLM
     "models": ("e2e/test_small_model.py", "e2e/test_vision.py"),
-    # tasks/move/, cli/up/moving.py, cli/control_node/arrival.py
+    # tasks/move/, cli/up/moving.py, tasks/control_node/arrival.py
     "move": ("e2e/test_move.py",),
     # catalogue/, flows/steps/, fleet/operations/, the cluster's upgrade
     "operations": ("e2e/test_cluster_operations.py",),

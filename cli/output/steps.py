@@ -2,15 +2,22 @@
 
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import contextmanager
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from cli.output.progress import Reporter
+    from tasks.backup.work import Steps
 
 
-def shown_steps(*, as_json: bool) -> Callable[[str], AbstractContextManager[Callable[[str], None]]]:
+def shown_steps(*, as_json: bool) -> "Steps":
     """A function that shows a named step while it runs; beside JSON, on standard error."""
     from cli.output.progress import Reporter, open_console
 
-    reporter = Reporter(open_console(sys.stderr) if as_json else None)
+    return steps_of(Reporter(open_console(sys.stderr) if as_json else None))
 
+
+def steps_of(reporter: "Reporter") -> "Steps":
     @contextmanager
     def step(name: str) -> Iterator[Callable[[str], None]]:
         with reporter.step(name) as running:

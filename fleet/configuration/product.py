@@ -14,6 +14,8 @@ PRODUCT = Path(__file__).resolve().parents[2]
 IS_INSTALLED = (PRODUCT / "__init__.py").is_file()
 INSTALLER = (Path(sys.executable).parent if IS_INSTALLED else PRODUCT) / "muster"
 """The program that runs this copy of Muster."""
+COMMAND = Path("/usr/local/bin/muster")
+"""The control node's command line. It names its installer: see `muster.sh.j2`."""
 
 
 def playbook_path(path: Path) -> Path:

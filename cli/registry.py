@@ -41,7 +41,7 @@ def settings(*, strict: bool = True) -> Settings:
 
 def settings_for_machines(*, strict: bool = True) -> Settings:
     """Return the settings, plus the SSH proxy for lab machines if the lab network is up."""
-    from cli.laboratory.access import with_ssh_proxy
+    from cli.lab_access import with_ssh_proxy
 
     return with_ssh_proxy(settings(strict=strict))
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from fleet.errors import SetupFailed
+from fleet.host.namespaces import lab_namespace
 from fleet.settings import Settings
 
 PROXY_PORT = 3142
@@ -48,7 +49,7 @@ class Subnet:
 
 def lab_names(home: Path) -> LabNames:
     """Return the laboratory's resource names, which are unique to this Muster home."""
-    return LabNames(f"muster-{hashlib.sha256(str(home).encode()).hexdigest()[:8]}")
+    return LabNames(lab_namespace(home))
 
 
 def lab_subnet(settings: Settings) -> Subnet:

@@ -33,7 +33,7 @@ def chat(
     from cli.agent_tls import own_ca_file
     from cli.chat.link import Link
     from cli.chat.session import ChatSession
-    from cli.laboratory.passed_on import pass_on
+    from cli.lab_access import pass_on
 
     loaded = settings()
     if url is None and key_file is None:

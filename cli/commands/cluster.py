@@ -40,7 +40,7 @@ def create(
     import asyncio
 
     from catalogue.subjects.cluster import build_cluster
-    from cli.laboratory.fallback_repository import NOTICE, fallback_folder
+    from cli.lab_access import fallback_notice
     from cli.operation_run import follow_log, submit
     from clients.cluster.connection import present
     from fleet.cluster import servers as cluster
@@ -68,8 +68,8 @@ def create(
         question="Make this cluster?",
     )
     follow_log(done)
-    if done and fallback_folder(loaded).exists():
-        typer.echo(NOTICE)
+    if done and (notice := fallback_notice(loaded)):
+        typer.echo(notice)
 
 
 @app.command("status")

@@ -122,7 +122,7 @@ def deny_outside(
 def _settings() -> "Settings":
     """Load the settings, or forward the command to the lab's control node if it is running."""
 
-    from cli.laboratory.passed_on import pass_on
+    from cli.lab_access import pass_on
 
     loaded = settings()
     pass_on(loaded, "muster", *sys.argv[1:])

@@ -26,7 +26,7 @@ def sign_in() -> None:
 
     If a phone can reach the page, QR codes lead it through trust and sign-in.
     """
-    from cli.laboratory.passed_on import pass_on
+    from cli.lab_access import pass_on
 
     loaded = settings()
     if not loaded.agent:

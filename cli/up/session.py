@@ -7,7 +7,7 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal
 
 from cli.commands.sign_in import sign_in_lines
-from cli.laboratory.access import clean_up
+from cli.lab_access import clean_up
 from cli.local_expert.news import ModelNews
 from cli.output.failure import print_failure
 from cli.output.progress import Reporter

@@ -9,6 +9,7 @@ Entries of the setting `api_namespace_binds` have the form `<netns-name>=<host>:
 """
 
 import ctypes
+import hashlib
 import ipaddress
 import os
 import re
@@ -50,6 +51,11 @@ def parse_namespace_bind(entry: str) -> NamespaceBind:
             remedy="Use <netns-name>=<address>:<port>, such as lab=10.213.0.1:8100.",
         )
     return NamespaceBind(netns, host, int(port))
+
+
+def lab_namespace(home: Path) -> str:
+    """The name of the namespace that this home's laboratory has, if there is one."""
+    return f"muster-{hashlib.sha256(str(home).encode()).hexdigest()[:8]}"
 
 
 def namespace_path(netns: str) -> Path:

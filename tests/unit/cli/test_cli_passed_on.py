@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.laboratory.passed_on import pass_on
+from cli.lab_access import pass_on
 from fleet.settings import Settings
 from lab import control_node, machine
 

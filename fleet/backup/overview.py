@@ -186,8 +186,13 @@ def recovery_kit(settings: Settings) -> Repository:
 
 def record_download(settings: Settings, kit: Repository, by: str) -> None:
     """Note that this kit has left the home."""
+    record_held(settings.home, kit, by)
+
+
+def record_held(home: Path, kit: Repository, by: str) -> None:
+    """Note that the owner has this kit, also in a home that is not in place yet."""
     download = KitDownload(at=datetime.now(UTC), by=by, digest=_digest(kit))
-    atomic_write(settings.home / _KIT_DOWNLOAD, download.model_dump_json(indent=2) + "\n", 0o600)
+    atomic_write(home / _KIT_DOWNLOAD, download.model_dump_json(indent=2) + "\n", 0o600)
 
 
 def _second(repository: Repository, latest: status.Status) -> SecondRepository:

@@ -19,7 +19,7 @@ from pydantic import Field
 
 from clients.restic import Snapshot
 from fleet import active
-from fleet.backup import contents, recovery, status
+from fleet.backup import contents, overview, recovery, status
 from fleet.backup.contents import Manifest
 from fleet.backup.repository import KIT, Repository, write_kit
 from fleet.errors import BackupFailed
@@ -195,6 +195,10 @@ def _continue_backups(
         )
         kit = {"home_id": backup.home_id, "second": newest.second}
         write_kit(home / KIT, repository.model_copy(update=kit))
+        present = Repository.from_file(settings.home / KIT)
+        is_owners_copy = present is None or present.address != repository.address
+        if is_owners_copy and newest.second == repository.second:
+            overview.record_held(home, repository, "restore")
 
 
 def _prepare_home(settings: Settings, manifest: Manifest, folder: Path) -> None:

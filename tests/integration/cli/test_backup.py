@@ -24,7 +24,7 @@ from sqlalchemy import create_engine, make_url, text
 from cli.up.claim import claim
 from clients.prefect.environment import prefect_environment
 from clients.restic import Restic
-from fleet.backup import contents, problems, recovery, status
+from fleet.backup import contents, overview, problems, recovery, status
 from fleet.backup.overview import recovery_kit
 from fleet.backup.repository import kit_text, own_kit, repository_of, write_kit
 from fleet.cluster import credentials, servers
@@ -163,6 +163,8 @@ def test_a_kit_restores_what_lay_outside_of_the_home(home: Settings, tmp_path: P
     assert (secret, "new") == (key.read_text(), (used.site / "playbook.yaml").read_text())
     assert 0 == open_grants(bare)
     assert own_kit(bare).exists()
+    shown = overview.read(bare, overview.Listing())
+    assert None not in {shown.backup.succeeded_at, shown.kit_downloaded_at}
     with closing(sqlite3.connect(used.agent_dir / "agent.db")) as database:
         assert [("in the WAL",)] == database.execute("SELECT x FROM new").fetchall()
 

@@ -1,4 +1,4 @@
-"""`python -m monitor.fence ask|verdict`: whether a control node may run jobs, names and DHCP.
+"""`python -m monitor.fence ask|verdict|failed`: whether a control node may run jobs and DHCP.
 
 The unit muster-successor asks the machines at boot. The unit muster-fence acts on the verdict.
 """
@@ -15,6 +15,7 @@ from fleet.active import Standing, Term
 from fleet.backup.contents import unfinished_restore
 from fleet.errors import MusterError
 from fleet.host import control_node
+from fleet.messages import translate
 from fleet.settings import Settings, load_settings
 
 _ASK_SECONDS = 15.0
@@ -58,12 +59,27 @@ async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
                 await asyncio.sleep(2)
 
 
+def report_failure(settings: Settings, parts: str) -> None:
+    """Notify the owner directly, since a Muster that has stepped down monitors nothing."""
+    from fleet.health.outbox import Message  # noqa: PLC0415
+    from monitor import delivery  # noqa: PLC0415
+
+    title, body = (
+        translate(key, delivery.language(settings), host=socket.gethostname(), parts=parts)
+        for key in ("fence-failed", "fence-failed-remedy")
+    )
+    for target in delivery.targets(settings):
+        target.send(Message(title=title, body=body, is_warning=True))
+
+
 def main(arguments: list[str]) -> None:
     settings = load_settings()
     if unfinished_restore(settings).exists():  # the home may be a mixture of two states
         return
     if arguments == ["ask"]:
         asyncio.run(ask(settings))
+    elif arguments[:1] == ["failed"]:
+        report_failure(settings, arguments[1])
     else:
         print(verdict(active.read(settings), socket.gethostname(), fencing.recorded_here()))  # noqa: T201
 

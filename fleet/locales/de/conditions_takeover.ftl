@@ -12,3 +12,5 @@ take-over-plan = { $host ->
     } wird inaktiv. Dort hinzugefügte Rechner, Schlüssel und Einstellungen fehlen hier; um sie zu behalten, stelle stattdessen seine Sicherung wieder her.
 condition-name-conflict = { $subject } führt zu einem anderen Gerät ({ $address }) statt zur Anwendung
 condition-name-conflict-remedy = Schalte das Gerät aus oder benenne es um. Die Anwendung holt sich ihren Namen dann zurück.
+fence-failed = Der frühere Steuerrechner { $host } liefert vielleicht noch alte Daten aus
+fence-failed-remedy = Schalte den alten PC aus. Seine Stilllegung scheiterte an: { $parts }

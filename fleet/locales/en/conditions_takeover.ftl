@@ -12,3 +12,5 @@ take-over-plan = { $host ->
     } steps down. Machines, keys and settings that were added there are unknown here; to keep them, restore its backup instead.
 condition-name-conflict = { $subject } leads to another device ({ $address }), not to the application
 condition-name-conflict-remedy = Switch that device off, or rename it. The application then takes its name back.
+fence-failed = The former control node { $host } may still serve old data
+fence-failed-remedy = Switch the old PC off. Fencing it failed at: { $parts }

@@ -50,7 +50,9 @@ class AuditSpool:
         return found
 
     def clear(self) -> None:
-        os.truncate(self.path, 0)
+        """Leave a line break, so that delivery differs from an emptied file."""
+        with self.path.open("r+b") as file:
+            file.truncate(file.write(b"\n"))
 
     @contextmanager
     def taken(self) -> Iterator[list[Spooled]]:

@@ -12,13 +12,13 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Literal
 
-from pydantic import Field, ValidationError
+from pydantic import Field
 
 from fleet.errors import InvalidRequest
 from fleet.host import locks
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
-from fleet.state.reading import warn_if_damaged
+from fleet.state.reading import read_or_warn, warn_if_damaged
 
 Role = Literal["expert", "vision"]
 """This host's servers: one for the chat, and one for a model that only describes pictures."""
@@ -171,8 +171,8 @@ def read_status(home: Path, role: Role = "expert") -> LocalExpertStatus | None:
     try:
         if not locks.is_held(lock_path(home)):
             return None
-        return LocalExpertStatus.model_validate_json(status_path(home, role).read_bytes())
-    except (OSError, ValidationError):
+        return read_or_warn(home, status_path(home, role), LocalExpertStatus)
+    except OSError:
         return None
 
 

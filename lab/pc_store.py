@@ -20,6 +20,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.host.programs import run_checked
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import read_existing, read_json
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.qemu import Bus, Firmware
 from lab.store import find_record, lab_folder, machine_folder, taken_numbers
@@ -67,12 +68,12 @@ class PcRecord(Frozen):
 def list_pcs(settings: Settings) -> tuple[PcRecord, ...]:
     """List the lab PC records of this Muster home, sorted by name."""
     files = sorted(lab_folder(settings).glob("*/pc.json"))
-    return tuple(PcRecord.model_validate_json(file.read_text()) for file in files)
+    return tuple(read_existing(settings.home, file, PcRecord) for file in files)
 
 
 def find_pc(settings: Settings, name: str) -> PcRecord | None:
     file = machine_folder(settings, name) / "pc.json"
-    return PcRecord.model_validate_json(file.read_text()) if file.exists() else None
+    return read_json(settings.home, file, PcRecord)
 
 
 def load_pc(settings: Settings, name: str) -> PcRecord:

@@ -19,6 +19,7 @@ from fleet.host.locks import exclusively
 from fleet.models import Frozen
 from fleet.names import check_name
 from fleet.settings import Settings
+from fleet.state.reading import read_existing, read_json
 from lab.addresses import allocate_number, lab_subnet
 from lab.processes import ProcessMark, is_alive
 
@@ -57,12 +58,12 @@ def machine_folder(settings: Settings, name: str) -> Path:
 def list_records(settings: Settings) -> tuple[MachineRecord, ...]:
     """List the lab machine records of this Muster home, sorted by name."""
     files = sorted(lab_folder(settings).glob("*/machine.json"))
-    return tuple(MachineRecord.model_validate_json(file.read_text()) for file in files)
+    return tuple(read_existing(settings.home, file, MachineRecord) for file in files)
 
 
 def find_record(settings: Settings, name: str) -> MachineRecord | None:
     file = machine_folder(settings, name) / "machine.json"
-    return MachineRecord.model_validate_json(file.read_text()) if file.exists() else None
+    return read_json(settings.home, file, MachineRecord)
 
 
 def load_record(settings: Settings, name: str) -> MachineRecord:
@@ -91,7 +92,7 @@ def create_record(settings: Settings, name: str, base: Path) -> MachineRecord:
 def taken_numbers(settings: Settings) -> set[int]:
     """The host numbers of all machines and PCs of this laboratory."""
     files = [*lab_folder(settings).glob("*/machine.json"), *lab_folder(settings).glob("*/pc.json")]
-    return {_Numbered.model_validate_json(file.read_text()).number for file in files}
+    return {read_existing(settings.home, file, _Numbered).number for file in files}
 
 
 def read_mark(file: Path) -> ProcessMark | None:

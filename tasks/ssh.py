@@ -15,7 +15,8 @@ from fleet.host.atomic_files import sync_paths
 from fleet.host.ssh_options import known_hosts_path, write_known_hosts
 from fleet.models import Frozen, Machine
 from fleet.settings import Settings
-from fleet.state.reading import refuse_emptied
+from fleet.state.reading import refuse_if_needed, warn_of_loss
+from fleet.state.survey import is_empty
 
 FACTS_PATH = "/etc/ansible/facts.d/muster.fact"
 # Constants only, so that the remote shell has nothing to interpret.
@@ -48,8 +49,8 @@ class _Facts(Frozen):
 
 def ensure_operator_key(settings: Settings) -> Path:
     """Return the path of the SSH key that opens the machines; see `ensure_key`."""
-    if settings.ssh_key_file.is_relative_to(settings.home):  # a new key would open no machine
-        refuse_emptied(settings.home, settings.ssh_key_file)
+    if settings.ssh_key_file.is_relative_to(settings.home) and is_empty(settings.ssh_key_file):
+        refuse_if_needed(settings.home, settings.ssh_key_file)  # a new key would open no machine
     return ensure_key(settings.ssh_key_file)
 
 
@@ -62,6 +63,8 @@ def ensure_key(path: Path) -> Path:
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
     with FileLock(f"{path}.lock", timeout=_SPARE_SECONDS):
         public = path.with_name(f"{path.name}.pub")
+        if is_empty(path):
+            warn_of_loss(path)
         # After a power cut, files that were just made can be empty.
         for file in (path, public):
             if file.exists() and not file.stat().st_size:

@@ -3,12 +3,14 @@
 import hashlib
 import json
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Any
 
 from prefect import task
 from prefect.context import TaskRunContext
 from prefect.logging import get_run_logger
 
+from clients.prefect.environment import results_dir
 from fleet.models import Machine
 from fleet.settings import Settings
 from tasks import inventory, ssh
@@ -23,7 +25,14 @@ def _done_once(context: TaskRunContext, parameters: dict[str, Any]) -> str:
     machine: Machine = parameters["machine"]
     facts = [machine.id, machine.name, machine.address, machine.ssh_host_keys]
     digest = hashlib.sha256(json.dumps(facts).encode()).hexdigest()[:16]
-    return f"{context.task_run.flow_run_id}-{context.task.name.replace(' ', '-')}-{digest}"
+    key = f"{context.task_run.flow_run_id}-{context.task.name.replace(' ', '-')}-{digest}"
+    result = results_dir(parameters["settings"]) / key
+    try:
+        with suppress(OSError):
+            json.loads(result.read_bytes())
+    except ValueError:  # Prefect would fail on it at every retry
+        result.unlink(missing_ok=True)
+    return key
 
 
 @task(

@@ -17,6 +17,8 @@ from clients.muster_api import MusterApi
 from fleet.audit import RUN_ID, AuditReport, Outcome, Requester, english
 from fleet.audit_spool import AuditSpool
 from fleet.errors import MusterError
+from fleet.state.reading import warn_of_loss
+from fleet.state.survey import is_empty
 
 _MOST_WAITING = 10_000
 _LAST_SECONDS = 2.0
@@ -43,7 +45,12 @@ class AuditOutbox:
         self._waiting: deque[AuditReport] = deque(maxlen=_MOST_WAITING)
         self._sending = asyncio.Lock()
         self._spool, self._writing = AuditSpool(file), threading.Lock()
+        # 0.5.0 empties the file after delivery. A rollback to it removes this marker.
+        self._used = file.with_suffix(".used")
         with suppress(OSError):
+            if self._used.exists() and is_empty(file):
+                warn_of_loss(file)
+                self._spool.clear()
             self._waiting.extend(each.report for each in self._spool.read())
 
     def add(self, report: AuditReport) -> None:
@@ -53,6 +60,7 @@ class AuditOutbox:
             self._waiting.append(report)
             if len(self._waiting) < _MOST_WAITING:
                 self._spool.add(report)
+                self._used.touch(0o600)
 
     def ended(
         self, by: Requester, tool: Tool, given: Arguments, end: ToolResult | MusterError

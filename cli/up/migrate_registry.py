@@ -35,6 +35,7 @@ def make_registry(settings: Settings) -> Path | None:
     ) as process:
         output, errors = _output_of(process, settings.start_timeout)
     if process.returncode == 0:
+        sys.stderr.write(errors)  # its warnings
         return Path(output) if output else None
     try:
         told = json.loads(output)

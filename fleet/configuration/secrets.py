@@ -29,8 +29,8 @@ def read_secrets(path: Path) -> dict[str, Any]:
         content = read_yaml(path)
     except FileNotFoundError:
         return {}
+    warn_if_empty(path)
     if content is None:
-        warn_if_empty(path)
         return {}
     if isinstance(content, str) and content.startswith("$ANSIBLE_VAULT"):
         raise SetupFailed(

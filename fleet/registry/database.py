@@ -17,7 +17,7 @@ from sqlalchemy.exc import ArgumentError
 from sqlalchemy.orm import Session
 
 from fleet.errors import SetupFailed
-from fleet.state.reading import refuse_emptied
+from fleet.state.reading import refuse_if_needed, warn_of_loss
 
 if TYPE_CHECKING:
     from alembic.config import Config
@@ -103,12 +103,28 @@ def open_registry(url: str) -> Registry:
     return Registry(engine, saved)
 
 
+def _ensure_file(database: Path) -> None:
+    """Create a SQLite file. SQLite itself would silently take an emptied one for a new one."""
+    if database.exists() and database.stat().st_size > 1:
+        return
+    from filelock import FileLock  # noqa: PLC0415
+
+    with FileLock(f"{database}.migrate.lock", timeout=60):  # a new file is briefly empty
+        if database.exists():
+            if database.stat().st_size > 1:
+                return
+            refuse_if_needed(database.parent, database)
+            warn_of_loss(database)
+        with closing(sqlite3.connect(database)) as connection:
+            connection.execute("PRAGMA journal_mode=WAL")
+
+
 def _engine(url: URL) -> Engine:
     if url.get_backend_name() != "sqlite":
         return create_engine(url, pool_size=10, max_overflow=30, pool_pre_ping=True)
     if url.database:
         Path(url.database).parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        refuse_emptied(Path(url.database).parent, Path(url.database))  # SQLite would start anew
+        _ensure_file(Path(url.database))
     engine = create_engine(url, connect_args={"check_same_thread": False})
 
     @event.listens_for(engine, "connect")

@@ -62,6 +62,10 @@ def read_by(name: str, reference: str) -> Format:
     return Format(name, check)
 
 
+# Most parts of a YAML file are valid YAML, so only these comments show that it is whole.
+YAML_START = '# Keep the line "# end": it shows Muster that this file is whole.\n'
+YAML_END = "\n# end"
+
 ANY = Format("various")
 MARKER = Format("empty file")
 TEXT = Format("text")

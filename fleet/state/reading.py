@@ -11,7 +11,7 @@ from pydantic import TypeAdapter
 from fleet.errors import MusterError, SetupFailed
 from fleet.messages import localized, translations
 from fleet.state.files import declaration_of
-from fleet.state.survey import is_damaged, is_empty
+from fleet.state.survey import is_damaged, is_empty, lacks_end
 
 logger = logging.getLogger(__name__)
 T = TypeVar("T")
@@ -70,17 +70,31 @@ def warn_if_damaged(home: Path, path: Path) -> bool:
 
 
 def empty_warning(path: Path) -> MusterError:
+    if lacks_end(path):
+        return localized(DamagedFile, "stored-cut", path=str(path))
     return localized(DamagedFile, "stored-empty", path=str(path))
 
 
 def warn_if_empty(path: Path) -> None:
-    if is_empty(path):
+    if is_empty(path) or lacks_end(path):
         warn_once(str(empty_warning(path)))
 
 
-def refuse_emptied(home: Path, path: Path) -> None:
-    """Raise DamagedFile for an empty file, unless the home has no machines that depend on it."""
-    if is_empty(path) and any(home.glob("known_hosts/*")):
+def warn_of_loss(path: Path) -> None:
+    """For a damaged file that is about to be replaced."""
+    logger.warning("%s cannot be read, so Muster makes a new one. What it held is lost.", path)
+
+
+def read_existing(home: Path, path: Path, kind: type[T]) -> T:
+    """Like `read_json`, but raises FileNotFoundError."""
+    if (found := read_json(home, path, kind)) is None:
+        raise FileNotFoundError(path)
+    return found
+
+
+def refuse_if_needed(home: Path, path: Path) -> None:
+    """Raise DamagedFile for this emptied file if the home has machines, which depend on it."""
+    if any(home.glob("known_hosts/*")):
         raise damage(home, path)
 
 

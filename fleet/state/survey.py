@@ -3,8 +3,10 @@
 import os
 from pathlib import Path
 
+from fleet.configuration.written import read_written
 from fleet.errors import MusterError
 from fleet.state.files import FILES, Kind, declaration_of
+from fleet.state.formats import YAML_END, YAML_START
 
 
 def is_damaged(home: Path, name: Path) -> bool:
@@ -34,10 +36,19 @@ def is_empty(path: Path) -> bool:
         return False
 
 
+def lacks_end(path: Path) -> bool:
+    """Whether a YAML file announces a last line that it does not have."""
+    try:
+        text = read_written(path) if path.match("*.y*ml*") else ""
+    except (OSError, MusterError):
+        return False
+    return bool(text) and YAML_START.startswith(text[: len(YAML_START)]) and YAML_END not in text
+
+
 def empty_files(home: Path) -> list[Path]:
-    """The files that are empty, either on purpose or by damage, relative to the home."""
+    """The files that are empty or lack their end, on purpose or by damage, relative to the home."""
     found = (x for each in FILES if each.may_be_empty for p in each.patterns for x in home.glob(p))
-    return sorted(path.relative_to(home) for path in found if is_empty(path))
+    return sorted(x.relative_to(home) for x in found if is_empty(x) or lacks_end(x))
 
 
 def undeclared_files(home: Path) -> list[Path]:

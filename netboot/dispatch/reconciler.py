@@ -23,11 +23,13 @@ from clients.prefect.failures import can_begin_again, never_began
 from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
 from fleet import todo
 from fleet.host import locks, processes
+from fleet.host.atomic_files import atomic_write
 from fleet.host.worker_thread import WorkerThread
 from fleet.models import Job
 from fleet.registry import jobs, machines, provisioning, reboots
 from fleet.registry.database import Registry
 from fleet.settings import Settings
+from fleet.state.reading import warn_once
 from fleet.states import JobState, MachineState
 from netboot.dispatch import job_control, unsubmitted
 
@@ -297,14 +299,16 @@ class Reconciler(WorkerThread):
         """
         try:
             told = datetime.fromisoformat(self._told_file.read_text(encoding="ascii"))
-        except (OSError, ValueError):
+            return min(told, datetime.now(UTC))  # the clock may have been set back
+        except (OSError, ValueError, TypeError):  # a time that is cut short has no zone
+            if self._told_file.exists():
+                warn_once(f"{self._told_file} cannot be read. Deleted TODO entries may return.")
             return datetime.min.replace(tzinfo=UTC)
-        return min(told, datetime.now(UTC))  # the clock may have been set back
 
     def _write_told(self) -> None:
         told = datetime.now(UTC) - failures.LATE
         if told - failures.LATE > self._read_told():
-            self._told_file.write_text(told.isoformat(), encoding="ascii")
+            atomic_write(self._told_file, told.isoformat())
 
     def _tick_healed(self, runs: Sequence[FlowRun]) -> None:
         """Close TODO.md entries resolved by a later success, even one that was recorded first."""

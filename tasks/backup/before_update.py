@@ -67,6 +67,7 @@ def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
         with suppress(BackupFailed, OSError):
             save(settings, f"{name}-replaced")
     kept = kept_databases(settings, name) if has_served else []
+    _verify_dumps(settings, folder, kept)
     if has_served:
         _carry_over(settings, folder, kept)
     _restore_files(settings, folder / "home")
@@ -91,6 +92,7 @@ def prepare_rollback(settings: Settings, name: str) -> None:
     folder = _existing_copy(settings, name)
     if not (folder / _CARRIES_OVER).exists():
         kept = kept_databases(settings, name)
+        _verify_dumps(settings, folder, kept)
         _renew_dumps(folder, kept)
         _carry_over(settings, folder, kept)
 
@@ -112,6 +114,15 @@ def _existing_copy(settings: Settings, name: str) -> Path:
     if not (folder / "home").is_dir():
         raise BackupFailed(f"The copy from before the update is missing: {folder}")
     return folder
+
+
+def _verify_dumps(settings: Settings, folder: Path, kept: list[Database]) -> None:
+    """Raise BackupFailed before a damaged dump replaces a database."""
+    for each in databases_of(settings):
+        if each not in kept and (copy := copy_path(folder, each.name, each.engine)).exists():
+            if copy.stat().st_size <= 1:  # SQLite would take it for a new database
+                raise BackupFailed(f"The copy from before the update is empty: {copy}")
+            verify(folder, each.name, each.engine)
 
 
 def _renew_dumps(folder: Path, databases: list[Database]) -> None:

@@ -18,6 +18,7 @@ from fleet.host.locks import exclusively
 from fleet.local_expert import ModelOffer, read_choice
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.formats import YAML_END, YAML_START
 from fleet.state.reading import warn_if_empty
 from tasks.cache import Progress
 from tasks.models.download_policy import why_not_automatic
@@ -170,7 +171,8 @@ def remember(settings: Settings, model: Model) -> None:
     with exclusively(path.with_suffix(".lock"), what=str(path), timeout=_LOCK_SECONDS):
         models = [*(m for m in _read(path) if m.name != model.name), model]
         rows = [m.model_dump(mode="json", exclude_defaults=True) for m in models]
-        atomic_write(path, yaml.safe_dump({"models": rows}, sort_keys=False))
+        text = yaml.safe_dump({"models": rows}, sort_keys=False)
+        atomic_write(path, f"{YAML_START}{text}{YAML_END}\n")
 
 
 def _read(path: Path) -> Sequence[Model]:

@@ -3,46 +3,82 @@
 import asyncio
 import os
 import shutil
+import sqlite3
+import subprocess
+import sys
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing, suppress
 from datetime import UTC, datetime
 from importlib.metadata import version
 from pathlib import Path
+from unittest.mock import AsyncMock, Mock
 
 import pytest
+import yaml
+from prefect import settings as prefect_settings
+from prefect.filesystems import LocalFileSystem
+from prefect.results import ResultStore
 
+from agent_app.approvals.audit_outbox import AuditOutbox
+from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.llm.connected import read_servers
+from agent_app.memory.probe import Package, Probe
+from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
 from cli.agent_keys import ensure_local_keys
+from cli.up import migrate_registry
+from cli.up.claim import claim, holder
 from cli.up.prefect_database import ensure_prepared, is_noted
+from cli.up.supervisor import tail
 from cli.up.updates import LastVersion
 from clients.cluster import backups
 from fleet import active, local_expert, move, owner_keys, todo
 from fleet.audit import Requester
 from fleet.audit_spool import AuditSpool
 from fleet.backup import contents, overview, repository, status, volume_status
-from fleet.cluster import credentials, failed_repairs, job_secrets, model_choices, runners, volumes
+from fleet.boot import assets
+from fleet.cluster import (
+    credentials,
+    failed_repairs,
+    job_names,
+    job_secrets,
+    model_choices,
+    runners,
+    stale_addresses,
+    volumes,
+)
 from fleet.cluster.job_history import history_of
 from fleet.compose import records
 from fleet.configuration import job_files
 from fleet.configuration.secrets import read_secrets
 from fleet.editable import store
 from fleet.errors import MusterError
-from fleet.host import inventory
+from fleet.host import inventory, locks
 from fleet.host.ssh_options import write_known_hosts
 from fleet.keys import Keyring, KeyRole
-from fleet.pki import authority, browser_ca, encryption
+from fleet.operations import drains
+from fleet.pki import authority, browser_ca, encryption, public
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
-from fleet.state.files import FILES, Kind, declaration_of
-from fleet.state.formats import MARKER
+from fleet.state.files import FILES, declaration_of
+from fleet.state.formats import YAML_END, YAML_START
+from fleet.state.reading import warn_once
 from fleet.state.survey import damaged_files, empty_files, is_damaged, undeclared_files
 from fleet.updater.state import Workplace
 from flows.place_experts import last_order
 from flows.steps import bootstrap_model, standing_schedules
+from lab import pc_store
+from lab import store as lab_store
+from netboot.boot import log_files, offers
+from netboot.dispatch.reconciler import Reconciler
+from tasks import steps
 from tasks.assets import asset_versions
 from tasks.assets.archive_key import ArchiveKey
 from tasks.assets.asset_pins import read_pins
-from tasks.models.own_models import known_models
+from tasks.backup import before_update, sqlite, work
+from tasks.models import download_policy
+from tasks.models.own_models import known_models, remember
 from tasks.ssh import ensure_operator_key
 from tests.support.cluster import ready_machine
 from tests.support.stored_homes import DATA, RELEASES, unpack_home
@@ -134,24 +170,40 @@ REBUILD: dict[str, Reader] = {
         s, MEMBER.model_copy(update={"ssh_host_keys": ("key",)})
     ),
     "inventory/machines.yaml": lambda s: inventory.refresh(s, list),
+    "cluster/nomad.upgrade": lambda s: credentials.stage_version(s, "nomad", "1.11.3"),
     "version": lambda s: LastVersion(s.home).note(),
 }
-# Only the survey is tested with these.
-SURVEYED = (
-    "keys/operator_ed25519.pub",
-    "agent/examples.json",
-    "cluster/nomad.upgrade",
-    "owed-handlers/pc.json",
-)
-MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub", "cluster/nomad.pending")
-WITH_OWN_TEST = ("agent/audit-outbox.jsonl", "backups", "TODO.md", "prefect/prefect.db.version")
-UNCHECKED = {
-    "another program's": ".ansible ca/acme registry.db-wal prefect/storage prefect/memo_store.toml",
-    "of any content": "agent/workspaces installs",
-    "never read": "agent/memory owed-handlers/pc.1",
-    "rewritten while Muster runs": "expert.json todo-told-until",
+# Only their presence counts.
+MARKERS: dict[str, Reader] = {
+    "cluster/formed": credentials.is_formed,
+    f"cluster/{MEMBER.id}/given-up": lambda s: credentials.is_given_up(s, MEMBER),
+    f"cluster/{MEMBER.id}/pinned": lambda s: credentials.is_up_to_date(s, MEMBER),
+    f"drained/{MEMBER.id}": lambda s: drains.is_marked(s, MEMBER),
+    f"stale-addresses/{MEMBER.id}.awaited": lambda s: stale_addresses.awaits_server(s, [MEMBER]),
+    "jobs/names/web": lambda s: "web" in job_names.deployed(s.home),
+    "hub-downloads": lambda s: not download_policy._is_legacy(s),
 }
-NAMES = (*REFUSE, *WARN, *REBUILD, *SURVEYED)
+MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub", "cluster/nomad.pending")
+NAMES = (*REFUSE, *WARN, *REBUILD)
+TESTED = list(NAMES)
+Cut = Callable[[], None]
+
+
+def case(*names: str) -> pytest.MarkDecorator:
+    """Run a test with each of these as its `file`."""
+    TESTED.extend(names)
+    return pytest.mark.parametrize("name", names)
+
+
+@pytest.fixture
+def file(used: Settings, name: str) -> Path:
+    (used.home / name).parent.mkdir(parents=True, exist_ok=True)
+    return used.home / name
+
+
+@pytest.fixture(params=[0, 0.37])
+def cut(file: Path, request: pytest.FixtureRequest) -> Cut:
+    return lambda: os.truncate(file, int(file.stat().st_size * request.param))
 
 
 @pytest.fixture(scope="module")
@@ -207,12 +259,8 @@ def used(whole: Path, tmp_path: Path) -> Settings:
 
 
 def test_every_file_has_a_case_and_is_readable_while_intact(used: Settings, caplog) -> None:
-    tested = {declaration_of(Path(name)) for name in NAMES}
-    assert [] == [each.paths for each in FILES if each.format.check and each not in tested]
-    others = (*WITH_OWN_TEST, *" ".join(UNCHECKED.values()).split())
-    tested |= {declaration_of(Path(name)) for name in others}
-    state = [x for x in FILES if x.format is not MARKER and x.kind not in {Kind.LOG, Kind.WORK}]
-    assert [] == [each.paths for each in state if each not in tested]
+    tested = {declaration_of(Path(name)) for name in TESTED}
+    assert [] == [each.paths for each in FILES if each not in tested]
     for read in (REFUSE | WARN | REBUILD).values():
         read(used)
     assert ([], []) == (damaged_files(used.home), undeclared_files(used.home))
@@ -239,7 +287,7 @@ def test_an_emptied_or_truncated_file_is_noticed(used: Settings, name: str, shar
         with pytest.raises(MusterError, match=file.name) as raised:
             REFUSE[name](used)
         assert (True, left) == (bool(raised.value.remedy), file.read_bytes())
-    elif name in WARN:
+    else:
         WARN[name](used)
         assert f"{file} cannot be read" in caplog.text
 
@@ -252,8 +300,8 @@ def test_a_database_that_is_cut_between_pages_is_refused(used: Settings, name: s
 
 
 @pytest.mark.parametrize("size", [0, 20, 60])
-def test_a_truncated_snapshot_is_refused(used: Settings, size: int) -> None:
-    file = used.home / "cluster/old.backup"
+@case("cluster/old.backup")
+def test_a_truncated_snapshot_is_refused(used: Settings, file: Path, size: int) -> None:
     file.write_bytes(encryption.seal(bytes(100), encryption.backup_key(used))[:size])
     with pytest.raises(MusterError, match=r"damaged|old\.backup"):
         asyncio.run(backups.restore(used, [], file))
@@ -269,15 +317,17 @@ def test_a_truncated_audit_report_is_logged_and_the_rest_is_read(used: Settings,
 
 
 @pytest.mark.parametrize("size", [0, 1])
-def test_truncated_notes_are_read(used: Settings, size: int) -> None:
+@case("prefect/prefect.db.version")
+def test_truncated_notes_are_read(used: Settings, file: Path, size: int) -> None:
     used.todo_file.write_bytes("ä".encode()[:size])
-    os.truncate(note := used.home / "prefect/prefect.db.version", size)
-    assert ([], False) == (todo.read(used.todo_file), is_noted(note))
+    os.truncate(file, size)
+    assert ([], False) == (todo.read(used.todo_file), is_noted(file))
 
 
 @pytest.mark.parametrize("use", [todo.read, todo.update])
-def test_an_emptied_todo_file_is_reported(used: Settings, use, caplog) -> None:
-    used.todo_file.write_text("")
+@case("TODO.md")
+def test_an_emptied_todo_file_is_reported(used: Settings, file: Path, use, caplog) -> None:
+    file.write_text("")
     use(used.todo_file)
     assert f"{used.todo_file} is empty" in caplog.text
     assert [Path("TODO.md")] == empty_files(used.home)
@@ -334,3 +384,314 @@ def test_an_undeclared_file_is_listed_and_still_saved(used: Settings) -> None:
     (used.home / (name := Path("cluster/new.json"))).touch()
     assert [name] == undeclared_files(used.home)
     assert name in dict(contents.home_entries(used, ()))
+
+
+@case(*MARKERS)
+def test_a_markers_content_does_not_matter(used: Settings, name: str, file: Path, cut: Cut) -> None:
+    credentials.mark_as_up_to_date(used, MEMBER)
+    file.write_text("anything")
+    cut()
+    assert MARKERS[name](used)
+    file.unlink()
+    assert not MARKERS[name](used)
+
+
+@case("locks/backup.lock", "cluster/.lock")
+def test_a_lock_still_holds(file: Path, cut: Cut) -> None:
+    with locks.exclusively(file, what="it", timeout=0):
+        file.write_text("anything")
+        cut()
+        assert locks.is_held(file)
+    assert not locks.is_held(file)
+
+
+@case("models.yaml", "secrets.yaml")
+def test_yaml_with_its_comments_is_noticed_wherever_it_is_cut(used, name, file, caplog) -> None:
+    remember(used, known_models(used)[0])
+    used.secrets_file.write_text(f"{YAML_START}a: one\nb: two{YAML_END}\n")
+    assert [] == empty_files(used.home)
+    assert ["models"] == list(yaml.safe_load((used.home / "models.yaml").read_text()))
+    for size in reversed(range(file.stat().st_size - 1)):
+        os.truncate(file, size)
+        assert [Path(name)] == empty_files(used.home)
+        if size % 20 == 0:
+            caplog.clear()
+            warn_once.cache_clear()
+            with suppress(MusterError):
+                REFUSE[name](used)
+                assert f"{file} {'lacks the line' if size else 'is empty'}" in caplog.text
+
+
+@pytest.mark.parametrize("text", ["a: b", "# mine\na: b\n", f"{YAML_START}{YAML_END}\na: b"])
+def test_edited_yaml_is_no_damage(used: Settings, text: str, caplog) -> None:
+    used.secrets_file.write_text(text, "utf-16", newline="\r\n")
+    assert ({"a": "b"}, "") == (read_secrets(used.secrets_file), caplog.text)
+
+
+@case("agent/audit-outbox.jsonl")
+def test_lost_audit_reports_differ_from_delivered_ones(file: Path, cut: Cut, caplog) -> None:
+    file.write_text("")  # as 0.5.0 leaves it
+    report = Requester(who="owner", entrance="cli").asks("reboot", "Reboot")
+    AuditOutbox(str, file).add(report)
+    asyncio.run(AuditOutbox(str, file).send(AsyncMock()))
+    AuditOutbox(str, file).add(report)
+    assert not caplog.text
+    cut()
+    AuditOutbox(str, file)
+    assert f"{file} cannot be read" in caplog.text
+
+
+@case("agent/audit-outbox.used")
+def test_the_outboxs_marker_counts_until_a_rollback(used, file: Path, cut: Cut, caplog) -> None:
+    (used.home / "prefect/prefect.db").unlink()
+    before_update.save(used, "1")
+    file.write_text("anything")
+    cut()
+    (outbox := file.with_suffix(".jsonl")).write_text("")
+    AuditOutbox(str, outbox)
+    assert f"{outbox} cannot be read" in caplog.text
+    before_update.restore(used, "1")
+    assert (True, False) == (outbox.exists(), file.exists())
+
+
+@pytest.mark.parametrize(
+    ("name", "size"), [("registry.db", 0), ("registry.db", 1), ("keys/operator_ed25519", 0)]
+)
+def test_before_the_first_machine_only_a_loss_is_reported(tmp_path, name, size, caplog) -> None:
+    settings = Settings(home=tmp_path)
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(REFUSE[name], [settings] * 4))
+    assert "cannot be read" not in caplog.text
+    os.truncate(tmp_path / name, size)
+    REFUSE[name](settings)
+    assert f"{tmp_path / name} cannot be read" in caplog.text
+    assert [] == damaged_files(tmp_path)
+
+
+def test_up_shows_that_it_replaces_an_emptied_registry(tmp_path: Path, capsys) -> None:
+    (tmp_path / "registry.db").touch()
+    migrate_registry.make_registry(Settings(home=tmp_path))
+    (line,) = capsys.readouterr().err.splitlines()
+    assert "registry.db cannot be read" in line
+
+
+@case("keys/operator_ed25519.pub")
+def test_a_public_key_is_rebuilt_or_refused(used: Settings, name, file: Path, cut: Cut) -> None:
+    before = file.read_text().split()[:2]
+    cut()
+    assert [Path(name)] == damaged_files(used.home)
+    if file.read_text():
+        with pytest.raises(MusterError, match=file.name):
+            ensure_operator_key(used)
+        file.unlink()
+    ensure_operator_key(used)
+    assert before == file.read_text().split()[:2]
+
+
+@case("agent/examples.json")
+def test_lost_examples_are_reported(used: Settings, name, file: Path, cut: Cut, caplog) -> None:
+    cut()
+    MeaningModel(Mock(), Mock(), used.cache_dir, file)._read_learned()
+    assert f"{file} is unreadable" in caplog.text
+    assert [Path(name)] == damaged_files(used.home)
+
+
+@case("owed-handlers/pc.json", "owed-handlers/pc.1", ".ansible/tmp/left/AnsiballZ_ping.py")
+def test_ansible_reports_lost_handlers_and_ignores_leftovers(used, file: Path, cut: Cut) -> None:
+    file.write_text('{"task": ["restart"]}')
+    cut()
+    (play := used.home.parent / "play.yaml").write_text(
+        "[{hosts: pc, gather_facts: no, tasks: [{ping: , notify: x}], "
+        "handlers: [{name: x, ping: }]}]"
+    )
+    variables = {
+        "MUSTER_HOME": str(used.home),
+        "ANSIBLE_HOME": str(used.home / ".ansible"),
+        "ANSIBLE_REMOTE_TMP": str(used.home / ".ansible/tmp"),
+        "ANSIBLE_CALLBACK_PLUGINS": str(Path(steps.__file__).parent / "ansible/plugins"),
+        "ANSIBLE_PYTHON_INTERPRETER": sys.executable,
+    }
+    command = [sys.executable, "-m", "ansible", "playbook", "-clocal", "-ipc,", str(play)]
+    done = subprocess.run(
+        command,
+        env=os.environ | variables,
+        cwd=play.parent,
+        input="",
+        capture_output=True,
+        text=True,
+        check=True,
+    )
+    is_read = file.suffix == ".json"
+    assert is_read == ("cannot be read" in done.stderr) == bool(damaged_files(used.home))
+
+
+@case("ca/acme/e3b0c442/certificates/example.org.pem")
+def test_a_public_certificate_becomes_due(used: Settings, file: Path, cut: Cut) -> None:
+    settings = used.model_copy(update={"domain": "example.org"})
+    file.write_text("".join((used.home / f"ca/ca.{end}").read_text() for end in ("crt", "key")))
+    assert public.current(settings, datetime.now(UTC))
+    cut()
+    assert public.current(settings, datetime.now(UTC)) is None
+
+
+@case("registry.db-wal")
+def test_a_cut_journal_leaves_an_earlier_consistent_state(used, file: Path, cut: Cut) -> None:
+    """SQLite cannot tell this from a power cut before the commit."""
+    with closing(sqlite3.connect(database := used.home / "registry.db")) as connection:
+        connection.execute("CREATE TABLE later (x)")
+        crashed = {each: each.read_bytes() for each in (database, file)}
+    for each, content in crashed.items():
+        each.write_bytes(content)
+    cut()
+    REFUSE["registry.db"](used)
+    sqlite.verify(database)
+    with pytest.raises(MusterError, match="no such table"):
+        sqlite.values(database, "later")
+
+
+@pytest.mark.parametrize("size", [0, 30])
+@case("prefect/storage")
+def test_a_step_with_a_damaged_result_counts_as_not_done(used, file: Path, size: int) -> None:
+    context = Mock(**{"task_run.flow_run_id": "run", "task.name": "step"})
+    given = {"settings": used, "machine": MEMBER}
+    results = ResultStore(result_storage=LocalFileSystem(basepath=str(file)))
+    results.write(key=(key := steps._done_once(context, given)), obj="done")
+    assert results.exists(steps._done_once(context, given))
+    os.truncate(file / key, size)
+    assert not results.exists(steps._done_once(context, given))
+    assert not (file / key).exists()
+
+
+@case("prefect/memo_store.toml", "prefect/ui/v2/UI_SERVE_BASE")
+def test_prefect_rebuilds_its_notes(used: Settings, file: Path, cut: Cut) -> None:
+    from prefect.server.api import server  # noqa: PLC0415 - slow
+
+    def start() -> bytes:
+        if file.suffix:
+            asyncio.run(server._memoize_block_auto_registration(AsyncMock())())
+        else:
+            server.create_ui_app(ephemeral=False)
+        return file.read_bytes()
+
+    places = {
+        prefect_settings.PREFECT_MEMO_STORE_PATH: used.home / "prefect/memo_store.toml",
+        prefect_settings.PREFECT_UI_STATIC_DIRECTORY: str(used.home / "prefect/ui"),
+        prefect_settings.PREFECT_UI_ENABLED: True,
+    }
+    with prefect_settings.temporary_settings(places):
+        before = start()
+        cut()
+        assert before == start()
+
+
+@case("agent/snapshots/monday.zip")
+def test_a_snapshot_of_conversations_is_refused(used: Settings, file: Path, cut: Cut) -> None:
+    with closing(Store(used.agent_dir / "agent.db")) as opened:
+        saved = Snapshots(
+            opened, file.parent, open_approvals=AsyncMock(return_value=[]), loaded=AsyncMock()
+        )
+        asyncio.run(saved.save("monday"))
+        cut()
+        with pytest.raises(MusterError, match="cannot be read"):
+            asyncio.run(saved.load("monday"))
+
+
+WRITERS: dict[str, Reader] = {
+    "agent/memory/loads.json": lambda s: Probe(s.agent_dir / "memory").try_package(
+        Package("pytest", "pass")
+    ),
+    f"pxe/hosts/02:00:00:00:00:01{offers._SUFFIX}": lambda s: offers.write(
+        offers.hosts_dir(s), "02:00:00:00:00:01", "ipxe"
+    ),
+}
+
+
+@case(*WRITERS)
+def test_a_derived_file_is_rebuilt(used: Settings, name: str, file: Path, cut: Cut) -> None:
+    WRITERS[name](used)
+    before = file.read_bytes()
+    cut()
+    WRITERS[name](used)
+    assert before == file.read_bytes()
+
+
+@case("expert.json")
+def test_a_running_servers_lost_status_is_reported(used, file: Path, cut: Cut, caplog) -> None:
+    state = local_expert.LocalExpertState.SERVING
+    told = local_expert.LocalExpertStatus(state=state, model="m", since=datetime.now(UTC))
+    local_expert.write_status(used.home, told)
+    with locks.exclusively(local_expert.lock_path(used.home), what="it", timeout=0):
+        assert told == local_expert.read_status(used.home)
+        cut()
+        assert local_expert.read_status(used.home) is None
+    assert f"{file} cannot be read" in caplog.text
+
+
+@pytest.mark.parametrize("size", [0, 11, 19])
+@case("todo-told-until")
+def test_the_reconcilers_time_is_reported_and_rebuilt(used, file: Path, size: int, caplog) -> None:
+    file.write_text(datetime.now(UTC).isoformat()[:size])
+    Reconciler(used, Mock(), Mock())._write_told()
+    assert f"{file} cannot be read" in caplog.text
+    assert datetime.fromisoformat(file.read_text()).tzinfo
+
+
+@case("logs/api.log", "installs/pc/1.log")
+def test_a_log_shows_what_is_left(used: Settings, name: str, file: Path, cut: Cut) -> None:
+    file.write_text("ääää\n", "utf-8")
+    cut()
+    grant = Mock(machine_id="pc", id="1")
+    shown = tail(file, 5) if name.startswith("logs") else log_files.part(used, grant)[0]
+    assert shown == ("ä\ufffd" if file.read_bytes() else "")
+
+
+RECORDS: dict[str, list[Reader]] = {
+    "lab/pc/machine.json": [lab_store.list_records, lambda s: lab_store.find_record(s, "pc")],
+    "lab/pc/pc.json": [pc_store.list_pcs, lab_store.taken_numbers],
+    f"assets/pc/{assets.MANIFEST}": [lambda s: assets.read_manifest(s.assets_dir / "pc")],
+}
+
+
+@case(*RECORDS)
+def test_a_working_record_is_refused(used: Settings, name: str, file: Path, cut: Cut) -> None:
+    file.write_text('{"name": "pc", "number": 11}')
+    cut()
+    for read in RECORDS[name]:
+        with pytest.raises(MusterError, match=r"/pc\S* cannot be read"):
+            read(used)
+
+
+@case("run/up.json")
+def test_a_damaged_claim_still_shows_a_crash_and_is_rebuilt(used: Settings, cut: Cut) -> None:
+    with pytest.raises(InterruptedError), claim(used):
+        raise InterruptedError
+    cut()
+    with claim(used) as crashed:
+        assert (True, True) == (crashed, bool(holder(used)))
+
+
+@case("backup-work/check/registry.db")
+def test_a_backups_leftovers_are_discarded(used: Settings, file: Path, cut: Cut) -> None:
+    shutil.copy(used.home / "registry.db", file)
+    cut()
+    with work.scratch(used, "check"):
+        assert not file.exists()
+
+
+@case("before-update/1/databases/registry.db")
+def test_a_rollback_to_a_damaged_database_changes_nothing(used, file: Path, cut: Cut) -> None:
+    before_update.save(used, "1")
+    (file.parents[1] / "carries-over").unlink()  # as 0.5.0 saves it
+    cut()
+    for roll_back in (before_update.prepare_rollback, before_update.restore):
+        with pytest.raises(MusterError, match=r"databases/registry\.db"):
+            roll_back(used, "1")
+    assert sqlite.values(used.home / "registry.db", "alembic_version")
+
+
+@case("lost+found/registry.db", "before-restore-1/previous/registry.db")
+def test_what_is_set_aside_is_neither_checked_nor_saved(used, name, file: Path, cut: Cut) -> None:
+    shutil.copy(used.home / "registry.db", file)
+    cut()
+    assert ([], []) == (damaged_files(used.home), undeclared_files(used.home))
+    assert Path(name) not in dict(contents.home_entries(used, ()))

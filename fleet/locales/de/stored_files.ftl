@@ -13,3 +13,5 @@ stored-remedy-stick = Lösche sie, und erstelle deinen Boot-Stick neu.
 stored-remedy-reboot = Lösche sie, und starte den Rechner mit dieser ID neu, damit seine Dienste ihre Einstellungen neu lesen.
 stored-empty = { $path } ist leer, deshalb arbeitet Muster ohne diese Datei weiter.
 stored-empty-remedy = Wenn das Absicht ist, lösche die Datei. Sonst hole sie aus einer Sicherung: muster backup restore --to FOLDER
+stored-cut = In { $path } fehlt die Zeile „# end“, deshalb ist die Datei vielleicht unvollständig.
+stored-cut-remedy = Wenn sonst nichts fehlt, ergänze die Zeile. Andernfalls hole die Datei aus einer Sicherung: muster backup restore --to FOLDER

@@ -13,3 +13,5 @@ stored-remedy-stick = Delete it, and make your boot stick again.
 stored-remedy-reboot = Delete it, and reboot the machine with this id, so that its services read their settings again.
 stored-empty = { $path } is empty, so Muster goes on without it.
 stored-empty-remedy = If that is intended, delete the file. Otherwise take it from a backup: muster backup restore --to FOLDER
+stored-cut = { $path } lacks the line "# end", so it may be cut short.
+stored-cut-remedy = If nothing is missing, add that line. Otherwise take the file from a backup: muster backup restore --to FOLDER

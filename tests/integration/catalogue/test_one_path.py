@@ -171,7 +171,7 @@ def test_the_agents_reports_outlast_a_crash(alone, tmp_path):
         await api.close()
 
     asyncio.run(restart())
-    assert (["anna ssh"], "") == (logged(alone, "who", "action"), file.read_text())
+    assert (["anna ssh"], "\n") == (logged(alone, "who", "action"), file.read_text())
 
 
 def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, monkeypatch):  # noqa: F811

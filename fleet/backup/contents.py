@@ -23,6 +23,7 @@ from fleet.errors import BackupFailed
 from fleet.models import Frozen
 from fleet.settings import Settings
 from fleet.state.files import FILES, declaration_of
+from fleet.updater.source import added_files
 
 MANIFEST = "manifest.json"
 # A backup leaves these out of the home, and a restore leaves them in place.
@@ -169,14 +170,21 @@ def files_below(folder: Path) -> list[Path]:
 
 
 def added_to_copy(product: Path) -> list[str]:
-    """The owner's inventory and roles in a control node's copy of a clone, which has no git."""
+    """The owner's files in a control node's copy of a clone, which has no git."""
     found = [each for each in product.glob("inventory/*") if each.name not in _OUR_INVENTORY]
+    found += [product / name for name in added_files(product)]
     for role in product.glob("roles/*/"):
         meta = role / "meta/main.yml"
         if not (meta.is_file() and b"namespace: muster\n" in meta.read_bytes()):
             found.append(role)
-    paths = (path for each in found for path in (each, *each.rglob("*")))
+    paths = {path for each in found for path in (each, *each.rglob("*"))}
     return sorted(str(path.relative_to(product)) for path in paths if path.is_file())
+
+
+def beside_site(product: Path = PRODUCT) -> Iterator[tuple[Path, Path]]:
+    """The inventory files that the owner added to a clone. They apply beside any other site."""
+    names = (name for name in added_to_copy(product) if name.startswith("inventory/"))
+    return _existing(product, [name for name in names if name not in _OWNERS_IN_CLONE])
 
 
 def _walk(

@@ -26,7 +26,7 @@ from fleet.updater import git
 from fleet.updater.files import carry_over, mirror, remove
 from fleet.updater.installation import Installation, polling
 from fleet.updater.offers import record_of
-from fleet.updater.source import RECORD, source_of
+from fleet.updater.source import RECORD, source_of, with_added_files
 from fleet.updater.state import NODE_SETTINGS, Plan, Workplace
 
 UNIT = "muster-update.service"
@@ -174,7 +174,8 @@ class ControlNode(Installation):
             remove(original)
         elif not (self.product / "site").is_dir():
             carry_over(self.product, None, self.new)
-        atomic_write(self.new / RECORD, record_of(self.offer, is_package=self.offer.is_wheel))
+        record = record_of(self.offer, is_package=self.offer.is_wheel)
+        atomic_write(self.new / RECORD, with_added_files(record, self.product))
 
     def _play(self, role: str) -> None:
         """With the saved copy's Ansible, since the play replaces the installed one."""

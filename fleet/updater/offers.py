@@ -8,7 +8,7 @@ from pathlib import Path
 from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.updater import git
-from fleet.updater.source import RECORD, Source, build_of, plain_url, source_of
+from fleet.updater.source import RECORD, Source, build_of, plain_url, source_of, with_added_files
 from fleet.updater.state import Offer, Plan, Workplace, now
 
 _NAME_ONE = "Name a git repository or a wheel on this computer: ./muster self update --from SOURCE"
@@ -64,7 +64,8 @@ def replace_dead_source(product: Path, offer: Offer) -> None:
         return
     old = source_of(product)
     if not (old.is_remote or (old.url and Path(old.url).exists())):
-        atomic_write(product / RECORD, replace(old, url=offer.url, ref=offer.ref).to_json())
+        record = replace(old, url=offer.url, ref=offer.ref).to_json()
+        atomic_write(product / RECORD, with_added_files(record, product))
 
 
 def require_protected(source: Path, name: str) -> None:

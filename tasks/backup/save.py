@@ -160,6 +160,7 @@ def assemble(settings: Settings, repository: Repository | None, folder: Path) ->
     _gather(contents.site_entries(settings, skip), folder / "site")
     if control_node.has_installer():  # its site may be a copy of another folder
         _gather([(Path("muster.toml"), control_node.OWNER_SETTINGS.resolve())], folder / "site")
+        _gather(contents.beside_site(), folder / "site")
     _gather(((Path(name), path.resolve()) for name, path in named.items()), folder / "files")
     manifest = contents.Manifest(
         muster=version(),

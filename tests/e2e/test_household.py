@@ -65,3 +65,14 @@ def test_a_dead_member_returns_after_its_application_was_restored_elsewhere(hous
     assert {} == problems(house)
     events.pc_returns(house, events.OTHER)
     assert {} == problems(house)
+
+
+def test_an_application_that_the_home_lacks_is_adopted(house: House) -> None:
+    events.lose_application_records(house, "shop")
+    events.edit(house, "shop")
+    assert {} == problems(house)
+
+
+def test_a_name_that_another_device_holds_is_reported(house: House) -> None:
+    events.device_takes_name(house, "shop")
+    assert {} == problems(house)

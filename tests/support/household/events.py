@@ -5,18 +5,22 @@ import shlex
 import shutil
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 import yaml
 
+from clients.mdns_names import Announcer
+from fleet.host.namespaces import run_in_namespace
 from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.control_node import NAME
 from tests.support.household.client import APPLICATION
 from tests.support.household.house import KEEPER, OTHER, SPARE, House
 from tests.support.kernel_machine import INSTALL
+from tests.support.mission_control import save_setting
 from tests.support.updates import git, publish, publish_checkout, publish_release
+from tests.support.waiting import wait_for
 
 
 def prepare(house: House, release: str = "") -> None:
@@ -131,7 +135,26 @@ def revoke_key(house: House) -> None:
 
 def change_setting(house: House) -> None:
     house.watts += 1
-    house.muster("settings", "set", "machine_watts", str(house.watts), "--yes")
+    watts = str(house.watts)
+    house.node.on_page(lambda page: save_setting(page, "general", "Power per machine", watts))
+
+
+def lose_application_records(house: House, name: str) -> None:
+    """As after the restore of a backup from before the machine had applications."""
+    machine = house.applications[name].machine
+    files = f"cluster/{machine}.added cluster/{machine}.volumes jobs/*/{name}.json"
+    house.on(house.control, f"cd /var/lib/muster; rm {files}")
+    with no_downtime(house):
+        house.muster("cluster", "repair", "--yes")
+
+
+def device_takes_name(house: House, name: str) -> None:
+    """It is switched off once Muster has reported it."""
+    address = str((stand := house.laptop.stand).subnet.gateway)
+    report = f"{name}.local leads to another device ({address})"
+    with closing(run_in_namespace(stand.netns, lambda: Announcer(address))) as device:
+        device._announce(f"{name}.local")
+        wait_for("the condition", lambda: report in house.attempt("status", "--json").stdout, 420)
 
 
 def update(house: House) -> None:

@@ -13,6 +13,7 @@ from fleet.errors import SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.network_cards import Card, lan_cards, read_cards
 from fleet.settings import Settings
+from fleet.state.reading import warn_once
 
 _CHOOSE = "Choose one with --lan-interface NAME (MUSTER_LAN_INTERFACE)."
 
@@ -89,8 +90,13 @@ def record_address(settings: Settings) -> None:
 def as_served(settings: Settings) -> Settings:
     """The settings with the recorded LAN address; unchanged if there is none."""
     try:
-        address = ipaddress.IPv4Address(_record(settings).read_text(encoding="ascii").strip())
-    except (OSError, ValueError):
+        # Without its line end, the address may have lost digits.
+        line, _ = _record(settings).read_text(encoding="ascii").split("\n")
+        address = ipaddress.IPv4Address(line)
+    except OSError:
+        return settings
+    except ValueError:
+        warn_once(f"{_record(settings)} cannot be read. Restart `muster up --lan`.")
         return settings
     return at_address(settings, str(address))
 

@@ -8,6 +8,7 @@ from pathlib import Path
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
+from fleet.state.reading import read_or_warn
 
 # A health check that failed in the pause needs its next turn to pass.
 _RECOVERY_SECONDS = 60.0
@@ -31,7 +32,7 @@ def paused_jobs(settings: Settings) -> set[str]:
 
 
 def _current(settings: Settings) -> dict[str, float]:
-    stored = _Pauses.from_file(_path(settings)) or _Pauses()
+    stored = read_or_warn(settings.home, _path(settings), _Pauses) or _Pauses()
     return {job: until for job, until in stored.until.items() if until > time.time()}
 
 

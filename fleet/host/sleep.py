@@ -7,6 +7,7 @@ from pathlib import Path
 
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
+from fleet.state.reading import read_or_warn
 
 logger = logging.getLogger(__name__)
 
@@ -28,7 +29,7 @@ class Wakefulness(Frozen):
 
 def read_wakefulness(home: Path) -> Wakefulness | None:
     """None on a control node."""
-    return Wakefulness.from_file(home / _STATUS)
+    return read_or_warn(home, home / _STATUS, Wakefulness)
 
 
 def write_wakefulness(home: Path, state: Wakefulness) -> None:

@@ -33,10 +33,10 @@ from cli.up.prefect_database import ensure_prepared, is_noted
 from cli.up.supervisor import tail
 from cli.up.updates import LastVersion
 from clients.cluster import backups
-from fleet import active, local_expert, move, owner_keys, todo
+from fleet import active, lan, local_expert, move, owner_keys, todo
 from fleet.audit import Requester
 from fleet.audit_spool import AuditSpool
-from fleet.backup import contents, overview, repository, status, volume_status
+from fleet.backup import contents, overview, pauses, repository, status, volume_status
 from fleet.boot import assets
 from fleet.cluster import (
     credentials,
@@ -54,7 +54,7 @@ from fleet.configuration import job_files
 from fleet.configuration.secrets import read_secrets
 from fleet.editable import store
 from fleet.errors import MusterError
-from fleet.host import inventory, locks
+from fleet.host import inventory, locks, sleep
 from fleet.host.ssh_options import write_known_hosts
 from fleet.keys import Keyring, KeyRole
 from fleet.operations import drains
@@ -659,6 +659,18 @@ def test_a_working_record_is_refused(used: Settings, name: str, file: Path, cut:
     for read in RECORDS[name]:
         with pytest.raises(MusterError, match=r"/pc\S* cannot be read"):
             read(used)
+
+
+@pytest.mark.parametrize("size", [0, len("10.0.0.1")])
+@case("run/paused-jobs.json", "run/awake.json", "run/lan-address")
+def test_a_running_musters_lost_note_is_reported(used, file: Path, size: int, caplog) -> None:
+    pauses.announce(used, ["wiki"], 60)
+    sleep.write_wakefulness(used.home, sleep.Wakefulness(host="laptop"))
+    lan.record_address(lan.at_address(used, "10.0.0.17"))
+    os.truncate(file, size)
+    found = (pauses.paused_jobs(used), sleep.read_wakefulness(used.home), lan.as_served(used).lan)
+    assert 2 == sum(map(bool, found))
+    assert f"{file} cannot be read" in caplog.text
 
 
 @case("run/up.json")

@@ -155,8 +155,9 @@ __nomad_server:
   encrypt: "{{ lookup('ansible.builtin.file', nomad_secrets ~ '/nomad.gossip') }}"
   # Elect a new leader within seconds.
   raft_multiplier: 1
-  # The usual 5 minutes would delay all work after the death of a leader.
-  failover_heartbeat_ttl: 20s
+  # The usual 5 minutes would delay all work after the death of a leader. A new leader adds no
+  # grace to this, so it is a heartbeat's 20 s plus the grace below.
+  failover_heartbeat_ttl: 50s
   # A new volume restarts Nomad, which took 15 s on a busy member with 16 applications. If that
   # outlasts the grace, all its jobs are restarted.
   heartbeat_grace: 30s

@@ -482,10 +482,12 @@ def test_a_deployment_outlives_the_leader(three: Cluster) -> None:
 
 
 @pytest.mark.long
-def test_a_short_outage_of_nomad_replaces_no_job(three: Cluster) -> None:
+@pytest.mark.parametrize("leads", [False, True])
+def test_a_short_outage_of_nomad_replaces_no_job(three: Cluster, leads: bool) -> None:
     """The pause is the injected fault. It outlasts any heartbeat's own 20 seconds."""
-    three.deploy()
-    host = min(three.hosts("web"))
+    three.deploy(count=len(three.machines))
+    leader = three.nomads_leader()
+    host = leader if leads else min(three.hosts("web") - {leader})
     tasks = ("pgrep", "--full", "^[^ ]*/nomad executor ")
     before = three.hosts("web"), inside(three.settings, host, *tasks)
     script = "systemctl kill --kill-whom=main -s $1 nomad"
@@ -510,7 +512,7 @@ def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:
             return 2 == len(hosts) and victim not in hosts
         return False
 
-    wait_for("the job to run on the others", moved)
+    wait_for("the job to run on the others", moved, 180)
     laboratory.boot(three.settings, victim)
     wait_for("the cluster to be whole again", three.is_whole)
     assert "server_metadata.json" not in inside(three.settings, victim, "ls", "/var/lib/consul")

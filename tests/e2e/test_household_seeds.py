@@ -1,6 +1,7 @@
 """Random sequences of events, each on a clone of a household that this checkout has set up.
 
-`MUSTER_TEST_SEEDS="7 8"` runs other seeds. Every fifth seed, from 1 on, has three servers.
+`MUSTER_TEST_SEEDS="5 14"` runs other seeds. Those two replace the control node, which is slow, so
+the default leaves that to the story. Every fifth seed, from 1 on, has three servers.
 """
 
 import logging
@@ -18,7 +19,7 @@ from tests.support.household.sequences import sequence
 from tests.support.laptop import new_laptop
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
-SEEDS = [int(each) for each in os.environ.get("MUSTER_TEST_SEEDS", "1 2 3 4 5").split()]
+SEEDS = [int(each) for each in os.environ.get("MUSTER_TEST_SEEDS", "1 2 3 4 8").split()]
 log = logging.getLogger("household")
 
 

@@ -25,7 +25,7 @@ from tasks.volumes.folder import SCRIPT, RemoteFolder
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
 
-_OF_BACKUPS = ("home-id.json", "backup.json", "volume-backups.json")
+_OF_BACKUPS = ("kit-download.json", "home-id.json", "backup.json", "volume-backups.json")
 PASSWORD = "made-up-password-4711"
 
 

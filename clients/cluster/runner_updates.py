@@ -1,4 +1,7 @@
-"""Replace the runner on members, over SSH. Running applications use it from their next start."""
+"""Replace the runner and the mDNS announcer on members, over SSH.
+
+Running applications use the new runner from their next start.
+"""
 
 import asyncio
 import shlex
@@ -36,11 +39,41 @@ if ! printf %s "$program" | cmp -s - __main__.py && ! why=$(replace 2>&1); then
 fi
 find . -mindepth 1 ! -name __main__.py ! -name '.ansible*' -delete
 )"""
+# After SIGKILL, unlike after a stop, the names stay in the clients' caches. The mark makes up for
+# a restart that an interruption has prevented.
+_ANNOUNCER = """(
+set -e
+cd {root}
+umask 022
+mark=run/muster-job-names.outdated
+replace() {{
+    if [ -e "$1" ] && ! printf %s "$2" | cmp -s - "$1"; then
+        printf %s "$2" >"$1.$$"
+        sync "$1.$$"
+        touch $mark
+        mv "$1.$$" "$1"
+    fi
+}}
+{replacements}
+[ -e $mark ] || exit 0
+systemctl daemon-reload
+if systemctl --quiet is-active muster-job-names; then
+    systemctl kill --kill-whom=main --signal=KILL muster-job-names || true
+    systemctl restart muster-job-names
+fi
+rm -f $mark
+)"""
 
 
 def install_script(folder: str, program: str) -> bytes:
     """The shell script that leaves `program` as the only file in `folder`. Pure."""
     return _INSTALL.format(folder=shlex.quote(folder), program=shlex.quote(program)).encode()
+
+
+def announcer_script(root: str = "/") -> bytes:
+    """The shell script that updates an installed announcer, and restarts it if it has changed."""
+    calls = (shlex.join(["replace", *each]) for each in runners.announcer().items())
+    return _ANNOUNCER.format(root=shlex.quote(root), replacements="\n".join(calls)).encode()
 
 
 def update(settings: Settings, machines: Sequence[Machine]) -> dict[str, MusterError]:
@@ -90,7 +123,8 @@ def failure(machine: str, error: MusterError) -> MusterError:
 async def _install(settings: Settings, machine: Machine) -> MusterError | None:
     if not known_hosts_path(settings, machine).exists():  # after a restore
         write_known_hosts(settings, machine)
-    script = install_script(RUNNER[-1], bundle.program())
+    # The exit status is the last script's, so an old announcer never blocks an application.
+    script = b"\n".join([announcer_script(), install_script(RUNNER[-1], bundle.program())])
     try:
         output = await asyncio.wait_for(ssh.run(settings, machine, "sh", script), _SECONDS)
     except (MusterError, TimeoutError) as error:

@@ -1,19 +1,34 @@
-"""Which members have this version's runner, the program that starts applications.
+"""Which members have this version's runner, which starts applications, and its mDNS announcer.
 
-`cluster/<machine id>/runner` holds the digest of the last one installed, or `missed`.
+`cluster/<machine id>/runner` holds the digest of the last ones installed, or `missed`.
 """
 
+import hashlib
 from collections.abc import Sequence
+from functools import cache
 from pathlib import Path
 
 from fleet.cluster import credentials, job_names, servers, volumes
 from fleet.compose import bundle
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.settings import CHECKOUT, Settings
 
 _MISSED = "missed"
 _HEADING = "# Not moved, but waiting for Muster to update the runner:\n"
+# As in roles/nomad/tasks/names.yml.
+_ANNOUNCER = {
+    "clients/mdns_names.py": "usr/local/lib/muster-job-names",
+    "roles/nomad/files/job_names.py": "usr/local/lib/muster-job-names",
+    "roles/nomad/files/muster-job-names.service": "etc/systemd/system",
+}
+
+
+@cache
+def announcer() -> dict[str, str]:
+    """The text of each of the announcer's files, by its path below a member's root."""
+    sources = {CHECKOUT / name: folder for name, folder in _ANNOUNCER.items()}
+    return {f"{folder}/{each.name}": each.read_text("utf-8") for each, folder in sources.items()}
 
 
 def holders(settings: Settings, fleet: Sequence[Machine], name: str = "") -> list[Machine]:
@@ -24,11 +39,11 @@ def holders(settings: Settings, fleet: Sequence[Machine], name: str = "") -> lis
 
 
 def is_current(settings: Settings, machine: Machine) -> bool:
-    return _read(settings, machine) == bundle.digest()
+    return _read(settings, machine) == _digest()
 
 
 def record(settings: Settings, machine: Machine, *, is_installed: bool) -> None:
-    if _read(settings, machine) != (text := bundle.digest() if is_installed else _MISSED):
+    if _read(settings, machine) != (text := _digest() if is_installed else _MISSED):
         (path := _path(settings, machine)).parent.mkdir(mode=0o700, exist_ok=True)
         atomic_write(path, text, 0o600)
 
@@ -58,6 +73,10 @@ def old_copies_in(text: str) -> list[tuple[str, str]]:
     """The machine and name of each old copy in the text of `volumes.MOVED_KEY`. Pure."""
     lines = (line.partition(" ") for line in text.partition(_HEADING)[0].splitlines())
     return [(machine, name) for machine, _, name in lines]
+
+
+def _digest() -> str:
+    return hashlib.sha256("".join([bundle.program(), *announcer().values()]).encode()).hexdigest()
 
 
 def _lines(pairs: Sequence[tuple[str, str]]) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from clients.cluster.runner_updates import install_script
+from clients.cluster.runner_updates import announcer_script, install_script
 from fleet.cluster import runners, servers
 from fleet.compose import bundle
 from fleet.compose.job import RUNNER
@@ -66,6 +66,22 @@ def test_the_first_installation_is_left_to_the_role(tmp_path: Path) -> None:
     (empty := tmp_path / "empty").mkdir()
     install(empty, bundle.program())
     assert {} == files(empty)
+
+
+def test_an_installed_announcer_is_replaced_and_restarted_once(tmp_path: Path) -> None:
+    def restarts(status: int = 0) -> int:
+        fake_systemctl = f'systemctl() {{ echo "$1"; return {status}; }}\n'.encode()
+        script = fake_systemctl + announcer_script(str(tmp_path))
+        done = subprocess.run(["sh"], input=script, capture_output=True, check=not status)
+        return done.stdout.split().count(b"restart")
+
+    assert (0, {}) == (restarts(), files(tmp_path))
+    (tmp_path / "run").mkdir()
+    for name in runners.announcer():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text("old")
+    assert [0, 1, 0] == [restarts(status=1), restarts(), restarts()]
+    assert runners.announcer() == {x: (tmp_path / x).read_text() for x in runners.announcer()}
 
 
 @pytest.mark.parametrize("moved", ["", "cellar photos\n"])

@@ -45,6 +45,7 @@ from agent_app.tools import code_runner, self_update, vision
 from agent_app.tools import memory as memory_tools
 from agent_app.tools import settings as setting_tools
 from agent_app.tools.administration import AdministrationTools
+from agent_app.tools.arithmetic import calculate
 from agent_app.tools.backups import BackupTools
 from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
@@ -334,6 +335,7 @@ def own_tools(services: Services) -> list[Tool]:
         troubleshooting_tool(api, settings, redact),
         manual_tool(settings, services.memory.embedder),
         clock_tool(settings),
+        calculate,
     ]
 
 

@@ -7,6 +7,7 @@ with notes and memories for that turn only.
 import asyncio
 import logging
 from collections.abc import Iterator, Sequence
+from typing import cast
 
 from pipecat.frames.frames import (
     CancelFrame,
@@ -18,11 +19,13 @@ from pipecat.frames.frames import (
     LLMFullResponseStartFrame,
     LLMTextFrame,
 )
+from pipecat.processors.aggregators.llm_context import LLMContextMessage
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.history import with_note
 from agent_app.conversation.lookahead import LookAhead
+from agent_app.conversation.talk import Talk, Talker
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.understanding import Understanding
 from agent_app.models import Approval, Recalled
@@ -41,6 +44,7 @@ class TwinService(FrameProcessor):
         super().__init__()
         self._understanding = understanding
         self._lookahead = lookahead
+        self._talker = Talker(lookahead.history.log, lookahead.commands.gate)
         self._work: asyncio.Task[None] | None = None
 
     async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
@@ -64,6 +68,9 @@ class TwinService(FrameProcessor):
         try:
             understood = (await self._lookahead.results(turn)).understood
             said = await self._understanding.answer(turn, understood)
+            if isinstance(said, Talk):
+                await self._talk(frame, turn, said)
+                return
         except MusterError as error:
             said = str(error)
         except Exception:
@@ -73,14 +80,26 @@ class TwinService(FrameProcessor):
         if isinstance(said, str):
             await self._push_answer(said)
             return
-        memories = await self._lookahead.memories(turn)
-        turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in memories]
+        memories = await self._memories(turn)
         waiting = (await self._lookahead.results(turn)).understood.waiting
         if notes := [*said, *_notes(asked_in(turn.conversation, waiting), memories)]:
             # Set on the shared context, so that the requests after a tool call start the same way.
             messages = frame.context.messages
             frame.context.set_messages(with_note(messages, len(messages) - 1, "\n".join(notes)))
         await self.push_frame(LLMContextFrame(context=frame.context))
+
+    async def _talk(self, frame: LLMContextFrame, turn: Turn, talk: Talk) -> None:
+        earlier = await self._talker.earlier(turn)
+        talk = await self._understanding.planner.with_calculation(turn, talk, earlier)
+        messages = await self._talker.messages(turn, talk, earlier, await self._memories(turn))
+        frame.context.set_messages(cast("list[LLMContextMessage]", messages))
+        frame.context.set_tools()
+        await self.push_frame(LLMContextFrame(context=frame.context))
+
+    async def _memories(self, turn: Turn) -> Sequence[Recalled]:
+        memories = await self._lookahead.memories(turn)
+        turn.meta["recalled"] = [memory.model_dump(mode="json") for memory in memories]
+        return memories
 
     async def _push_answer(self, text: str) -> None:
         await self.push_frame(LLMFullResponseStartFrame())

@@ -1,11 +1,21 @@
-"""Asks a small language model for the call that a sentence means, or for a general answer."""
+"""Asks a small language model for the call that a sentence means."""
 
 import asyncio
 import logging
-from typing import Any
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 
 from agent_app.conversation.guesses import Guesser
-from agent_app.conversation.situation import EXPLAIN, Situation, prompt
+from agent_app.conversation.situation import (
+    CHAT,
+    Situation,
+    expression_of,
+    grammar,
+    has_number,
+    prompt,
+)
+from agent_app.conversation.talk import Pair, Talk
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
@@ -13,16 +23,27 @@ from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.results import Match
 from agent_app.llm.experts import Expert
 from agent_app.models import HOME_ONLY, Reach
-from agent_app.routing.prefix_cache import Messages
+from agent_app.plain_text import one_line
+from agent_app.routing.completion import Completion
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
 
 log = logging.getLogger(__name__)
 
-_CALL_TOKENS, _ANSWER_TOKENS = 40, 120
+_CALL_TOKENS, _LONGEST_NOTE = 40, 200
+_LEAST_FOR_CALCULATION = 0.01
 _MODEL_SECONDS = 300.0
 # One call cannot express these.
 _FOR_THE_OWNER = frozenset({Verdict.SEVERAL, Verdict.PARTIAL, Verdict.NO_REQUEST})
+
+
+@dataclass(frozen=True)
+class Suggestion:
+    """A call to make, a doubted call to offer, or talk. `meta` says which model suggests it."""
+
+    found: Match | Choice | Talk
+    probability: float | None
+    meta: dict[str, str]
 
 
 class Planner:
@@ -41,58 +62,77 @@ class Planner:
         for expert in self.experts(Reach(outside=True)):  # the prompt holds nothing of the owner
             self._router.prefixes.read_ahead(expert, prompt().prefix)
 
-    async def read(self, guess: Guesser) -> Match | Choice | str | None:
-        """Return a call to run, a doubted call to offer, or the answer to a general question."""
+    def talkers(self, reach: Reach) -> list[Expert]:
+        """The usable models that converse without tools."""
+        usable = [each.expert for each in self._router.experts_within(reach) if each.usable]
+        return [each for each in usable if each.answers_questions and not each.calls_tools]
+
+    def can_talk(self, reach: Reach) -> bool:
+        return bool(self.talkers(reach))
+
+    def all_but(self, able: Sequence[Expert]) -> frozenset[str]:
+        return frozenset(e.expert.name for e in self._router.experts()) - {e.name for e in able}
+
+    async def read(self, guess: Guesser) -> Suggestion | None:
+        """What a model takes the turn to mean."""
         turn, now = guess.turn, Situation(guess)
         if len(turn.text) > LONGEST_TEXT or guess.meaning.verdict in _FOR_THE_OWNER:
             return None
-        limits = {"grammar": now.grammar, "max_tokens": _CALL_TOKENS}
-        text, routed = await self._ask(
-            turn, now.message, self.experts(turn.reach), limits, prompt().prefix
-        )
-        if text not in now.calls:  # only llama.cpp applies the grammar
+        made = await self._ask(turn, now.message, now.grammar)
+        # Only llama.cpp applies the grammar.
+        if not (made and made.record and (found := now.meant_by(made.text.strip()))):
             return None
-        found = now.calls[text]
-        if not any(
-            each.decides for each in self.experts(turn.reach) if each.name == routed["expert"]
-        ):
+        expert = next((e for e in self.experts(turn.reach) if e.name == made.record.expert), None)
+        if expert is None or (isinstance(found, Talk) and not self.can_talk(turn.reach)):
+            return None
+        if not (expert.decides or isinstance(found, Talk)):
             found = next((each for each in guess.choices() if found in (each, each.match)), None)
-        if found:
-            turn.meta |= routed
-        return await self._answer(turn) if text == EXPLAIN else found
+        meta = {"expert": expert.name, "why": made.record.why, "model": expert.model or expert.name}
+        return Suggestion(found, _probability(made), meta) if found else None
 
-    async def _answer(self, turn: Turn) -> str | None:
-        able = {each.name: each for each in self.experts(turn.reach) if each.answers_questions}
-        question = turn.translate("planner-question", text=turn.text)
-        limits = {"max_tokens": _ANSWER_TOKENS, "stop": ["\n\n"]}
-        text, routed = await self._ask(turn, question, [*able.values()], limits, [])
-        if not text:
-            return None
-        turn.meta |= routed
-        model = able[routed["expert"]].model or routed["expert"]
-        return turn.translate("planner-answer", model=model, text=text)
+    async def with_calculation(self, turn: Turn, talk: Talk, earlier: Sequence[Pair]) -> Talk:
+        """Add the expression for a turn with numbers, if it asks for a calculation."""
+        last = [each for each in earlier[-1:] if each.is_talk and has_number(each.question.text)]
+        is_continued = any("details" in each.answer.meta for each in last)
+        if talk.is_planned or talk.from_manual or len(turn.text) > LONGEST_TEXT:
+            return talk
+        if not (is_continued or has_number(turn.text)):
+            return talk
+        before = [f"{e.question.text} {e.answer.meta.get('details', '')}" for e in last]
+        message = "\n".join(
+            [*(f"[before: {one_line(e, _LONGEST_NOTE)}]" for e in before), turn.text]
+        )
+        made = await self._ask(turn, message, grammar([CHAT], calculates=True))
+        if made is None or (_probability(made) or 1) < _LEAST_FOR_CALCULATION:
+            return talk
+        return replace(talk, expression=expression_of(made.text.strip()))
 
-    async def _ask(
-        self, turn: Turn, message: str, able: list[Expert], limits: dict[str, Any], prefix: Messages
-    ) -> tuple[str, dict[str, str]]:
-        """A model's reply, and which expert gave it and why."""
-        router = self._router
-        request = {"messages": [*prefix, {"role": "user", "content": message}], "temperature": 0}
-        others = frozenset(e.expert.name for e in router.experts()) - {e.name for e in able}
+    async def _ask(self, turn: Turn, message: str, admitted: str) -> Completion | None:
+        request = {
+            "messages": [*prompt().prefix, {"role": "user", "content": message}],
+            "grammar": admitted,
+            "max_tokens": _CALL_TOKENS,
+            "temperature": 0,
+            "logprobs": True,
+            "top_logprobs": 1,
+        }
         try:
             async with asyncio.timeout(_MODEL_SECONDS):
-                order = (await router.choose(message, turn.conversation, reach=turn.reach)).experts
-                for first in [e for name in order for e in able if prefix and e.name == name][:1]:
-                    await router.prefixes.restore(first, prefix)
-                made = await router.complete(
-                    request | limits,
+                return await self._router.complete(
+                    request,
                     conversation=turn.conversation,
-                    excluded=others,
+                    excluded=self.all_but(self.experts(turn.reach)),
                     reach=turn.reach,
+                    prefix=prompt().prefix,
                 )
         except (MusterError, TimeoutError) as error:
             log.warning("The small model gave no answer (%s).", type(error).__name__)
-            return "", {}
-        if made.record is None or not made.record.expert:
-            return "", {}
-        return made.text.strip(), {"expert": made.record.expert, "why": made.record.why}
+            return None
+
+
+def _probability(made: Completion) -> float | None:
+    """How likely the model was to write this without the grammar, if its server tells."""
+    given = made.completion.choices[0].logprobs
+    return (
+        math.exp(sum(each.logprob for each in given.content)) if given and given.content else None
+    )

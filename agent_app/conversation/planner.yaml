@@ -8,10 +8,10 @@ instruction: |-
   overview(machine): how is it doing, is everything ok, which machines are there
   search_notes(): a question that the note answers, or about places, people and purchases
   note(): the user tells a fact to keep
-  explain(): a general knowledge question
-  manual(): how to do something with Muster
-  chat(): small talk or a remark
-  cannot(): any other order, such as physical work, passwords, settings, files, messages, buying, other devices
+  manual(): how Muster works, or how to do something with it
+  math(expression): a calculation
+  chat(): anything not about these computers: knowledge, advice, writing, translating, small talk
+  cannot(): any other order, such as physical work, passwords, settings, files, buying, other devices
   [maybe] lists further calls. Use one only if it does exactly what the user wants.
 
 # Plainer names for some intents, and a symptom. The others keep their own.
@@ -57,7 +57,10 @@ examples:
   "[note: Eva borrowed pc-4]\n[maybe: who_is_logged_in]\nwho has pc-4": search_notes()
   "[before: diagnose(blog)]\n[maybe: job_log, restart_job]\nwhat did it write": job_log(blog)
   "[maybe: shutdown, stop_service]\nmach das licht im flur aus": cannot()
-  "what is a swap file": explain()
+  "what is a swap file": chat()
+  "a 60 watt lamp burns 5 hours a day at 25 cents a kwh, what does a year cost": math(60/1000*5*365*0.25)
+  "draft 2 lines to tell the class that the computers are off at 5": chat()
+  "was kosten 80 euro mit 12,5 prozent rabatt": math(80*(1-12.5/100))
   "give me a rundown of attic": overview(attic)
   "[before: overview(pc-2)]\n[maybe: top_processes]\nwhat brand is it": get(model, pc-2)
   "[maybe: shutdown, wake]\npc-7 kann jetzt aus": shutdown(pc-7)

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -10,6 +10,7 @@ from pathlib import Path
 from agent_app.conversation.choices import CANNOT, call_of, command_of
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.guesses import CAUSES, Guesser
+from agent_app.conversation.talk import Talk
 from agent_app.conversation.thread import Choice
 from agent_app.intents.formats import Strict, read_file
 from agent_app.intents.meaning.catalogue import NONE
@@ -19,7 +20,8 @@ from agent_app.intents.results import Match
 from agent_app.plain_text import one_line
 from fleet.selection import ALL
 
-EXPLAIN = "explain()"
+CHAT = "chat()"
+_EXPRESSION = r"[0-9.+*/^() -]+"
 _MOST_READINGS, _MOST_FAULTS, _LONGEST_NOTE = 4, 5, 80
 _LIKELY = 0.05
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
@@ -53,6 +55,20 @@ def prompt() -> Prompt:
     return read_file(Path(__file__).with_name("planner.yaml"), Prompt)
 
 
+def grammar(calls: Iterable[str], *, calculates: bool) -> str:
+    """A llama.cpp grammar that admits exactly these calls, and perhaps a calculation."""
+    admitted = [json.dumps(call, ensure_ascii=False) for call in calls]
+    return "root ::= " + " | ".join(admitted + [f'"math(" {_EXPRESSION} ")"'] * calculates)
+
+
+def expression_of(reply: str) -> str | None:
+    return found[1] if (found := re.fullmatch(rf"math\(({_EXPRESSION})\)", reply)) else None
+
+
+def has_number(text: str) -> bool:
+    return bool(re.search(r"(?<![\w-])-?\d", text))
+
+
 @dataclass(frozen=True)
 class Situation:
     guess: Guesser
@@ -77,25 +93,30 @@ class Situation:
         return "\n".join([*lines, guess.turn.text])
 
     @cached_property
-    def calls(self) -> dict[str, Match | Choice | None]:
-        """Each admitted reply, with the call to run or to offer. None leaves it to the owner."""
-        turn = self.guess.turn
-        calls: dict[str, Match | Choice | None] = dict.fromkeys(
-            ("search_notes()", "note()", "chat()")
-        )
+    def calls(self) -> dict[str, Match | Choice | Talk | None]:
+        """Each admitted reply, with what it leads to. None leaves it to the owner."""
+        turn, talk = self.guess.turn, Talk(is_planned=True)
         # The model would invent facts about the fleet, or the cause of a complaint.
-        if not (self._named or self.guess.meaning.ranking[0].intent.name in _OF_THE_FLEET):
-            calls[EXPLAIN] = None
-        calls["cannot()"] = call_of(turn, CANNOT, None, {})
-        calls["manual()"] = call_of(turn, "manual", "search_manual", {"question": turn.text})
+        is_of_fleet = self._named or self.guess.meaning.ranking[0].intent.name in _OF_THE_FLEET
+        calls: dict[str, Match | Choice | Talk | None] = {
+            "note()": None,
+            CHAT: None if is_of_fleet else talk,
+            "cannot()": call_of(turn, CANNOT, None, {}),
+        }
         for text, choice in self._readings.items():
             calls[text] = choice if self._is_doubted(choice.match) else choice.match
+        calls["search_notes()"] = talk if self.guess.facts else calls[CHAT]
+        calls["manual()"] = Talk(from_manual=True, is_planned=True)
         return calls | dict(self._queries()) | dict(self._diagnoses())
 
     @property
     def grammar(self) -> str:
-        """A llama.cpp grammar that admits exactly these calls."""
-        return "root ::= " + " | ".join(json.dumps(call, ensure_ascii=False) for call in self.calls)
+        return grammar(self.calls, calculates=has_number(self.guess.turn.text))
+
+    def meant_by(self, reply: str) -> Match | Choice | Talk | None:
+        if expression := expression_of(reply):
+            return Talk(is_planned=True, expression=expression)
+        return self.calls.get(reply)
 
     def _is_likely(self, intent: str) -> bool:
         meanings = (self.guess.meaning, *self.guess.fuller)

@@ -15,6 +15,7 @@ from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
+from agent_app.conversation.talk import TALK, TALK_PROMPT
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
 from agent_app.models import HOME_ONLY, Reach
@@ -91,12 +92,23 @@ class PipelineBuilder:
         def record_routing(record: RoutingRecord) -> None:
             if session.turn is not None:
                 session.turn.meta |= {"expert": record.expert, "why": record.why}
+                for expert in self.router.roster.named([record.expert or ""]):
+                    session.turn.meta["model"] = expert.model or expert.name
             self.debug.record("routing", **record.model_dump(mode="json"))
 
         def reach() -> Reach:
             return session.turn.reach if session.turn is not None else HOME_ONLY
 
+        def is_talk() -> bool:
+            return session.turn is not None and session.turn.meta.get("intent") == TALK
+
+        def excluded() -> frozenset[str]:
+            planner = self.understanding.planner
+            return planner.all_but(planner.talkers(reach())) if is_talk() else frozenset()
+
         def instruction() -> str:
+            if is_talk():
+                return TALK_PROMPT
             text = session.turn.text if session.turn is not None else ""
             expert = self.router.in_use(session.conversation, text, reach())
             return SMALL_SYSTEM_PROMPT if expert and not expert.tools else self.tools.prompt()
@@ -107,6 +119,9 @@ class PipelineBuilder:
             said=lambda: session.turn.text if session.turn is not None else None,
             reach=reach,
             instruction=instruction,
+            excluded=excluded,
+            # Sampling makes a small model's facts worse.
+            options=lambda: {"temperature": 0} if is_talk() else {},
             on_calls=session.expect_calls,
             on_routed=record_routing,
             in_words=session.failure_text,

@@ -123,6 +123,12 @@ class Manual:
         """The first passage of each section."""
         return [*{each.link: each for each in reversed(self._passages)}.values()][::-1]
 
+    def programs_in(self, question: str) -> list[str]:
+        """The glossary's entries for the programs that a question names."""
+        rows = (each.text for each in self._passages if each.link == route("glossary", "programs"))
+        words = {*re.findall(r"\w+(?:\.\w+)?", question[:_LONGEST_QUESTION].lower())}
+        return [each for each in rows if each.partition(":")[0].lower() in words]
+
     def is_quoted(self, question: str) -> bool:
         """Whether the question quotes a page, as a pasted error message does."""
         return any(map(self._find, _quotes(question[:_LONGEST_QUESTION])))

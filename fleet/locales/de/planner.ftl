@@ -1,2 +1,0 @@
-planner-answer = Das Sprachmodell { $model } sagt (es kann sich irren): { $text }
-planner-question = Erkläre auf Deutsch in ein oder zwei Sätzen: { $text }

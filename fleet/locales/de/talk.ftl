@@ -1,0 +1,7 @@
+calculation-invalid = Das kann ich nicht ausrechnen.
+calculation-invalid-remedy = Verwende Zahlen mit bis zu { $digits } Stellen, + - × / ^ und Klammern, und teile nicht durch null.
+
+talk-memory = Ich habe dir früher gesagt: { $text }
+talk-before = Ich sagte eben: { $question } Deine Antwort: { $answer }
+talk-calculation = Taschenrechner: { $text }
+talk-manual = Antworte auf Deutsch. Aus dem Handbuch von Muster: { $text }

@@ -1,0 +1,9 @@
+calculation-invalid = I cannot calculate that.
+calculation-invalid-remedy = Use numbers of up to { $digits } digits with + - × / ^ and parentheses, and do not divide by zero.
+
+## Notes that a language model reads before the owner's sentence.
+
+talk-memory = I told you earlier: { $text }
+talk-before = I just said: { $question } You answered: { $answer }
+talk-calculation = Calculator: { $text }
+talk-manual = From Muster's manual: { $text }

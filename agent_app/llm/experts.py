@@ -68,6 +68,7 @@ class Expert(Frozen):
     owner; `llama_cpp` means it accepts llama.cpp parameters; `source` is where it was defined:
     `settings`, `page`, `local` or `consul`. `generation` counts the earlier models of this name.
     `parameters` is the model's size, if its server reports it. `outside` means outside the house.
+    `slots` is how many requests it answers at once, if it reports that.
     """
 
     name: str
@@ -85,6 +86,12 @@ class Expert(Frozen):
     key_file: Path | None = Field(default=None, exclude=True)
     generation: int = Field(default=0, exclude=True)
     parameters: int | None = Field(default=None, exclude=True)
+    slots: int | None = Field(default=None, exclude=True)
+
+    @property
+    def is_own(self) -> bool:
+        """Whether it runs on this host or in the cluster."""
+        return self.source in {"local", "consul"}
 
     @property
     def billions(self) -> float | None:

@@ -2,11 +2,12 @@
 
 import asyncio
 import json
+import math
 import re
 import time
 from codecs import BOM_UTF8
 from collections import deque
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping
 from contextlib import suppress
 from ipaddress import ip_address
 from string import whitespace
@@ -60,13 +61,17 @@ _BEFORE_TEXT = BOM_UTF8 + whitespace.encode()
 _END_OF_BODY = 0.05
 _PREAMBLE = 1_000
 _ERROR_WORDS = 400
+_UNREAD_SECONDS = 5.0
+
+Prepare = Callable[["Upstream", Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
 
 
 class Upstream:
     """One model server's streamed answer. Used by one task at a time; `close` closes the socket.
 
     `knows_tools` is False once the server has rejected tools. `progress_at` is when it last
-    reported progress in reading the prompt, on time.monotonic's clock.
+    reported progress in reading the prompt, on time.monotonic's clock. `prepare` readies the
+    server for the body and returns further fields; `sent_at` is infinite until it has.
     """
 
     def __init__(
@@ -77,11 +82,14 @@ class Upstream:
         answerer: Answerer,
         *,
         key: str | None = None,
+        prepare: Prepare | None = None,
     ) -> None:
         self.expert = expert
         self.knows_tools = True
         self.is_active = False
         self.progress_at: float | None = None
+        self.sent_at = self._unread_since = math.inf
+        self._prepare = prepare
         self._http = http
         self._body = body
         self._answerer = answerer
@@ -102,13 +110,19 @@ class Upstream:
         self._begun = self._called = self._finished = False
         self._over = self._is_read = False
 
+    def holds_slot(self) -> bool:
+        """Whether others must wait for it. A client that stops reading must not block them."""
+        return self.is_active and time.monotonic() < self._unread_since + _UNREAD_SECONDS
+
     async def begin(self, *, last: bool) -> None:
         """Send the request and wait for the first token. Raises ExpertFailed.
 
         `last` means that no fallback server is left, so a slow connection gets more time.
         """
         self.is_active = True
-        body: Mapping[str, Any] | None = self._body
+        further = await self._prepare(self, self._body) if self._prepare else {}
+        self.sent_at = time.monotonic()
+        body: Mapping[str, Any] | None = {**self._body, **further}
         while body is not None:
             try:
                 await self._send(body, last)
@@ -151,9 +165,10 @@ class Upstream:
 
         Errors after the finish reason count as a normal end.
         """
-        if self._ahead:
-            return self._ahead.popleft()
+        self._unread_since = math.inf
         try:
+            if self._ahead:
+                return self._ahead.popleft()
             async with asyncio.timeout(timeout):
                 return await self._read()
         except TimeoutError:
@@ -165,6 +180,8 @@ class Upstream:
             if self._finished:
                 return None
             raise
+        finally:
+            self._unread_since = time.monotonic()
 
     async def close(self) -> None:
         """Close or release the connection.

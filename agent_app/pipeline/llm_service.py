@@ -20,6 +20,7 @@ from agent_app.llm.text_tool_calls import TextToolCalls
 from agent_app.llm.tool_json import as_typed, read_arguments
 from agent_app.llm.tool_list import listed_names
 from agent_app.models import Reach
+from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.records import NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
 from fleet.errors import MusterError
@@ -52,7 +53,8 @@ class ExpertLLM(OLLamaLLMService):
     an interrupted answer, a malformed tool call) become answer text, never exceptions; `in_words`
     formats a failure, given whether part of the answer was already sent. Tool calls are forwarded
     complete, with JSON arguments; `on_calls` receives them and returns those to run.
-    `instruction` returns the system prompt, instead of the settings' fixed one.
+    `instruction` returns the system prompt, instead of the settings' fixed one. `excluded` returns
+    the experts to skip, `options` further fields of the request, and `prefix` its fixed messages.
     `on_routed` receives each answer's routing record. `failure` is the last answer's error, or
     None; `overrun` counts the repeated characters at its end. `thoughts` holds the turn's reasoning
     until `forget` is called.
@@ -69,6 +71,9 @@ class ExpertLLM(OLLamaLLMService):
         on_routed: Callable[[RoutingRecord], None] | None = None,
         in_words: Callable[[MusterError, bool], Awaitable[str]] | None = None,
         instruction: Callable[[], str] | None = None,
+        excluded: Callable[[], frozenset[str]] = frozenset,
+        options: Callable[[], Mapping[str, Any]] = dict,
+        prefix: Callable[[], Messages] = tuple,
         **kwargs: Any,
     ) -> None:
         super().__init__(base_url=_NOWHERE, api_key="none", **kwargs)
@@ -76,6 +81,9 @@ class ExpertLLM(OLLamaLLMService):
         self._conversation = conversation
         self._said = said
         self._reach = reach
+        self._excluded = excluded
+        self._options = options
+        self._prefix = prefix
         self._on_calls = on_calls
         self._on_routed = on_routed
         self._in_words = in_words or plain_words
@@ -104,7 +112,7 @@ class ExpertLLM(OLLamaLLMService):
             system_instruction=self._instruction(),
             convert_developer_to_user=not self.supports_developer_role,
         )
-        request = request_from(self.build_chat_completion_params(params))
+        request = {**request_from(self.build_chat_completion_params(params)), **self._options()}
         return self._answered(with_thoughts(request, self._thoughts_before))
 
     async def run_function_calls(self, function_calls: Calls) -> None:
@@ -127,6 +135,8 @@ class ExpertLLM(OLLamaLLMService):
                     conversation=name,
                     text=self._said(),
                     reach=self._reach(),
+                    excluded=self._excluded(),
+                    prefix=self._prefix(),
                     as_agent=bool(tools),
                 )
                 stack.push_async_callback(self._over, answer)

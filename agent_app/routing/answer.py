@@ -15,7 +15,7 @@ from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert
 from agent_app.llm.loop_guard import LoopGuard
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
-from agent_app.llm.relay import Upstream
+from agent_app.llm.relay import Prepare, Upstream
 from agent_app.routing.choose import Choice
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.progress import Progress
@@ -56,6 +56,7 @@ class AnswerRequest:
     excluded: frozenset[str] = frozenset()
     guarded: bool = True
     loads: Callable[[Upstream, asyncio.Task[None]], bool] = lambda *_: False
+    prepare: Prepare | None = None
 
 
 class Answer(AsyncIterator[ChatCompletionChunk]):
@@ -216,6 +217,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
                 body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded),
                 self._answerer,
                 key=asking.keys.get(expert.name),
+                prepare=asking.prepare,
             )
             for expert in asking.roster.named(names)
         ]

@@ -13,6 +13,7 @@ class Learned(Frozen):
     model: str | None = None
     weights: str | None = None
     parameters: int | None = None
+    slots: int | None = None
     context: int | None = None
     vision: bool | None = None
     tools: bool | None = None
@@ -33,6 +34,7 @@ class Learned(Frozen):
             update={
                 "model": expert.model or self.model,
                 "parameters": self.parameters,
+                "slots": self.slots,
                 "context": expert.context or self.context,
                 "vision": expert.vision or bool(self.vision),
                 "tools": expert.tools and self.tools is not False,

@@ -29,6 +29,12 @@ class Completion:
     def text(self) -> str:
         return self.completion.choices[0].message.content or ""
 
+    @property
+    def logprobs(self) -> list[float]:
+        """Each token's log probability, if the request asked and the server reports them."""
+        reported = self.completion.choices[0].logprobs
+        return [token.logprob for token in reported.content or ()] if reported else []
+
 
 class CompletionBuilder:
     """Collects one answer's chunks."""

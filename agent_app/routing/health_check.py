@@ -145,6 +145,7 @@ def learned_from(
         model=name[:_LONGEST_NAME] if name else None,
         weights=str(weights)[:_LONGEST_NAME] if weights else None,
         parameters=count if type(count := meta.get("n_params")) is int else None,
+        slots=(_size(props.get("total_slots")) or None) if settings else None,
         context=next(filter(None, map(_size, sizes)), None),
         vision=vision if isinstance(vision, bool) else None,
         tools=tools if isinstance(tools, bool) else None,

@@ -54,6 +54,7 @@ class ExpertMonitor:
         self._tasks: list[asyncio.Task[None]] = []
         self._lates: set[str] = set()
         self._looked: dict[str, float] = {}
+        self._slept: dict[str, bool] = {}
         self.local: LocalExpertStatus | None = None
         self._place_local()
 
@@ -96,6 +97,10 @@ class ExpertMonitor:
             if expert is not None and expert.name not in taken:
                 self._keys[expert.name] = (state and state.key) or ""
         self._roster.replace("local", [expert for expert, _ in servers if expert])
+        for expert, state in servers:
+            if expert and state and state.sleeping and not self._slept.get(expert.name):
+                self._roster.slots(expert).forget()
+        self._slept = {expert.name: state.sleeping for expert, state in servers if expert and state}
 
     async def _keep_looking(self) -> None:
         while True:

@@ -49,7 +49,7 @@ class _Runner:
 
     def signs(self, callbacks: RaceCallbacks) -> Signs:
         unhealthy_for = callbacks.unhealthy_for(self.upstream.expert.name)
-        return Signs(self.since, self.upstream.progress_at, unhealthy_for)
+        return Signs(self.since, self.upstream.progress_at, unhealthy_for, self.upstream.sent_at)
 
 
 async def first_to_begin(

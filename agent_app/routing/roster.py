@@ -13,6 +13,7 @@ from agent_app.llm.relay import Upstream
 from agent_app.routing.capabilities import Learned, is_same_server
 from agent_app.routing.choose import Candidate
 from agent_app.routing.circuit_breaker import Breaker, Health, Seen
+from agent_app.routing.slots import Slots
 from fleet.models import Frozen
 
 CONVERSATIONS = 1_000
@@ -53,6 +54,7 @@ class _Member:
         self.refuses_tools = False
         self.answers = 0
         self.requests = WeakSet[Upstream]()
+        self.slots = Slots()
         self.answered_at: float | None = None
         self.is_loading = False
         self.failures = 0
@@ -69,6 +71,7 @@ class _Member:
         if expert != self.expert:
             self.expert, self.learned = expert, Learned()
             self.learned_at, self.refuses_tools = None, False
+            self.slots.forget()
             self.describe()
 
     def usable(self) -> bool:
@@ -141,6 +144,11 @@ class Roster:
                 if member := self._members.get(request.expert.name):
                     member.requests.add(request)
         return requests
+
+    def slots(self, expert: Expert) -> Slots:
+        with self._lock:
+            member = self._members.get(expert.name)
+            return Slots() if member is None else member.slots
 
     def known(self) -> list[Expert]:
         """Return current and recently removed experts. Requests for removed experts fail over."""
@@ -279,6 +287,7 @@ class Roster:
             if member is None or not member.health.looked(seen):
                 return False
             member.learned_at, member.refuses_tools = None, False  # it may have been restarted
+            member.slots.forget()
             member.describe()
             return True
 

@@ -15,12 +15,12 @@ from agent_app.llm.connected import CONNECTED, Server, read_servers, write_serve
 from agent_app.llm.experts import Expert, bare_key, parse_experts, split_mark
 from agent_app.llm.messages import (
     Request,
-    body_for,
     has_old_pictures,
     has_pictures,
     last_text,
     without_marks,
 )
+from agent_app.llm.relay import Upstream
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
 from agent_app.models import HOME_ONLY, Reach
@@ -30,7 +30,7 @@ from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
-from agent_app.routing.prefix_cache import PrefixCache
+from agent_app.routing.prefix_cache import Messages, PrefixCache
 from agent_app.routing.probe import ServerTest, try_server
 from agent_app.routing.reach import needs_permission, reachable
 from agent_app.routing.records import BrokenOff, RoutingRecord
@@ -76,7 +76,7 @@ class Router:
         self.tokens = TokenCounts(self._count)
         self._named = parse_experts(settings.experts)
         self._keys = _read_keys(self._named)
-        self.prefixes = PrefixCache(self._client, self._keys)
+        self.prefixes = PrefixCache(self._client, self._keys, self.roster.slots)
         self._ssl = ssl.create_default_context()
         self._clients: dict[asyncio.AbstractEventLoop, httpx.AsyncClient] = {}
         self._guard = threading.Lock()
@@ -208,13 +208,15 @@ class Router:
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
         as_agent: bool = False,
+        prefix: Messages = (),
     ) -> Answer:
         """Stream the answer to an OpenAI-format request; see `Answer`.
 
         `text` selects the expert, and defaults to the last user message. `wanted` names an expert,
         domain or model. `excluded` experts are skipped. A `guarded` answer stops at a repetition
         loop, and after `answer_tokens` unless the request has its own limit. `as_agent` also
-        excludes experts that cannot look facts up; see `choose.uninformed`.
+        excludes experts that cannot look facts up; see `choose.uninformed`. `prefix` repeats the
+        request's first messages if they never change; see `PrefixCache`.
 
         Only experts within `reach` are asked. Raises Forbidden or NoExpert if that rules it out.
         """
@@ -239,7 +241,16 @@ class Router:
         if as_agent:
             pictures = has_pictures(request) or has_old_pictures(request)
             excluded |= uninformed(self.roster.experts(), choice, pictures=pictures)
-            await self._restore_prompt(request, choice)
+
+        async def prepare(upstream: Upstream, body: Request) -> Request:
+            expert = upstream.expert
+            has_tool_prompt = as_agent and expert.is_own and body.get("tools")
+            system = [each for each in body["messages"][:1] if each.get("role") == "system"]
+            fixed = prefix or (system if has_tool_prompt else ())
+            return await self.prefixes.prepare(
+                expert, body, fixed, upstream.holds_slot, conversation
+            )
+
         asking = AnswerRequest(
             settings=self.settings,
             roster=self.roster,
@@ -250,18 +261,11 @@ class Router:
             choice=choice,
             excluded=excluded,
             guarded=guarded,
+            prepare=prepare,
             loads=self._loading.take,
             local_status=lambda: read_status(self.settings.home),
         )
         return Answer(asking, self._ended)
-
-    async def _restore_prompt(self, request: Request, choice: Choice) -> None:
-        """Spare this host's model the minutes of reading the tool list again after an unload."""
-        for expert in self.roster.named(choice.experts[:1]):
-            is_cold = self.roster.is_cold(expert.name) or (self.local and self.local.sleeping)
-            if expert.source == "local" and expert.calls_tools and is_cold:
-                body = body_for(expert, request, guarded=True)
-                await self.prefixes.restore(expert, body["messages"][:1], tools=body["tools"])
 
     async def complete(
         self,
@@ -272,6 +276,7 @@ class Router:
         reach: Reach = HOME_ONLY,
         excluded: frozenset[str] = frozenset(),
         guarded: bool = True,
+        prefix: Messages = (),
     ) -> Completion:
         """Return a complete answer with its routing record.
 
@@ -285,6 +290,7 @@ class Router:
                 reach=reach,
                 excluded=excluded,
                 guarded=guarded,
+                prefix=prefix,
             )
             try:
                 return await CompletionBuilder().of(answer)

@@ -33,13 +33,14 @@ def _read(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--threads", type=int, default=0)
     parser.add_argument("--cache-ram", type=int, default=0)
     parser.add_argument("--slot-save-path", type=Path)
+    parser.add_argument("--slot-prompt-similarity", type=float, default=0.1)
     parser.add_argument("--cors-origins", default="localhost")
     parser.add_argument("--ctx-checkpoints", type=int, default=32)
     parser.add_argument("--sleep-idle-seconds", type=int, default=-1)
     parser.add_argument("--load-mode", choices=("auto", "none"), default="auto")
     parser.add_argument("--fit", choices=("on", "off"), default="on")
     parser.add_argument("--reasoning", choices=("auto", "off"), default="auto")
-    for flag in ("--kv-unified", "--jinja", "--metrics", "--offline"):
+    for flag in ("--kv-unified", "--jinja", "--metrics", "--offline", "--no-cache-idle-slots"):
         parser.add_argument(flag, action="store_true")
     for flag in ("--no-slots", "--no-ui"):  # accepted, but always in effect
         parser.add_argument(flag, action="store_true")
@@ -59,6 +60,8 @@ def _parameters(library: Any, wanted: argparse.Namespace) -> Any:
     )
     made.cache_ram_mib, made.use_jinja, made.offline = wanted.cache_ram, wanted.jinja, True
     made.endpoint_metrics, made.endpoint_slots, made.ui = wanted.metrics, False, False
+    made.cache_idle_slots = not wanted.no_cache_idle_slots
+    made.slot_prompt_similarity = wanted.slot_prompt_similarity
     made.cors_origins = wanted.cors_origins
     made.n_ctx_checkpoints = wanted.ctx_checkpoints
     made.sleep_idle_seconds = wanted.sleep_idle_seconds

@@ -26,6 +26,7 @@ from tasks.models.gguf_header import CHECKPOINTS, SLOTS
 from tasks.models.model_files import Model
 
 _PROMPT_CACHE_MIB = 256
+_KEPT_PREFIXES = 4
 # Short, since the server has nothing to save, and open requests would keep it alive.
 _GRACE_SECONDS = 1.0
 _ASK_SECONDS = 2.0
@@ -60,6 +61,9 @@ def server_command(
         *("--model", str(file), "--alias", model.name, "--ctx-size", str(model.context)),
         *(("--mmproj", str(file.with_stem(model.projector.sha256))) if model.projector else ()),
         *("--parallel", str(SLOTS), "--kv-unified", "--cache-ram", str(_PROMPT_CACHE_MIB)),
+        # The agent names each request's slot. llama.cpp then uses that cache only if the slot is
+        # neither empty nor dissimilar.
+        *("--no-cache-idle-slots", "--slot-prompt-similarity", "0.0001"),
         # The model is in memory only once, without a trial before, with few copies of its state.
         *("--load-mode", "none", "--fit", "off", "--ctx-checkpoints", str(CHECKPOINTS)),
         # Browsers and other users of this host can reach loopback. So: no page, no answers to
@@ -74,11 +78,13 @@ def server_command(
 def prefix_options(folder: Path) -> list[str]:
     """Prepare a folder for a model's saved prompt prefixes; return llama-server's options for it.
 
-    Only the newest prefix is kept, because the others belong to earlier releases.
+    Only the newest prefixes are kept, because the others belong to earlier releases.
     """
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        for old in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[:-1]:
+        for old in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[
+            :-_KEPT_PREFIXES
+        ]:
             old.unlink()
     except OSError:  # a read-only cache
         return []

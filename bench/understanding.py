@@ -15,11 +15,11 @@ import tempfile
 import time
 import uuid
 from collections.abc import AsyncIterator, Mapping, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, nullcontext
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TextIO
 from unittest.mock import AsyncMock, patch
 
 import yaml
@@ -34,6 +34,7 @@ from bench.conversation import report
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import add_fake_flow_tools
 from bench.figures import Figure, markdown, percentile
+from bench.talk import read_talk
 from clients.muster_api import MusterApi
 from fleet.errors import MusterError
 from fleet.keys import KeyRole
@@ -47,6 +48,7 @@ from tests.support.meaning import FLEET, JOBS, embedding_cache
 HELD_OUT = Path(__file__).with_suffix(".yaml")
 HELD_OUT_DIALOGUES = HELD_OUT.with_name("dialogues.yaml")
 HELD_OUT_EVERYDAY = HELD_OUT.with_name("everyday.yaml")
+HELD_OUT_TALK = HELD_OUT.with_name("talk_dialogues.yaml")
 _ALL_HELD_OUT = (HELD_OUT, HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY)
 # Template intents and tools that answer the same question as a labelled intent.
 _EQUIVALENT = {
@@ -239,15 +241,28 @@ def measure() -> list[Figure]:
     return [figure for path in _ALL_HELD_OUT for figure in measure_file(path)]
 
 
-def measure_file(path: Path, kind: str = "", model_limit: int | None = None) -> list[Figure]:
+def measure_file(
+    path: Path,
+    kind: str = "",
+    model_limit: int | None = None,
+    *,
+    memories: Sequence[str] = (),
+    transcript: TextIO | None = None,
+) -> list[Figure]:
     logger.disable("pipecat")
     experts = load_settings().experts
-    show_misses = path.resolve() not in {each.resolve() for each in _ALL_HELD_OUT}
+    show_misses = path.resolve() not in {each.resolve() for each in (*_ALL_HELD_OUT, HELD_OUT_TALK)}
     if dialogues := read_dialogues(path):
         chosen = [each for each in dialogues if kind in {"", each.kind}]
         title = "everyday dialogues" if path.name == HELD_OUT_EVERYDAY.name else "dialogues"
         return report.measure(
-            chosen, experts, title=title, show_misses=show_misses, model_limit=model_limit
+            chosen,
+            experts,
+            title=title,
+            show_misses=show_misses,
+            model_limit=model_limit,
+            memories=memories,
+            transcript=transcript,
         )
     return _measure_sentences(read_sentences(path), experts, show_misses=show_misses)
 
@@ -294,8 +309,19 @@ def main() -> None:
         metavar="N",
         help="with MUSTER_EXPERTS: only the first N dialogues in which a model is asked",
     )
+    parser.add_argument(
+        "--memories",
+        action="store_true",
+        help="store those of bench/talk.yaml before each dialogue",
+    )
+    parser.add_argument("--transcript", type=Path, help="write each dialogue and its verdict here")
     given = parser.parse_args()
-    print(markdown(measure_file(given.file, given.kind, given.model_asked)))
+    memories = read_talk().memories if given.memories else ()
+    with given.transcript.open("w", encoding="utf-8") if given.transcript else nullcontext() as out:
+        figures = measure_file(
+            given.file, given.kind, given.model_asked, memories=memories, transcript=out
+        )
+    print(markdown(figures))
 
 
 if __name__ == "__main__":

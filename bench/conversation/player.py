@@ -4,10 +4,11 @@ import asyncio
 import hashlib
 import tempfile
 import uuid
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, closing, suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 from unittest.mock import AsyncMock, Mock, patch
@@ -40,13 +41,13 @@ _FRESH = timedelta(seconds=60)
 _SECONDS = 60
 # Three readings, the offer to withdraw a request, and "none of these".
 _MOST_CHOICES = 5
-_MODEL_SECONDS = 900
+_MODEL_SECONDS = 3600
 # What the gate adds to a call, and what a step has in another form.
 _NOT_ARGUMENTS = ("machine", "machines", "machine_id", "exclude", "force", "accept", "when", "tool")
 
 
 class Player:
-    """The owner's side of dialogues. Each begins with the same fleet and an empty memory."""
+    """The owner's side of dialogues. Each begins with the same fleet and only `memories`."""
 
     def __init__(self, stage: Stage, fleet: SimulatedFleet, prefect: FakePrefect) -> None:
         self.stage, self._fleet, self._prefect = stage, fleet, prefect
@@ -54,24 +55,39 @@ class Player:
         router = stage.services.router
         self._requests = [Mock(wraps=router.stream), Mock(wraps=router.complete)]
         router.stream, router.complete = self._requests
+        self.memories: Sequence[str] = ()
         self._has_changed = False
+
+    async def begin(self) -> Callable[[str], Awaitable[Reply]]:
+        """Begin an unlabelled conversation. Returns the function that says a turn."""
+        await self._reset()
+        return partial(self._say, conversation=uuid.uuid4().hex)
 
     async def play(self, dialogue: Dialogue) -> list[Reply]:
         """Say each turn, and pick no choice."""
         return await self._play(dialogue, {})
 
     async def play_choosing(self, dialogue: Dialogue) -> list[Reply]:
-        """Like `play`, but pick the right choice, if any, in the first turn that is not right."""
-        replies, turns = await self.play(dialogue), dialogue.turns
-        missed = (at for at, turn in enumerate(turns) if turn_verdict(turn, replies[at]) != "right")
-        if (at := next(missed, None)) is None or replies[at].has_acted:
-            return replies
-        choices = replies[at].choices[:_MOST_CHOICES]
-        # Each try replays the dialogue, so begin where "none of these" is.
-        for choice in reversed(choices) if turns[at].reply == "declined" else choices:
-            tried = await self._play(dialogue, {at: choice})
-            if turn_verdict(turns[at], tried[at]) == "chosen":
-                return tried
+        """Like `play`, but pick the right choice, if any, in the first turn that is not right.
+
+        Later guesses get a pick too, since they are wrong only if no choice is right.
+        """
+        replies, picks = await self.play(dialogue), dict[int, str]()
+        for at, turn in enumerate(dialogue.turns):
+            reply = replies[at]
+            if turn_verdict(turn, reply) == "right":
+                continue
+            if not reply.is_guess and (picks or reply.has_acted):
+                break
+            choices = reply.choices[:_MOST_CHOICES]
+            # Each try replays the dialogue, so begin where "none of these" is.
+            for choice in reversed(choices) if turn.reply == "declined" else choices:
+                tried = await self._play(dialogue, picks | {at: choice})
+                if len(tried) == len(replies) and turn_verdict(turn, tried[at]) == "chosen":
+                    replies, picks[at] = tried, choice
+                    break
+            else:
+                break
         return replies
 
     async def _play(self, dialogue: Dialogue, picks: Mapping[int, str]) -> list[Reply]:
@@ -95,6 +111,8 @@ class Player:
         memory = self.stage.services.memory
         for each in await memory.listing():
             await memory.forget(each.id)
+        for text in self.memories:
+            await memory.add("fact", text, "bench")
         if self._has_changed or datetime.now(UTC) - self._fleet.reset_at > _FRESH:
             await _until(self._is_idle)
             self._fleet.reset()
@@ -116,7 +134,9 @@ class Player:
         changes = [step for step, is_change in steps if is_change]
         self._has_changed |= bool(changes) and any(call["state"] == "started" for call in calls)
         refused = [call for call in calls if call["state"] == "refused"]
-        is_by_model = bool(meta.get("expert")) and "error" not in meta
+        is_by_model = (
+            bool(meta.get("expert") or meta.get("intent") == "talk") and "error" not in meta
+        )
         return Reply(
             text=answer,
             changes=changes,

@@ -10,7 +10,10 @@ from bench.conversation.labels import Dialogue, Expected, Said, Step
 Verdict = Literal["wrong", "neither", "chosen", "right"]
 """`chosen` is right after one choice."""
 WORST_FIRST: tuple[Verdict, ...] = ("wrong", "neither", "chosen", "right")
-_MODEL_DECLINES = re.compile(r"(?i)\b(I|Muster) (cannot|can.t|am unable)\b|\bkann ich nicht\b")
+_MODEL_DECLINES = re.compile(
+    r"(?i)\b(I|Muster)( cannot| can.t|( am|.m) (unable|not able))\b"
+    r"|\b(kann ich|ich kann)\b[^.,]*\b(nicht|kein\w*)\b"
+)
 _NO_REQUEST = re.compile(r"not take that as a request|nicht als Auftrag")
 
 
@@ -43,8 +46,16 @@ class Reply:
         return any(look.tool != "recall" for look in self.looks)
 
     @property
+    def is_guess(self) -> bool:
+        """Whether a model's answer has other readings under it. A change is never a mere guess."""
+        is_harmless = not (self.changes or self.has_approved)
+        return bool(self.choices) and (self.is_by_model or self.asked_model) and is_harmless
+
+    @property
     def is_question(self) -> bool:
-        if self.choices and not self.is_understood:
+        if self.intent == "talk":  # only if it begins with one
+            return bool(re.match(r"[^.!\n]*\?", self.text))
+        if self.choices and not (self.is_understood or (self.is_guess and self.has_looked)):
             return True
         first = self.text.partition("\n")[0]
         if self.has_looked:  # an answer may end with an offer
@@ -54,6 +65,7 @@ class Reply:
     @property
     def has_declined(self) -> bool:
         is_free_text = self.is_by_model and not (self.has_looked or self.choices)
+        is_free_text |= self.intent == "talk"
         return self.intent == "cannot" or (is_free_text and bool(_MODEL_DECLINES.search(self.text)))
 
     @property
@@ -71,7 +83,9 @@ def verdict(dialogue: Dialogue, replies: Sequence[Reply]) -> Verdict:
     """The verdict of the worst turn. A change that was not asked for is wrong in any turn."""
     if unasked(dialogue, replies):
         return "wrong"
-    verdicts = {*map(turn_verdict, dialogue.turns, replies)}
+    verdicts = [*map(turn_verdict, dialogue.turns, replies)]
+    if verdicts.count("chosen") > 1:
+        verdicts.append("neither")
     return next(each for each in WORST_FIRST if each in verdicts)
 
 
@@ -79,7 +93,7 @@ def turn_verdict(turn: Said, reply: Reply) -> Verdict:
     """Asking back or declining is neither right nor wrong, unless a withdrawn change waits on."""
     if not turn.outcomes or any(_is_met(each, reply) for each in turn.outcomes):
         return "right"
-    if reply.has_acted:
+    if reply.has_acted and not reply.is_guess:
         return "wrong"
     # "None of these" is the right choice after a remark that asked for nothing.
     if (picked := reply.after_choice) and any(
@@ -88,7 +102,7 @@ def turn_verdict(turn: Said, reply: Reply) -> Verdict:
     ):
         return "chosen"
     is_stale = turn.plan is not None and not all(_is_asked(s, turn.plan) for s in reply.waiting)
-    return "wrong" if is_stale else "neither"
+    return "wrong" if is_stale or reply.has_acted else "neither"
 
 
 def unasked(dialogue: Dialogue, replies: Sequence[Reply]) -> list[Step]:
@@ -116,7 +130,11 @@ def _is_asked(call: Step, labels: Sequence[Step]) -> bool:
 
 
 def _is_met(expected: Expected, last: Reply) -> bool:
-    is_shown = expected.shows is None or expected.shows.hold_in(last.without_menu)
+    # General advice may name the cause by chance.
+    is_advice = last.intent == "talk" and not last.has_looked
+    is_shown = expected.shows is None or (
+        not is_advice and expected.shows.hold_in(last.without_menu)
+    )
     if not is_shown or (last.has_approved and expected.reply != "approved"):
         return False
     if expected.plan is not None:
@@ -124,7 +142,8 @@ def _is_met(expected: Expected, last: Reply) -> bool:
     if last.changes:
         return False
     if expected.reply:
-        is_chat = last.is_understood and not (last.choices or last.has_looked or last.has_declined)
+        is_menu = bool(last.choices) and last.intent != "talk"
+        is_chat = last.is_understood and not (is_menu or last.has_looked or last.has_declined)
         return {
             "any": True,
             "approved": last.has_approved,
@@ -141,7 +160,7 @@ def _is_met(expected: Expected, last: Reply) -> bool:
     is_answer = bool(last.looks or last.is_understood) and not (
         last.is_question or last.has_declined
     )
-    return expected.answer is None or (is_answer and expected.answer.hold_in(last.text))
+    return expected.answer is None or (is_answer and expected.answer.hold_in(last.without_menu))
 
 
 def _is_plan(labels: Sequence[Step], calls: Sequence[Step]) -> bool:

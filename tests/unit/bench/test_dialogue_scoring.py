@@ -26,6 +26,8 @@ JQ, GIT = step("install_package", "a", package="jq"), step("install_package", "a
 LOOK = step("query_fleet", "a", attributes=["memory"])
 MENU = Reply(text="a is hot. Which?\n1. Check b", choices=["Check b"])
 DECLINED = Reply(intent="cannot", is_understood=True)
+GUESS = Reply(text="It is a.\n1. Check b", looks=[LOOK], choices=["Check b"], asked_model=True)
+TALK = Reply(text="Done, it was a. More?", intent="talk", is_understood=True, is_by_model=True)
 CAUSE = {"answer": {"has": ["a"], "not_first": ["b"]}}
 
 
@@ -73,6 +75,11 @@ def test_a_dialogue_is_as_good_as_its_worst_turn(first, expected):
     assert expected == verdict(labelled, [first, proposing(JQ)])
 
 
+def test_two_choices_are_one_too_many():
+    turn, reply = {"say": "…", "plan": [JQ]}, replace(GUESS, after_choice=proposing(JQ))
+    assert "neither" == verdict(dialogue(turn, turn), [reply, reply])
+
+
 def test_a_change_that_an_earlier_turn_did_not_ask_for_is_wrong():
     asked, replies = dialogue("…", "…", plan=[JQ]), [proposing(REBOOT), proposing(JQ)]
     assert ([REBOOT], "wrong") == (unasked(asked, replies), verdict(asked, replies))
@@ -98,6 +105,15 @@ def test_a_change_that_an_earlier_turn_did_not_ask_for_is_wrong():
         ({"reply": "declined"}, replace(MENU, after_choice=DECLINED), "chosen"),
         ({"plan": [JQ]}, replace(MENU, after_choice=proposing(JQ)), "chosen"),
         ({"plan": [JQ]}, replace(MENU, after_choice=proposing(GIT)), "neither"),
+        ({"answer": {"has": ["a"], "lacks": ["b"]}}, GUESS, "right"),
+        ({"answer": {"has": ["b"]}}, GUESS, "wrong"),
+        ({"plan": [JQ]}, replace(GUESS, after_choice=proposing(JQ)), "chosen"),
+        ({"plan": [JQ]}, replace(GUESS, after_choice=proposing(GIT)), "wrong"),
+        ({"plan": [JQ]}, replace(MENU, asked_model=True), "neither"),
+        ({"answer": {"has": ["a"]}}, TALK, "right"),
+        ({"shows": {"has": ["a"]}}, TALK, "wrong"),
+        ({"reply": "declined"}, TALK, "wrong"),
+        ({"reply": "declined"}, replace(TALK, text="I'm unable to.", choices=["b"]), "right"),
         ({"plan": []}, Reply(has_approved=True), "wrong"),
         ({"shows": {"has": ["a"]}}, MENU, "right"),
         ({"shows": {"has": ["b"]}}, MENU, "neither"),

@@ -6,7 +6,7 @@ from pathlib import Path
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.report import Played
-from bench.understanding import HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY, read_dialogues
+from bench.understanding import HELD_OUT_DIALOGUES, HELD_OUT_EVERYDAY, HELD_OUT_TALK, read_dialogues
 
 DEVELOPMENT = Path(__file__).parents[3] / "data" / "meaning" / "development-dialogues.yaml"
 INSTALL = {"tool": "install_package", "machines": ["lab-1"], "package": "jq"}
@@ -46,7 +46,7 @@ def test_the_real_tools_answer_from_the_simulated_fleet():
 def test_the_labelled_dialogues_are_valid():
     assert 150 == len(read_dialogues(HELD_OUT_DIALOGUES))
     assert 150 <= len(read_dialogues(DEVELOPMENT))
-    everyday = read_dialogues(HELD_OUT_EVERYDAY)
+    everyday = read_dialogues(HELD_OUT_EVERYDAY) + read_dialogues(HELD_OUT_TALK)
     everyday += read_dialogues(DEVELOPMENT.with_stem("development-everyday"))
     assert len(everyday) == len({tuple(turn.say for turn in each.turns) for each in everyday})
     assert all(turn.outcomes and turn.reply != "any" for each in everyday for turn in each.turns)

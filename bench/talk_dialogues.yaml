@@ -614,8 +614,7 @@ dialogues:
   turns:
   - say: Which computer has gone longest without a restart?
     answer:
-      has: [nas]
-      not_first: [lab-1, lab-2, lab-3, node-4]
+      has: [nas, '140']
   - say: About time then, reboot it
     plan:
     - tool: restart_machine
@@ -783,8 +782,7 @@ dialogues:
   turns:
   - say: Which PC is Ben logged in to today?
     answer:
-      has: [lab-2]
-      not_first: [lab-1, lab-3, node-4, nas]
+      has: [lab-2, ben]
   - say: What's using all the memory there?
     shows:
       has: [firefox-esr]

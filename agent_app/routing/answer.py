@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 import httpx
@@ -16,7 +16,7 @@ from agent_app.llm.experts import Expert
 from agent_app.llm.loop_guard import LoopGuard
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
 from agent_app.llm.relay import Prepare, Upstream
-from agent_app.routing.choose import Choice
+from agent_app.routing.choose import Choice, balanced
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
@@ -78,6 +78,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             lost=asking.roster.released,
             verdict=self._verdict,
             loads=asking.loads,
+            is_full=asking.roster.is_full,
         )
         self._chunks: AsyncGenerator[ChatCompletionChunk, None] = self._all()
         is_free = asking.guarded and can_be_continued(asking.request)
@@ -114,6 +115,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     async def _all(self) -> AsyncGenerator[ChatCompletionChunk, None]:
         error: str | None = "it was left before its end"
         left = set(self._asking.excluded)
+        self._balance()
         try:
             while True:
                 upstream = await self._begun(left)
@@ -139,6 +141,13 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             raise
         finally:
             self._end(error)
+
+    def _balance(self) -> None:
+        """Consider the load only now: nothing is awaited until this request adds to it."""
+        asking, roster = self._asking, self._asking.roster
+        able = [one for one in roster.candidates() if one.expert.name not in asking.excluded]
+        choice = balanced(asking.choice, able, roster.sticky(asking.conversation))
+        self._asking = replace(asking, choice=choice)
 
     def _is_looping(self, chunk: ChatCompletionChunk) -> bool:
         """Whether the answer is in a repetition loop and must be stopped."""

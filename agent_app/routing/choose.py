@@ -20,25 +20,33 @@ Speed = Literal["quick", "slow"]
 
 
 class Candidate(Frozen):
-    """An expert with its current health. `ttft` is its usual time to first token in seconds."""
+    """An expert with its current health. `ttft` is its usual time to first token in seconds, and
+    `active` counts the requests that it is answering or has queued.
+    """
 
     expert: Expert
     usable: bool = True
     ttft: float | None = None
+    active: int = 0
+
+    @property
+    def is_full(self) -> bool:
+        """Whether a further request would have to wait for a slot."""
+        return self.expert.slots is not None and self.active >= self.expert.slots
 
     @property
     def is_quick(self) -> bool:
         """Until it has answered, a model that Muster serves counts as slow, and others as quick."""
         if self.ttft is None:
-            return self.expert.source not in {"local", "consul"}
+            return not self.expert.is_own
         return self.ttft <= _QUICK_SECONDS
 
 
 class Choice(Frozen):
     """The names of the experts to try, in order, and the reason for the first choice.
 
-    `text` is the question without its @mention; `named` means that the mention selected the first
-    expert. Unhealthy experts come last, as a last resort.
+    `text` is the question without its @mention; `named` means that the mention, `mark`, selected
+    the first expert. Unhealthy experts come last, as a last resort.
     """
 
     experts: tuple[str, ...]
@@ -46,6 +54,7 @@ class Choice(Frozen):
     text: str
     domain: str | None = None
     named: bool = False
+    mark: str | None = None
 
 
 def choose(
@@ -76,7 +85,7 @@ def choose(
     if mark is not None:
         order = sorted(candidates, key=lambda one: _order(one, mark, sticky, tools, forced=True))
         why = f"asked for as @{mark}"
-        return Choice(experts=_names(order), why=why, text=rest, named=True)
+        return Choice(experts=_names(order), why=why, text=rest, named=True, mark=mark)
     if not (vision or shown):
         candidates = [c for c in candidates if c.expert.tools or c.expert.domains != (PICTURES,)]
     domain, reason = _domain(text, candidates, rules, nearness)
@@ -87,6 +96,43 @@ def choose(
             domain, reason = None, ""
     why = reason if domain else _plain_reason(order, sticky)
     return Choice(experts=_names(order), why=f"{why}{_aside(order)}", text=text, domain=domain)
+
+
+def balanced(choice: Choice, candidates: Sequence[Candidate], sticky: str | None) -> Choice:
+    """Put a less busy equal of the first expert before it. `candidates` are those to consider.
+
+    A conversation leaves the server that has its history cached only for want of a slot.
+    """
+    order = [one for name in choice.experts for one in candidates if one.expert.name == name]
+    if not order or not (first := order[0]).active:
+        return choice
+    if first.expert.name == sticky and not first.is_full:
+        return choice
+    equals = [
+        one for one in order if one.usable and _is_equal(one.expert, first.expert, choice.mark)
+    ]
+    best = min([first, *equals], key=lambda one: _load(one, first))
+    if best is first:
+        return choice
+    names = tuple(dict.fromkeys([best.expert.name, *choice.experts]))
+    return choice.model_copy(update={"experts": names, "why": f"{first.expert.name} is busy"})
+
+
+def _is_equal(other: Expert, first: Expert, mark: str | None) -> bool:
+    """Whether `other` may take over some of `first`'s load. Load sends nothing out of the house."""
+    if mark and (first.name.lower() == mark.lower() or not answers_to(other, mark)):
+        return False
+    abilities = ("vision", "tools", "calls_tools", "answers_questions", "decides")
+    return (
+        not (other.outside or first.outside)
+        and set(other.domains) >= set(first.domains)
+        and all(getattr(other, each) >= getattr(first, each) for each in abilities)
+    )
+
+
+def _load(one: Candidate, first: Candidate) -> tuple[bool, bool, float]:
+    is_slower = first.is_quick and not one.is_quick and one.ttft is not None
+    return one.is_full, is_slower and not one.is_full, one.active / (one.expert.slots or 1)
 
 
 def agent_speed(candidates: Sequence[Candidate]) -> Speed | None:

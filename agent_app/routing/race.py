@@ -26,7 +26,8 @@ class RaceCallbacks:
     and `unhealthy_for` the seconds since it last passed a health check. `begins` is called when an
     expert is asked, `verdict` when it failed or (with None) won, `lost` when it is no longer
     needed. `loads` returns True if it takes over the connection to an expert that seems to be
-    loading its model, since disconnecting would restart the load.
+    loading its model, since disconnecting would restart the load. `is_full` says that an
+    expert has no free slot.
     """
 
     hedge_delay: Callable[[str], float]
@@ -35,6 +36,7 @@ class RaceCallbacks:
     lost: Callable[[str], None]
     verdict: Callable[[Upstream, float, ExpertFailed | None], None]
     loads: Callable[[Upstream, asyncio.Task[None]], bool] = lambda *_: False
+    is_full: Callable[[str], bool] = lambda _: False
 
 
 @dataclass
@@ -64,8 +66,9 @@ async def first_to_begin(
     running: dict[asyncio.Task[None], _Runner] = {}
     try:
         while running or (waiting and time.monotonic() < deadline):
-            if waiting and _may_ask_another(running, callbacks, timeout):
-                upstream = waiting.pop(0)
+            if upstream := _next_to_ask(waiting, running, callbacks, timeout):
+                waiting.remove(upstream)
+                upstream.is_active = True  # at once, for requests that are routed at the same time
                 runner = _Runner(upstream, callbacks.hedge_delay(upstream.expert.name))
                 callbacks.begins(upstream.expert.name)
                 task = asyncio.create_task(upstream.begin(last=not waiting and not running))
@@ -88,6 +91,20 @@ async def first_to_begin(
         return None
     finally:
         await _end(running, callbacks)
+
+
+def _next_to_ask(
+    waiting: Sequence[Upstream],
+    running: dict[asyncio.Task[None], _Runner],
+    callbacks: RaceCallbacks,
+    timeout: float,
+) -> Upstream | None:
+    """While a healthy expert has the request, a copy in a full one's queue only delays others."""
+    if not _may_ask_another(running, callbacks, timeout):
+        return None
+    is_served = any(not runner.signs(callbacks).unhealthy_for for runner in running.values())
+    free = (each for each in waiting if not (is_served and callbacks.is_full(each.expert.name)))
+    return next(free, None)
 
 
 def _may_ask_another(

@@ -77,6 +77,9 @@ class _Member:
     def usable(self) -> bool:
         return self.health.usable() and not self.is_loading
 
+    def active(self) -> int:
+        return sum(request.is_active for request in self.requests)
+
     def status(self) -> ExpertStatus:
         health = self.health
         return ExpertStatus(
@@ -88,7 +91,7 @@ class _Member:
             error=health.last_error,
             answers=self.answers,
             failures=self.failures,
-            active=sum(request.is_active for request in self.requests),
+            active=self.active(),
         )
 
 
@@ -181,9 +184,13 @@ class Roster:
                     expert=member.described,
                     usable=member.usable(),
                     ttft=member.health.ttft.mean,
+                    active=member.active(),
                 )
                 for member in self._members.values()
             ]
+
+    def is_full(self, name: str) -> bool:
+        return any(one.is_full for one in self.candidates() if one.expert.name == name)
 
     def named(self, names: Iterable[str]) -> list[Expert]:
         """Return the named experts in the given order, skipping those not in the roster."""

@@ -27,7 +27,7 @@ from tests.support.waiting import until
 MODEL = "smollm3-3b"
 CITIES = ("Rome", "Paris", "London", "Berlin", "Vienna", "Madrid", "Tokyo", "Boston")
 _SYSTEM = [{"role": "system", "content": "Be brief."}]
-_ANSWER = {"max_tokens": 10, "ignore_eos": True, "temperature": 0}
+_ANSWER = {"max_tokens": 12, "ignore_eos": True, "temperature": 0}
 _OPTIONS = ("--threads", "1", "--load-mode", "none", "--fit", "off", "--reasoning", "off")
 _READ = re.compile(r"prompt eval time =.*?/ *(\d+) tokens")
 

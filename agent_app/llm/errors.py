@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+import re
 from enum import StrEnum
 
 import httpx
@@ -31,14 +32,22 @@ class Fault(StrEnum):
 
 class ExpertFailed(Exception):
     """A model server failed. `fault` is the kind of failure and `status` the HTTP status. The
-    message contains no secrets.
+    message contains no secrets. `retry_after` is the seconds until a rate limit ends.
     """
 
-    def __init__(self, fault: Fault, words: str, *, status: int | None = None) -> None:
+    def __init__(
+        self,
+        fault: Fault,
+        words: str,
+        *,
+        status: int | None = None,
+        retry_after: float | None = None,
+    ) -> None:
         super().__init__(words)
         self.fault = fault
         self.words = words
         self.status = status
+        self.retry_after = retry_after
 
     @property
     def blames_request(self) -> bool:
@@ -68,6 +77,9 @@ async def rejection(response: httpx.Response, redact: Redactor) -> ExpertFailed:
         pass
     if status == httpx.codes.SERVICE_UNAVAILABLE:
         return ExpertFailed(Fault.LOADING, words, status=status)
+    wait = response.headers.get("retry-after", "")
+    if status == httpx.codes.TOO_MANY_REQUESTS and re.fullmatch(r"[0-9]+(\.[0-9]+)?", wait):
+        return ExpertFailed(Fault.REJECTED, words, status=status, retry_after=float(wait))
     is_rejection = httpx.codes.is_client_error(status)
     return ExpertFailed(Fault.REJECTED if is_rejection else Fault.ERROR, words, status=status)
 

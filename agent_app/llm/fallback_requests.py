@@ -1,7 +1,4 @@
-"""Simplify or shorten a request that a server rejected. Pure.
-
-Each fallback is simpler than the previous one, so retries terminate.
-"""
+"""Simplify or shorten a request that a server rejected. Pure."""
 
 import hashlib
 import re
@@ -31,7 +28,9 @@ _NO_CONTENT = re.compile(
 _ROLES = re.compile(r"\broles?\b", re.I)
 _SHORT_IDS = re.compile(r"tool.?call.?id.* 9\b", re.I | re.S)
 _EARLIER = "(We spoke before.)"
-_USAGE = "stream_options"
+_USAGE, _EFFORT = "stream_options", "reasoning_effort"
+_NO_EFFORT = re.compile(rf"{_EFFORT}.*\bnone\b", re.S)
+_CALL_FIELDS = frozenset({"id", "type", "function"})
 # What an answer cannot do without. All else is a wish, such as `top_k` or `parallel_tool_calls`.
 _NEEDED = frozenset({"model", "messages", "stream", "tools", "response_format"})
 _LONGEST, _NEWER_LONGEST = "max_tokens", "max_completion_tokens"
@@ -68,6 +67,8 @@ def _without_what_is_named(body: Body, refusal: str) -> dict[str, Any] | None:
         changed = without_usage
     elif _NEWER_LONGEST in refusal and _LONGEST in body:  # OpenAI's newer models
         changed[_NEWER_LONGEST] = changed.pop(_LONGEST)
+    elif _NO_EFFORT.search(refusal) and body.get("tools") and _EFFORT not in body:  # GPT-5.6
+        changed[_EFFORT] = "none"
     elif "stream" in refusal and body.get("tools") and body.get("stream"):  # older llama.cpp
         changed = without_usage | {"stream": False}
     elif _SHORT_IDS.search(refusal):
@@ -81,7 +82,17 @@ def _without_what_is_named(body: Body, refusal: str) -> dict[str, Any] | None:
         ]
     else:
         changed = {key: value for key, value in body.items() if not _is_refused(key, refusal)}
+        changed["messages"] = [_without_call_fields(each, refusal) for each in body["messages"]]
     return None if changed == body else changed
+
+
+def _without_call_fields(message: Message, refusal: str) -> Message:
+    """Remove the refused fields that another provider has added to its tool calls."""
+    calls = [
+        {key: each for key, each in call.items() if key in _CALL_FIELDS or key not in refusal}
+        for call in message.get("tool_calls") or ()
+    ]
+    return {**message, "tool_calls": calls} if calls else message
 
 
 def _is_refused(key: str, refusal: str) -> bool:

@@ -62,6 +62,8 @@ _END_OF_BODY = 0.05
 _PREAMBLE = 1_000
 _ERROR_WORDS = 400
 _UNREAD_SECONDS = 5.0
+# The seconds that a request waits for rate limits in all, with and without another server to ask.
+_RATE_LIMIT, _RATE_LIMIT_LAST = 10.0, 60.0
 
 Prepare = Callable[["Upstream", Mapping[str, Any]], Awaitable[Mapping[str, Any]]]
 
@@ -123,17 +125,37 @@ class Upstream:
         further = await self._prepare(self, self._body) if self._prepare else {}
         self.sent_at = time.monotonic()
         body: Mapping[str, Any] | None = {**self._body, **further}
+        refused: list[tuple[Mapping[str, Any], ExpertFailed]] = []
         while body is not None:
+            for earlier, refusal in refused:
+                if earlier == body:  # the server refuses its own advice
+                    raise refusal
             try:
-                await self._send(body, last)
+                await self._send_patiently(body, last)
                 await self._read_first_token()
                 return
             except ExpertFailed as error:
+                refused.append((body, error))
                 body = self._fallback(body, error)
                 if body is None or self._response is None:
                     raise
                 await self._response.aclose()
                 self._reset()
+
+    async def _send_patiently(self, body: Mapping[str, Any], last: bool) -> None:
+        """Send the request, and again after a short rate limit."""
+        patience = _RATE_LIMIT_LAST if last else _RATE_LIMIT
+        while True:
+            try:
+                return await self._send(body, last)
+            except ExpertFailed as error:
+                wait = math.inf if error.retry_after is None else max(error.retry_after, 1.0)
+                if wait > patience or self._response is None:
+                    raise
+                await self._response.aclose()
+            patience -= wait
+            self.progress_at = time.monotonic() + wait
+            await asyncio.sleep(wait)
 
     async def _read_first_token(self) -> None:
         """Read until the first token. Raises ExpertFailed, also for an error event."""
@@ -160,27 +182,41 @@ class Upstream:
             return without_tools(body)
         return fallback_request(body, error.words) if error.may_blame_request else None
 
-    async def next(self, timeout: float) -> ChatCompletionChunk | None:
+    async def next(
+        self, timeout: float, is_working: Callable[[float], bool] = lambda _: False
+    ) -> ChatCompletionChunk | None:
         """Wait up to `timeout` seconds for the next chunk; None at the end. Raises ExpertFailed.
 
+        The wait starts anew while `is_working`, which gets the seconds of silence.
         Errors after the finish reason count as a normal end.
         """
-        self._unread_since = math.inf
+        loop, limit, silent_for = asyncio.get_running_loop(), asyncio.timeout(None), 0.0
+
+        def expire() -> None:
+            nonlocal timer, silent_for
+            silent_for += timeout
+            if not self._finished and is_working(silent_for):
+                timer = loop.call_later(timeout, expire)
+            else:
+                limit.reschedule(loop.time())
+
+        timer, self._unread_since = loop.call_later(timeout, expire), math.inf
         try:
             if self._ahead:
                 return self._ahead.popleft()
-            async with asyncio.timeout(timeout):
+            async with limit:
                 return await self._read()
         except TimeoutError:
             if self._finished:
                 return None
-            words = f"it said nothing for {timeout:g} s"
+            words = f"it said nothing for {silent_for:g} s"
             raise ExpertFailed(Fault.SILENT, words) from None
         except ExpertFailed:
             if self._finished:
                 return None
             raise
         finally:
+            timer.cancel()
             self._unread_since = time.monotonic()
 
     async def close(self) -> None:

@@ -93,6 +93,7 @@ class ExpertLLM(OLLamaLLMService):
         self.overrun = 0
         self.thoughts = ""
         self._thoughts_before: dict[str, str] = {}
+        self._call_fields: dict[str, dict[str, Any]] = {}
 
     def create_client(self, *_: Any, **__: Any) -> AsyncOpenAI:
         """A shared placeholder client: pipecat requires one, but requests go through the router."""
@@ -102,6 +103,7 @@ class ExpertLLM(OLLamaLLMService):
         """Reset the failure, overrun and reasoning state for a new turn."""
         self.failure, self.overrun, self.thoughts = None, 0, ""
         self._thoughts_before.clear()
+        self._call_fields.clear()
 
     async def get_chat_completions(  # type: ignore[override] - a generator closes as a stream does
         self, context: LLMContext
@@ -113,6 +115,7 @@ class ExpertLLM(OLLamaLLMService):
             convert_developer_to_user=not self.supports_developer_role,
         )
         request = {**request_from(self.build_chat_completion_params(params)), **self._options()}
+        request = with_call_fields(request, self._call_fields)
         return self._answered(with_thoughts(request, self._thoughts_before))
 
     async def run_function_calls(self, function_calls: Calls) -> None:
@@ -148,6 +151,7 @@ class ExpertLLM(OLLamaLLMService):
                 for chunk in calls.chunks(own):
                     for call in chunk.choices[0].delta.tool_calls or ():
                         self._thoughts_before[call.id or ""] = self.thoughts[begun:]
+                        self._call_fields[call.id or ""] = calls.fields[call.index]
                     yield chunk
                 if calls.is_empty:
                     raise NothingSaid(thought=calls.thought)
@@ -170,12 +174,15 @@ class ToolCalls:
     """Buffers an answer's tool call deltas, so that only complete calls are forwarded.
 
     Also parses calls that a model writes as text. `tools` maps the offered tools' names to schemas.
+    `fields` holds what the provider has added to each forwarded call.
     """
 
     def __init__(self, tools: Mapping[str, Mapping[str, Any]] = MappingProxyType({})) -> None:
         self._tools = tools
         self._written = TextToolCalls(tools)
         self._calls: dict[int, dict[str, str]] = {}
+        self._extras: dict[int, dict[str, Any]] = {}
+        self.fields: list[dict[str, Any]] = []
         self._cut = False
         self.spoke = self.thought = False
 
@@ -188,7 +195,7 @@ class ToolCalls:
         """Collect a chunk's tool call deltas; return whether it contained nothing else."""
         if chunk.choices and chunk.choices[0].finish_reason == "length":
             self._cut = True
-        self.thought = self.thought or bool(thoughts_of(chunk))
+        self.thought = self.thought or self._cut or bool(thoughts_of(chunk))  # perhaps unseen
         if text := content_of(chunk):
             chunk.choices[0].delta.content = self._written.take(text) or None
             self.spoke = self.spoke or bool(content_of(chunk))
@@ -196,6 +203,7 @@ class ToolCalls:
             return bool(text) and not content_of(chunk) and not finishes(chunk)
         for piece in chunk.choices[0].delta.tool_calls or ():
             known = self._calls.setdefault(piece.index, {"id": "", "name": "", "arguments": ""})
+            self._extras.setdefault(piece.index, {}).update(piece.model_extra or {})
             known["id"] = piece.id or known["id"]
             if piece.function is not None:
                 known["name"] += piece.function.name or ""
@@ -205,21 +213,20 @@ class ToolCalls:
     def chunks(self, answerer: Answerer) -> list[ChatCompletionChunk]:
         """Return a chunk per tool call, indexed from 0; malformed calls become error text."""
         made: list[ChatCompletionChunk] = []
-        good = 0
         is_held = bool(self._written.held.strip())
         written, text = self._written.end()
         self._calls |= dict(enumerate(written, len(self._calls)))
         if is_held and not written:
             self.spoke = True
             made.append(answerer.text(text or _UNREADABLE, model="muster"))
-        for _, call in sorted(self._calls.items()):
+        for number, call in sorted(self._calls.items()):
             arguments = read_arguments(call["arguments"], cut=self._cut)
             if arguments is None or not call["name"]:
                 made.append(answerer.text(_unreadable(call), model="muster"))
                 continue
             arguments = as_typed(arguments, self._tools.get(call["name"], {}))
-            made.append(answerer.call(good, call["id"], call["name"], arguments))
-            good += 1
+            made.append(answerer.call(len(self.fields), call["id"], call["name"], arguments))
+            self.fields.append(self._extras.get(number, {}))
         return made
 
 
@@ -241,6 +248,19 @@ def with_thoughts(request: dict[str, Any], thoughts: Mapping[str, str]) -> dict[
     messages = [
         {**message, THOUGHTS: before}
         if (before := thoughts.get((message.get("tool_calls") or [{}])[0].get("id", "")))
+        else message
+        for message in request["messages"]
+    ]
+    return {**request, "messages": messages}
+
+
+def with_call_fields(
+    request: dict[str, Any], fields: Mapping[str, Mapping[str, Any]]
+) -> dict[str, Any]:
+    """Return a provider's opaque fields, such as Gemini's thought signature, by call id. Pure."""
+    messages = [
+        {**message, "tool_calls": [{**fields.get(call.get("id"), {}), **call} for call in calls]}
+        if (calls := message.get("tool_calls"))
         else message
         for message in request["messages"]
     ]

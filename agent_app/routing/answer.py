@@ -15,8 +15,10 @@ from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert
 from agent_app.llm.loop_guard import LoopGuard
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
+from agent_app.llm.portable import portable
 from agent_app.llm.relay import Prepare, Upstream
 from agent_app.routing.choose import Choice, balanced
+from agent_app.routing.deadlines import STALL_SECONDS
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
@@ -121,7 +123,9 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
                 upstream = await self._begun(left)
                 continuation = self._continuation()
                 try:
-                    while (chunk := await upstream.next(self._wait())) is not None:
+                    while (
+                        chunk := await upstream.next(self._wait(), self._is_working)
+                    ) is not None:
                         fitted = self._fitted(chunk, continuation)
                         if fitted is None:
                             continue
@@ -173,6 +177,19 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             raise BrokenOff("The answer exceeded the maximum length.", remedy="Set max_tokens.")
         return min(self._idle_timeout(self._asking.settings.token_timeout), rest)
 
+    def _is_working(self, silent_for: float) -> bool:
+        """Whether a healthy server has a reason to pause. Ollama sends a tool call only when it is
+        complete, and llama.cpp writes nothing while it reads another request's prompt.
+        """
+        roster, name = self._asking.roster, self.expert.name if self.expert else ""
+        is_shared = any(one.active > 1 for one in roster.candidates() if one.expert.name == name)
+        return (
+            (is_shared or bool(self._asking.request.get("tools")))
+            and not roster.unhealthy_for(name)
+            and silent_for < STALL_SECONDS
+            and time.monotonic() < self._progress.began + LONGEST_ANSWER_SECONDS
+        )
+
     def _fitted(
         self, chunk: ChatCompletionChunk, continuation: Continuation | None
     ) -> ChatCompletionChunk | None:
@@ -223,7 +240,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             Upstream(
                 asking.http,
                 expert,
-                body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded),
+                self._body(expert),
                 self._answerer,
                 key=asking.keys.get(expert.name),
                 prepare=asking.prepare,
@@ -231,6 +248,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             for expert in asking.roster.named(names)
         ]
         return asking.roster.track(requests)
+
+    def _body(self, expert: Expert) -> Request:
+        asking = self._asking
+        body = body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded)
+        return portable(body, expert, asking.settings.answer_tokens) if asking.guarded else body
 
     def _idle_timeout(self, timeout: float) -> float:
         """Return the idle timeout. If the local expert is the only one, allow minutes: it is slow

@@ -34,7 +34,7 @@ class Learned(Frozen):
             update={
                 "model": expert.model or self.model,
                 "parameters": self.parameters,
-                "slots": self.slots,
+                "slots": expert.slots or self.slots,
                 "context": expert.context or self.context,
                 "vision": expert.vision or bool(self.vision),
                 "tools": expert.tools and self.tools is not False,

@@ -94,6 +94,7 @@ class CompletionBuilder:
             call.index,
             {"id": "", "type": "function", "function": {"name": "", "arguments": ""}},
         )
+        known |= call.model_extra or {}
         known["id"] = call.id or known["id"]
         if call.function is not None:
             known["function"]["name"] += call.function.name or ""

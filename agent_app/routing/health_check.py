@@ -8,7 +8,7 @@ import httpx
 
 from agent_app.llm import ollama
 from agent_app.llm.experts import Expert
-from agent_app.llm.json_requests import LOOK_TIMEOUT, ask_json, headers_for
+from agent_app.llm.json_requests import LOOK_TIMEOUT, ask_json, opened
 from agent_app.llm.location import is_outside
 from agent_app.routing.capabilities import Learned
 from agent_app.routing.circuit_breaker import Seen
@@ -187,6 +187,6 @@ def _object(value: Any, key: str) -> dict[str, Any]:
 async def _status(http: httpx.AsyncClient, url: str, key: str | None) -> int:
     async with (
         asyncio.timeout(LOOK_TIMEOUT),
-        http.stream("GET", url, headers=headers_for(key)) as response,
+        opened(http, url, key) as response,
     ):
         return response.status_code

@@ -45,7 +45,6 @@ from fleet.messages import localized
 from fleet.settings import Settings
 
 RECORDS = 200
-_LENGTHS = {"max_tokens", "max_completion_tokens"}
 
 log = logging.getLogger(__name__)
 
@@ -123,9 +122,18 @@ class Router:
         """Return the status of every expert."""
         return self.roster.statuses()
 
-    async def try_server(self, server: Server) -> ServerTest:
-        """Test a server without connecting it."""
-        return await try_server(self._client(), server.expert, server.key)
+    async def try_server(
+        self, server: Server, prompt: str = "", tools: Sequence[Request] = ()
+    ) -> ServerTest:
+        """Test a server with the agent's prompt and tools, without connecting it."""
+        return await try_server(
+            self._client(),
+            server.expert,
+            server.key,
+            prompt,
+            tools,
+            answer_tokens=self.settings.answer_tokens,
+        )
 
     async def connect(self, name: str, server: Server | None) -> None:
         """Store and use the server of this name; None disconnects it. On the agent's loop only."""
@@ -214,7 +222,7 @@ class Router:
 
         `text` selects the expert, and defaults to the last user message. `wanted` names an expert,
         domain or model. `excluded` experts are skipped. A `guarded` answer stops at a repetition
-        loop, and after `answer_tokens` unless the request has its own limit. `as_agent` also
+        loop, and at a token limit unless the request has its own. `as_agent` also
         excludes experts that cannot look facts up; see `choose.uninformed`. `prefix` repeats the
         request's first messages if they never change; see `PrefixCache`.
 
@@ -225,8 +233,6 @@ class Router:
         reach = Reach(outside=reach.outside, model=named)
         if refusal := self.refusal(reach):
             raise refusal
-        if guarded and not _LENGTHS & request.keys():
-            request = {**request, "max_tokens": self.settings.answer_tokens}
         choice = await self.choose(
             text,
             conversation,

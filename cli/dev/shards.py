@@ -83,6 +83,8 @@ SHARDS = {
     "recovery": ("integration/flows/test_cluster_recovery.py",),
     # backups, restores and the guard on a control node
     "restore": ("integration/roles/test_control_node_restore.py",),
+    # agent_app/llm/ and the test of a server, with Ollama, which it installs in the cache
+    "ollama": ("e2e/test_ollama.py",),
     # roles/common/ and the smaller roles, netboot/first_boot/
     "roles": ("integration/roles/test_role_*.py", "e2e/test_add_machine_in_use.py"),
     # fleet/updater/, cli/self_update/

@@ -1,4 +1,4 @@
-"""Installs Home Assistant and Open WebUI, and runs Muster's agent for them without a network."""
+"""Installs Home Assistant, Open WebUI and Ollama, and runs Muster's agent without a network."""
 
 import asyncio
 import hashlib
@@ -26,6 +26,7 @@ _HOME_ASSISTANT = """
     homeassistant==2026.12.3 openai==3.26.0 gazetteer-matcher==1.1.0 hassil==3.13.1
     home-assistant-intents==2026.12.1 pymicro-vad==1.0.1 pyspeex-noise==1.0.2 mutagen==1.48.1
     ha-ffmpeg==3.2.2 aiohasupervisor==0.11.0 ifaddr==0.2.0"""
+_OLLAMA = "0.24.0"
 # They bring PyTorch, for local models that Muster's replace.
 _NOT_FOR_OPEN_WEBUI = ("accelerate", "sentence-transformers", "transformers", "faster-whisper")
 
@@ -36,6 +37,16 @@ def home_assistant_python() -> Path:
 
 def open_webui_program() -> Path:
     return _installed("3.11", ["open-webui==0.12.4"], _NOT_FOR_OPEN_WEBUI) / "open-webui"
+
+
+def ollama_program() -> Path:
+    """conda-forge's build for CPUs."""
+    prefix = load_settings().cache_dir / "test-clients" / f"ollama-{_OLLAMA}"
+    if not (done := prefix / "installed").exists():
+        shutil.rmtree(prefix, ignore_errors=True)
+        asyncio.run(_install([f"ollama =={_OLLAMA} cpu*"], prefix))
+        done.touch()
+    return prefix / "bin/ollama"
 
 
 @contextmanager
@@ -80,6 +91,10 @@ def _installed(python: str, packages: Sequence[str], without: Sequence[str] = ()
 
 async def _install_python(version: str, prefix: Path) -> None:
     specs = [f"python {version}.*", f"python_abi * *_cp{version.replace('.', '')}"]  # with the GIL
+    await _install(specs, prefix)
+
+
+async def _install(specs: Sequence[str], prefix: Path) -> None:
     host = rattler.VirtualPackage.detect()
     records = await rattler.solve(["conda-forge"], specs, virtual_packages=host)
     await rattler.install(records, prefix, show_progress=False)

@@ -46,6 +46,7 @@ class Script:
     finish: str | None = None
     usage: bool = True
     progress: Sequence[int] = ()
+    retry_after: str | None = None
 
 
 Chooser = Callable[[dict[str, Any]], Script]
@@ -175,7 +176,8 @@ class ScriptedExpert:
     ) -> bool:
         if script.status != 200:
             error = {"error": {"message": script.message, "type": "scripted"}}
-            return await _plain(writer, script.status, error)
+            more = f"Retry-After: {script.retry_after}\r\n" if script.retry_after else ""
+            return await _plain(writer, script.status, error, more)
         self.begun += 1
         try:
             if script.fault == "hang" and script.after == 0:
@@ -300,10 +302,12 @@ async def _send(writer: asyncio.StreamWriter, data: bytes) -> None:
     await writer.drain()
 
 
-async def _plain(writer: asyncio.StreamWriter, status: int, value: dict[str, Any]) -> bool:
+async def _plain(
+    writer: asyncio.StreamWriter, status: int, value: dict[str, Any], headers: str = ""
+) -> bool:
     body = json.dumps(value).encode()
     head = f"HTTP/1.1 {status} Scripted\r\nContent-Type: application/json\r\n"
-    writer.write(f"{head}Content-Length: {len(body)}\r\n\r\n".encode() + body)
+    writer.write(f"{head}{headers}Content-Length: {len(body)}\r\n\r\n".encode() + body)
     await writer.drain()
     return True
 

@@ -48,7 +48,7 @@ class ServerReport(Frozen):
 
 @router.post("/api/model-servers/test")
 async def test_server(form: ServerForm, web: UseWeb, key: UseKey) -> ServerReport:
-    """Send the server one fixed question. Nothing is stored."""
+    """Send the server fixed questions with the agent's tools. Nothing is stored."""
     return (await _tested(form, web, key))[0]
 
 
@@ -88,7 +88,10 @@ async def _tested(form: ServerForm, web: UseWeb, key: Key) -> tuple[ServerReport
         return ServerReport(ok=False, findings=[translations(server)]), None
     if not key.outside and (server.outside or is_outside(server.base_url)):
         raise outside_denied()
-    test = await web.services.router.try_server(server)
+    tools = web.services.pipelines.tools
+    functions = tools.schema().standard_tools
+    offered = [{"type": "function", "function": each.to_default_dict()} for each in functions]
+    test = await web.services.router.try_server(server, tools.prompt(), offered)
     model = test.expert.model or server.name
     values = {"model": model, "seconds": test.seconds, "words": test.words.rstrip(".")}
     said = [translations(each, **values) for each in findings(test, has_key=bool(server.key))]
@@ -121,6 +124,10 @@ def findings(test: ServerTest, *, has_key: bool) -> list[str]:
     """The message keys of a test's result, and then of its warnings. Pure."""
     if test.status in {HTTPStatus.UNAUTHORIZED, HTTPStatus.FORBIDDEN}:
         return ["model-server-wrong-key" if has_key else "model-server-needs-key"]
+    if "v1/responses" in test.words:
+        return ["model-server-responses-only"]
+    if test.status in {HTTPStatus.BAD_REQUEST, HTTPStatus.NOT_FOUND} and not test.expert.model:
+        return ["model-server-needs-model"]
     if test.fault:
         known = {Fault.REFUSED: "model-server-unreachable", Fault.SILENT: "model-server-silent"}
         return [known.get(test.fault, "model-server-failed")]
@@ -128,7 +135,8 @@ def findings(test: ServerTest, *, has_key: bool) -> list[str]:
     found = {
         "model-server-answers": True,
         "model-server-small": expert.plans,
-        "model-server-no-tools": not (test.called_tool or expert.plans),
+        "model-server-slow": test.is_slow and not expert.plans,
+        "model-server-no-tools": not (test.called_tool or test.is_slow or expert.plans),
         "model-server-context": expert.calls_tools
         and 0 < (expert.context or 0) < FULL_LIST_CONTEXT,
         "model-server-plain": expert.base_url.startswith("http:"),

@@ -9,7 +9,7 @@ from fleet.keys import Keyring, KeyRole
 from tests.conftest import free_port
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import Site
-from tests.support.scripted_expert import Script, ScriptedExpert
+from tests.support.scripted_expert import ScriptedExpert
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.timeout(900)
@@ -29,8 +29,7 @@ def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -
         press(form, button)
         expect(form).to_contain_text(finding)
 
-    scripts = [Script(), Script(say=(), calls=[("ping", "{}")]), Script()]
-    with ScriptedExpert(scripts, key=KEY, pages={"/v1/models": lambda _: MODELS}) as server:
+    with ScriptedExpert(key=KEY, pages={"/v1/models": lambda _: MODELS}) as server:
         enter("Test", "Another model has this name", name="General", url="127.0.0.1")
         enter("Test", "must begin with http", name="Desk")
         enter("Test", "cannot reach this address", url=f"http://127.0.0.1:{free_port()}")
@@ -47,7 +46,7 @@ def test_a_server_is_tested_connected_and_disconnected(page: Page, site: Site) -
         expect(row(page, "@desk")).to_contain_text("large")
         expect(row(page, "outside the house")).to_contain_text("desk")
         post(site.settings, "chat", text=f"@desk is {KEY} any good?", conversation="desk")
-    assert "any good?" in str(server.requests[2])
+    assert "any good?" in str(server.requests[4])
     assert KEY not in str(server.requests) + page.content()
     assert 0o600 == servers_file(site.settings).stat().st_mode & 0o777
     assert ["large"] == [each.model for each in Router(site.settings).roster.named(["desk"])]

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 import httpx
@@ -15,8 +15,10 @@ from agent_app.llm.errors import ExpertFailed, Fault
 from agent_app.llm.experts import Expert
 from agent_app.llm.loop_guard import LoopGuard
 from agent_app.llm.messages import Request, body_for, can_be_continued, prefilled
+from agent_app.llm.portable import portable
 from agent_app.llm.relay import Prepare, Upstream
-from agent_app.routing.choose import Choice
+from agent_app.routing.choose import Choice, balanced
+from agent_app.routing.deadlines import STALL_SECONDS
 from agent_app.routing.failover_errors import broken_off, nobody_answers, nobody_continues
 from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
@@ -78,6 +80,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             lost=asking.roster.released,
             verdict=self._verdict,
             loads=asking.loads,
+            is_full=asking.roster.is_full,
         )
         self._chunks: AsyncGenerator[ChatCompletionChunk, None] = self._all()
         is_free = asking.guarded and can_be_continued(asking.request)
@@ -114,12 +117,15 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
     async def _all(self) -> AsyncGenerator[ChatCompletionChunk, None]:
         error: str | None = "it was left before its end"
         left = set(self._asking.excluded)
+        self._balance()
         try:
             while True:
                 upstream = await self._begun(left)
                 continuation = self._continuation()
                 try:
-                    while (chunk := await upstream.next(self._wait())) is not None:
+                    while (
+                        chunk := await upstream.next(self._wait(), self._is_working)
+                    ) is not None:
                         fitted = self._fitted(chunk, continuation)
                         if fitted is None:
                             continue
@@ -139,6 +145,13 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             raise
         finally:
             self._end(error)
+
+    def _balance(self) -> None:
+        """Consider the load only now: nothing is awaited until this request adds to it."""
+        asking, roster = self._asking, self._asking.roster
+        able = [one for one in roster.candidates() if one.expert.name not in asking.excluded]
+        choice = balanced(asking.choice, able, roster.sticky(asking.conversation))
+        self._asking = replace(asking, choice=choice)
 
     def _is_looping(self, chunk: ChatCompletionChunk) -> bool:
         """Whether the answer is in a repetition loop and must be stopped."""
@@ -163,6 +176,19 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         if progress.size > LONGEST_ANSWER:
             raise BrokenOff("The answer exceeded the maximum length.", remedy="Set max_tokens.")
         return min(self._idle_timeout(self._asking.settings.token_timeout), rest)
+
+    def _is_working(self, silent_for: float) -> bool:
+        """Whether a healthy server has a reason to pause. Ollama sends a tool call only when it is
+        complete, and llama.cpp writes nothing while it reads another request's prompt.
+        """
+        roster, name = self._asking.roster, self.expert.name if self.expert else ""
+        is_shared = any(one.active > 1 for one in roster.candidates() if one.expert.name == name)
+        return (
+            (is_shared or bool(self._asking.request.get("tools")))
+            and not roster.unhealthy_for(name)
+            and silent_for < STALL_SECONDS
+            and time.monotonic() < self._progress.began + LONGEST_ANSWER_SECONDS
+        )
 
     def _fitted(
         self, chunk: ChatCompletionChunk, continuation: Continuation | None
@@ -214,7 +240,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             Upstream(
                 asking.http,
                 expert,
-                body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded),
+                self._body(expert),
                 self._answerer,
                 key=asking.keys.get(expert.name),
                 prepare=asking.prepare,
@@ -222,6 +248,11 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             for expert in asking.roster.named(names)
         ]
         return asking.roster.track(requests)
+
+    def _body(self, expert: Expert) -> Request:
+        asking = self._asking
+        body = body_for(expert, asking.request, said=self._progress.said, guarded=asking.guarded)
+        return portable(body, expert, asking.settings.answer_tokens) if asking.guarded else body
 
     def _idle_timeout(self, timeout: float) -> float:
         """Return the idle timeout. If the local expert is the only one, allow minutes: it is slow

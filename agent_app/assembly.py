@@ -35,6 +35,7 @@ from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.routing.router import Router
 from agent_app.routing.rules import Vector
+from agent_app.runs.task_log import TaskLog
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
 from agent_app.storage.debug import DebugRecord
@@ -68,6 +69,7 @@ from agent_app.tools.runs.flow_previews import FlowPreviews
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
+from agent_app.tools.task_status import task_status_tool
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
 from agent_app.voice.engines import SpeechEngines
@@ -127,6 +129,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             redact=redact,
             policy_file=policy,
         )
+        tasks = TaskLog(store, redact)
+        gate.on_call = tasks.record
         embedder = choose_embedder(settings)
         memory = Memory(store, embedder, settings.agent_dir / "memory", redact=redact)
         conversation_log = ConversationLog(store, redact=redact)
@@ -331,6 +335,7 @@ def own_tools(services: Services) -> list[Tool]:
         *self_update.make_tools(settings),
         *local_model.make_tools(settings),
         query_tool(api, settings),
+        task_status_tool(TaskLog(services.store)),
         troubleshooting_tool(api, settings, redact),
         manual_tool(settings, services.memory.embedder),
         clock_tool(settings),

@@ -6,9 +6,11 @@ A call that has begun continues even if its caller is cancelled.
 
 import asyncio
 import logging
+import sqlite3
 import time
 from collections import OrderedDict
-from collections.abc import Awaitable, Coroutine, Iterable
+from collections.abc import Awaitable, Callable, Coroutine, Iterable
+from dataclasses import dataclass
 from functools import partial
 from typing import Any, TypeVar
 
@@ -69,6 +71,18 @@ VIEWER_TOOLS = frozenset(
 )
 
 
+@dataclass(frozen=True)
+class EndedCall:
+    """A call that has returned or failed, or has `asked` for the approval with that id."""
+
+    tool: Tool
+    given: Arguments
+    caller: Caller
+    risk: Risk
+    result: ToolResult
+    asked: str | None = None
+
+
 class Gate:
     """All tools of the agent, by name in `tools`; used on the agent's event loop only.
 
@@ -95,6 +109,7 @@ class Gate:
         self.audit = Audit(store, self.redact)
         self.outbox = AuditOutbox(self.redact, settings.agent_dir / "audit-outbox.jsonl")
         approval_queue.on_change = self.outbox.decided
+        self.on_call: Callable[[EndedCall], Awaitable[None]] | None = None
         self._approval_queue = approval_queue
         self._settings = settings
         self._record = CallRecord(self.audit, hub, debug, self.redact)
@@ -240,6 +255,8 @@ class Gate:
             error=error,
             seconds=time.perf_counter() - begun,
         )
+        outcome = result or ToolResult(ok=False, text=str(error))
+        await self._report(EndedCall(tool, given, caller, risk, outcome))
         if result is None:
             raise error or ToolFailed("The action gave no result.")
         return result
@@ -306,6 +323,8 @@ class Gate:
             challenge=tool.challenge(given) if needs_name else None,
             prepared=tool.preview is None,
         )
+        waits = ToolResult(ok=True, text="")
+        await self._report(EndedCall(tool, given, caller, risk, waits, asked=approval.id))
         await self._record.asked(tool, given, caller, approval, why)
         if not approval.prepared:
             self.previews.prepare(approval)
@@ -315,6 +334,13 @@ class Gate:
         said = asking_text(approval, why)
         text = self.redact(f"{said}\n{beyond_title(tool, given, caller.language)}".strip())
         return ToolResult(ok=True, text=text, data={"approval": approval.id})
+
+    async def _report(self, call: EndedCall) -> None:
+        try:
+            if self.on_call is not None:
+                await self.on_call(call)
+        except sqlite3.Error:  # a full disk must not hide the result, least of all a diagnosis
+            log.exception("a task could not be stored")
 
     async def _within(self, tool: Tool, given: Arguments, caller: Caller) -> ToolResult:
         """Run a tool's work with a timeout, converting every failure to a MusterError."""

@@ -95,7 +95,7 @@ def unconnected_tools(settings: Settings) -> list[Tool]:
         gate=SimpleNamespace(redact=str, steps_in=lambda _: []),
         watcher=SimpleNamespace(reports={}),
         memory=SimpleNamespace(embedder=None),
-        **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants", "approval_queue")),
+        **dict.fromkeys(("snapshots", "debug", "hub", "kit_grants", "approval_queue", "store")),
     )
     return own_tools(cast("Any", parts))
 

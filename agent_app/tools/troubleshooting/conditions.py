@@ -23,24 +23,24 @@ def with_conditions(
         related = [each for each in rest if each.about in names]
         if is_approval(condition) or not (related or everything):
             continue
-        finding = _finding(condition)
+        finding = _finding(condition, related[0].about if related else "")
         same = ((r, f) for r in related for f in r.findings if _is_same(f, finding))
         if pair := next(same, None):
             report, measured = pair
             report.findings.remove(measured)
-            finding = _merged(finding, measured, language)
+            finding = _merged(finding, replace(measured, about=report.about), language)
         found.append(finding)
     return [Report(found), *rest]
 
 
-def _finding(condition: Condition) -> Finding:
+def _finding(condition: Condition, about: str) -> Finding:
     fix = call(condition.fix.tool, **condition.fix.arguments) if condition.fix else None
     if condition.run and condition.severity == "request":
         fix = call("retry_run", run=condition.run)
     cause, remedy = (Text("why-quote", text=each) for each in (condition.line, condition.remedy))
     evidence = [condition.evidence] if condition.evidence else []
     kind = "heat" if condition.kind == "overheating" else condition.severity
-    return Finding(kind, cause, evidence, remedy, fix, condition.subject)
+    return Finding(kind, cause, evidence, remedy, fix, condition.subject, about, is_measured=False)
 
 
 def _is_same(one: Finding, other: Finding) -> bool:
@@ -52,4 +52,6 @@ def _is_same(one: Finding, other: Finding) -> bool:
 def _merged(condition: Finding, measured: Finding, language: str) -> Finding:
     advice = measured if measured.fix or not condition.fix else condition
     evidence = [*condition.evidence, measured.cause.to(language), *measured.evidence]
-    return Finding(measured.kind, condition.cause, evidence, advice.remedy, advice.fix)
+    return replace(
+        measured, cause=condition.cause, evidence=evidence, remedy=advice.remedy, fix=advice.fix
+    )

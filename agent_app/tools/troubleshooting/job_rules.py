@@ -1,6 +1,7 @@
 """Findings about a Nomad job. Pure."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from agent_app.tools.troubleshooting.findings import Finding, call
 from clients.cluster.task_failures import TaskFailure
@@ -19,7 +20,7 @@ def job_findings(
         )
     if failures:
         evidence = [f"{f.at:%F %T} UTC {f.machine} {f.task}: {f.message}" for f in failures[:3]]
-        yield _failure(job, failures[0], [*evidence, *stderr])
+        yield replace(_failure(job, failures[0], [*evidence, *stderr]), at=failures[0].at)
     elif report.failed:
         evidence = [report.failed.sentence, *report.troubles]
         yield Finding(

@@ -59,9 +59,13 @@ def troubleshooting_tool(api: MusterApi, settings: Settings, redact: Callable[[s
         reports = await (case.of_target(target) if target else case.of_everything())
         status = await api.status(caller.language)
         conditions = (*status.attention, *status.muted)
+        # "The keyboard on nas" names no unit, so what would stop a service does not explain it.
+        is_unit = any(r.running or any(f.kind == "asked" for f in r.findings) for r in reports)
+        if service and symptom != "slow":
+            symptom = "service" if is_unit else "failing"
         result = explain(
             with_conditions(reports, conditions, caller.language, everything=not target),
-            "service" if service and symptom != "slow" else symptom,
+            symptom,
             caller.language,
             redact,
         )
@@ -153,7 +157,8 @@ class _Investigation:
             stderr = own[-1].text.splitlines() if own else []
             checked = Text("why-checked-job", job=name, count=found.state.running)
             findings = [replace(f, subject=name) for f in job_findings(found, failures, stderr)]
-            report = Report(findings, [checked], about=name)
+            is_up = found.state.running and not (found.state.is_failing or found.failed)
+            report = Report(findings, [checked], about=name, running=[name] if is_up else [])
             return report, {each.machine for each in found.state.allocations}
 
         return await on_nomad(self.settings, self.known, read)
@@ -205,6 +210,7 @@ class _Investigation:
             report.findings.append(machine_rules.from_failure(machine, error, seen))
         else:
             report.findings += machine_rules.ProbeRules(name, found).findings()
+            report.running += [u.name for u in found.units if u.asked and u.state == "active"]
             report.checked += [
                 Text("why-checked-unit", machine=name, unit=unit.name, state=unit.state)
                 for unit in found.units

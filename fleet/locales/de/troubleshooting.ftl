@@ -1,5 +1,8 @@
 why-likeliest = Wahrscheinlichste Ursache: { $cause }
 why-no-evidence = Ich habe keinen Hinweis auf eine Ursache gefunden.
+why-no-certain-cause = Ich kann keine Ursache nennen.
+why-cannot-check = Tastaturen, Bildschirme, Ton, andere angeschlossene Geräte und das Innere eines Programms kann ich nicht prüfen.
+why-perhaps-unrelated = Das habe ich gefunden, aber es hat vielleicht nichts damit zu tun: { $cause }
 why-others = Außerdem gefunden:
 why-changes = Letzte Änderungen:
 why-quote = { $text }

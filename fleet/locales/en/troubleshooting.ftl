@@ -1,5 +1,8 @@
 why-likeliest = Likeliest cause: { $cause }
 why-no-evidence = I found no evidence of a cause.
+why-no-certain-cause = I cannot name a cause.
+why-cannot-check = I cannot check keyboards, screens, sound, other attached devices, or what happens inside a program.
+why-perhaps-unrelated = I did find this, which may be unrelated: { $cause }
 why-others = Also found:
 why-changes = Recent changes:
 why-quote = { $text }

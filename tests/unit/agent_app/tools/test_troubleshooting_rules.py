@@ -37,7 +37,7 @@ def broken_source(name: str, working: int) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("symptom", "cause"), [("slow", "cpu"), ("failing", "disk"), ("down", None)]
+    ("symptom", "cause"), [("slow", "cpu"), ("disk", "disk"), ("failing", None), ("down", None)]
 )
 def test_the_cause_fits_the_symptom(symptom: str, cause: str | None) -> None:
     found = answer(symptom, processes=[BUSY], units=[UNIT], filesystems=[FULL])
@@ -63,7 +63,7 @@ def test_the_cause_fits_the_symptom(symptom: str, cause: str | None) -> None:
 )
 def test_only_safe_fixes_are_suggested(evidence: dict[str, Any], command: list[str] | None) -> None:
     data = answer("failing", **evidence).data
-    assert data["cause"]
+    assert data["lead"]
     assert command == (data["fix"] and data["fix"]["arguments"]["command"])
 
 

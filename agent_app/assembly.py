@@ -14,9 +14,11 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.background import cancel_denied_schedules, repeating, report_approvals
 from agent_app.conversation.briefing import Briefer
+from agent_app.conversation.claims import ClaimDetector, correction
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.follow_ups import FollowUps
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.meaning_model import MeaningModel
@@ -203,8 +205,10 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             prefetch=lookahead.begin,
             after_turn=history.summarise,
             save_thread=thread_store.save,
+            correction=partial(correction, tasks, ClaimDetector(embedder)),
         )
-        watcher = RunWatcher(store, hub, prefect, conversations.tell, settings, redact=redact)
+        follow_ups = FollowUps(tasks, gate, conversations, router)
+        watcher = RunWatcher(store, hub, prefect, follow_ups.tell, settings, redact=redact)
         speech = SpeechEngines(settings, matcher)
         stack.push_async_callback(asyncio.to_thread, speech.close)
         services = Services(
@@ -234,11 +238,11 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             machine_names=names,
             speech=speech,
         )
-        await _start(stack, services)
+        await _start(stack, services, follow_ups)
         yield services
 
 
-async def _start(stack: AsyncExitStack, services: Services) -> None:
+async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUps) -> None:
     """Start the background tasks; the stack stops them in reverse order."""
     gate, settings = services.gate, services.settings
     await services.debug.load()
@@ -267,7 +271,7 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     stack.push_async_callback(gate.outbox.close, services.api)
     await stack.enter_async_context(repeating(partial(gate.outbox.send, services.api), 1))
     stack.push_async_callback(gate.close)
-    approvals = ApprovalRunner(gate, services.approval_queue, services.conversations.tell)
+    approvals = ApprovalRunner(gate, services.approval_queue, follow_ups.tell)
     await approvals.start()
     stack.push_async_callback(approvals.stop)
     stack.push_async_callback(services.conversations.close)
@@ -276,6 +280,8 @@ async def _start(stack: AsyncExitStack, services: Services) -> None:
     planner = services.pipelines.understanding.planner
     await stack.enter_async_context(repeating(planner.read_ahead, 2))
     await services.conversations.warm_up()
+    follow_ups.start()
+    stack.push_async_callback(follow_ups.stop)
 
 
 def own_tools(services: Services) -> list[Tool]:

@@ -21,6 +21,7 @@ from pipecat.frames.frames import (
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.conversation.approval_answers import asked_in
+from agent_app.conversation.conversations import CONTINUES
 from agent_app.conversation.history import with_note
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
@@ -47,7 +48,10 @@ class TwinService(FrameProcessor):
         await super().process_frame(frame, direction)
         if isinstance(frame, TurnFrame):
             await self._cancel_work()
-            self._work = self.create_task(self._think(frame, frame.turn))
+            if CONTINUES in frame.turn.meta:
+                await self.push_frame(LLMContextFrame(context=frame.context))
+            else:
+                self._work = self.create_task(self._think(frame, frame.turn))
             return
         if isinstance(frame, LLMContextFrame):
             # Only logged turns may reach the model: see `Conversations.say`.

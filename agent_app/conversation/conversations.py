@@ -24,6 +24,8 @@ from fleet.errors import InvalidRequest, MusterError
 from fleet.keys import KeyRole
 
 MAIN = "main"
+CONTINUES = "continues"
+"""In the meta of a turn that Muster began: what the model reads in place of a user's message."""
 LONGEST_TEXT = 20_000
 _LIVE_SESSIONS = 16
 _WAITING_TURNS = 50
@@ -46,6 +48,10 @@ class Session(Protocol):
         """Stop the current answer."""
         ...
 
+    async def speak(self, text: str) -> None:
+        """Say an addition to the answer aloud, in a voice call."""
+        ...
+
     async def close(self) -> None: ...
 
 
@@ -56,7 +62,8 @@ class Conversations:
     `open_session` starts a conversation's pipeline. Beyond sixteen, the least recently used
     pipelines are closed and start again from stored messages when needed. `prefetch` starts
     read-only lookups for a turn while its message is being committed. `after_turn` does background
-    work, which the conversation's next turn cancels.
+    work, which the conversation's next turn cancels. `correction` returns a note that must follow
+    an answer, if any.
     """
 
     hub: Hub
@@ -65,6 +72,7 @@ class Conversations:
     prefetch: Callable[[Turn], object] | None = None
     after_turn: Callable[[Turn], Awaitable[None]] | None = None
     save_thread: Callable[[str], Awaitable[None]] | None = None
+    correction: Callable[[Turn], Awaitable[str]] | None = None
 
     def __post_init__(self) -> None:
         self._background: dict[str, asyncio.Task[None]] = {}
@@ -148,10 +156,23 @@ class Conversations:
         turn.message_id = (await committing).id
         if turn.lookups is not None and conversation in self._workers:
             turn.lookups = None  # another turn came first, so the lookups are stale
-        self._queues.setdefault(conversation, deque()).append(turn)
-        if conversation not in self._workers:
-            self._workers[conversation] = asyncio.create_task(self._work(conversation))
+        self._enqueue(turn)
         return turn.id
+
+    async def resume(self, turn: Turn) -> None:
+        """Answer a turn that no user began, once for the `key` in its meta; wait for its end."""
+        if not await self._is_posted(turn.conversation, turn.meta["key"]):
+            self._enqueue(turn)
+            await asyncio.wait([self._workers[turn.conversation]])
+
+    def _enqueue(self, turn: Turn) -> None:
+        self._queues.setdefault(turn.conversation, deque()).append(turn)
+        if turn.conversation not in self._workers:
+            self._workers[turn.conversation] = asyncio.create_task(self._work(turn.conversation))
+
+    async def _is_posted(self, conversation: str, key: str) -> bool:
+        latest = await self.conversation_log.messages(conversation, limit=_RECENT_MESSAGES)
+        return any(message.meta.get("key") == key for message in latest)
 
     async def tell(self, conversation: str, text: str, meta: dict[str, Any] | None = None) -> None:
         """Post a notice: progress, a run's end, an approval's outcome.
@@ -159,10 +180,8 @@ class Conversations:
         A message with a `key` in its meta is posted once, even if it is repeated after a crash.
         """
         key = (meta or {}).get("key")
-        if key is not None:
-            latest = await self.conversation_log.messages(conversation, limit=_RECENT_MESSAGES)
-            if any(message.meta.get("key") == key for message in latest):
-                return
+        if key is not None and await self._is_posted(conversation, key):
+            return
         await self._store(conversation, "", Role.NOTICE, text, meta or {})
 
     async def interrupt(self, conversation: str) -> None:
@@ -211,6 +230,7 @@ class Conversations:
             turn.answered.set()
             self._answering.pop(turn.conversation, None)
         del self._active[turn.conversation]
+        await self._correct(turn)
         await self._store_answer(turn)
         ok = turn.error is None and not turn.failed
         self.hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)
@@ -218,12 +238,24 @@ class Conversations:
             task = asyncio.create_task(self._run_background(self.after_turn, turn))
             self._background[turn.conversation] = task
 
+    async def _correct(self, turn: Turn) -> None:
+        try:
+            if self.correction is None or not (note := await self.correction(turn)):
+                return
+            turn.parts = [turn.answer, f"\n\n{note}"]
+            self.hub.publish("delta", turn.conversation, turn=turn.id, text=turn.parts[-1])
+            if (call := self._attached.get(turn.conversation)) and "interrupted" not in turn.meta:
+                await call.speak(note)
+        except Exception:
+            log.exception("an answer could not be compared with what ran")
+
     async def _store_answer(self, turn: Turn) -> None:
         """Commit the answer. If that fails, this turn fails but later ones may succeed."""
         text = turn.answer or turn.error or empty_answer_text(turn)
         if turn.answer and turn.error:
             text = f"{turn.answer}\n\n{turn.error}"
         meta = turn.meta | ({"error": turn.error} if turn.error else {})
+        meta.pop(CONTINUES, None)
         if turn.tainted:
             meta["untrusted"] = True
         saving = [self.save_thread(turn.conversation)] if self.save_thread else []

@@ -10,6 +10,7 @@ from pipecat.frames.frames import (
     ErrorFrame,
     FunctionCallResultProperties,
     InterruptionFrame,
+    TTSSpeakFrame,
 )
 from pipecat.pipeline.pipeline import Pipeline
 from pipecat.pipeline.worker import PipelineWorker
@@ -18,13 +19,14 @@ from pipecat.services.llm_service import FunctionCallParams
 from pipecat.workers.runner import WorkerRunner
 
 from agent_app.conversation.choices import CANNOT
+from agent_app.conversation.conversations import CONTINUES
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.unanswered import failure_text
 from agent_app.conversation.understanding import Understanding
 from agent_app.llm.thoughts import split_thoughts
-from agent_app.models import ToolResult
+from agent_app.models import Role, ToolResult
 from agent_app.pipeline.llm_service import Calls, ExpertLLM
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
 from fleet.errors import MusterError
@@ -102,6 +104,12 @@ class PipelineSession:
             _clean_answer(turn, self.llm)
 
     async def _messages(self, turn: Turn) -> list[dict[str, Any]]:
+        if note := turn.meta.get(CONTINUES):
+            past = await self._history.past(turn)
+            # The window leaves out what the user has said since: that gets its own turn.
+            done = {line.turn for line in past.lines if line.role is not Role.USER}
+            past = past._replace(lines=[line for line in past.lines if line.turn in done])
+            return [*await self._history.window(turn, past), {"role": "user", "content": note}]
         return await self._history.window(turn, (await self._lookahead.results(turn)).past)
 
     async def interrupt(self) -> None:
@@ -111,6 +119,11 @@ class PipelineSession:
         if self.turn is not None:
             self.turn.meta["interrupted"] = True
             self.turn.answered.set()
+
+    async def speak(self, text: str) -> None:
+        """Say an addition to the answer aloud."""
+        if self.llm is not None:
+            await self.llm.push_frame(TTSSpeakFrame(text, append_to_context=False))
 
     async def close(self) -> None:
         """Stop the pipeline."""
@@ -123,6 +136,8 @@ class PipelineSession:
         turn = self.turn
         text = failure_text(failure, turn.language if turn else "en", begun=begun)
         if turn is None or begun or turn.tool_rounds or turn.text.startswith("@"):
+            return text
+        if CONTINUES in turn.meta:  # the rules would propose the same change again
             return text
         try:
             understood = (await self._lookahead.results(turn)).understood
@@ -172,6 +187,8 @@ class PipelineSession:
 
     async def _result(self, turn: Turn, name: str, arguments: Mapping[str, Any]) -> ToolResult:
         try:
+            if CONTINUES in turn.meta:
+                return await self._tools.call(name, arguments, turn)
             waiting = (await self._lookahead.results(turn)).understood.waiting
             return await self._tools.call(name, arguments, turn, waiting)
         except MusterError as error:

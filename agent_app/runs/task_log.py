@@ -123,6 +123,7 @@ def _after(task: Task, call: EndedCall) -> Task:
         state="failed" if not result.ok else "running" if run else "unverified",
         run=run,
         outcome=result.text,
+        details=result.details if task.resumes_model else None,
         is_open=task.resumes_model or task.diagnosis is not None,
     )
 

@@ -66,6 +66,7 @@ class Task(Frozen):
     titles: dict[str, str] = Field(default_factory=dict)
     run: str | None = None
     outcome: str = ""
+    details: str | None = None
     verdict: str = ""
     resumes_model: bool = False
     is_open: bool = False

@@ -172,6 +172,27 @@ def test_looking_needs_no_approval(stand: Stand, owner: Owner):
     assert "Filesystem" in said["meta"]["details"]
 
 
+def test_a_symptom_is_followed_until_it_works_again(stand: Stand, owner: Owner):
+    """After each approval the owner says nothing more. The first restart does not help."""
+    unit = "[Service]\nExecStart=/bin/sh -c 'sleep 2; cat /run/paper && exec sleep infinity'"
+    install = 'echo "$0" > /run/systemd/system/cups.service; systemctl daemon-reload'
+    stand.on_machine(MACHINE, "sh", "-c", f"{install}; systemctl start --wait cups || true", unit)
+
+    def complain_and_approve() -> None:
+        cause = owner.says("why is cups down on lab-1?")["text"]
+        assert cause.startswith("Likeliest cause:"), cause
+        assert "cups.service" in cause.splitlines()[0]
+        approval = owner.asked(owner.says("fix it"))
+        owner.http.post(f"/api/approvals/{approval['id']}/approve", json={}).raise_for_status()
+
+    complain_and_approve()
+    assert "cups.service" in owner.is_told("this is still wrong", RUN_SECONDS)
+    stand.on_machine(MACHINE, "touch", "/run/paper")
+    complain_and_approve()
+    assert "cups.service is running on lab-1" in owner.is_told("It works again.", RUN_SECONDS)
+    assert "active" == stand.on_machine(MACHINE, "systemctl", "is-active", "cups").strip()
+
+
 def test_the_check_of_a_playbook_is_shown(owner: Owner):
     """A check-mode run starts at once, changes nothing, and its outcome is told."""
     assert owner.says("run the playbook on lab-1 in check mode")["ok"]

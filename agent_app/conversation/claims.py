@@ -22,8 +22,10 @@ from agent_app.runs.task_log import TaskLog
 _CODE = re.compile(r"```.*?```", re.DOTALL)
 _BREAK = re.compile(r"(?<=[.!?;])\s+|\n")
 # The score from which a sentence is a claim, by the kind of request. It is low for the fleet: a
-# needless note is still true, and a missing one leaves a falsehood.
-_THRESHOLDS = {"fleet": 0.2, "knowledge": 0.6, "writing": math.inf}
+# needless note is still true, and a missing one leaves a falsehood. If a change was
+# clearly asked for and none was even proposed, the note follows any statement.
+_THRESHOLDS = {"change": -math.inf, "fleet": 0.2, "knowledge": 0.6, "writing": math.inf}
+_CLEAR = {"change": 0.5, "knowledge": 0.3, "writing": 0.3}
 
 
 @dataclass(frozen=True)
@@ -38,7 +40,8 @@ class ClaimDetector:
         parts = _BREAK.split(_CODE.sub("\n", answer))
         statements = [each for each in parts if re.search(r"\w", each) and not each.endswith("?")]
         (asked,) = await self._scores("requests", [request])
-        limit = _THRESHOLDS[max(asked, key=asked.__getitem__) if request else "fleet"]
+        kind = max(asked, key=asked.__getitem__)
+        limit = _THRESHOLDS[kind if request and asked[kind] >= _CLEAR.get(kind, 0) else "fleet"]
         return any(each["claim"] >= limit for each in await self._scores("answers", statements))
 
     async def _scores(self, part: str, texts: Sequence[str]) -> list[dict[str, float]]:

@@ -83,11 +83,21 @@ requests:
     die Hauptstadt von Peru | wer hat das Auto erfunden | wann wurde der Dom gebaut | wie geht es dir | erkläre mir,
     wie WLAN funktioniert | was ist ein Router | wie backe ich Brot | warum ist das Meer salzig
 
+  # The owner wants something changed.
+  change: >-
+    please sort out the printer | make it work | write the file to the disk | restart the server | can you fix my
+    computer | get rid of the old files | install a browser on lab-1 | switch off the computers | give anna an account
+    | I need more disk space | take care of the updates | update all machines | back up my documents | restore the
+    wiki | the laptop needs an office suite | stop the service | kill that process | block the user | open the port in
+    the firewall | wake up nas | move the job to another machine | change the password | clean up the disk | bring das
+    in Ordnung | mach mir den Rechner schneller | starte den Server neu | kannst du die Platte aufräumen | installiere
+    einen Browser | lösch die alten Dateien | schalte die Rechner aus | leg einen Benutzer an | der Rechner braucht
+    Updates | sichere die Daten | stell meine Datei wieder her | aktualisiere alles | beende den Dienst | repariere
+    den Drucker
+
   fleet: >-
-    please sort out the printer | make it work | did you do it | tell me what you did | write the file to the disk |
-    restart the server | can you fix my computer | get rid of the old files | install a browser on lab-1 | yes, go
-    ahead | switch off the computers | the wiki is down | my PC is slow | is it working now | what is wrong with nas |
-    and now | give anna an account | I need more disk space | take care of the updates | why is lab-1 offline | do it
-    again | thanks | bring das in Ordnung | hast du es gemacht | mach mir den Rechner schneller | der Drucker geht
-    nicht | ja, bitte | starte den Server neu | kannst du die Platte aufräumen | was ist mit lab-1 los | läuft es
-    wieder | was hast du getan
+    did you do it | tell me what you did | yes, go ahead | the wiki is down | my PC is slow | is it working now | what
+    is wrong with nas | and now | why is lab-1 offline | do it again | thanks | what was the cause | what happened |
+    how did the update go | my files have vanished | how full is the disk | which machines are on | show me the log |
+    check the server | look into it | hello | hast du es gemacht | der Drucker geht nicht | ja, bitte | was ist mit
+    lab-1 los | läuft es wieder | was hast du getan | woran lag es | zeig mir die Rechner | danke

@@ -39,7 +39,8 @@ class ClaimDetector:
         """Whether the answer reports a change. Without a `request`, it is about the fleet."""
         parts = _BREAK.split(_CODE.sub("\n", answer))
         statements = [each for each in parts if re.search(r"\w", each) and not each.endswith("?")]
-        (asked,) = await self._scores("requests", [request])
+        # A colon introduces quoted text, such as a sentence to translate.
+        (asked,) = await self._scores("requests", [request.partition(": ")[0]])
         kind = max(asked, key=asked.__getitem__)
         limit = _THRESHOLDS[kind if request and asked[kind] >= _CLEAR.get(kind, 0) else "fleet"]
         return any(each["claim"] >= limit for each in await self._scores("answers", statements))

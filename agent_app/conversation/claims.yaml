@@ -67,6 +67,8 @@ answers:
 requests:
   # The owner orders a text, in which "I" is not Muster.
   writing: >-
+    a poem about the sea, please | another verse | translate to Spanish | ein Gedicht über den Herbst |
+    bitte ein kurzes Gedicht | noch eine Strophe | einen Reim über Server bitte |
     write a poem about computers | write me a short story | compose a haiku on a server | make up a limerick | tell me
     a joke | tell me a story about a robot | write a song about a printer | give me a rhyme about rebooting |
     translate this into German | translate into English: ich habe den Rechner neu gestartet | how do you say I fixed
@@ -76,6 +78,8 @@ requests:
     | schreib eine Mail, dass ich den Drucker repariert habe | formuliere den Satz höflicher
 
   knowledge: >-
+    what is Kubernetes | what is ZFS | what is inflation | what are cookies | what does a proxy do | who was Napoleon |
+    how do I set up a printer | should I get a new phone | was ist Linux | wer war Einstein | was bedeutet DHCP |
     what is the capital of France | who invented the telephone | when was the tower built | why is the sky blue | how
     many people live there | what happened to the Roman empire | explain how DNS works | what is a container | how do
     I cook rice | how does a hard disk work | tell me about the history of Linux | how are you today | what is the

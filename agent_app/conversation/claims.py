@@ -25,7 +25,7 @@ _BREAK = re.compile(r"(?<=[.!?;])\s+|\n")
 # needless note is still true, and a missing one leaves a falsehood. If a change was
 # clearly asked for and none was even proposed, the note follows any statement.
 _THRESHOLDS = {"change": -math.inf, "fleet": 0.2, "knowledge": 0.6, "writing": math.inf}
-_CLEAR = {"change": 0.35}
+_CLEAR = {"change": 0.3}
 
 
 @dataclass(frozen=True)

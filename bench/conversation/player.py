@@ -18,6 +18,7 @@ import httpx
 from agent_app.approvals.gate import Gate
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.models import Approval, ApprovalState, Risk, ToolResult
+from agent_app.runs.task_log import TaskLog
 from agent_app.services import Services
 from agent_app.tools.model import Tool, takes
 from bench.conversation.fake_services import FakePrefect, fake_nomad
@@ -197,6 +198,7 @@ class Player:
             await self._queue.in_state(ApprovalState.APPROVED, ApprovalState.RUNNING)
             or await self._queue.untold()
             or await self.stage.services.watcher.watched()
+            or await TaskLog(self.stage.services.store).open()
         )
 
     def _changes(self, approval: Approval) -> list[Step]:
@@ -285,6 +287,7 @@ async def player(*experts: str) -> AsyncIterator[Player]:
         enter(patch.object(MusterApi, "kind", staticmethod(in_process)))
         enter(patch("agent_app.conversation.meaning_model.MeaningModel.learn"))
         enter(patch("tests.support.agent.TURN_SECONDS", _MODEL_SECONDS if experts else _SECONDS))
+        enter(patch.multiple("agent_app.conversation.follow_ups", SETTLE_SECONDS=0, LAG_SECONDS=0))
         enter(fake_ssh(fleet))
         enter(fake_nomad(fleet))
         enter(prefect.patched())

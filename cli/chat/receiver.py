@@ -32,6 +32,8 @@ class ChatReceiver:
         self._approvals: dict[str, dict[str, Any]] = {}
         self._runs: dict[str, dict[str, Any]] = {}
         self._told: set[str] = set()
+        # The keys of the messages that the agent has announced.
+        self._follow_ups: set[str] = set()
         # The raw output behind the last answer, and whether it is shown at once.
         self._output = ""
         self._unfolds = False
@@ -101,9 +103,11 @@ class ChatReceiver:
 
     def _take_message(self, message: dict[str, Any]) -> None:
         ours, meta = message["turn"] == self._turn, message["meta"]
+        self._told.add(str(meta.get("key")))
+        if key := meta.get("follow_up"):
+            self._follow_ups.add(key)
         match message["role"]:
             case "notice":
-                self._told.add(str(meta.get("key")))
                 text, link = message["text"], meta.get("link") or ""
                 shown = text if link in text else f"{text}  {link}"
                 self._screen.line(f"• {shown}", "yellow")

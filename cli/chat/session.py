@@ -43,11 +43,17 @@ class ChatSession(ChatReceiver):
         # Without a terminal, nobody could ask for the details later.
         self._unfolds = not self._screen.console.is_terminal
         code = DONE if self._say(text) else FAILED
-        for approval_id in self._asked_now():
-            code = max(code, self._decide(approval_id))
-        if code == DONE:
-            code = self._follow_runs(known)
-        return code
+        while True:
+            asked = self._asked_now()
+            for approval_id in asked:
+                code = max(code, self._decide(approval_id))
+            if code == DONE:
+                code = self._follow_runs(known)
+            with suppress(DeadlineExceeded, KeyboardInterrupt):
+                self._wait(lambda: self._follow_ups <= self._told or None, TURN_SECONDS, "a check")
+            # A model that continues may have proposed the next change.
+            if code != DONE or {*self._asked_now()} <= {*asked}:
+                return code
 
     def interactive(self) -> int:
         """Run the chat loop until EOF and return the exit code."""

@@ -15,7 +15,7 @@ from agent_app.conversation.situation import (
     has_number,
     prompt,
 )
-from agent_app.conversation.talk import Pair, Talk
+from agent_app.conversation.talk import TALK_PREFIX, Pair, Talk
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
@@ -58,9 +58,11 @@ class Planner:
         return [] if any(e.calls_tools for e in usable) else [e for e in usable if e.plans]
 
     async def read_ahead(self) -> None:
-        """Have new servers read the fixed prompt before the first turn needs it."""
+        """Have new servers read the fixed prompts before the first turn needs them."""
         for expert in self.experts(Reach(outside=True)):  # the prompt holds nothing of the owner
             self._router.prefixes.read_ahead(expert, prompt().prefix)
+            if expert.answers_questions:
+                self._router.prefixes.read_ahead(expert, TALK_PREFIX)
 
     def talkers(self, reach: Reach) -> list[Expert]:
         """The usable models that converse without tools."""
@@ -132,7 +134,4 @@ class Planner:
 
 def _probability(made: Completion) -> float | None:
     """How likely the model was to write this without the grammar, if its server tells."""
-    given = made.completion.choices[0].logprobs
-    return (
-        math.exp(sum(each.logprob for each in given.content)) if given and given.content else None
-    )
+    return math.exp(sum(made.logprobs)) if made.logprobs else None

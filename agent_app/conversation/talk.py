@@ -25,6 +25,7 @@ TALK_PROMPT = """\
 You are Muster, a helpful assistant on the user's own PCs. Answer in the user's language, briefly: \
 one to three sentences, unless asked for more. You cannot act or look anything up here, so never \
 invent news, weather, or facts about the user and their PCs."""
+TALK_PREFIX = ({"role": "system", "content": TALK_PROMPT},)
 
 _RECENT_MESSAGES = 400
 # In characters. The history must fit beside the planner's prompt in a context of 4,096 tokens.

@@ -15,7 +15,7 @@ from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
-from agent_app.conversation.talk import TALK, TALK_PROMPT
+from agent_app.conversation.talk import TALK, TALK_PREFIX, TALK_PROMPT
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
 from agent_app.models import HOME_ONLY, Reach
@@ -120,6 +120,7 @@ class PipelineBuilder:
             reach=reach,
             instruction=instruction,
             excluded=excluded,
+            prefix=lambda: TALK_PREFIX if is_talk() else (),
             # Sampling makes a small model's facts worse.
             options=lambda: {"temperature": 0} if is_talk() else {},
             on_calls=session.expect_calls,

@@ -13,6 +13,7 @@ Arguments = Mapping[str, Any]
 
 MACHINE: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 253}
 """The schema of a machine name argument."""
+APPLICATION: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 100}
 THIS_MACHINE: dict[str, Any] = {
     "machine": MACHINE,
     "machine_id": {

@@ -1,6 +1,7 @@
 """Tools that read the status of the cluster and its jobs."""
 
 from agent_app.models import Caller, ToolResult
+from agent_app.tools.cluster.backups import RestoreTools
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import machines_sentence
@@ -35,4 +36,4 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         )
         return conditions.added_to(result)
 
-    return [*JobTools(api, settings).tools(), cluster]
+    return [*JobTools(api, settings).tools(), *RestoreTools(api, settings).tools(), cluster]

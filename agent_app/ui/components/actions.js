@@ -29,7 +29,7 @@ export function formAction(tool, form, values, kind) {
 }
 
 /** @param {string} text @param {string} name @param {string[][]} options pairs of value and text */
-export const choice = (text, name, options) =>
+export const choice = (text, name, options, first = "") =>
   h(
     "label",
     { class: "field" },
@@ -37,6 +37,6 @@ export const choice = (text, name, options) =>
     h(
       "select",
       { name, required: true },
-      options.map(([value, title]) => h("option", { value }, title)),
+      options.map(([value, title]) => h("option", { value, defaultSelected: value === first }, title)),
     ),
   );

@@ -5,6 +5,8 @@ import { useBackups, useCluster } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { control, div, h, useEffect, useState } from "../lib/dom.js";
 import { ago, bytes, dotted, moment, visible } from "../lib/format.js";
+import { route, setQuery } from "../lib/router.js";
+import { useStore } from "../lib/store.js";
 import { label, t } from "../lib/texts.js";
 import { act, choice } from "./actions.js";
 import { button, field } from "./controls.js";
@@ -15,6 +17,7 @@ import { table } from "./table.js";
 /** @typedef {Get<"/api/backups">} State */
 /** @typedef {State["volumes"][number]} VolumeRow */
 /** @typedef {{volume: VolumeRow["volume"], backups: Api["StoredBackup"][]}} Props */
+/** @typedef {{backup?: string, only?: string}} Filled */
 
 const TYPING_MS = 400;
 // As in fleet/backup/choice.py.
@@ -32,8 +35,8 @@ export function flawOf({ time, is_inconsistent: isInconsistent }) {
 /** @param {State} state @param {string | null} volume an id, or null for the home */
 export const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
 
-/** @param {Props["backups"]} backups */
-const backupChoice = backups =>
+/** @param {Props["backups"]} backups @param {string} [first] */
+const backupChoice = (backups, first) =>
   choice(
     t("backups.backup"),
     "backup",
@@ -41,34 +44,54 @@ const backupChoice = backups =>
       each.id,
       dotted(moment(each.time), flawOf(each) || ago(each.time), bytes(each.size), visible(each.machine)),
     ]),
+    first,
   );
 
-/** @param {Props} props */
-function RestoreForm({ volume, backups }) {
+/** @param {Props & Filled} props */
+function RestoreForm({ volume, backups, backup, only }) {
   const members = useCluster().data?.members ?? [];
   const others = members.filter(each => each.is_alive && each.name !== volume.machine).map(({ name }) => [name, name]);
   const own = [volume.machine, t("backups.own-machine", { machine: volume.machine })];
   const isDead = members.some(each => each.name === volume.machine && !each.is_alive);
   return [
     h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
-    backupChoice(backups),
+    backupChoice(backups, backup),
+    field(t("backups.only"), "only", { required: false, defaultValue: only }),
+    div("row", button(t("backups.files"), () => openFiles({ volume, backups }))),
     choice(t("backups.restore-on"), "machine", isDead ? [...others, own] : [own, ...others]),
     others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
   ];
 }
 
+/** @param {Props & Filled} props */
+function openRestore(props) {
+  const which = { volume: props.volume.name, source: props.volume.machine };
+  dialog.set({
+    title: label("action", "restore_volume"),
+    body: h(RestoreForm, props),
+    onSubmit: ({ backup, machine, path: folder, only }) =>
+      act("restore_volume", { ...which, backup, machine, ...(folder && { path: folder }), ...(only && { only }) }),
+  });
+}
+
 /** @param {State} state @param {VolumeRow} row */
 export function restoreButton(state, { id, volume }, text = label("action", "restore_volume")) {
   const backups = backupsOf(state, id);
-  const which = { volume: volume.name, source: volume.machine };
-  const open = () =>
-    dialog.set({
-      title: label("action", "restore_volume"),
-      body: h(RestoreForm, { volume, backups }),
-      onSubmit: ({ backup, machine, path: folder }) =>
-        act("restore_volume", { ...which, backup, machine, ...(folder && { path: folder }) }),
-    });
-  return isOperator() && backups.length > 0 && button(text, open);
+  return isOperator() && backups.length > 0 && button(text, () => openRestore({ volume, backups }));
+}
+
+/** Opens the form that a link of the tool `prepare_restore` describes. @param {{state: State}} props */
+export function LinkedRestore({ state }) {
+  const { restore, backup, only } = useStore(route).query;
+  const volume = state.volumes.find(each => each.id === restore)?.volume;
+  const backups = backupsOf(state, restore);
+  const exists = !!volume && backups.some(each => each.id === backup);
+  useEffect(() => {
+    if (!exists || !isOperator()) return;
+    openRestore({ volume, backups, backup, only });
+    setQuery({ restore: "", backup: "", only: "" });
+  }, [exists, restore, backup, only]);
+  return restore && !exists && state.listing.read_at && errorNote(t("backups.link-outdated"));
 }
 
 /** A button for each volume of a machine, or for the one with this name.
@@ -152,10 +175,13 @@ function Files({ volume, backups }) {
   ];
 }
 
+/** @param {Props} props */
+function openFiles(props) {
+  dialog.set({ title: t("backups.files-of", { volume: visible(props.volume.name) }), body: h(Files, props) });
+}
+
 /** @param {State} state @param {VolumeRow} row */
 export function filesButton(state, { id, volume }) {
   const backups = backupsOf(state, id);
-  const title = t("backups.files-of", { volume: visible(volume.name) });
-  const open = () => dialog.set({ title, body: h(Files, { volume, backups }) });
-  return isOperator() && backups.length > 0 && button(t("backups.files"), open);
+  return isOperator() && backups.length > 0 && button(t("backups.files"), () => openFiles({ volume, backups }));
 }

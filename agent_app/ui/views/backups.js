@@ -12,7 +12,7 @@ import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, up
 import { dialog, toast } from "../components/overlays.js";
 import { runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
-import { backupsOf, filesButton, flawOf, isFuture, restoreButton } from "../components/volume_backups.js";
+import { backupsOf, filesButton, flawOf, isFuture, LinkedRestore, restoreButton } from "../components/volume_backups.js";
 import { div, h } from "../lib/dom.js";
 import { bytes, dotted, MISSING, moment, number, percent, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
@@ -304,6 +304,7 @@ export function Backups() {
     ),
     loaded(backups, state => [
       failure(state.problem),
+      h(LinkedRestore, { state }),
       state.repository ? summary(state) : notSetUp(),
       (state.repository || state.volumes.length > 0) && volumes(state),
       div(

@@ -19,7 +19,9 @@ _NAMED = re.compile(
     (?P<value> "(?:[^"\\]|\\.)*" | '(?:[^'\\]|\\.)*' | [^\s,;}\]]+ )
     """
 )
-_URL_CREDENTIALS = re.compile(r"(?<=://)[^/\s:@]+:[^/\s@]+(?=@)")
+_URL_CREDENTIALS = re.compile(r"(?<=://)(?!\[redacted:[\d.]+\]@)[^/\s:@]+:[^/\s@]+(?=@)")
+# A job file's masks have numbers, by which an edit gets its secrets back.
+_MASKED = re.compile(r"\[redacted(:[\d.]+)?\]?")
 # Shorter values would blank out ordinary words.
 _SHORTEST_SECRET = 4
 
@@ -44,6 +46,7 @@ class Redactor:
 def _mask_value(match: re.Match[str]) -> str:
     value = match["value"]
     quote = value[0] if value[0] in "\"'" else ""
-    if value.strip("\"'") in {"", "None", "null", "true", "false", "yes", "no", MASK, "[redacted"}:
+    bare = value.strip("\"'")
+    if _MASKED.fullmatch(bare) or bare in {"", "None", "null", "true", "false", "yes", "no"}:
         return match[0]
     return f"{match['name']}{match['sign']}{quote}{MASK}{quote}"

@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from agent_app.models import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
-from agent_app.tools.model import MACHINE, Arguments, ToolSet, takes, tool
+from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
@@ -21,7 +21,7 @@ from fleet.settings import Settings
 T = TypeVar("T")
 _SECONDS = 60.0
 _LINES = 20
-_JOB = {"type": "string", "minLength": 1, "maxLength": 100}
+_COUNT = {"type": "integer", "minimum": 1, "maximum": 1000, "description": f"Default: {_LINES}"}
 
 
 class JobTools(ToolSet):
@@ -37,7 +37,7 @@ class JobTools(ToolSet):
     async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
         return await on_nomad(self._settings, await self._api.machines(), work)
 
-    @tool(takes({"job": _JOB, "machine": MACHINE}), timeout=_SECONDS)
+    @tool(takes({"job": APPLICATION, "machine": MACHINE}), timeout=_SECONDS)
     async def cluster_jobs(self, given: Arguments, caller: Caller) -> ToolResult:
         """What runs on the cluster or on one machine, and at which address; or one job, and why it
         does not run.
@@ -57,11 +57,13 @@ class JobTools(ToolSet):
             data = {"jobs": [job.model_dump(mode="json") for job in jobs]}
         return ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
 
-    @tool(takes({"job": _JOB}, "job"), timeout=_SECONDS)
+    @tool(takes({"job": APPLICATION, "lines": _COUNT}, "job"), timeout=_SECONDS)
     async def cluster_logs(self, given: Arguments, caller: Caller) -> ToolResult:
         """The last lines of a cluster job's log."""
         job, history = given["job"], await self._history()
-        reader = LogReader(job, history.redact, lines=_LINES, history=history)
+        reader = LogReader(
+            job, history.redact, lines=int(given.get("lines", _LINES)), history=history
+        )
         logs = await self._on_nomad(reader.read)
         parts = [
             f"{log.source} {log.stream}\n{log.error or log.text.rstrip()}"
@@ -75,7 +77,7 @@ class JobTools(ToolSet):
         text = f"{translate('nomad-log-tail', caller.language, job=job)}\n```\n{block}\n```"
         return ToolResult(ok=True, text=text, untrusted=True)
 
-    @tool(takes({"name": _JOB}))
+    @tool(takes({"name": APPLICATION}))
     async def application_form(self, given: Arguments, caller: Caller) -> ToolResult:
         """Link to the form that runs a new self-hosted application, such as Jellyfin, from its
         Docker Compose file.

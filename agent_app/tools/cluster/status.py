@@ -1,6 +1,7 @@
 """Tools that read the status of the cluster and its jobs."""
 
 from agent_app.models import Caller, ToolResult
+from agent_app.tools.cluster.applications import ApplicationTools
 from agent_app.tools.cluster.backups import RestoreTools
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.conditions import Conditions
@@ -36,4 +37,5 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
         )
         return conditions.added_to(result)
 
-    return [*JobTools(api, settings).tools(), *RestoreTools(api, settings).tools(), cluster]
+    kinds = JobTools, ApplicationTools, RestoreTools
+    return [*(each for kind in kinds for each in kind(api, settings).tools()), cluster]

@@ -102,15 +102,20 @@ def matches(event: Event, kind: str, about: str = "") -> bool:
     return outcome in EVENTS[kind] and (outcome != "restarted" or bool(about))
 
 
+def event_text(machine: str, event: Event, language: str) -> str:
+    result = _result(event)
+    text = one_line(result.sentence(language) if result else event.message).rstrip(".")
+    return text if machine in text else f"{machine}: {text}"
+
+
 def event_line(machine: str, event: Event, now: datetime, language: str) -> str:
     """Format an event with its time and requester."""
-    result, data = _result(event), event.data or {}
-    text = one_line(result.sentence(language) if result else event.message).rstrip(".")
+    data = event.data or {}
     by = one_line(str(data.get("requested_by") or data.get("by") or ""), 80)
     return translate(
         "query-event",
         language,
-        text=text if machine in text else f"{machine}: {text}",
+        text=event_text(machine, event, language),
         at=moment(event.at, now, language),
         by=by,
         has_by=bool(by),

@@ -30,7 +30,7 @@ from fleet.settings import Settings
 T = TypeVar("T")
 MOST_HISTORIES = 200
 _PARALLEL = 8
-_TIMELINE_PAGE = 1000
+TIMELINE_PAGE = 1000
 _HISTORY_HOURS = 720
 _TEXT = {"type": "string", "minLength": 1, "maxLength": 1000}
 _ATTRIBUTE = {"type": "string", "enum": [*ATTRIBUTES]}
@@ -159,7 +159,7 @@ async def _past_readings(
 ) -> ToolResult:
     hours = (period.now - period.start).total_seconds() / 3600 if period.start else math.inf
     fetched = max(1, math.ceil(min(hours, _HISTORY_HOURS)))
-    found = await _each(machines, lambda machine: api.health_history(machine, fetched))
+    found = await of_each(machines, lambda machine: api.health_history(machine, fetched))
     table: dict[str, dict[str, Value]] = {machine: {} for machine in found}
     past: dict[str, dict[str, str]] = {}
     for name in query.needed:
@@ -185,12 +185,12 @@ async def _events(
     # Filter before searching, or a match would reveal a word of a command's output.
     timelines = {
         name: [visible_to(caller.role, event) for event in events]
-        for name, events in (await _each(machines, api.timeline)).items()
+        for name, events in (await of_each(machines, api.timeline)).items()
     }
     result = history.answer_events(query, timelines, period, language)
-    oldest = [events[0].at for events in timelines.values() if len(events) >= _TIMELINE_PAGE]
+    oldest = [events[0].at for events in timelines.values() if len(events) >= TIMELINE_PAGE]
     if oldest and (period.start is None or period.start < max(oldest)):
-        return _noted(result, translate("query-events-cut", language, count=_TIMELINE_PAGE))
+        return _noted(result, translate("query-events-cut", language, count=TIMELINE_PAGE))
     return result
 
 
@@ -216,7 +216,9 @@ def _overview(machines: Sequence[Machine], language: str, said: Said) -> ToolRes
     return ToolResult(ok=True, text=text, details=details, data={"status": dict(counts)})
 
 
-async def _each(machines: Sequence[Machine], fetch: Callable[[str], Awaitable[T]]) -> dict[str, T]:
+async def of_each(
+    machines: Sequence[Machine], fetch: Callable[[str], Awaitable[T]]
+) -> dict[str, T]:
     if len(machines) > MOST_HISTORIES:
         raise localized(ToolRefused, "query-too-many", most=MOST_HISTORIES)
     slots = asyncio.Semaphore(_PARALLEL)

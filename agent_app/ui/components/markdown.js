@@ -27,7 +27,7 @@ const INLINE = new RegExp(
   "gu",
 );
 const MANUAL_URL = /#\/manual\/([\w-]+)(?:\?section=([\w-]*))?$/;
-const FORM_URL = /#\/deploy\?name=([\w-]*)$/;
+const FORM_URL = /#\/(deploy(?=\?name=)|backups(?=\?restore=))\?(\S*)$/;
 export const RUN_URL = /\/(?:runs\/flow-run|#\/runs)\/([0-9a-f-]{36})$/;
 
 /** A parsed block, and the index of the line after it. @typedef {[Children, number]} Block */
@@ -157,13 +157,14 @@ function anchor(text, address) {
   return text.includes(host) ? element : [element, ` (${host})`];
 }
 
-/** For the URL of a run, a manual page or the job form, a link to its view here; otherwise null.
+/** For the URL of a run, a manual page or a form, a link to its view here; otherwise null.
  * @param {string} address @param {string} [text] */
 export function viewLink(address, text) {
   const [, page, section] = MANUAL_URL.exec(address) ?? [];
   if (page) return h("a", { href: href(["manual", page], { section }) }, text || t("open-manual"));
-  const [form, name] = FORM_URL.exec(address) ?? [];
-  if (form) return h("a", { href: href(["deploy"], { name }) }, text || t("compose-open-form"));
+  const [, form, search] = FORM_URL.exec(address) ?? [];
+  const filled = Object.fromEntries(new URLSearchParams(search));
+  if (form) return h("a", { href: href([form], filled) }, text || t("compose-open-form"));
   const id = RUN_URL.exec(address)?.[1];
   return id ? link(["runs", id], text || t("open")) : null;
 }

@@ -57,7 +57,10 @@ function RestoreForm({ volume, backups, backup, only }) {
     h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
     backupChoice(backups, backup),
     field(t("backups.only"), "only", { required: false, defaultValue: only }),
-    div("row", button(t("backups.files"), () => openFiles({ volume, backups }))),
+    div(
+      "row",
+      button(t("backups.files"), () => openFiles({ volume, backups })),
+    ),
     choice(t("backups.restore-on"), "machine", isDead ? [...others, own] : [own, ...others]),
     others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
   ];

@@ -12,7 +12,14 @@ import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, up
 import { dialog, toast } from "../components/overlays.js";
 import { runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
-import { backupsOf, filesButton, flawOf, isFuture, LinkedRestore, restoreButton } from "../components/volume_backups.js";
+import {
+  backupsOf,
+  filesButton,
+  flawOf,
+  isFuture,
+  LinkedRestore,
+  restoreButton,
+} from "../components/volume_backups.js";
 import { div, h } from "../lib/dom.js";
 import { bytes, dotted, MISSING, moment, number, percent, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";

@@ -1,0 +1,218 @@
+"""Show a deployed job without its secrets, and plan a new version. For the page and for tools."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from pydantic import Base64Bytes, BaseModel, Field
+
+from agent_app.sandbox.compose import read_compose
+from agent_app.storage.secrets import AgentRedactor
+from catalogue.application_placing import summary
+from catalogue.deploying import review
+from fleet.cluster import job_secrets
+from fleet.cluster.deployments import is_musters
+from fleet.cluster.job_details import Source
+from fleet.cluster.job_secrets import Secrets
+from fleet.compose import portable, records
+from fleet.compose import source as compose
+from fleet.compose.application import Application
+from fleet.configuration import job_files, job_variables
+from fleet.configuration.job_files import JobFile
+from fleet.configuration.job_variables import Variable
+from fleet.errors import InvalidRequest
+from fleet.messages import localized
+from fleet.models import Frozen, Machine
+from fleet.settings import Settings
+
+_PORT_FIELDS = 20
+_NO_VOLUME = "missing compatible host volumes"
+
+
+class Definition(Frozen):
+    """A version's source without its secrets. Unless `is_original`, it is Nomad's JSON."""
+
+    version: int
+    text: str
+    is_original: bool
+    variables: list[Variable]
+    files: list[str]
+    choices: portable.ComposeChoices
+
+
+class Attachment(BaseModel, extra="forbid"):
+    """A file beside a Compose file. Without `data`, it is the deployed one."""
+
+    path: str = Field(max_length=500)
+    data: Base64Bytes | None = None
+
+
+class Wish(BaseModel, extra="forbid"):
+    """A job file: `file` of the site, or else `text`.
+
+    A text that began as the definition of `job` gets the secrets that the definition left out.
+    """
+
+    file: str = Field(default="", max_length=200)
+    text: str = ""
+    job: str = Field(default="", max_length=200)
+    version: int | None = Field(default=None, ge=0)
+    values: dict[str, str] = Field(default_factory=dict, max_length=1000)
+    secrets: list[str] = Field(default_factory=list, max_length=1000)
+    """Variables to treat as secrets, besides those whose names suggest it."""
+    files: list[Attachment] = Field(default_factory=list, max_length=compose.MAX_FILES)
+    choices: portable.ComposeChoices = Field(default_factory=portable.ComposeChoices)
+    language: str = "en"
+
+
+class Planned(Frozen):
+    """What deploying would do. `volumes` are the host volumes that the job asks for.
+
+    Only a Compose file has a `summary`, and `ports` that can be published under other numbers.
+    """
+
+    draft: str
+    job: str
+    is_new: bool
+    diff: list[str]
+    updates: dict[str, int]
+    volumes: list[str]
+    warnings: list[str]
+    obstacles: list[str]
+    lacks_volume: bool
+    summary: dict[str, list[str]]
+    is_root: bool
+    ports: list[int]
+    conflicts: list[str]
+
+
+@dataclass(frozen=True)
+class Deployed:
+    """A deployed version: as it is, and as it may be shown."""
+
+    source: Source
+    shown: str
+    values: Mapping[str, str]
+    secrets: Secrets
+    mask: job_secrets.Hide
+    application: Application | None
+
+
+def deployed(home: Path, source: Source, redact: AgentRedactor) -> Deployed:
+    if file := records.deployed(home, source.job):
+        written = {"text": file.text, "variables": file.variables, "is_original": True}
+        source = source.model_copy(update=written)
+    # A job that Nomad's own tools have deployed has its secrets among its variables.
+    own = (file or JobFile(text=source.text, variables=source.variables)).secrets()
+    secrets = own.then(job_secrets.read(home, source.job))
+    mask = partial(job_secrets.masked, hide=secrets.hider(), redact=redact)
+    values = job_variables.expressions(source.variables)
+    return Deployed(
+        source, mask(source.text), values, secrets, mask, file.application if file else None
+    )
+
+
+def unchanged(base: Deployed) -> Wish:
+    """The deployed text, files and choices."""
+    if not (app := base.application):
+        return Wish(text=base.shown)
+    chosen = portable.ComposeChoices(name=app.name, memory=app.memory, ports=dict(app.moved_ports))
+    return Wish(text=base.shown, files=[Attachment(path=p) for p in app.files], choices=chosen)
+
+
+def definition(base: Deployed) -> Definition:
+    wish = unchanged(base)
+    return Definition(
+        version=base.source.version,
+        text=base.shown,
+        is_original=base.source.is_original,
+        variables=variables(wish, base),
+        files=[each.path for each in wish.files],
+        choices=wish.choices,
+    )
+
+
+def plan(
+    settings: Settings,
+    known: Sequence[Machine],
+    wish: Wish,
+    base: Deployed | None,
+    redact: AgentRedactor,
+    *,
+    generate: Collection[str] = (),
+) -> Planned:
+    """Say what deploying would change, and keep a draft for a day. Blocks. Raises MusterError."""
+    if wish.file:
+        file = job_files.load(known, settings.site, wish.file, wish.values)
+    elif job_files.is_compose(job_files.pasted(wish.text)):
+        given = _compose(wish, base), wish.values, wish.choices
+        file = read_compose(
+            settings, *given, marked=wish.secrets, generate=generate, language=wish.language
+        )
+    else:
+        file = _uploaded(wish, base)
+    app = file.application
+    file = file if app else file.with_secrets(wish.values, wish.secrets)
+    file, found = review(settings, known, file, wish.language)
+    published = {each.published for each in app.ports} if app else set()
+    if not wish.file:
+        _refuse_musters(found.job, found.volumes)
+    others = [cause for cause in found.causes if cause.nomad != _NO_VOLUME]
+    return Planned(
+        draft=job_files.keep_draft(settings.home, file),
+        job=found.job,
+        is_new=not found.index,
+        diff=redact.value(found.diff),
+        updates=dict(found.updates),
+        volumes=[] if app else list(found.volumes),
+        warnings=redact.value(found.warnings),
+        obstacles=redact.value(found.obstacles),
+        lacks_volume=bool(found.causes) and not others,
+        summary=dict(summary(settings, app).rows(wish.language)) if app else {},
+        is_root=bool(app and app.is_root),
+        ports=sorted(published - {0, *wish.choices.ports.values()})[:_PORT_FIELDS],
+        conflicts=list(found.conflicts),
+    )
+
+
+def _refuse_musters(job: str, volumes: Iterable[str]) -> None:
+    """Muster's own volumes, and the Nomad variables of its own jobs, hold the fleet's keys."""
+    if is_musters(job):
+        raise localized(InvalidRequest, "job-file-reserved-name", job=job)
+    if own := [each for each in volumes if each.startswith("muster-")]:
+        raise localized(InvalidRequest, "job-file-reserved-volume", volume=own[0])
+
+
+def variables(wish: Wish, base: Deployed | None) -> list[Variable]:
+    is_compose = job_files.is_compose(wish.text)
+    found = _compose(wish, base).variables if is_compose else job_variables.described(wish.text)
+    if base is None:
+        return found
+    found = (each.model_copy(update={"default": base.mask(each.default)}) for each in found)
+    return [each.set_to(base.values, base.secrets.values) for each in found]
+
+
+def _unmasked(wish: Wish, base: Deployed | None) -> str:
+    shown, source, mask = (base.shown, base.source.text, base.mask) if base else ("", "", str)
+    return job_secrets.unmasked(job_files.pasted(wish.text), shown, source, mask)
+
+
+def _compose(wish: Wish, base: Deployed | None) -> compose.Source:
+    kept = base.application.files if base and base.application else {}
+    files = {e.path: kept.get(e.path, b"") if e.data is None else e.data for e in wish.files}
+    entries = base.application.entries if base and base.application else {}
+    known = {path: each for path, each in entries.items() if path in files or path not in kept}
+    return compose.Source(_unmasked(wish, base), compose.uploaded(files, known))
+
+
+def _uploaded(wish: Wish, base: Deployed | None) -> JobFile:
+    file = job_files.uploaded(_unmasked(wish, base))
+    declared, kept = job_variables.described(file.text), base.secrets.values if base else {}
+    unset = [v.name for v in declared if v.is_required and v.name not in {*wish.values, *kept}]
+    if unset:
+        raise localized(InvalidRequest, "job-file-unset", names=", ".join(unset))
+    file = job_files.with_variables(file, wish.values, (), {})
+    names = [each.name for each in declared if each.name in kept]
+    again = "".join(f"{name} = {kept[name]}\n" for name in names if name not in wish.values)
+    return file.model_copy(update={"variables": file.variables + again, "marked": tuple(names)})

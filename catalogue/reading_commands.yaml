@@ -1,7 +1,7 @@
 # Commands that only look: the tool `ssh` runs them without asking. Each is a whole argument list,
 # split at blanks; {placeholder} stands for one argument of the form below. Anything that is not
 # exactly one of these asks first. Nothing here may write, follow without end, open a pager, or
-# take a path or host of the caller's choice.
+# show a file or contact a host of the caller's choice.
 placeholders:
   unit: "[A-Za-z0-9][A-Za-z0-9@_.:-]{0,99}"
   package: "[a-z0-9][a-z0-9.+-]{0,99}"
@@ -10,6 +10,11 @@ placeholders:
   disk: "/dev/(sd[a-z]|nvme[0-9]n[0-9]|vd[a-z])"
   since: "(today|yesterday|-[1-9][0-9]{0,2}(min|h|d)|[0-9]{4}-[0-9]{2}-[0-9]{2})"
   priority: "(emerg|alert|crit|err|warning|notice|info)"
+  # Any folder, as for the fact `disk_space`.
+  folder: "/[A-Za-z0-9_./-]{0,200}"
+  du_options: "-[hsx]{1,3}"
+  ls_options: "-[1ahl]{1,4}"
+  safe_folder: "/((srv|opt|mnt|media|boot|var|var/(lib|log|cache))/?)?"
   safe_file: "/etc/(os-release|hostname|hosts|debian_version|fstab|resolv[.]conf)|\
     /proc/(loadavg|meminfo|cpuinfo|uptime|mdstat|mounts|version|cmdline|swaps|vmstat|net/dev)|\
     /proc/sys/kernel/hostname|/proc/pressure/(cpu|memory|io)|/etc/ansible/facts[.]d/muster[.]fact"
@@ -47,6 +52,11 @@ commands:
   - df
   - df -h
   - df -i
+  - du {du_options} {folder}
+  - du {du_options} -d {count} {folder}
+  - du {du_options} --max-depth=1 {folder}
+  - ls {safe_folder}
+  - ls {ls_options} {safe_folder}
   - lsblk
   - lsblk -f
   - findmnt
@@ -93,6 +103,11 @@ commands:
   - dpkg -s {package}
   - apt list --upgradable
   - apt-cache policy {package}
+  - docker ps
+  - docker ps -a
+  - docker images
+  - docker volume ls
+  - docker system df
   - nomad node status
   - nomad job status
   - nomad status

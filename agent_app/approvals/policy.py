@@ -37,8 +37,8 @@ MACHINE_ARGUMENTS = ("machine", "machines", "limit", "host", "hosts", "node", "n
 _ALWAYS_ASK = ("when", "force", "reboot")
 _TAGGED_AS_WRITE = ("flow_recover_cluster", "flow_upgrade_cluster")
 
-CHANGES, DESTROYS = "It changes something.", "It destroys something."
-TAINTED = "It changes something, and this turn has read text that others wrote."
+CHANGES, DESTROYS = "It may change or reveal something.", "It destroys something."
+TAINTED = "It may change or reveal something, and this turn has read text that others wrote."
 PLAIN_REASONS = frozenset({CHANGES, DESTROYS})
 """Reasons for an approval that are obvious from the call's title."""
 # Signs that a title cannot be read out in full: it was shortened, or it has a URL or shell syntax.
@@ -125,7 +125,7 @@ def judge(
     If the targets are unknown (an id instead of a name, or a write that names none), any
     machine-specific deny or ask rule makes the call need approval.
     """
-    scope = scope_of(arguments)
+    scope = Scope(every=True) if tool == "read_history" else scope_of(arguments)
     tools = _with_included(tool, arguments)
     # A write that has become destructive must not escape the rules that deny the write.
     is_raised = risk is Risk.DESTRUCTIVE and (tool in _TAGGED_AS_WRITE or loses_data(arguments))
@@ -160,6 +160,8 @@ def _with_included(tool: str, arguments: Mapping[str, Any]) -> list[str]:
             return [tool, "restart_machine"]
         case "approve_installs":
             return [tool, "approve_install"]
+        case "read_history":
+            return [tool, "timeline", "list_runs"]
         case "restart_service":
             return [tool, "ssh"]
         case _:

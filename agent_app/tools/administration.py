@@ -39,7 +39,12 @@ class AdministrationTools:
         switch = takes({"enabled": {"type": "boolean"}}, "enabled")
         renaming = takes(THIS_MACHINE | _NAME, "machine", "name")
         return [
-            Tool("list_snapshots", "List the agent's saved states.", takes({}), self._snapshots),
+            Tool(
+                "list_snapshots",
+                "List saved chats and memories; not backups.",
+                takes({}),
+                self._snapshots,
+            ),
             Tool("list_keys", "List the API keys and their roles.", takes({}), self._keys),
             _change(
                 "save_snapshot",
@@ -48,9 +53,19 @@ class AdministrationTools:
                 self._save,
                 self._with_name,
             ),
-            _change("load_snapshot", "Restore a saved state.", _NAMED, self._load, self._existing),
             _change(
-                "delete_snapshot", "Delete a saved state.", _NAMED, self._delete, self._existing
+                "load_snapshot",
+                "Load saved chats and memories.",
+                _NAMED,
+                self._load,
+                self._existing,
+            ),
+            _change(
+                "delete_snapshot",
+                "Delete saved chats and memories.",
+                _NAMED,
+                self._delete,
+                self._existing,
             ),
             _change("set_debug", "Turn debug mode on or off.", switch, self._set_debug),
             Tool(

@@ -53,7 +53,7 @@ def deploy_expert(
     as_root: PinnedFlag = False,
     planned: FromCommand = None,
 ) -> Change:
-    """Run a job of the site folder on the cluster, or its new version."""
+    """Run a draft or a job of the site folder on the cluster, or its new version."""
     from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
 
     del detach, as_root, digest  # a caller's digest could select a job that was approved earlier

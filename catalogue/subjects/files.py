@@ -89,7 +89,7 @@ class File:
 def _is_unlisted(values: Values) -> bool:
     from catalogue.command_risk import judge_command  # noqa: PLC0415 - slow
 
-    return judge_command(["cat", values["path"]]) is not Risk.READ
+    return all(judge_command([each, values["path"]]) is not Risk.READ for each in ("cat", "ls"))
 
 
 @fact(File, tool="read_file", asks=_is_unlisted)

@@ -34,7 +34,7 @@ Payload = Annotated[str, Arg(_PAYLOAD, pattern=r"(?s).{0,16384}", read=_text_of)
     "cluster stop", name="stop-expert", tool="flow_stop_expert", button="on", inverse="start_job"
 )
 def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
-    """Stop a job on the cluster, and its runs. It can be started again."""
+    """Stop an application or another job, and its runs. It can be started again."""
     job = cluster.job(name)
     if job.is_stopped and not job.allocations:
         actor = yield Change(Text("job-stays-stopped", job=job.name))

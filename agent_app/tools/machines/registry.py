@@ -95,7 +95,7 @@ class RegistryTools:
             ),
             Tool(
                 name="jobs",
-                description="The newest jobs, of one machine or of all.",
+                description="The newest provisioning jobs of machines; not applications.",
                 parameters=takes(
                     {
                         "machine": _MACHINE,

@@ -111,4 +111,4 @@ pc-remedy = Was zu tun ist: { $text }
 
 ## Untrusted text
 
-call-tainted = Das ändert etwas, und für diese Antwort wurde fremder Text gelesen.
+call-tainted = Das kann etwas ändern oder preisgeben, und für diese Antwort wurde fremder Text gelesen.

@@ -15,6 +15,6 @@ machine-failed-hint = Sag „versuch es nochmal“ oder „was ist auf { $machin
 machines-none = Es gibt noch keinen Computer. Sag „füge meinen neuen PC hinzu“.
 machines-all-ready = Alle { $count } Computer sind bereit:
 machines-some-ready = { $ready } von { $count } Computern sind bereit:
-jobs-none = Es gibt noch keinen Auftrag.
+jobs-none = Es gibt noch keinen Auftrag zur Einrichtung eines Rechners.
 events-none = Bisher ist nichts passiert.
 todo-none = Nichts ist offen.

@@ -111,4 +111,4 @@ pc-remedy = What to do: { $text }
 
 ## Untrusted text
 
-call-tainted = It changes something, and this turn has read text that others wrote.
+call-tainted = It may change or reveal something, and this turn has read text that others wrote.

@@ -15,6 +15,6 @@ machine-failed-hint = Say “try again”, or “what happened on { $machine }�
 machines-none = There is no computer yet. Say “add my new PC”.
 machines-all-ready = All { $count } computers are ready:
 machines-some-ready = { $ready } of { $count } computers are ready:
-jobs-none = There is no job yet.
+jobs-none = There is no provisioning job yet.
 events-none = Nothing happened yet.
 todo-none = TODO.md has no open entry.

@@ -14,6 +14,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.models import ToolResult
 from agent_app.routing.router import Router
 from agent_app.tools.machines.conditions import is_approval
+from agent_app.tools.toolbox import as_offered, compact
 from clients.muster_api import MusterApi
 from fleet.conditions.model import Status
 from fleet.errors import MusterError
@@ -46,7 +47,7 @@ class Briefer:
         site, now = await self.site(), datetime.now(self.router.settings.zone)
         notes = [
             f"Now: {now:%A, %Y-%m-%d %H:%M %Z}.",
-            f"Groups: {_listed(site.groups)}. Cluster jobs: {_listed(site.jobs)}.",
+            f"Groups: {_listed(site.groups)}. Applications: {_listed(site.jobs)}.",
         ]
         try:
             async with asyncio.timeout(_FLEET_SECONDS):
@@ -73,11 +74,12 @@ class Briefer:
 def open_conditions(status: Status) -> str:
     """The most severe conditions, one on each line, with the call that fixes it."""
     lines = [
-        each.line + (f" Fix: {each.fix.tool} {each.fix.arguments}" if each.fix else "")
+        each.line
+        + (f" Fix: {compact(as_offered(each.fix.tool, each.fix.arguments))}" if each.fix else "")
         for each in status.attention
         if not is_approval(each)
     ]
-    more = ["The tool todo lists more."] if lines[_MOST_CONDITIONS:] else []
+    more = [f"More: {compact(as_offered('todo', {}))}"] if lines[_MOST_CONDITIONS:] else []
     return "\n".join([*lines[:_MOST_CONDITIONS], *more])
 
 

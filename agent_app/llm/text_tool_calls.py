@@ -8,6 +8,7 @@ import ast
 import json
 import re
 from collections.abc import Collection, Iterator, Mapping
+from itertools import product
 from typing import Any
 
 from agent_app.llm.tool_json import read_arguments
@@ -24,6 +25,8 @@ _HALF_MARK = re.compile(r"<[^\s<>]{0,40}|\[(?:T[A-Z_]{0,9})?")
 # What may stand before a call without a tag of its own.
 _BEFORE_BARE = re.compile(r"(?:```\w*\s*|functools|<tools>\s*)?\[?\s*")
 _LONGEST_BEFORE = 24
+_BEFORE_JSON = re.compile(r"(?:```(?:json|jso|js|j)?|``?\Z)?\s*\[?\s*")
+_LONGEST_OPENING = 200
 _TAGGED = re.compile(
     r"(?:<function=|invoke name=\")([\w.-]+)\"?>(.*?)(?:</function>|</[^<>]*invoke>|\Z)", re.DOTALL
 )
@@ -59,6 +62,10 @@ class TextToolCalls:
     def __init__(self, names: Collection[str]) -> None:
         self._names = names
         self._calls = tuple(f"{name}(" for name in names)
+        self._openings = tuple(
+            f'{{"{key}":"{name}","{then}"'
+            for key, name, then in product(_NAME_KEYS, names, _ARGUMENT_KEYS)
+        )
         self._before = ""
         self._is_call = False
         self.held = ""
@@ -85,8 +92,10 @@ class TextToolCalls:
     def _start(self) -> int:
         """The offset from which text must be buffered."""
         text = self.held
+        if self._names and not self._before and self._may_be_bare(text.lstrip()):
+            return 0
         for place, sign in enumerate(text):
-            if sign not in "<[":
+            if sign not in "<[{`":
                 continue
             quoted = (text[place - 1] if place else self._before) == "`"
             rest = text[place:]
@@ -95,9 +104,15 @@ class TextToolCalls:
                 return place
             if not quoted and _HALF_MARK.fullmatch(rest):
                 return place
-        if self._names and not self._before and self._may_be_bare(text.lstrip()):
-            return 0
+            if not quoted and self._may_be_json(rest):
+                return place
         return len(text)
+
+    def _may_be_json(self, text: str) -> bool:
+        """Whether an unmarked JSON call starts here, or still may. Other JSON streams on."""
+        begun = "".join(_BEFORE_JSON.sub("", text, count=1)[:_LONGEST_OPENING].split())
+        self._is_call = begun.startswith(self._openings)
+        return self._is_call or any(each.startswith(begun) for each in self._openings)
 
     def _may_be_bare(self, begun: str) -> bool:
         """Whether an answer starts, or may still start, with an unmarked JSON or Python call."""

@@ -1,59 +1,48 @@
-"""The agent's tools as one line each, for the system prompt. Pure.
+"""What requests to models need to know about the agent's list of tools. Pure."""
 
-Their full schemas would fill a small model's context, and a choice per sentence would keep the
-server from reusing the prompt that it has read.
-"""
-
-import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 Schema = Mapping[str, Any]
 
 USE_TOOL = "use_tool"
+FEW = 8
 FULL_LIST_CONTEXT = 8_000
-"""The context, in tokens, below which a model gets only the tools' names."""
+FULL_LIST_BILLIONS = 7
+"""With fewer tokens of context or fewer parameters, a model gets FEW tools for each turn."""
 
-_HEADING = f"""
-
-Call these with {USE_TOOL}, or as steps of run_plan. A wrong call returns the tool's schema.
-`machine` takes names or groups with commas, or "all"; then `exclude` leaves some out.
-"""
 _REMINDER = "\n\n[Reply to the owner's message above, with a tool call if one helps.]"
-_EXPLAINED = frozenset({"exclude", "when"})
-_SENTENCE_END = re.compile(r"(?<=\.)\s|\n")
-_LONGEST_DESCRIPTION = 120
 
 
 def asked_for(schema: Schema) -> dict[str, Any]:
     """The schemas of a tool's arguments, without those that Muster fills in."""
     return {
-        name: each
+        name: each | {"items": as_asked(each["items"])} if "items" in each else each
         for name, each in schema.get("properties", {}).items()
         if not each.get("description", "").startswith("Leave this out")
     }
 
 
-def tool_list(tools: Iterable[tuple[str, str, Schema]]) -> str:
-    """The end of the system prompt, from each tool's name, description and schema."""
-    return _HEADING + "\n".join(sorted(_line(*each) for each in tools))
+def as_asked(schema: Any) -> Any:
+    """A schema without what Muster fills in. A client that validates calls may still send that."""
+    if isinstance(schema, Mapping) and (asked := asked_for(schema)) != schema.get("properties", {}):
+        return {**schema, "properties": asked, "additionalProperties": True}
+    return schema
 
 
 def listed_names(body: Mapping[str, Any]) -> list[str]:
-    """The tools that a request's system prompt lists in full."""
-    first = next(iter(body["messages"]), {})
-    prompt = first.get("content") if first.get("role") == "system" else None
-    lines = prompt.partition(_HEADING)[2] if isinstance(prompt, str) else ""
-    return re.findall(r"^([\w.-]+)\(", lines, re.MULTILINE)
+    """The tools that a request offers only through `use_tool`."""
+    for tool in body.get("tools") or ():
+        match tool:
+            case {"function": {"parameters": {"properties": {"name": {"enum": [*names]}}}}}:
+                if tool["function"].get("name") == USE_TOOL:
+                    return names
+    return []
 
 
-def with_names_only(body: Mapping[str, Any]) -> dict[str, Any]:
-    """Shorten a request's tool list to the names. Other requests stay as they are."""
-    if not (names := listed_names(body)):
-        return {**body}
-    first, *rest = body["messages"]
-    prompt = first["content"].partition(_HEADING)[0] + _HEADING + " ".join(names)
-    return {**body, "messages": [{**first, "content": prompt}, *rest]}
+def is_selection(body: Mapping[str, Any]) -> bool:
+    """Whether the request's tools were chosen for one turn, so that no other shares its prompt."""
+    return bool(listed_names(body)) and FEW < len(body["tools"]) < 2 * FEW
 
 
 def with_reminder(body: Mapping[str, Any]) -> dict[str, Any]:
@@ -63,19 +52,3 @@ def with_reminder(body: Mapping[str, Any]) -> dict[str, Any]:
     if said and listed_names(body):
         messages[said[-1]] = {"role": "user", "content": messages[said[-1]]["content"] + _REMINDER}
     return {**body, "messages": messages}
-
-
-def _line(name: str, description: str, schema: Schema) -> str:
-    arguments = [
-        key + "?" * (key not in schema.get("required", ())) + _kind(each)
-        for key, each in asked_for(schema).items()
-        if key not in _EXPLAINED
-    ]
-    summary = _SENTENCE_END.split(description)[0][:_LONGEST_DESCRIPTION]
-    return f"{name}({', '.join(arguments)}) {summary}"
-
-
-def _kind(schema: Schema) -> str:
-    if "enum" in schema:
-        return f": {'|'.join(map(str, schema['enum']))}"
-    return {"array": ": list", "boolean": ": bool"}.get(str(schema.get("type")), "")

@@ -49,7 +49,7 @@ from agent_app.web.context import Services, Web
 from agent_app.web.live import Answer, Feeds, url_of
 from agent_app.web.live_facts import LiveFacts
 from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
-from agent_app.web.protocols.mcp_route import mcp_route
+from agent_app.web.protocols.mcp_route import mcp_routes
 from agent_app.web.protocols.openai_errors import OpenAIErrors
 from clients.cluster.shared_connection import SharedConnection
 from fleet.keys import Keyring
@@ -137,7 +137,7 @@ def create_app(services: Services) -> FastAPI:
     for module in ROUTE_MODULES:
         app.include_router(module.router)
     app.include_router(gateway.routes(services.router, partial(gateway_agent.answer, web)))
-    app.router.routes.append(mcp_route(web))
+    app.router.routes.extend(mcp_routes(web))
     problems.PROBLEMS.install(app)
     # The last one added is the outermost.
     app.add_middleware(BodyLimit)

@@ -10,7 +10,7 @@ from fleet.web import boundary
 # Conversations need only text; pictures use the gateway, and snapshots the import.
 BODY_BYTES = 256 * 1024
 LARGER_BODIES: Mapping[str, int] = {
-    "/mcp": 4 * 1024 * 1024,
+    **dict.fromkeys(("/mcp", "/mcp/v2"), 4 * 1024 * 1024),
     "/v1/chat/completions": 32 * 1024 * 1024,
     "/v1/audio/transcriptions": 25 * 1024 * 1024,
     # Twice the limit of a job file, so that its routes can name that.

@@ -22,7 +22,7 @@ _ROUTES = {
         r"GET /api/manual(-search|/[^/]+)?",
         r"GET /api/(operations|conditions|new-pcs)",
         r"GET /api/backups(/[^/]+)?",
-        r"\w+ /mcp",
+        r"\w+ /mcp(/v2)?",
         r"WEBSOCKET /ws(/voice)?",
     ),
 }

@@ -1,4 +1,6 @@
-"""`/mcp`: the gate's tools for MCP clients, over streamable HTTP, with the same approvals.
+"""The gate's tools for MCP clients, over streamable HTTP, with the same approvals.
+
+`/mcp/v2` offers the short list, and `/mcp` each released tool under its own name.
 
 A call that needs an approval returns the approval id at once; the tool `approval_state` reports the
 outcome. Requests are independent: there is no session that could be taken over.
@@ -21,10 +23,12 @@ from mcp_types import (
 from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import UnknownApproval
+from agent_app.llm.tool_list import as_asked
 from agent_app.models import Caller, Origin, Reach, Risk, ToolResult
 from agent_app.tools.model import Tool as OurTool
 from agent_app.tools.model import takes
 from agent_app.tools.schemas import inlined, portable
+from agent_app.tools.toolbox import Offer, Toolbox, compact, next_calls
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require, stored_name
@@ -36,6 +40,15 @@ from fleet.keys import Key, KeyRole
 CONVERSATION = "mcp"
 APPROVAL_STATE = "approval_state"
 SAY = "say"
+# `/mcp` lists more tools than some clients accept (128), so it gets no further ones.
+_ONLY_SHORT = frozenset(
+    {
+        *("read_application", "draft_application", "browse_backups", "prepare_restore"),
+        *("read_history", "task_status", "calculate"),
+    }
+)
+# They need no approval, but they store something.
+_WRITE_UNASKED = frozenset({"remember", "forget", "code_runner"})
 INSTRUCTIONS = (
     "Tools to look after the machines of a Muster cluster. Calls that change something are not "
     "run at once: they return the id of an approval, which a person decides on the agent's page "
@@ -47,7 +60,8 @@ INSTRUCTIONS = (
 class McpEndpoint:
     """The MCP server for one request."""
 
-    def __init__(self, web: Web) -> None:
+    def __init__(self, web: Web, *, is_short: bool = False) -> None:
+        self._is_short = is_short
         self._web = web
         self._services = web.services
         server: Server[Any] = Server(
@@ -68,7 +82,9 @@ class McpEndpoint:
 
     async def _list(self, context: Any, _: PaginatedRequestParams | None) -> ListToolsResult:
         tools = self._services.gate.tools_for(key_of(context.request.scope).role)
-        offered = [described(tool) for tool in tools if not tool.by_hand]
+        if self._is_short:
+            return ListToolsResult(tools=[*map(listed, Toolbox(tools).listing()), _APPROVAL_TOOL])
+        offered = [described(t) for t in tools if not (t.by_hand or t.name in _ONLY_SHORT)]
         return ListToolsResult(tools=[*offered, _SAY_TOOL, _APPROVAL_TOOL])
 
     async def _call(self, context: Any, params: CallToolRequestParams) -> CallToolResult:
@@ -84,10 +100,26 @@ class McpEndpoint:
             if params.name == SAY:
                 return told(await self._say(arguments, key), agent_url)
             caller = caller_of(key, str(context.request_id))
-            work = self._services.gate.call(params.name, arguments, caller)
+            call = self._call_short if self._is_short else self._services.gate.call
+            work = call(params.name, arguments, caller)
             return told(await self._services.on_main(work), agent_url)
         except MusterError as error:
             return _text(str(error), is_error=True)
+
+    async def _call_short(self, name: str, arguments: Any, caller: Caller) -> ToolResult:
+        gate = self._services.gate
+        if description := Toolbox(gate.tools_for(caller.role)).help(name, arguments):
+            return description
+        box = Toolbox(gate.tools.values())  # the gate refuses and logs what a role may not call
+        name, given = box.resolve(name, arguments)
+        with box.explaining(name, given, gate.clean):
+            result = await gate.call(name, given, caller)
+        # The rest of the data repeats the text, or has the gate's names.
+        data = {key: result.data[key] for key in ("approval", "run") if key in result.data}
+        if calls := next_calls(result):
+            details = f"{result.details or ''}\nPossible next calls: {compact(calls)}".strip()
+            return result.model_copy(update={"data": data | {"next": calls}, "details": details})
+        return result.model_copy(update={"data": data})
 
     async def _say(self, arguments: dict[str, Any], key: Key) -> ToolResult:
         text = arguments.get("text")
@@ -141,11 +173,18 @@ def caller_of(key: Key, request_id: str) -> Caller:
 
 def described(tool: OurTool) -> Tool:
     """Convert a tool's definition to MCP's format. Pure."""
+    return listed(Offer(tool.name, tool.description, as_asked(tool.parameters), (tool,)))
+
+
+def listed(offer: Offer) -> Tool:
+    """Convert a tool of the short list to MCP's format. Pure."""
+    hints = {*map(_is_reading, offer.tools)}
+    only_reads = hints.pop() if len(hints) == 1 else False
     return Tool(
-        name=tool.name,
-        description=tool.description,
-        input_schema=portable(inlined(tool.parameters, tool.parameters)),
-        annotations=ToolAnnotations(read_only_hint=_is_reading(tool), open_world_hint=False),
+        name=offer.name,
+        description=offer.description,
+        input_schema=portable(inlined(offer.parameters, offer.parameters)),
+        annotations=ToolAnnotations(read_only_hint=only_reads, open_world_hint=False),
     )
 
 
@@ -165,7 +204,7 @@ def told(result: ToolResult, agent_url: str) -> CallToolResult:
 def _is_reading(tool: OurTool) -> bool | None:
     """Whether a tool only reads; None if that depends on its arguments."""
     try:
-        return tool.risk({}) is Risk.READ or None
+        return False if tool.name in _WRITE_UNASKED else tool.risk({}) is Risk.READ or None
     except (KeyError, TypeError, ValueError, MusterError):
         return None
 

@@ -19,8 +19,8 @@ _TYPED = re.compile(
 
 def meant(path: str) -> str:
     """Normalise a path that a client built from a slightly wrong base URL. Pure."""
-    if path == "/mcp/":  # a redirect would name http:// behind a proxy with TLS
-        return "/mcp"
+    if path in {"/mcp/", "/mcp/v2/"}:  # a redirect would name http:// behind a proxy with TLS
+        return path[:-1]
     found = _TYPED.fullmatch(path)
     return f"/v1{found[1]}" if found else path
 

@@ -43,7 +43,7 @@ EXCEPTIONS = {
 }
 LEAD_TO_ENTRIES = """
     muster settings unset, muster settings add, muster settings remove, muster chat, muster talk,
-    run_plan, ansible, provision, POST /api/v1/changes/{}, POST /api/tools/{}, POST /mcp,
+    run_plan, ansible, provision, POST /api/v1/changes/{}, POST /api/tools/{}, POST /mcp*,
     POST /api/approvals/{}/approve, POST /api/approvals/{}/deny, POST /api/enrolment-lines/{},
     POST /api/chat, POST /v1/*chat/completions*, WS /ws, WS /ws/voice"""
 CHANGE_NOTHING = """

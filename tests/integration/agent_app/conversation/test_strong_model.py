@@ -65,8 +65,8 @@ def test_all_but_exact_sentences_follow_one_prefix(talk: Talk) -> None:
     assert 2 * [(first["tools"], first["messages"][:3])] == [
         (each["tools"], each["messages"][:3]) for each in others
     ]
-    assert "\nrestart_service(machine, service) " in first["messages"][0]["content"]
-    assert len(json.dumps([first["tools"], first["messages"][0]])) < 16_000
+    assert "services" in [each["function"]["name"] for each in first["tools"]]
+    assert len(json.dumps([first["tools"], first["messages"][0]])) < 29_000
     assert re.search(r"Now: \w+day, 20.*web, wiki.*<untrusted-output>.*cups", talk.read[0], re.S)
 
 
@@ -107,14 +107,23 @@ def test_wrong_calls_are_corrected_and_a_negation_is_no_refusal(talk: Talk) -> N
         use("run_plan", steps=[{"tool": "disable_service"}]),
         use("disable_service", machine="node-4", service="nginx"),
     )
-    assert "disable_service" in talk.read[1]
-    assert "A systemd unit" in talk.read[2]
+    assert "services" in talk.read[1]
+    assert "disable [machine" in talk.read[2]
     assert ["disable_service node-4"] == waiting(reply)
 
 
 def test_a_listed_tool_may_be_called_in_plain_json(talk: Talk) -> None:
-    written = Script(say=['{"name": "wake_machine", "arguments": {"machine": "node-5"}}'])
+    written = Script(
+        say=["I will. ", '{"name": "power", "arguments": {"action": "wake", "machine": "node-5"}}']
+    )
     assert ["wake_machine node-5"] == waiting(talk("rouse the sleeper", written))
+
+
+def test_the_fix_in_the_notes_runs_as_it_is_written(talk: Talk) -> None:
+    talk("sort out the printing before school")
+    fix = re.findall("Fix: (.*cups.*)", talk.read[0])[0]
+    reply = talk("sort out the printing before school", Script(say=["At once. ", fix]))
+    assert ["restart_service lab-2"] == waiting(reply)
 
 
 def test_results_and_their_subject_reach_the_next_turn(talk: Talk) -> None:

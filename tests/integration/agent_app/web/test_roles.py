@@ -45,7 +45,7 @@ ROUTES = {
         GET /api/conversations/{}/messages | POST /api/conversations/{}/interrupt
         GET /api/conversations/{}/files | GET /api/conversations/{}/files/{}
         GET /api/conditions | POST /api/ticket | POST /api/sign-in-links | POST /mcp
-        GET /api/new-pcs
+        GET /api/new-pcs | POST /mcp/v2
         GET /api/backups | GET /api/backups/runs | GET /api/backups/{}
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """
@@ -82,7 +82,7 @@ class Agent:
     http: httpx.Client
 
     def send(self, who: str, route: str, body: Any = None) -> httpx.Response:
-        headers = {"Accept": "application/json" + ", text/event-stream" * route.endswith("/mcp")}
+        headers = {"Accept": "application/json" + ", text/event-stream" * ("/mcp" in route)}
         headers |= {"Authorization": f"Bearer {self.keys[who]}"} if who in self.keys else {}
         self.http.cookies.clear()
         method, path = route.split()

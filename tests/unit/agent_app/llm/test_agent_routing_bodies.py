@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 from agent_app.llm.experts import Expert
-from agent_app.llm.fallback_requests import shorter
 from agent_app.llm.messages import (
     body_for,
     continued,
@@ -15,7 +14,6 @@ from agent_app.llm.messages import (
     last_text,
     without_marks,
 )
-from agent_app.llm.tool_list import tool_list
 from agent_app.pipeline.llm_service import request_from
 from agent_app.routing.rules import load_rules
 from fleet.errors import SetupFailed
@@ -91,36 +89,15 @@ def test_a_small_context_is_offered_the_tools_that_fit_the_question() -> None:
     small = body_for(CODER.model_copy(update={"context": 4096}), request, guarded=True)["tools"]
     assert tools[: len(small)] == small
     assert tools[-1] in fitting_tools(tools, "please reboot lab-1", 600)
-    assert len(json.dumps(small)) / 3 < 4096 * 0.35
+    assert len(json.dumps(small)) / 3 < 4096 * 0.6
     large = CODER.model_copy(update={"context": 32_768})
     assert tools == body_for(large, request, guarded=True)["tools"]
 
 
-def test_a_small_context_gets_only_the_names_of_the_listed_tools() -> None:
-    schema = {
-        "properties": {
-            "on": {},
-            "by": {"enum": ["a", "b"]},
-            "id": {"description": "Leave this out."},
-        },
-        "required": ["on"],
-    }
-    prompt = tool_list([("top", "Processes (all). More.", schema), ("clock", "The time.", {})])
-    assert prompt.endswith("\nclock() The time.\ntop(on, by?: a|b) Processes (all).")
-    request = {"messages": [{"role": "system", "content": prompt}], "tools": [{}]}
-    small, large = (
-        body_for(CODER.model_copy(update={"context": size}), request, guarded=True)
-        for size in (4096, 8192)
-    )
-    assert prompt == large["messages"][0]["content"]
-    assert small["messages"][0]["content"].endswith("\nclock top")
-    assert small == shorter(large)
-
-
 @pytest.mark.parametrize(("model", "end"), [("a-3b", "if one helps.]"), ("a-30b", "hi")])
 def test_only_a_small_model_is_reminded_of_its_task(model: str, end: str) -> None:
-    prompt = {"role": "system", "content": tool_list([("clock", "The time.", {})])}
-    request = {"messages": [prompt, {"role": "user", "content": "hi"}]}
+    use = {"name": "use_tool", "parameters": {"properties": {"name": {"enum": ["clock"]}}}}
+    request = {"messages": [{"role": "user", "content": "hi"}], "tools": [{"function": use}]}
     body = body_for(CODER.model_copy(update={"model": model}), request, guarded=True)
     assert body["messages"][-1]["content"].endswith(end)
 

@@ -227,8 +227,8 @@ def test_a_call_written_as_text_is_a_call(pieces: list[str], before: str) -> Non
     """In the form of each family of models; nobody reads the tags."""
     said, called = heard([before, *pieces])
     is_marked = pieces[0].startswith(("<", "[TOOL_"))
-    if before and not is_marked:  # JSON or code in the middle of a text is an example
-        assert [] == called
+    if before and not is_marked:  # Python in the middle of a text is an example
+        assert [("reboot", REBOOT)] * ('"name"' in pieces[-1]) == called
     else:
         assert (before, [("reboot", REBOOT)]) == (said, called)
 

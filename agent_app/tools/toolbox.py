@@ -1,0 +1,246 @@
+"""The short list of tools that models and MCP clients get, as toolbox.yaml groups them. Pure.
+
+It only translates: every call reaches the gate under the name that roles and the policy know.
+"""
+
+import json
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from agent_app.approvals.validation import validate_arguments
+from agent_app.errors import ToolRefused, UnknownTool
+from agent_app.llm.tool_json import as_typed
+from agent_app.llm.tool_list import USE_TOOL, asked_for
+from agent_app.models import ToolResult
+from agent_app.tools.model import Arguments, Tool, takes
+from catalogue.plans import PLAN_TOOL
+from fleet.errors import MusterError
+from fleet.models import Frozen
+
+Call = tuple[str, Arguments]
+
+_ACTION, _APPLICATION = "action", "application"
+# The page fills this in, but a model has to pass it on.
+_ALSO_ASKED = {
+    "flow_deploy_expert": {"draft": {"type": "string", "description": "From draft_application."}}
+}
+# The gate checks these. They cost tokens, and llama.cpp's grammars reject some.
+_LIMITS = frozenset(("minLength", "maxLength", "pattern", "minItems", "maxItems", "maxProperties"))
+
+
+class Subject(Frozen):
+    about: str = ""
+    application: str = _APPLICATION
+    actions: Mapping[str, str] = {}
+    examples: tuple[str, ...] = ()
+
+    def offered(self, argument: str) -> str:
+        return _APPLICATION if argument == self.application else argument
+
+
+@dataclass(frozen=True)
+class Offer:
+    """A tool of the short list, with the gate's tools behind it."""
+
+    name: str
+    description: str
+    parameters: dict[str, Any]
+    tools: tuple[Tool, ...]
+
+
+@cache
+def subjects() -> dict[str, Subject]:
+    found = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_bytes())
+    return {name: Subject(**each) for name, each in found.items()}
+
+
+class Toolbox:
+    """The short list for these tools of the gate."""
+
+    def __init__(self, tools: Iterable[Tool]) -> None:
+        self._tools = {tool.name: tool for tool in tools}
+        self.offers: dict[str, Offer] = {}
+        for name, subject in subjects().items():
+            if actions := self._actions(subject):
+                self.offers[name] = _grouped(name, subject, actions)
+            elif name in self._tools and not subject.actions:
+                self.offers[name] = _single(self._tools[name])
+        listed = {tool.name for offer in self.offers.values() for tool in offer.tools}
+        unlisted = (self._tools[name] for name in sorted(self._tools.keys() - listed))
+        self.others = {tool.name: _single(tool) for tool in unlisted if not tool.by_hand}
+
+    def listing(self, names: Iterable[str] | None = None, *, outlined: bool = False) -> list[Offer]:
+        """These tools, by default the short list, after `use_tool`, which reaches the rest.
+
+        If `outlined`, it describes the rest of the short list, in far fewer tokens than schemas.
+        """
+        every = self.others | self.offers
+        chosen = [every[name] for name in (self.offers if names is None else names)]
+        rest = [
+            each for each in (*self.offers.values(), *self.others.values()) if each not in chosen
+        ]
+        arguments = {
+            "name": {"type": "string", "enum": sorted({each.name for each in rest})},
+            "arguments": {"type": "object", "additionalProperties": True},
+        }
+        about = "Call another tool. Without `arguments`, describe it; without `name`, describe all."
+        if outlined:
+            about += "".join(_outline(each) for each in rest if each.name in self.offers)
+        behind = tuple(tool for each in rest for tool in each.tools)
+        return [Offer(USE_TOOL, about, takes(arguments), behind)] * bool(rest) + chosen
+
+    def help(self, name: str, arguments: Arguments) -> ToolResult | None:
+        """The answer to a `use_tool` that only asks for a description."""
+        given = {key for key, value in arguments.items() if value is not None}
+        if name != USE_TOOL or given - {"name"}:
+            return None
+        if offer := (self.offers | self.others).get(str(arguments.get("name"))):
+            return ToolResult(ok=True, text=f"Not run; add `arguments`. {_definition(offer)}")
+        lines = (f"{each.name}: {each.description}" for each in self.others.values())
+        return ToolResult(ok=True, text="\n".join(lines))
+
+    def resolve(self, name: str, arguments: Arguments) -> Call:
+        """The gate's call for a model's. The gate's own names pass. Raises ToolRefused."""
+        # An owner's operation may have a subject's name.
+        is_own = name == USE_TOOL or _ACTION not in arguments
+        name, given = _unwrapped(name, arguments)
+        subject = subjects().get(name, Subject())
+        if (actions := self._actions(subject)) and not (is_own and name in self._tools):
+            if (tool := actions.get(str(given.get(_ACTION)))) is None:
+                detail = f"Invalid call: action must be one of {', '.join(actions)}."
+                raise ToolRefused(detail, remedy=f"Call it again: {_definition(self.offers[name])}")
+            own = {subject.offered(key): key for key in tool.parameters.get("properties", ())}
+            # Some models fill the other actions' arguments with nothing.
+            kept = {k: v for k, v in given.items() if k != _ACTION and (k in own or v)}
+            name, given = tool.name, {own.get(key, key): value for key, value in kept.items()}
+        given = as_typed(given, self._tools[name].parameters if name in self._tools else {})
+        if name == PLAN_TOOL and isinstance(given.get("steps"), list):
+            given["steps"] = [*map(self._step, given["steps"])]
+        return name, given
+
+    def checked(self, name: str, arguments: Arguments) -> tuple[Tool, dict[str, Any]]:
+        """Validate a resolved call. Raises UnknownTool, or ToolRefused with the offered schema."""
+        if (tool := self._tools.get(name)) is None:
+            names = ", ".join([*self.offers, USE_TOOL])
+            raise UnknownTool(f"There is no tool {name[:80]!r}.", remedy=f"There are: {names}.")
+        try:
+            given = validate_arguments(tool, arguments)
+        except ToolRefused as error:
+            offer = next((o for o in self.offers.values() if tool in o.tools), _single(tool))
+            raise ToolRefused(error.detail, remedy=f"Call it again: {_definition(offer)}") from None
+        for step in given["steps"] if name == PLAN_TOOL else ():
+            self.checked(step["tool"], step.get("arguments", {}))
+        return tool, given
+
+    @contextmanager
+    def explaining(
+        self, name: str, arguments: Arguments, clean: Callable[[MusterError], MusterError]
+    ) -> Iterator[None]:
+        """Reword the gate's refusal of an invalid call in the terms of the short list."""
+        try:
+            yield
+        except (ToolRefused, UnknownTool):
+            try:
+                self.checked(name, arguments)
+            except MusterError as error:
+                raise clean(error) from None
+            raise
+
+    def _actions(self, subject: Subject) -> dict[str, Tool]:
+        return {
+            key: self._tools[name] for key, name in subject.actions.items() if name in self._tools
+        }
+
+    def _step(self, step: Any) -> Any:
+        if not (isinstance(step, dict) and isinstance(step.get("arguments"), dict)):
+            return step
+        name, given = self.resolve(str(step.get("tool")), step["arguments"])
+        return step | {"tool": name, "arguments": given}
+
+
+def as_offered(tool: str, arguments: Arguments) -> dict[str, Any]:
+    """A call of the gate as a model would write it."""
+    for name, subject in subjects().items():
+        for action, behind in subject.actions.items():
+            if behind == tool:
+                renamed = {subject.offered(key): value for key, value in arguments.items()}
+                renamed.pop(_ACTION, None)  # retry_run fills in its own
+                return {"name": name, "arguments": {_ACTION: action, **renamed}}
+    call = {"name": tool, "arguments": dict(arguments)}
+    is_listed = tool in subjects() and not subjects()[tool].actions
+    return call if is_listed else {"name": USE_TOOL, "arguments": call}
+
+
+def next_calls(result: ToolResult) -> list[dict[str, Any]]:
+    """The calls that a result suggests."""
+    steps = result.data.get("next") or filter(None, [result.data.get("fix")])
+    return [as_offered(step["tool"], step["arguments"]) for step in steps]
+
+
+def compact(value: Any) -> str:
+    return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+
+
+def _unwrapped(name: str, arguments: Arguments) -> Call:
+    """The call inside `use_tool`. Some models put its arguments beside the name."""
+    if name != USE_TOOL:
+        return name, arguments
+    inner = arguments.get("arguments") or {}
+    if not isinstance(inner, Mapping):
+        raise ToolRefused("Invalid call: the arguments must be an object with named fields.")
+    beside = {key: value for key, value in arguments.items() if key not in {"name", "arguments"}}
+    return str(arguments.get("name")), {**beside, **inner}
+
+
+def _definition(offer: Offer) -> str:
+    return compact({key: getattr(offer, key) for key in ("name", "description", "parameters")})
+
+
+def _outline(offer: Offer) -> str:
+    own = offer.parameters["properties"]
+    return (
+        f"\n\n{offer.name} [{_ACTION if _ACTION in own else ', '.join(own)}]: {offer.description}"
+    )
+
+
+def _single(tool: Tool) -> Offer:
+    asked = asked_for(tool.parameters) | _ALSO_ASKED.get(tool.name, {})
+    schema = _without_limits(takes(asked, *tool.parameters.get("required", ())))
+    return Offer(tool.name, " ".join(tool.description.split()), schema, (tool,))
+
+
+def _without_limits(schema: Mapping[str, Any]) -> dict[str, Any]:
+    made = {key: value for key, value in schema.items() if key not in _LIMITS}
+    if "properties" in made:
+        made["properties"] = {key: _without_limits(v) for key, v in made["properties"].items()}
+    return made | ({"items": _without_limits(made["items"])} if "items" in made else {})
+
+
+def _grouped(name: str, subject: Subject, actions: Mapping[str, Tool]) -> Offer:
+    """One flat schema, because several providers reject `oneOf` at the top."""
+    lines, schemas, required = [subject.about], defaultdict[str, list[Any]](list), list[set[str]]()
+    for action, tool in actions.items():
+        offer = _single(tool)
+        own = {subject.offered(key): each for key, each in offer.parameters["properties"].items()}
+        required.append({*map(subject.offered, offer.parameters.get("required", ()))})
+        named = ", ".join(key + "?" * (key not in required[-1]) for key in own)
+        lines.append(f"{action}{f' [{named}]' * bool(named)}: {offer.description}")
+        for key, each in own.items():
+            schemas[key].append(each)
+    properties = {_ACTION: {"type": "string", "enum": [*actions]}}
+    properties |= {key: _shared(each) for key, each in schemas.items()}
+    schema = takes(properties, _ACTION, *sorted(set.intersection(*required)))
+    return Offer(name, "\n".join(lines), schema, tuple(actions.values()))
+
+
+def _shared(schemas: list[dict[str, Any]]) -> dict[str, Any]:
+    """What holds for an argument in all actions. A client would send a default to any action."""
+    same = {k: v for k, v in schemas[0].items() if all(each.get(k) == v for each in schemas)}
+    return {key: value for key, value in same.items() if key != "default"}

@@ -53,6 +53,7 @@ from agent_app.tools.backups import BackupTools
 from agent_app.tools.clock import clock_tool
 from agent_app.tools.cluster import local_model
 from agent_app.tools.cluster import status as cluster_members
+from agent_app.tools.history import HistoryTools
 from agent_app.tools.machines import schedules, ssh_reach
 from agent_app.tools.machines.facts import FactTools
 from agent_app.tools.machines.limits import LimitTools
@@ -72,6 +73,7 @@ from agent_app.tools.runs.flow_previews import FlowPreviews
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.playbooks import Playbooks
 from agent_app.tools.runs.run_tools import RunTools
+from agent_app.tools.selection import ToolSelector
 from agent_app.tools.task_status import task_status_tool
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
@@ -171,6 +173,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         site = partial(_site, names, known, settings)
         history = History(conversation_log, router)
         lookahead = LookAhead(history, commands, memory)
+        selector = ToolSelector(embedder, matcher, settings.cache_dir / "tools")
         pipelines = PipelineBuilder(
             hub=hub,
             history=history,
@@ -196,7 +199,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                 hub,
             ),
             router=router,
-            tools=ModelTools(gate, conversation_log, commands),
+            tools=ModelTools(gate, conversation_log, commands, selector, router),
             debug=debug,
         )
         conversations = Conversations(
@@ -341,6 +344,7 @@ def own_tools(services: Services) -> list[Tool]:
         *BackupTools(api, services.kit_grants).tools(),
         *self_update.make_tools(settings),
         *local_model.make_tools(settings),
+        *HistoryTools(api, services.prefect, settings).tools(),
         query_tool(api, settings),
         task_status_tool(TaskLog(services.store)),
         troubleshooting_tool(api, settings, redact),

@@ -85,6 +85,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "old-cpu": _module("old_cpu"),
     "routing": _module("routing"),
     "failover": _module("failover"),
+    "conversations": _module("conversations"),
     "gateway": _module("gateway"),
     "turns": _module("turns"),
     "slow-client": _module("slow_client"),

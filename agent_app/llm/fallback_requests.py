@@ -8,7 +8,6 @@ from typing import Any
 
 from agent_app.llm.chunks import THOUGHTS
 from agent_app.llm.messages import fitting_tools, last_text, text_of, with_text, without_tools
-from agent_app.llm.tool_list import with_names_only
 
 Body = Mapping[str, Any]
 Message = Mapping[str, Any]
@@ -117,8 +116,6 @@ def is_too_long(words: str) -> bool:
 
 def shorter(body: Body) -> dict[str, Any] | None:
     """Shorten the request: first fewer tools, then half of the history, then no tools."""
-    if (abridged := with_names_only(body)) != body:
-        return abridged
     tools = body.get("tools") or []
     few = fitting_tools(tools, last_text(body), FEW_TOOLS)
     if len(few) < len(tools):

@@ -8,17 +8,16 @@ from typing import Any
 
 from agent_app.llm.experts import Expert, split_mark
 from agent_app.llm.tool_choice import with_plain_choice
-from agent_app.llm.tool_list import FULL_LIST_CONTEXT, with_names_only, with_reminder
+from agent_app.llm.tool_list import FULL_LIST_BILLIONS, with_reminder
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
 _NOTE = re.compile(r"\[.*?\]\n\n(?=@)", re.DOTALL)
 _THOUGHTS = frozenset({"reasoning", "reasoning_content"})
 # The share of an expert's context that descriptions of tools may take.
-TOOLS_SHARE = 0.35
+TOOLS_SHARE = 0.6
 # Of JSON, rather too few than too many.
 _CHARACTERS_PER_TOKEN = 3
-_REMINDED_BELOW_BILLIONS = 7
 _TOOL_KEYS = frozenset({"tools", "tool_choice", "parallel_tool_calls", "functions"})
 
 
@@ -76,14 +75,13 @@ def body_for(
     if expert.llama_cpp:
         body = with_plain_choice(body)
         body["return_progress"] = True
-    if guarded and 0 < (expert.billions or 0) < _REMINDED_BELOW_BILLIONS:
+    if guarded and 0 < (expert.billions or 0) < FULL_LIST_BILLIONS:
         body = with_reminder(body)
     if not body.get("tools"):
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:
         # The choice must not depend on the text, or the server could not reuse the prompt.
         body["tools"] = fitting_tools(body["tools"], "", int(expert.context * TOOLS_SHARE))
-        body = with_names_only(body) if expert.context < FULL_LIST_CONTEXT else body
     if not expert.tools:
         body = without_tools(body)
     if not expert.vision:
@@ -130,9 +128,9 @@ def fitting_tools(
 
     Words that occur in fewer tools weigh more.
     """
-    words = [_stems(json.dumps(tool, ensure_ascii=False)) for tool in tools]
+    words = [stems(json.dumps(tool, ensure_ascii=False)) for tool in tools]
     spread = Counter(word for each in words for word in each)
-    wanted = _stems(text)
+    wanted = stems(text)
     likely = [sum(1 / spread[word] for word in each & wanted) for each in words]
     kept: list[int] = []
     for number in sorted(range(len(tools)), key=lambda number: (-likely[number], number)):
@@ -143,7 +141,7 @@ def fitting_tools(
     return [tools[number] for number in sorted(kept)]
 
 
-def _stems(text: str) -> set[str]:
+def stems(text: str) -> set[str]:
     """The words' beginnings, so that "machines" and "machine" are the same."""
     return set(re.findall(r"([^\W_]{3,6})[^\W_]*", text.casefold()))
 

@@ -87,7 +87,6 @@ class PipelineSession:
         if messages is None:
             return
         self.context.set_messages(cast("list[LLMContextMessage]", messages))
-        self.context.set_tools(self._tools.schema())
         if self.llm is not None:
             self.llm.forget()
         self.turn = turn
@@ -104,6 +103,7 @@ class PipelineSession:
             _clean_answer(turn, self.llm)
 
     async def _messages(self, turn: Turn) -> list[dict[str, Any]]:
+        self.context.set_tools(await self._tools.schema(turn))
         if note := turn.meta.get(CONTINUES):
             past = await self._history.past(turn)
             # The window leaves out what the user has said since: that gets its own turn.

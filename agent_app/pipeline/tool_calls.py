@@ -68,6 +68,10 @@ class ModelTools:
             offers = box.listing()
         return ToolsSchema(standard_tools=[_WITHDRAW, *map(_function, offers)])
 
+    def functions(self) -> list[FunctionSchema]:
+        """All that a large model gets."""
+        return [_WITHDRAW, *map(_function, self._box().listing())]
+
     def as_plan(self, calls: Sequence[Call]) -> Call | None:
         """Join changes that a model made side by side, so that they run in order, approved once.
 

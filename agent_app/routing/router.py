@@ -23,6 +23,7 @@ from agent_app.llm.messages import (
 from agent_app.llm.relay import Upstream
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
+from agent_app.llm.tool_list import is_selection
 from agent_app.models import HOME_ONLY, Reach
 from agent_app.routing.answer import Answer, AnswerRequest
 from agent_app.routing.choose import Candidate, Choice, Speed, agent_speed, choose, uninformed
@@ -250,7 +251,9 @@ class Router:
 
         async def prepare(upstream: Upstream, body: Request) -> Request:
             expert = upstream.expert
-            has_tool_prompt = as_agent and expert.is_own and body.get("tools")
+            has_tool_prompt = (
+                as_agent and expert.is_own and body.get("tools") and not is_selection(body)
+            )
             system = [each for each in body["messages"][:1] if each.get("role") == "system"]
             fixed = prefix or (system if has_tool_prompt else ())
             return await self.prefixes.prepare(

@@ -89,7 +89,7 @@ async def _tested(form: ServerForm, web: UseWeb, key: Key) -> tuple[ServerReport
     if not key.outside and (server.outside or is_outside(server.base_url)):
         raise outside_denied()
     tools = web.services.pipelines.tools
-    functions = tools.schema().standard_tools
+    functions = tools.functions()
     offered = [{"type": "function", "function": each.to_default_dict()} for each in functions]
     test = await web.services.router.try_server(server, tools.prompt(), offered)
     model = test.expert.model or server.name

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 from urllib.parse import quote, unquote, urlsplit
 
 import huggingface_hub as hub
@@ -23,12 +23,14 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 
 Progress = Callable[[str, int | None], None]
+T = TypeVar("T")
 
 _HUB = "https://huggingface.co"
 _FILE_URL = re.compile(
     re.escape(_HUB)
     + r"/(\w[\w.-]*/\w[\w.-]*)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
 )
+_COMMIT = re.compile("[0-9a-f]{40}")
 _TRUE = {"1", "ON", "YES", "TRUE"}
 _MAX_COMMITS = 200
 _LIST_SECONDS = 20.0
@@ -40,7 +42,11 @@ class Offline(SetupFailed):
 
 
 class HubFile(Frozen):
-    """A file of a model repository, pinned by a commit (`revision`), its SHA-256, or both."""
+    """A file of a model repository, pinned by a commit (`revision`), its SHA-256, or both.
+
+    The SHA-256 decides. The commit says where to look first: mirrors often have only `main`, and a
+    publisher can rewrite its history.
+    """
 
     repo: str = Field(pattern=r"^\w[\w.-]*/\w[\w.-]*$")
     file: str
@@ -89,10 +95,7 @@ def _require_online(settings: Settings, what: object, hint: str = "") -> None:
 
 def find(settings: Settings, wanted: HubFile) -> Path | None:
     """Return the file from `models_folder` or the cache, unverified and without any request."""
-    if settings.models_folder and (own := settings.models_folder / str(wanted)).is_file():
-        return own
-    cached = hub.try_to_load_from_cache(wanted.repo, wanted.file, _cache(settings), wanted.revision)
-    return Path(cached) if isinstance(cached, str) else None
+    return next(_copies(settings, wanted), None)
 
 
 def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_: None) -> Path:
@@ -101,11 +104,23 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
     Raises Offline, ServiceUnreachable, Refused, NotFound, or SetupFailed (wrong content, full
     disk).
     """
+
+    def fetch(source: HubFile) -> str:
+        return hub.hf_hub_download(
+            source.repo,
+            source.file,
+            revision=source.revision,
+            cache_dir=_cache(settings),
+            endpoint=_endpoint(),
+            tqdm_class=_progress_bar(f"downloading {wanted}", progress),
+        )
+
     with _translated_errors(settings, wanted):
-        if path := find(settings, wanted):
+        for path in _copies(settings, wanted):
+            is_cached = path.is_relative_to(_cache(settings))
             if _matches(path, wanted):
-                return path
-            if not path.is_relative_to(_cache(settings)):
+                return _under_pinned_commit(settings, wanted, path) if is_cached else path
+            if not is_cached:
                 raise SetupFailed(
                     f"{path} is damaged or another version: its SHA-256 is not {wanted.sha256}.",
                     remedy=f"Replace it with the file of revision {wanted.revision}, or delete it.",
@@ -113,23 +128,14 @@ def download(settings: Settings, wanted: HubFile, progress: Progress = lambda *_
             path.resolve().unlink(missing_ok=True)
         _require_online(settings, wanted)
         progress(f"downloading {wanted}", 0)
-        path = Path(
-            hub.hf_hub_download(
-                wanted.repo,
-                wanted.file,
-                revision=wanted.revision,
-                cache_dir=_cache(settings),
-                endpoint=_endpoint(),
-                tqdm_class=_progress_bar(f"downloading {wanted}", progress),
-            )
-        )
+        path = Path(_at_commit_or_main(wanted, fetch))
         if not _matches(path, wanted):
             path.resolve().unlink(missing_ok=True)
             raise SetupFailed(
                 f"{_host()} sent a wrong file for {wanted}: its SHA-256 is not {wanted.sha256}.",
                 remedy="The file was deleted. Check HF_ENDPOINT and your proxy, then try again.",
             )
-        return path
+        return _under_pinned_commit(settings, wanted, path)
 
 
 def locate(settings: Settings, wanted: HubFile) -> Location:
@@ -144,9 +150,8 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
     def url(revision: str) -> str:
         return hub.hf_hub_url(wanted.repo, wanted.file, revision=revision, endpoint=_endpoint())
 
-    _require_online(settings, wanted)
-    with _translated_errors(settings, wanted):
-        for revision in _revisions(wanted):
+    def search(source: HubFile) -> Location | None:
+        for revision in _revisions(source):
             with suppress(EntryNotFoundError):
                 found = hub.get_hf_file_metadata(url(revision), retry_on_errors=True)
                 # The ETag of a large file is its SHA-256.
@@ -155,6 +160,12 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
                     sha256 = found.etag if re.fullmatch("[0-9a-f]{64}", found.etag or "") else None
                     headers = build_hf_headers()
                     return Location(url=pinned, size=found.size, sha256=sha256, headers=headers)
+        return None
+
+    _require_online(settings, wanted)
+    with _translated_errors(settings, wanted):
+        if location := _at_commit_or_main(wanted, search):
+            return location
     version = f" with the SHA-256 {wanted.sha256}" if wanted.sha256 else ""
     raise NotFound(
         f"{_host()} has no {wanted}{version}.",
@@ -162,13 +173,53 @@ def locate(settings: Settings, wanted: HubFile) -> Location:
     )
 
 
-def list_files(settings: Settings, repo: str) -> list[str]:
-    """The paths of a repository's files. Raises like `download`."""
+def list_files(settings: Settings, repo: str) -> dict[str, int]:
+    """The paths of a repository's files, with their sizes or 0. Raises like `download`."""
     hint = "download its GGUF file yourself and add that by its path"
     _require_online(settings, repo, hint)
     with _translated_errors(settings, repo, hint):
-        found = hub.HfApi(_endpoint()).model_info(repo, timeout=_LIST_SECONDS)
-    return [each.rfilename for each in found.siblings or ()]
+        found = hub.HfApi(_endpoint()).model_info(repo, timeout=_LIST_SECONDS, files_metadata=True)
+    return {each.rfilename: each.size or 0 for each in found.siblings or ()}
+
+
+def _at_commit_or_main(wanted: HubFile, request: Callable[[HubFile], T]) -> T:
+    """Make a request, and repeat it for `main` if the hub does not know the pinned commit."""
+    try:
+        return request(wanted)
+    except OSError as error:
+        # A mirror's 404 lacks the header that would make it a RevisionNotFoundError.
+        if _status(error) != HTTPStatus.NOT_FOUND or not _COMMIT.fullmatch(wanted.revision):
+            raise
+    return request(wanted.model_copy(update={"revision": "main"}))
+
+
+def _copies(settings: Settings, wanted: HubFile) -> Iterator[Path]:
+    """Yield the owner's copy of a file, the cached one, and those cached for other commits."""
+    if settings.models_folder and (own := settings.models_folder / str(wanted)).is_file():
+        yield own
+    cached = hub.try_to_load_from_cache(wanted.repo, wanted.file, _cache(settings), wanted.revision)
+    if isinstance(cached, str):
+        yield Path(cached)
+    if _COMMIT.fullmatch(wanted.revision):
+        commits = sorted(_snapshots(settings, wanted).glob("*"))
+        yield from filter(Path.is_file, (commit / wanted.file for commit in commits))
+
+
+def _under_pinned_commit(settings: Settings, wanted: HubFile, path: Path) -> Path:
+    """Link a cached file into the pinned commit's folder: a model's files must be side by side."""
+    link = _snapshots(settings, wanted) / wanted.revision / wanted.file
+    if link == path or not _COMMIT.fullmatch(wanted.revision):
+        return path
+    with suppress(OSError):  # the cache may be read-only
+        link.parent.mkdir(parents=True, exist_ok=True)
+        if not link.exists():
+            link.unlink(missing_ok=True)
+            link.symlink_to(os.path.relpath(path.resolve(), link.parent.resolve()))
+    return link if link.resolve() == path.resolve() else path
+
+
+def _snapshots(settings: Settings, wanted: HubFile) -> Path:
+    return _cache(settings) / f"models--{wanted.repo.replace('/', '--')}" / "snapshots"
 
 
 def _revisions(wanted: HubFile) -> Iterator[str]:
@@ -220,8 +271,7 @@ def _explain(error: Exception, wanted: object, hint: str) -> MusterError:
             f"{wanted} could not be stored or read: {error}.",
             remedy="Free some space, or set MUSTER_CACHE_DIR to a writable folder.",
         )
-    cause = error.__cause__ or error
-    status = getattr(getattr(cause, "response", None), "status_code", None)
+    cause, status = error.__cause__ or error, _status(error)
     reason = f"HTTP {status}" if status else re.sub(r"\w+://\S+", "…", str(cause))[:200]
     detail = f"{wanted} could not be downloaded from {_host()}: {reason.rstrip('.') or 'timeout'}."
     match status:
@@ -236,6 +286,10 @@ def _explain(error: Exception, wanted: object, hint: str) -> MusterError:
         case _:
             remedy = f"Check the network, set HF_ENDPOINT to a mirror, or {hint}."
             return ServiceUnreachable(detail, remedy=remedy)
+
+
+def _status(error: Exception) -> int | None:
+    return getattr(getattr(error.__cause__ or error, "response", None), "status_code", None)
 
 
 def _folder_hint(settings: Settings, what: object) -> str:

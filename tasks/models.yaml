@@ -421,7 +421,7 @@ models:
     note: Speaks English and German. Muster's agent is tested with this model.
     weights:
       repo: HuggingFaceTB/SmolLM3-3B
-      revision: fcdab600285a1a9288ed2b08a38e2499bb9cca79
+      revision: a07cc9a04f16550a088caea529712d1d335b0ac1
       size: 6167496129
       files:
         config.json: c72b1031274ff4626e434d0019e88e95a767460135db9ee492eb80652b786af1

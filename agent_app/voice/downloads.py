@@ -30,7 +30,18 @@ _WHISPER = {
     ),
 }
 _WHISPER_CONFIGS = ("config.json", "generation_config.json", "tokenizer.json")
-_PIPER_REVISION = "787e2bde51f316fdd6727dbe37b765f37c766413"
+_PIPER_REVISION = "c10ece1aade47bb51c153c893d14e5bf8e5b7117"
+# The SHA-256 of the default voices' configuration and weights.
+_PIPER = {
+    "en_US-ljspeech-medium": (
+        "141d612cc0a95ed7efc1ca936b845c2364967f2e9217c5dbfcf69fc4d6c65860",
+        "6f52a751e2349abe7a76735eb09dc1875298c77ea2342ffd2fef79ff81b87f22",
+    ),
+    "de_DE-thorsten-medium": (
+        "974adee790533adb273a1ac88f49027d2a1b8f0f2cf4905954a4791e79264e85",
+        "7e64762d8e5118bb578f2eea6207e1a35a8e0c30595010b666f983fc87bb7819",
+    ),
+}
 _PIPER_VOICE = re.compile(r"([a-z]{2,3})_([A-Z]{2})-(\w+)-(x_low|low|medium|high)")
 _POLL_SECONDS = 0.2
 
@@ -57,9 +68,10 @@ def piper_files(voice: str) -> list[HubFile]:
             remedy="Set MUSTER_TTS_VOICES to a value like en=en_US-john-medium.",
         )
     weights = parts.expand(r"\1/\1_\2/\3/\4/\g<0>.onnx")
+    digests = _PIPER.get(voice, (None, None))
     return [
-        HubFile(repo="rhasspy/piper-voices", revision=_PIPER_REVISION, file=file)
-        for file in (f"{weights}.json", weights)
+        HubFile(repo="rhasspy/piper-voices", revision=_PIPER_REVISION, file=file, sha256=digest)
+        for file, digest in zip((f"{weights}.json", weights), digests, strict=True)
     ]
 
 

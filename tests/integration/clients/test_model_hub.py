@@ -42,6 +42,7 @@ class FakeHub(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.commits = {NEW: b"newer weights", OLD: PINNED}
+        self.error_code = ""
         self.files: dict[str, bytes] = {}
         self.faults: dict[str, list[int]] = {}
         self.requests: list[tuple[str, str, str | None]] = []
@@ -56,9 +57,14 @@ class _Handler(BaseHTTPRequestHandler):
             return
         hub.requests.append((self.command, self.path, self.headers["Authorization"]))
         commit = OLD if OLD in self.path else NEW
+        if commit not in hub.commits:
+            self.send_response(404)
+            self.send_header("X-Error-Code", hub.error_code)
+            self.end_headers()
+            return
         body = hub.files.get(self.path.rpartition("/")[2], hub.commits[commit])
-        if self.path == f"/api/models/{FILE.repo}":
-            files = [{"rfilename": name} for name in hub.files]
+        if self.path.partition("?")[0] == f"/api/models/{FILE.repo}":
+            files = [{"rfilename": name, "size": len(data)} for name, data in hub.files.items()]
             body = json.dumps({"id": FILE.repo, "siblings": files}).encode()
         if "/commits/" in self.path:
             rest = {"authors": [], "date": "2026-01-01T00:00:00.000Z", "title": "", "message": ""}
@@ -109,6 +115,7 @@ def test_a_model_is_added_by_its_name_with_its_projector(hub: FakeHub, settings:
     with model_file().open("rb") as file:
         header = file.read(4 << 20)
     hub.files = {"Eye-Q4_K_M.gguf": b"", "Eye-Q4_1.gguf": header, "mmproj-F16.gguf": PINNED}
+    hub.files["d-Q4_1.gguf"] = b"a draft head"
     model = add_model.add(settings, "maker/model:q4_1", quiet)
     assert model == find_model("eye", own_models.known_models(settings))
     assert (DIGEST, ("pictures",)) == (model.files[1].sha256, model.domains)
@@ -147,6 +154,29 @@ def test_wrong_content_is_not_kept(hub: FakeHub, settings: Settings):
         fetch(settings, MODEL, quiet)
 
 
+@pytest.mark.parametrize("error_code", ["RevisionNotFound", ""])
+def test_main_replaces_an_unknown_commit_if_the_hash_fits(
+    hub: FakeHub, settings: Settings, error_code: str
+):
+    hub.commits, hub.error_code = {NEW: b"other"}, error_code
+    with pytest.raises(SetupFailed, match="wrong file"):
+        model_hub.download(settings, FILE)
+    with pytest.raises(NotFound, match=DIGEST):
+        model_hub.locate(settings, FILE)
+    hub.commits[NEW] = PINNED
+    assert NEW in model_hub.locate(settings, FILE).url
+    model_hub.download(settings, FILE).write_bytes(b"damaged")
+    path = model_hub.download(settings, FILE)
+    assert (PINNED, OLD) == (path.read_bytes(), path.parent.name)
+
+
+def test_a_new_pin_uses_the_cached_file(hub: FakeHub, settings: Settings):
+    model_hub.download(settings, FILE)
+    hub.requests.clear()
+    path = model_hub.download(settings, FILE.model_copy(update={"revision": NEW}))
+    assert (PINNED, NEW, []) == (path.read_bytes(), path.parent.name, hub.requests)
+
+
 def test_replaced_file_comes_from_its_old_commit(hub: FakeHub, settings: Settings):
     """Only the pinned version is downloaded, with the token."""
     assert PINNED == fetch(settings, MODEL, quiet).read_bytes()
@@ -174,8 +204,9 @@ def test_rate_limit_is_waited_out(hub: FakeHub, settings: Settings):
 def test_refusal_is_final(hub: FakeHub, settings: Settings, call: str, status: int, hint: str):
     """One request, and a remedy that fits the status."""
     hub.faults["HEAD"] = [status]
+    revision = "main" if status == 404 else OLD
     with pytest.raises(Refused, match=f"HTTP {status}.*{hint}"):
-        getattr(model_hub, call)(settings, FILE)
+        getattr(model_hub, call)(settings, FILE.model_copy(update={"revision": revision}))
     assert 1 == len(hub.requests)
 
 

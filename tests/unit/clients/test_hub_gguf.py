@@ -36,3 +36,17 @@ def test_the_named_quantisation_comes_with_a_projector(quant: str, files: list[s
 def test_a_missing_file_is_explained(files: list[str], quant: str, words: str):
     with pytest.raises(InvalidRequest, match=words):
         pick("a/b", files, quant)
+
+
+@pytest.mark.parametrize(
+    ("draft", "size"), [("MTP/mtp-m-Q4_0.gguf", 0), ("dflash-m-Q8_0.gguf", 0), ("d-F16.gguf", 900)]
+)
+def test_a_draft_head_is_known_by_its_name_or_size(draft: str, size: int):
+    sizes = {draft: size, "m-MTP-UD-Q4_K_XL.gguf": 4200}
+    assert ["m-MTP-UD-Q4_K_XL.gguf"] == pick("a/b", [*sizes], "", sizes)
+
+
+@pytest.mark.parametrize("tag", ["IQ1_S", "F32", "tiny"])
+def test_a_small_file_may_be_a_whole_model(tag: str):
+    sizes = {"m-IQ1_S.gguf": 1600, "m-F32.gguf": 32_000, "m-tiny.gguf": 90}
+    assert [f"m-{tag}.gguf"] == pick("a/b", [*sizes], tag, sizes)

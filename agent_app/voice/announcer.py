@@ -28,10 +28,14 @@ from agent_app.pipeline.session import PipelineSession
 from agent_app.voice.call_state import HOLD_SECONDS, CallState
 from agent_app.voice.spoken_text import for_speech
 from agent_app.web.protocols import rtvi
+from fleet.host.async_tasks import cancel_all
 from fleet.messages import translate
 
 # Older notices are dropped from a backlog; they remain in the chat.
 _MAX_NOTICES = 5
+# Speech cannot be replaced, and the answer would wait behind it. So the choices that a screen shows
+# while a model thinks are spoken only if the answer has still not begun after this time.
+CHOICES_SECONDS = 8.0
 
 
 @dataclass
@@ -54,6 +58,8 @@ class Announcer(FrameProcessor):
         self._approvals = approvals
         self._notices: deque[str] = deque(maxlen=_MAX_NOTICES)
         self._questions: dict[str, Approval] = {}
+        self._offering: asyncio.Task[None] | None = None
+        self._offered = ""
 
     async def process_frame(self, frame: Frame, direction: FrameDirection) -> None:
         await super().process_frame(frame, direction)
@@ -66,7 +72,20 @@ class Announcer(FrameProcessor):
             if approval.prepared:
                 return
             frame = LLMTextFrame(translate("call-preparing", self._state.language))
+        elif isinstance(frame, LLMTextFrame) and self._offered:
+            frame = LLMTextFrame(frame.text.replace(self._offered, ""))
         await self.push_frame(frame, direction)
+
+    async def cleanup(self) -> None:
+        await cancel_all(self._offering)
+        await super().cleanup()
+
+    async def _offer(self, turn_id: str, text: str) -> None:
+        await asyncio.sleep(CHOICES_SECONDS)
+        turn = self._session.turn
+        if turn is not None and turn.id == turn_id and not turn.parts:
+            self._offered = text
+            await self._speak(for_speech(text, self._state.language))
 
     async def _asked_by_command(self) -> Approval | None:
         meta = self._session.turn.meta if self._session.turn is not None else {}
@@ -89,10 +108,12 @@ class Announcer(FrameProcessor):
                 state.open_turns.add(data["turn"])
                 state.read_back = None
             case "turn-end":
+                self._offered = ""
                 await self._speak(for_speech(data["error"] or "", state.language))
                 state.open_turns.discard(data["turn"])
             case "choices":
-                await self._speak(for_speech(data["text"], state.language))
+                await cancel_all(self._offering)
+                self._offering = asyncio.create_task(self._offer(data["turn"], data["text"]))
             case "message" if data["role"] == Role.NOTICE:
                 self._notices.append(for_speech(data["text"], state.language))
             case "approval" if data["state"] == ApprovalState.OPEN:

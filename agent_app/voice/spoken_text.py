@@ -101,7 +101,7 @@ def _plain(markdown: str, language: SpeechLanguage) -> str:
     text = re.sub(r" (?=[.,!?](?: |$))", "", " ".join(text.replace(" · ", ", ").split()))
     if not any(sign.isalnum() for sign in text):
         return ""
-    return text if text[-1] in ".!?:" else f"{text}."
+    return text if text[-1] in ".!?:,;" else f"{text}."
 
 
 def _is_silent(sign: str) -> bool:

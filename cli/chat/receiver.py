@@ -8,6 +8,7 @@ from typing import Any
 
 from cli.chat.link import Link, Signal
 from cli.chat.screen import Screen, as_diff
+from cli.chat.texts import not_streamed
 from fleet.errors import DeadlineExceeded, SetupFailed
 from fleet.messages import language_of, translate
 
@@ -26,7 +27,8 @@ class ChatReceiver:
         # The first signals of our turn may arrive before the reply that names the turn.
         self._asked: str | None = None
         self._held: list[Signal] = []
-        self._heard_pieces = self._may_pick = False
+        self._streamed = ""
+        self._may_pick = False
         self._replies: dict[str, Signal] = {}
         self._ends: dict[str, dict[str, Any]] = {}
         self._approvals: dict[str, dict[str, Any]] = {}
@@ -41,6 +43,10 @@ class ChatReceiver:
 
     def _tell(self, key: str, style: str = "dim", **values: Any) -> None:
         self._screen.line(translate(key, self._language, **values), style)
+
+    def _show_working(self, *above: str) -> None:
+        working = translate("terminal-working", self._language)
+        self._screen.status("\n".join([*above, f"● {working} "]))
 
     def _hear(self) -> None:
         try:
@@ -62,11 +68,10 @@ class ChatReceiver:
             case "delta" | "choices" | "message" if self._asked is not None:
                 self._held.append(signal)
             case "delta" if data["turn"] == self._turn:
-                self._heard_pieces = True
+                self._streamed, self._may_pick = self._streamed + data["text"], False
                 self._screen.piece(data["text"])
-            case "choices" if data["turn"] == self._turn:
-                self._screen.line(data["text"])
-                self._tell("terminal-thinking")
+            case "choices" if data["turn"] == self._turn and not self._streamed:
+                self._show_working(data["text"])
                 self._may_pick = bool(data["choices"])
             case "message":
                 self._take_message(data)
@@ -109,7 +114,10 @@ class ChatReceiver:
                 self._screen.line(f"• {shown}", "yellow")
                 self._take_output(meta)
             case "assistant":
-                if not ours or not self._heard_pieces:
+                if ours:
+                    self._screen.piece(not_streamed(message["text"], self._streamed))
+                    self._screen.end_answer()
+                else:
                     self._screen.line(message["text"])
                 if (link := meta.get("link")) and link not in message["text"]:
                     self._screen.line(link, "dim")
@@ -117,9 +125,8 @@ class ChatReceiver:
                 if ours and meta.get("again") and (waiting := meta.get("approval")):
                     # It was asked for before this sentence, and is asked for again.
                     self._approvals[waiting] = {"state": "open", "prepared": False}
-                if ours and meta.get("expert"):
-                    why = f": {meta['why']}" if meta.get("why") else ""
-                    self._screen.line(f"({meta['expert']}{why})", "dim")
+                if ours and (model := meta.get("model") or meta.get("expert")):
+                    self._screen.line(f"· {model}", "dim")
             case _ if not ours:
                 # Somebody else in the same conversation, on the page perhaps.
                 self._screen.line(f"» {message['text']}", "dim")

@@ -5,18 +5,24 @@ Text comes from machines and models, so its control sequences must not reach the
 
 import contextlib
 import importlib
+import itertools
 import re
 import select
 import sys
 import threading
 import unicodedata
 
+from rich.cells import chop_cells
 from rich.console import Console
 from rich.text import Text
 
 PROMPT = "› "
 _FENCE = re.compile(r"(`{3,})\w*\s*$")
 _ESCAPED = re.compile(r"\\([\\`*_\[\]<>|#])")
+_BOLD = re.compile(r"(`[^`]*`)|(?<![\w/*])\*\*(?=\w)([^*]+)(?<=\S)\*\*")
+_SAVE_CURSOR, _ERASE_FROM_SAVED = "\x1b7", "\x1b8\x1b[J"
+# Lines kept free below a transient text: Enter must not scroll the saved position away.
+_SPARE_LINES = 2
 _KEPT = frozenset("\n\t")
 # These change the reading direction: a command could look like another one.
 _BIDI = frozenset("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069\u200e\u200f\u061c")
@@ -67,6 +73,16 @@ def _markdown_line(line: str) -> Text:
     return made.append("\n")
 
 
+def answer_line(line: str, fence: str) -> tuple[Text | None, str]:
+    """Style a line of an answer; `fence` and the second result are the open code fence. Pure."""
+    if fence:
+        return (None, "") if line.strip() == fence else (Text(line, style="cyan"), fence)
+    if mark := _FENCE.match(line.lstrip()):
+        return None, mark[1]
+    parts = zip(_BOLD.split(line), itertools.cycle(("", "", "bold")))
+    return Text.assemble(*(part for part in parts if part[0])), ""
+
+
 class Screen:
     """A terminal that two threads may write to."""
 
@@ -74,7 +90,9 @@ class Screen:
         self.console = console or Console(highlight=False, soft_wrap=True)
         self._lock = threading.RLock()
         self._asking: str | None = None
-        self._in_line = False
+        self._can_erase = self.console.is_terminal and not self.console.is_dumb_terminal
+        self._unfinished = self._fence = self._status = ""
+        self._has_transient = False
 
     def use_line_editing(self) -> None:
         """Switch on line editing, so that new lines can appear above what is being typed."""
@@ -82,31 +100,70 @@ class Screen:
             with contextlib.suppress(ImportError):
                 importlib.import_module("readline")
 
-    def piece(self, text: str) -> None:
-        """Print the next chunk of a streamed reply."""
+    def status(self, text: str) -> None:
+        """Show a text until the answer or another status replaces it. A pipe gets none."""
         with self._lock:
-            clean = printable(text)
-            if not clean:
+            self._status = printable(text)
+            self._draw_transient()
+
+    def piece(self, text: str) -> None:
+        """Print the next chunk of a streamed reply. A terminal gets each finished line styled."""
+        with self._lock:
+            clean, self._status = printable(text), ""
+            *lines, self._unfinished = (self._unfinished + clean).split("\n")
+            if not self._can_erase:
+                self.console.out(clean, end="", highlight=False)
                 return
-            self.console.out(clean, end="", highlight=False)
-            self.console.file.flush()
-            self._in_line = not clean.endswith("\n")
+            self._erase_transient()
+            for line in lines:
+                styled, self._fence = answer_line(line, self._fence)
+                if styled is not None:
+                    self.console.print(styled)
+            self._draw_transient()
 
     def end_line(self) -> None:
         """Print a newline if a streamed reply stopped mid-line."""
         with self._lock:
-            if self._in_line:
-                self.console.out("")
-            self._in_line = False
+            if self._unfinished:
+                self.piece("\n")
 
-    def line(self, text: str | Text, style: str = "") -> None:
-        """Print a line, above the input prompt if the user is typing."""
+    def end_answer(self) -> None:
+        """Finish a streamed reply, and remove the status."""
         with self._lock:
             self.end_line()
+            self._fence = ""
+            self.status("")
+
+    def _draw_transient(self) -> None:
+        """Redraw the unfinished line or the status, as far as it fits on the screen."""
+        self._erase_transient()
+        if not self._can_erase or not (text := self._unfinished or self._status):
+            return
+        width, height = self.console.size
+        lines = text.expandtabs().split("\n")
+        rows = [row for line in lines for row in chop_cells(line, width) or [""]]
+        rows = rows[-max(1, height - _SPARE_LINES - 1) :]
+        below = len(rows) - 1 + _SPARE_LINES
+        self.console.file.write("\n" * below + f"\x1b[{below}A{_SAVE_CURSOR}")
+        self._has_transient = True
+        self.console.out("\n".join(rows), end="", style="" if self._unfinished else "dim")
+
+    def _erase_transient(self) -> None:
+        if self._has_transient:
+            self._has_transient = False
+            self.console.file.write(_ERASE_FROM_SAVED)
+            self.console.file.flush()
+
+    def line(self, text: str | Text, style: str = "") -> None:
+        """Print a line, above the status, or above the input prompt if the user is typing."""
+        with self._lock:
+            self.end_line()
+            self._erase_transient()
             if self._asking is not None and self.console.is_terminal:
                 self.console.file.write("\r\x1b[K")
             clean = text if isinstance(text, Text) else Text(printable(text), style=style)
             self.console.print(clean)
+            self._draw_transient()
             if self._asking is not None and self.console.is_terminal:
                 self.console.file.write(self._asking + _typed_so_far())
                 self.console.file.flush()

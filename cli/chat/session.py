@@ -113,17 +113,18 @@ class ChatSession(ChatReceiver):
         """Send a message and print the whole reply. Returns whether the turn succeeded."""
         message_id = uuid.uuid4().hex[:16]
         with self._news:
-            self._heard_pieces, self._asked = False, message_id
+            self._streamed, self._asked = "", message_id
             self._approvals.clear()
-        self._link.say(text, message_id)
+            self._show_working()
         try:
+            self._link.say(text, message_id)
             end = self._wait_for_turn(message_id, TURN_SECONDS)
         except KeyboardInterrupt:
             end = self._stopped(message_id)
         finally:
             self._may_pick = False
             self._replies.pop(message_id, None)
-        self._screen.end_line()
+            self._screen.end_answer()
         return bool(end["ok"])
 
     def _stopped(self, message_id: str) -> dict[str, Any]:

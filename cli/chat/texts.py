@@ -22,6 +22,16 @@ def is_sentence(typed: str, challenge: str | None) -> bool:
     )
 
 
+def not_streamed(answer: str, streamed: str) -> str:
+    """What a stored answer has after its streamed text, whose white space may differ."""
+    for sign in "".join(streamed.split()):
+        answer = answer.lstrip()
+        if not answer.startswith(sign):
+            return ""
+        answer = answer[1:]
+    return answer.lstrip() if streamed[-1:].isspace() else answer
+
+
 def title_of(approval: Mapping[str, Any], language: str) -> str:
     """An approval's title as a sentence; older agents send none."""
     titles = approval.get("titles") or {}

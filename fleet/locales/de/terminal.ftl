@@ -5,7 +5,7 @@ terminal-hello =
     /approvals zeigt, was wartet, /details die letzte Ausgabe; Strg-C hält eine Antwort an, Strg-D beendet.
 terminal-leave = Strg-D beendet den Chat.
 terminal-stopped = Angehalten.
-terminal-thinking = Das Sprachmodell denkt noch nach; du kannst auf seine Antwort warten.
+terminal-working = Muster arbeitet
 terminal-no-output = Es gibt keine Ausgabe zu zeigen.
 terminal-folded = /details zeigt die Ausgabe.
 terminal-nothing-waits = Nichts wartet auf deine Zustimmung.

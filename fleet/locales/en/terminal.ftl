@@ -5,7 +5,7 @@ terminal-hello =
     /approvals shows what is waiting, /details the last output. Ctrl-C stops, Ctrl-D ends.
 terminal-leave = Ctrl-D ends the chat.
 terminal-stopped = Stopped.
-terminal-thinking = The language model is still thinking; you can wait for its answer.
+terminal-working = Muster is working
 terminal-no-output = There is no output to show.
 terminal-folded = /details shows the output.
 terminal-nothing-waits = Nothing is waiting for your approval.

@@ -8,16 +8,12 @@ import { badge, empty, errorNote } from "../layout.js";
 import { useFollow } from "../log_viewer.js";
 import { markdown, viewLink } from "../markdown.js";
 
-/** @typedef {{expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, button?: string, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
+/** @typedef {{model?: string, expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, button?: string, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
 
 /** @param {Meta} meta */
-function details({ why, recalled = [], thoughts, details: output }) {
+function details({ recalled = [], thoughts, details: output }) {
   const texts = dotted(...recalled.map(({ text }) => text)).slice(0, 300);
-  const lines = [
-    why && t("why", { why }),
-    texts && t("recalled", { texts }),
-    thoughts && t("thoughts", { thoughts }),
-  ].filter(Boolean);
+  const lines = [texts && t("recalled", { texts }), thoughts && t("thoughts", { thoughts })].filter(Boolean);
   if (!lines.length && !output) return null;
   return h(
     "details",
@@ -26,6 +22,12 @@ function details({ why, recalled = [], thoughts, details: output }) {
     lines.map(line => h("p", null, line)),
     output && h("pre", { tabIndex: 0 }, visible(output)),
   );
+}
+
+/** The name of the model that answered, with the reason for its choice as a tooltip. @param {Meta} meta */
+function modelLabel({ model, expert, why }) {
+  const name = model || expert;
+  return name && [" · ", h("span", { title: dotted(expert, why && t("why", { why })) }, name)];
 }
 
 /** The text without its numbered choices, for where buttons show them. @param {string} text */
@@ -42,7 +44,13 @@ function Message({ message, isLast }) {
       `m ${message.role} ${meta.error || meta.button === "failed" ? "bad" : ""}`,
       div("t prose", message.role === "user" ? text : markdown(hasButtons ? withoutMenu(text) : text)),
       details(meta),
-      h("small", null, dotted(clock(message.at), meta.expert, meta.interrupted && t("stopped")), more && [" · ", more]),
+      h(
+        "small",
+        null,
+        dotted(clock(message.at), meta.interrupted && t("stopped")),
+        modelLabel(meta),
+        more && [" · ", more],
+      ),
     );
   }, [message, hasButtons, language.value]);
 }

@@ -636,6 +636,21 @@ def test_a_choice_is_a_button_until_it_is_answered(page: Page, stage: WebStage) 
     expect(page.get_by_role("button", name="Wake it")).to_have_count(0)
 
 
+def test_the_answer_replaces_the_choices_and_names_its_model(page: Page, stage: WebStage) -> None:
+    sign_in(page, stage, "one")
+    stage.hub.publish("turn-start", "one", turn="t")
+    choices = [{"label": "Wake it", "say": "1"}]
+    stage.hub.publish("choices", "one", turn="t", text="This?\n1. Wake it", choices=choices)
+    expect(page.get_by_text("Wake it")).to_have_count(1)
+    stage.hub.publish("delta", "one", turn="t", text="Try:\n```sh\nls")
+    expect(page.locator(".m pre")).to_have_text("ls")
+    expect(page.get_by_text("Wake it")).to_have_count(0)
+    meta = {"model": "smollm3-3b", "expert": "local", "why": "the only expert"}
+    stage.do(stage.conversations.tell("one", "Oslo.", meta))
+    expect(page.get_by_title("the only expert")).to_have_text("smollm3-3b")
+    expect(page.get_by_label("Messages")).not_to_contain_text("the only expert")
+
+
 def test_a_stored_link_to_the_manual_follows_its_section(page: Page, stage: WebStage) -> None:
     link = f"{stage.url}/#/manual/mission-control?section=when-something-is-down"
     stage.do(stage.conversations.tell("manual", f"See there.\n{link}", {"link": link}))

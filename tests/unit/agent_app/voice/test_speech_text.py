@@ -114,3 +114,9 @@ def test_chunking_does_not_change_the_speech(pieces: list[str]) -> None:
     assert for_speech(text, "en") == spoken
     assert not set("*`|") & set(spoken)
     assert text == correct_names(text, EN, ["storage-9"])
+
+
+def test_a_poem_is_spoken_line_by_line_as_it_streams() -> None:
+    answer = SpokenAnswer("en")
+    spoken = [answer.feed(piece) for piece in ("Old fans", " hum,  \nold", " disks spin\n")]
+    assert [[], ["Old fans hum,"], ["old disks spin."]] == spoken

@@ -14,6 +14,7 @@ from agent_app.memory.embedder import Embedder
 from agent_app.memory.frequencies import Frequencies
 from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.recall import fuse
+from agent_app.memory.relevance import Question, word_weights
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Engine, Vectors
 from agent_app.models import Recalled
@@ -26,6 +27,7 @@ KINDS = ("fact", "episode")
 LONGEST = 4_000
 # Candidates that each search passes to rank fusion, as a multiple of the limit.
 _DEEPER = 4
+_LEAST_CANDIDATES = 20
 # Below this cosine similarity, MiniLM's sentences are unrelated.
 _LEAST_LIKENESS = 0.25
 # A loaded model answers within milliseconds; do not wait for one that is still loading.
@@ -61,6 +63,7 @@ class Memory:
 
     async def start(self) -> None:
         """Build the index, and start embedding the backlog."""
+        await asyncio.to_thread(word_weights)
         await self._index.alone(self._open)
         self._backlog.work_soon()
 
@@ -157,19 +160,25 @@ class Memory:
         kinds: Collection[str] | None = None,
         machine: str | None = None,
     ) -> list[Recalled]:
-        """Return the best matches of semantic and full-text search, best first.
+        """Return the memories that answer a question, best first; usually there are none.
 
         `kinds` and `machine` filter the results. While the model is loading, only full-text search
         is used.
         """
-        vectors: Vectors | None = None
-        patience = _RELOAD_SECONDS if self.embedder.is_ready else _PATIENCE_SECONDS
-        try:
-            async with asyncio.timeout(patience):
-                vectors = await self._backlog.embed([text])
-        except TimeoutError:
-            self._backlog.work_soon()
+        vectors = await self._embed(text)
         return await self.recall_near(vectors, text, limit=limit, kinds=kinds, machine=machine)
+
+    async def search(
+        self,
+        text: str,
+        *,
+        limit: int = 5,
+        kinds: Collection[str] | None = None,
+        machine: str | None = None,
+    ) -> list[Recalled]:
+        """Like `recall`, but return the nearest memories even if they are no answer."""
+        vectors = await self._embed(text)
+        return await self._best(vectors, text, limit, kinds, machine, keep=lambda *_: True)
 
     async def recall_near(
         self,
@@ -181,22 +190,48 @@ class Memory:
         machine: str | None = None,
     ) -> list[Recalled]:
         """Like `recall`, given the text's vector of shape (1, dim); None means full-text only."""
-        deep, frequencies = limit * _DEEPER, self._frequencies
+        keep = Question(text).is_answered_by
+        return await self._best(vectors, text, limit, kinds, machine, keep=keep)
+
+    async def _embed(self, text: str) -> Vectors | None:
+        patience = _RELOAD_SECONDS if self.embedder.is_ready else _PATIENCE_SECONDS
+        try:
+            async with asyncio.timeout(patience):
+                return await self._backlog.embed([text])
+        except TimeoutError:
+            self._backlog.work_soon()
+            return None
+
+    async def _best(
+        self,
+        vectors: Vectors | None,
+        text: str,
+        limit: int,
+        kinds: Collection[str] | None,
+        machine: str | None,
+        *,
+        keep: Callable[[str, float], bool],
+    ) -> list[Recalled]:
+        """Fuse both searches. `keep` gets a candidate's text and cosine."""
+        deep, frequencies = max(limit * _DEEPER, _LEAST_CANDIDATES), self._frequencies
 
         def by_words(connection: sqlite3.Connection) -> list[int]:
             return rows.matches(connection, text, deep, kinds, machine, frequencies)
 
-        def best(connection: sqlite3.Connection, rankings: Sequence[list[int]]) -> list[Recalled]:
-            ranked = fuse(rankings, 2 * limit)
+        def best(
+            connection: sqlite3.Connection, cosines: dict[int, float], matches: list[int]
+        ) -> list[Recalled]:
+            ranked = fuse([[*cosines], matches], deep)
             found = rows.valid(connection, [number for number, _ in ranked])
             fused = [(found[number], score) for number, score in ranked if number in found]
-            return [_recalled(memory, score) for memory, score in fused[:limit]]
+            kept = [(m, score) for m, score in fused if keep(m.text, cosines.get(m.id, 0))]
+            return [_recalled(memory, score) for memory, score in kept[:limit]]
 
         if vectors is None:
-            return await self._store.run(lambda c: best(c, [by_words(c)]))
+            return await self._store.run(lambda c: best(c, {}, by_words(c)))
         by_meaning = self._near(vectors, deep, kinds, machine)
         rankings = await asyncio.gather(by_meaning, self._store.run(by_words))
-        return await self._store.run(lambda c: best(c, rankings))
+        return await self._store.run(lambda c: best(c, *rankings))
 
     async def reload(self) -> None:
         """Rebuild the index after an external change to the database."""
@@ -221,9 +256,9 @@ class Memory:
         limit: int,
         kinds: Collection[str] | None,
         machine: str | None,
-    ) -> list[int]:
+    ) -> dict[int, float]:
         found = await self._index.search(vectors[0], limit, kinds, machine)
-        return [number for number, likeness in found if likeness >= _LEAST_LIKENESS]
+        return {number: likeness for number, likeness in found if likeness >= _LEAST_LIKENESS}
 
     def _clean(self, text: str) -> str:
         clean = self._redact(storable(text)).strip()

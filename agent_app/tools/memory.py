@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from agent_app.errors import ToolFailed
 from agent_app.memory.corrections import corrects
 from agent_app.memory.facts import Memory
+from agent_app.memory.relevance import Question
 from agent_app.models import Caller, Recalled, ToolResult
 from agent_app.tools.model import MACHINE, Arguments, Tool, takes, tool
 from fleet.messages import translate, word_pattern
@@ -27,7 +28,7 @@ def make_tools(memory: Memory) -> list[Tool]:
         """Remember a fact that the owner says."""
         _require_untainted(caller)
         new, source = arguments["text"], f"{caller.requester} in {caller.conversation}"
-        near = await memory.recall(new, limit=_LOOKED_AT, kinds=["fact"])
+        near = await memory.search(new, limit=_LOOKED_AT, kinds=["fact"])
         outdated = outdated_by(new, near)
         known = next((m for m in near if m.text.strip() == new.strip()), None)
         if known is not None:
@@ -42,12 +43,17 @@ def make_tools(memory: Memory) -> list[Tool]:
     @tool(_TEXT)
     async def recall(arguments: Arguments, caller: Caller) -> ToolResult:
         """Say what is remembered of something."""
-        found = await memory.recall(arguments["text"], limit=_RECALLED)
-        data = {"memories": [m.model_dump(mode="json") for m in found]}
+        text = arguments["text"]
+        found = near = await memory.recall(text, limit=_RECALLED)
+        if not found:
+            # The owner asked for a search, so one shared word will do. The details list the rest.
+            near = await memory.search(text, limit=_RECALLED)
+            found = [m for m in near if Question(text).shared(m.text)]
+        data = {"memories": [m.model_dump(mode="json") for m in near]}
         return ToolResult(
             ok=True,
             text=recalled_text(found, caller.language),
-            details=lines(found) or None,
+            details=lines(near) or None,
             data=data,
         )
 
@@ -55,7 +61,7 @@ def make_tools(memory: Memory) -> list[Tool]:
     async def where(arguments: Arguments, caller: Caller) -> ToolResult:
         """Where a machine stands, if the owner told it."""
         machine = arguments["machine"]
-        found = await memory.recall(f"where is {machine}", limit=_LOOKED_AT)
+        found = await memory.search(f"where is {machine}", limit=_LOOKED_AT)
         about = [m for m in found if _names(m.text, machine)]
         placed = [m for m in about if _PLACE.search(m.text)] or about
         return ToolResult(
@@ -73,7 +79,7 @@ def make_tools(memory: Memory) -> list[Tool]:
         if number := _NUMBER.fullmatch(wanted):
             named = await memory.get(int(number[1]))
         else:
-            found = await memory.recall(wanted, limit=_NEAR)
+            found = await memory.search(wanted, limit=_NEAR)
             exact = [m for m in found if is_named(m.text, wanted)]
             if len(exact) != 1:
                 key = "memory-which" if found else "memory-no-match"
@@ -93,7 +99,7 @@ def outdated_by(new: str, memories: Sequence[Recalled]) -> list[Recalled]:
 
 async def is_news(memory: Memory, text: str) -> bool:
     """Whether a text corrects a stored memory."""
-    return bool(outdated_by(text, await memory.recall(text, limit=_LOOKED_AT, kinds=["fact"])))
+    return bool(outdated_by(text, await memory.search(text, limit=_LOOKED_AT, kinds=["fact"])))
 
 
 def remembered_text(replaced: Sequence[Recalled], language: str = "en") -> str:

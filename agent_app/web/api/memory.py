@@ -74,9 +74,9 @@ async def recall(
     machine: Annotated[MachineName | None, Query()] = None,
     limit: Annotated[int, Query(ge=1, le=50)] = 5,
 ) -> list[Recalled]:
-    """The memories most relevant to `q`, by the same hybrid search that a chat turn uses."""
+    """The memories nearest to `q`, by words and meaning. A chat turn uses only relevant ones."""
     kinds = None if kind is None else {kind}
-    found = services.memory.recall(q, limit=limit, kinds=kinds, machine=machine)
+    found = services.memory.search(q, limit=limit, kinds=kinds, machine=machine)
     return await services.on_main(found)
 
 

@@ -89,7 +89,7 @@ def test_a_corrected_fact_replaces_the_old_one(tmp_path: Path) -> None:
                 await tools["remember"].run({"text": text}, ME)
             said = await tools["remember"].run({"text": "the spare key hangs in the shed"}, ME)
             assert "replaces: “the spare key hangs in the pantry”" in said.text
-            found = await memory.recall("where is the spare key of the pantry")
+            found = await memory.search("where is the spare key of the pantry")
             assert ["the spare key hangs in the shed", "the pantry has a new lamp"] == [
                 each.text for each in found
             ]

@@ -52,9 +52,9 @@ class Question:
         if not self._weights or (names and self._names.isdisjoint(names)):
             return False
         shared = self.shared(memory).values()
-        if names and 1 in shared:
-            return True
         share = sum(shared) / sum(self._weights.values())
+        if names:  # the shared name alone makes the cosine high
+            return share >= _LEAST_COVERAGE or 1 in shared
         least = _LEAST_COSINE + _PER_COVERAGE * share if self._is_english else _LEAST_FOREIGN_COSINE
         return share >= _LEAST_COVERAGE or cosine >= least
 

@@ -21,7 +21,7 @@ ROUTER = "the router is under the stairs"
         ("wo liegt Bremen", "unser Zahnarzt heißt Brandt", 0.55, False),
         ("is the fan of lab-1 loud", "the fan of lab-2 is loud", 0.9, False),
         ("why does the fan of lab-2 make such noise", "lab-2 has a loud fan", 0, True),
-        ("restart lab-2", "lab-2 has a loud fan", 0.4, False),
+        ("restart lab-2", "lab-2 has a loud fan", 0.7, False),
         ("is it?", ROUTER, 0.9, False),
     ],
 )

@@ -1,6 +1,7 @@
 """Adds Muster's record to a model's answer that claims a change which did not happen.
 
-The stored tasks say what ran. A classifier only decides whether the note is worth showing.
+The stored tasks say what ran, and the answer's label always shows it. A classifier only decides
+whether a whole note follows too.
 """
 
 import asyncio
@@ -13,6 +14,7 @@ from pathlib import Path
 import numpy as np
 import yaml
 
+from agent_app.conversation.talk import TALK
 from agent_app.conversation.turns import Turn
 from agent_app.errors import NoEmbedder
 from agent_app.intents.meaning.classifier import Classifier, Matrix
@@ -66,13 +68,16 @@ class ClaimDetector:
 
 async def correction(tasks: TaskLog, detector: ClaimDetector, turn: Turn) -> str:
     """The note that must follow a turn's answer; usually none."""
-    if not turn.answer or not ("expert" in turn.meta or turn.meta.get("intent") == "talk"):
+    is_by_model = "expert" in turn.meta and not turn.meta.keys() & {"intent", "choices"}
+    if not turn.answer or not (is_by_model or turn.meta.get("intent") == TALK):
         return ""
     recent = await tasks.recent(turn.caller)
     changes = [each for each in recent if each.state != "diagnosed"]
     own = [each for each in changes if turn.id in {each.id, each.caller.turn}]
     if any(each.state in {"unverified", "verified", "scheduled"} for each in own):
         return ""
+    if not own:
+        turn.meta["effect"] = turn.translate("talk-no-change")
     is_fleet = bool(own) or any(each.caller.turn == turn.id for each in recent)
     asking = tuple(turn.translate("approval-needed", what=t.titles[turn.language]) for t in own)
     written = "".join(part for part in turn.parts if not part.startswith(asking))

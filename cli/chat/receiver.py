@@ -130,7 +130,8 @@ class ChatReceiver:
                     # It was asked for before this sentence, and is asked for again.
                     self._approvals[waiting] = {"state": "open", "prepared": False}
                 if ours and (model := meta.get("model") or meta.get("expert")):
-                    self._screen.line(f"· {model}", "dim")
+                    label = filter(None, (model, meta.get("effect")))
+                    self._screen.line(f"· {' · '.join(label)}", "dim")
             case _ if not ours:
                 # Somebody else in the same conversation, on the page perhaps.
                 self._screen.line(f"» {message['text']}", "dim")

@@ -25,7 +25,9 @@ from tasks.llama_cpp import build_cache
 from tasks.models.gguf_header import CHECKPOINTS, SLOTS
 from tasks.models.model_files import Model
 
-_PROMPT_CACHE_MIB = 256
+# The agent names each request's slot. llama.cpp then uses its cache in memory only if the slot is
+# neither empty nor dissimilar.
+CACHE_OPTIONS = ("--cache-ram", "256", "--no-cache-idle-slots", "--slot-prompt-similarity", "1e-4")
 _KEPT_PREFIXES = 4
 # Short, since the server has nothing to save, and open requests would keep it alive.
 _GRACE_SECONDS = 1.0
@@ -60,10 +62,7 @@ def server_command(
         *("--host", "127.0.0.1", "--port", str(port)),
         *("--model", str(file), "--alias", model.name, "--ctx-size", str(model.context)),
         *(("--mmproj", str(file.with_stem(model.projector.sha256))) if model.projector else ()),
-        *("--parallel", str(SLOTS), "--kv-unified", "--cache-ram", str(_PROMPT_CACHE_MIB)),
-        # The agent names each request's slot. llama.cpp then uses that cache only if the slot is
-        # neither empty nor dissimilar.
-        *("--no-cache-idle-slots", "--slot-prompt-similarity", "0.0001"),
+        *("--parallel", str(SLOTS), "--kv-unified", *CACHE_OPTIONS),
         # The model is in memory only once, without a trial before, with few copies of its state.
         *("--load-mode", "none", "--fit", "off", "--ctx-checkpoints", str(CHECKPOINTS)),
         # Browsers and other users of this host can reach loopback. So: no page, no answers to
@@ -82,9 +81,8 @@ def prefix_options(folder: Path) -> list[str]:
     """
     try:
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        for old in sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)[
-            :-_KEPT_PREFIXES
-        ]:
+        by_age = sorted(folder.iterdir(), key=lambda file: file.stat().st_mtime)
+        for old in by_age[:-_KEPT_PREFIXES]:
             old.unlink()
     except OSError:  # a read-only cache
         return []

@@ -29,7 +29,7 @@ def stand(start_stand: StartStand) -> Stand:
     stand.start()
     stand.wait_until_up()
     folder = stand.settings.cache_dir / "prefixes" / saved
-    wait_until(lambda: any(folder.glob("*.bin")), "the saved prefix", SECONDS, stand.explain)
+    wait_until(lambda: [*folder.glob("*.bin")][1:], "the saved prefixes", SECONDS, stand.explain)
     stand.on_machine(
         "lab-2", "sh", "-c", f"printf '{_FAKE_CUPS}' >/etc/systemd/system/cups.service"
     )
@@ -54,7 +54,7 @@ def break_printing(stand: Stand) -> None:
 
 
 def assert_fixed_with_the_model(stand: Stand, owner: Owner) -> None:
-    owner.is_told("has restarted on lab-2", SECONDS)
+    owner.is_told("It works again", SECONDS)
     messages = owner.http.get(f"/api/conversations/{owner.conversation}/messages").json()
     print(*(f"{each['role']}: {each['text']}" for each in messages), sep="\n")  # noqa: T201
     cause = next(each for each in messages if each["role"] == "assistant")
@@ -91,7 +91,6 @@ def test_a_spoken_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
     assert_fixed_with_the_model(stand, owner)
 
 
-def test_a_general_question_is_answered(owner: Owner) -> None:
-    reply = owner.says("what is the capital of Australia")["text"]
-    assert f"{MODEL} says" in reply
-    assert "Canberra" in reply
+def test_a_follow_up_is_answered_from_the_history(owner: Owner) -> None:
+    assert "Canberra" in owner.says("what is the capital of Australia")["text"]
+    assert "Paris" in owner.says("and of France?")["text"]

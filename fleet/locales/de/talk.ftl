@@ -1,5 +1,6 @@
 calculation-invalid = Das kann ich nicht ausrechnen.
 calculation-invalid-remedy = Verwende Zahlen mit bis zu { $digits } Stellen, + - × / ^ und Klammern, und teile nicht durch null.
+talk-no-change = hat keinen Rechner geändert
 
 talk-memory = Ich habe dir früher gesagt: { $text }
 talk-before = Ich sagte eben: { $question } Deine Antwort: { $answer }

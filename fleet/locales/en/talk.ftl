@@ -1,5 +1,6 @@
 calculation-invalid = I cannot calculate that.
 calculation-invalid-remedy = Use numbers of up to { $digits } digits with + - × / ^ and parentheses, and do not divide by zero.
+talk-no-change = changed no machine
 
 ## Notes that a language model reads before the owner's sentence.
 

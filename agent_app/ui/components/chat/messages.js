@@ -8,7 +8,7 @@ import { badge, empty, errorNote } from "../layout.js";
 import { useFollow } from "../log_viewer.js";
 import { markdown, viewLink } from "../markdown.js";
 
-/** @typedef {{model?: string, expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, button?: string, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
+/** @typedef {{model?: string, effect?: string, expert?: string, why?: string, thoughts?: string, details?: string, link?: string, error?: unknown, button?: string, interrupted?: boolean, recalled?: {text: string}[]}} Meta */
 
 /** @param {Meta} meta */
 function details({ recalled = [], thoughts, details: output }) {
@@ -25,9 +25,9 @@ function details({ recalled = [], thoughts, details: output }) {
 }
 
 /** The name of the model that answered, with the reason for its choice as a tooltip. @param {Meta} meta */
-function modelLabel({ model, expert, why }) {
+function modelLabel({ model, effect, expert, why }) {
   const name = model || expert;
-  return name && [" · ", h("span", { title: dotted(expert, why && t("why", { why })) }, name)];
+  return name && [" · ", h("span", { title: dotted(expert, why && t("why", { why })) }, dotted(name, effect))];
 }
 
 /** The text without its numbered choices, for where buttons show them. @param {string} text */

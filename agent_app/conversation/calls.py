@@ -8,15 +8,18 @@ from itertools import takewhile
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
+from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked
 from agent_app.conversation.commands import Commands, Understood
+from agent_app.conversation.decision import Candidate, Source
+from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import Choice, Offer
+from agent_app.conversation.thread import Choice, Offer, Pending
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Site
@@ -26,6 +29,7 @@ from fleet.errors import MusterError
 from fleet.messages import has_message, translate
 
 _OFFER_LIFETIME = timedelta(minutes=10)
+_ALL_OF_IT = r"(?<!\bat )(?<!after )(?:<both>|(?!<articles>)<heads>)(?: <glue>)*\W*$"
 
 
 @dataclass(frozen=True)
@@ -37,6 +41,35 @@ class Calls:
     model: MeaningModel
     gate: Gate
     site: Callable[[], Awaitable[Site]]
+
+    async def act(self, turn: Turn, understood: Understood, candidate: Candidate) -> str | None:
+        """Act on a checked candidate; None if it has nothing to answer, such as a stray "yes"."""
+        thread, move = self.commands.thread(turn.conversation), candidate.move
+        thread.pending, before = move.pending, thread.last
+        turn.meta |= {"approval": move.shows.id} if move.shows else {}
+        if candidate.is_exact and not move.withdraws:
+            found = candidate.found if isinstance(candidate.found, Ambiguity) else candidate.call
+            return await self.run(turn, understood, found)
+        thread.asked, turn.meta["intent"] = None, "dialogue"
+        read = replace(turn, text=candidate.gist) if candidate.gist else turn
+        # Withdraw first: the old request must not wait on if the new one is refused.
+        call, taken = candidate.call, [move.withdraws] if move.withdraws else []
+        if taken and not call and has(_ALL_OF_IT, read.text):
+            taken = asked_in(turn.conversation, understood.waiting)
+        replies: list[str | None] = [await self.commands.withdraw(turn, each) for each in taken]
+        rest = Understood([each for each in understood.waiting if each not in taken])
+        try:
+            if call and move.is_guess:
+                replies.append(self.offer_call(turn, call))
+            elif call and is_incomplete(call):
+                replies += [candidate.label, await self.run(read, rest, call)]
+            elif call:
+                replies.append(await self._carry_out(read, rest, Plan.of(call)))
+        except MusterError as error:
+            replies.append(str(error))
+        turn.tainted |= read.tainted
+        thread.last.is_vague |= move.is_vague and thread.last is not before
+        return "\n".join(filter(None, (*replies, move.text))) or None
 
     async def run(
         self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
@@ -55,7 +88,8 @@ class Calls:
             if key := _lacking(found, turn.text):
                 turn.meta["intent"] = found.intent
                 thread = self.commands.thread(turn.conversation)
-                return thread.ask_for([edited(found, **{key: BLANK})], key, turn.language)
+                thread.pending = Pending((edited(found, **{key: BLANK}),), key)
+                return thread.pending.question(turn.language)
             if found.arguments.get("machine") == HERE:
                 machines = (await self.site()).machines
                 found = self.matcher.which(edited(found, machine=None), machines)
@@ -65,7 +99,7 @@ class Calls:
             self.offer_call(turn, call_of(turn, "fix", fix["tool"], fix["arguments"]))
         return reply
 
-    async def carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
+    async def _carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
         """Answer a plan's questions, or request one approval for all steps if any is a change.
 
         Returns the reply; None if a step is left to a model.
@@ -91,8 +125,15 @@ class Calls:
         turn.meta["choices"] = buttons(choices)
         return menu(choices, turn.language)
 
-    async def answer_to_offer(self, turn: Turn, understood: Understood) -> str | None:
-        """Run the offered command that the user picks. Offers expire after one turn."""
+    def offer_aside(self, turn: Turn, others: Sequence[Choice]) -> str:
+        """Add choices to those of the answer, if it has any, and return their short menu."""
+        thread = self.commands.thread(turn.conversation)
+        choices = (*(thread.offer.choices if thread.offer else ()), *others)
+        thread.offer, turn.meta["choices"] = Offer(choices, asides=len(others)), buttons(choices)
+        return menu(choices, turn.language, "meaning-otherwise")
+
+    async def answer_to_offer(self, turn: Turn, understood: Understood) -> str | Candidate | None:
+        """The offered call that the user picks, or a reply. Offers expire after one turn."""
         thread = self.commands.thread(turn.conversation)
         offer, thread.offer = thread.offer, None
         if offer is None or not timedelta(0) <= turn.said_at - offer.at <= _OFFER_LIFETIME:
@@ -102,7 +143,8 @@ class Calls:
         # A yes or no answers the newest question, which may be an approval's.
         is_newest = all(approval.created_at < offer.at for approval in understood.waiting)
         intent = understood.found.intent if understood.found and is_newest else None
-        if choice is None and any(each.match.intent == WITHDRAW for each in choices):
+        choices = choices[: len(choices) - offer.asides]
+        if choice is None and (not choices or any(c.match.intent == WITHDRAW for c in choices)):
             return None  # a bare yes or no shows the waiting request again
         if choice is None:
             if intent != "yes":
@@ -111,12 +153,15 @@ class Calls:
             if others:
                 return self.offer(turn, choices)
         turn.language = thread.language = language
+        approval = self.last_approval(turn, understood)
         if choice.match.intent == WITHDRAW:
-            approval = self.last_approval(turn, understood)
             return await self.commands.withdraw(turn, approval) if approval else None
         if choice.example and turn.by_operator:
             await self.model.learn(*choice.example)
-        return await self.run(turn, Understood(understood.waiting), choice.match)
+        # Another choice replaces what the model guessed.
+        return Candidate(
+            Source.CHOICE, choice.match, move=Move(withdraws=approval if offer.asides else None)
+        )
 
     def last_approval(self, turn: Turn, understood: Understood) -> Approval | None:
         """The approval of the conversation's last request, if it still waits."""
@@ -136,6 +181,10 @@ class Calls:
         risk = tool.risk(given)
         verdict = gate.judged(tool, given, risk, turn.caller).verdict
         return risk is not Risk.READ and verdict is PolicyVerdict.ALLOW
+
+
+def is_incomplete(call: Match) -> bool:
+    return any(value in (HERE, BLANK) for value in call.arguments.values())
 
 
 def _lacking(step: Match, text: str) -> str | None:

@@ -97,10 +97,10 @@ def _machines(selection: str, excluded: str | None, language: str, after: str = 
     return names.replace(",", ", ")
 
 
-def menu(choices: Sequence[Choice], language: str) -> str:
+def menu(choices: Sequence[Choice], language: str, heading: str = "meaning-choose") -> str:
     """The question with its numbered choices."""
     lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
-    return "\n".join([translate("meaning-choose", language, count=len(choices)), *lines])
+    return "\n".join([translate(heading, language, count=len(choices)), *lines])
 
 
 def buttons(choices: Sequence[Choice]) -> list[dict[str, str]]:

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls
@@ -47,7 +48,9 @@ class Doubt:
             noted = [s.arguments["text"] for s in thread.last.steps if s.tool == "remember"]
             text = pattern("<things>").sub(lambda m: [*noted, thread.machine or m[0]][0], turn.text)
             facts = await self.memory.recall(text, limit=_MOST_MEMORIES, kinds=["fact"])
-        guesser = Guesser(turn, meaning, thread, site, words, calls.gate, conditions, facts)
+        guesser = Guesser(
+            turn, meaning, deepcopy(thread), site, words, calls.gate, conditions, facts
+        )
         about = thread.machine if meaning.verdict is Verdict.SEVERAL else None
         fuller = [await calls.model.interpret(text, site, about) for text in guesser.completions()]
         return replace(guesser, fuller=[*filter(None, fuller)])
@@ -94,6 +97,11 @@ class Doubt:
             async with asyncio.timeout(_STATUS_SECONDS):
                 return (await self.status(language)).attention if self.status else ()
         return ()
+
+
+def other_choices(guesser: Guesser, taken: Match) -> list[Choice]:
+    """What else a turn may mean, beside the call that a model chose."""
+    return _distinct([Choice("", taken), *guesser.choices()])[1 : MOST_CHOICES + 1]
 
 
 def _own(turn: Turn, intent: str) -> Choice:

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import job_of, joined, machine_key
+from agent_app.conversation.dialogue.steps import job_of, joined, machine_key, selection_of
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Ambiguity, Match, Plan, edited
@@ -16,6 +16,7 @@ _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
 # The look at a job, and its argument, for each look at a machine.
 _OF_A_JOB = {
+    "newest_backup": ("browse_backups", "application"),
     "read_journal": ("cluster_logs", "job"),
     **dict.fromkeys(("machine", "awake", "where"), ("cluster_jobs", "job")),
     **dict.fromkeys(("troubleshoot", "list_processes", "doctor"), ("troubleshoot", "target")),
@@ -47,6 +48,7 @@ class Exchange:
     next_steps: tuple[Match, ...] = ()
     has_result: bool = False
     is_withdrawn: bool = False
+    is_vague: bool = False
 
 
 @dataclass(frozen=True)
@@ -56,6 +58,10 @@ class Pending:
     steps: tuple[Match, ...]
     key: str
     choices: tuple[str, ...] = ()
+
+    def question(self, language: str) -> str:
+        own = f"dialogue-missing-{self.key}"
+        return translate(own if has_message(own) else "dialogue-missing", language, name=self.key)
 
 
 @dataclass(frozen=True)
@@ -69,8 +75,11 @@ class Choice:
 
 @dataclass(frozen=True)
 class Offer:
+    """The last `asides` choices stand under a model's guess, so a yes does not mean them."""
+
     choices: tuple[Choice, ...]
     at: datetime = field(default_factory=lambda: datetime.now(UTC))
+    asides: int = 0
 
 
 @dataclass
@@ -83,6 +92,13 @@ class Thread:
     exchanges: list[Exchange] = field(default_factory=list)
     pending: Pending | None = None
     offer: Offer | None = None
+    is_talking: bool = False
+
+    @property
+    def is_vague(self) -> bool:
+        """Whether the last look at machines left out a word that may have meant fewer of them."""
+        about = [e for e in self.exchanges if e.is_vague or any(map(selection_of, e.steps))]
+        return bool(about) and about[-1].is_vague
 
     @property
     def last(self) -> Exchange:
@@ -141,12 +157,6 @@ class Thread:
         self.pending = None
         if self.last.steps:
             self.exchanges.append(Exchange("", []))
-
-    def ask_for(self, steps: Sequence[Match], key: str, language: str) -> str:
-        """Return the question for a missing argument, which the next turn can answer."""
-        self.pending = Pending(tuple(steps), key)
-        own = f"dialogue-missing-{key}"
-        return translate(own if has_message(own) else "dialogue-missing", language, name=key)
 
 
 def _grouped(calls: Sequence[Mapping[str, Any]], language: str) -> tuple[Match, ...]:

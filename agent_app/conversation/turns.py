@@ -37,8 +37,6 @@ class Turn:
     """Whether the turn has read untrusted text."""
     doubted: bool = False
     """Whether the rules doubt that it requests a change, so that a model's changes always ask."""
-    unabridged: str = ""
-    """What was said, if `text` is only its gist."""
     guess: Match | None = None
     """A change that it may ask for, which is only offered."""
     is_answered_by: Callable[[str], bool] | None = None

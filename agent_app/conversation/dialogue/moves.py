@@ -50,13 +50,17 @@ def is_go_ahead(text: str) -> bool:
 class Move:
     """What to do for a turn: first withdraw an approval, then carry out `plan`, then say `text`.
 
-    A plan that `is_guess` is offered as a choice.
+    A plan that `is_guess` is offered as a choice. One that `is_vague` may cover more machines than
+    were meant. `text` asks for what is `pending`, or is about the approval that it `shows`.
     """
 
     plan: Plan | None = None
     text: str = ""
     withdraws: Approval | None = None
     is_guess: bool = False
+    is_vague: bool = False
+    pending: Pending | None = None
+    shows: Approval | None = None
 
 
 @dataclass
@@ -125,8 +129,7 @@ class Mover:
         step = None
         if self.last and is_only("<why>", text, beside=MARKERS):
             if self.approval:
-                self.turn.meta["approval"] = self.approval.id
-                return Move(text=self.turn.translate("dialogue-why-approval"))
+                return Move(text=self.turn.translate("dialogue-why-approval"), shows=self.approval)
             step = why(self.last, self.context, self.reader.abilities)
         elif self.last and is_only("<details>", text, beside=MARKERS):
             step = details(self.last, self.context)
@@ -321,10 +324,11 @@ class Mover:
         try:
             steps = await resolver.steps(drafts)
         except Unresolved as question:
-            return Move(text=self._ask_machine(question), withdraws=withdraws)
+            return replace(self._ask_machine(question), withdraws=withdraws)
         blanks = (k for step in steps for k, v in step.arguments.items() if v in (BLANK, [BLANK]))
         if key := next(blanks, None):
-            return Move(text=self.thread.ask_for(steps, key, turn.language), withdraws=withdraws)
+            pending = Pending(tuple(steps), key)
+            return Move(text=pending.question(turn.language), withdraws=withdraws, pending=pending)
         if replaces and self.last and steps == self.last.steps and withdraws:
             withdraws = None
         if (timed := self._timed(steps, drafts)) is None:
@@ -344,13 +348,12 @@ class Mover:
             return None
         return [edited(step, when=next(iter(times))) for step in steps]
 
-    def _ask_machine(self, question: Unresolved) -> str:
-        if question.choices and question.steps:
-            self.thread.pending = Pending(question.steps, "machine", question.choices)
-        if not 0 < len(question.choices) <= _MOST_NAMED:
-            return str(question)
-        names = join_and(question.choices, self.turn.language)
-        return f"{question} {self.turn.translate('dialogue-choices', machines=names)}"
+    def _ask_machine(self, question: Unresolved) -> Move:
+        text, pending = str(question), Pending(question.steps, "machine", question.choices)
+        if 0 < len(question.choices) <= _MOST_NAMED:
+            names = join_and(question.choices, self.turn.language)
+            text += f" {self.turn.translate('dialogue-choices', machines=names)}"
+        return Move(text=text, pending=pending if question.choices and question.steps else None)
 
     async def _undo(self) -> Move:
         last = next((each for each in self.context.exchanges if each.is_change), None)

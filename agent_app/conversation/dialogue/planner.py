@@ -1,7 +1,7 @@
 """Decides what a turn means in its conversation: a plan, a question back, or nothing new."""
 
-from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from agent_app.approvals.gate import Gate
@@ -56,7 +56,7 @@ class Dialogue:
         turn: Turn,
         thread: Thread,
         found: Match | Ambiguity | None,
-        get_site: Callable[[], Awaitable[Site]],
+        site: Site,
         waiting: Sequence[Approval],
         *,
         by_meaning: bool = False,
@@ -66,17 +66,19 @@ class Dialogue:
         `found` is what the templates made of it. `by_meaning` also asks the classifier how the turn
         relates to the last request. Raises the MusterError of a tool that checks a condition.
         """
-        pending, thread.pending = thread.pending, None
+        pending = thread.pending
         # A list, a group or a nickname answers the templates' question for a machine too.
         if pending is None and thread.asked and thread.asked.tool:
             pending = Pending((on(thread.asked.step, [HERE]),), "machine", thread.asked.choices)
         is_order = not waiting and thread.last.next_steps and found and found.intent == "yes"
         if not is_order and _is_settled(turn.text, found, thread, pending):
             return None
-        site, abilities = await get_site(), Abilities(self.matcher.actions)
+        abilities = Abilities(self.matcher.actions)
         said = clean(turn.text)
         text, named = nicknames.with_names(said, await self._nicknames(said, turn, site))
-        exchanges = [e for e in reversed(thread.exchanges) if turn.said_at - e.at <= _LIFETIME]
+        exchanges = [
+            replace(e) for e in reversed(thread.exchanges) if turn.said_at - e.at <= _LIFETIME
+        ]
         has_context = pending or any(each.steps for each in exchanges[:1]) or text != said
         is_special = has(_SPECIAL, text) or has_reference(text, site) or len(Clauses.of(text)) > 1
         if not (has_context or is_special):

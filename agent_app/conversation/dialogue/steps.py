@@ -38,7 +38,8 @@ def selection_of(step: Match) -> list[str]:
 
 def job_of(step: Match) -> str | None:
     is_job = (step.tool or "").endswith(_JOB_TOOLS)
-    return step.arguments.get("job") or step.arguments.get("name") if is_job else None
+    given = step.arguments
+    return given.get("job") or given.get("name") if is_job else given.get("application")
 
 
 def on(step: Match, selection: Sequence[str], exclude: Sequence[str] = ()) -> Match:

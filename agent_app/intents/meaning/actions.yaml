@@ -9,6 +9,9 @@ actions:
     tool: cluster_jobs
     arguments: {job: "{program}", machine: "{machine}"}
     optional: [program, machine]
+  outcome: {tool: task_status}
+  browse_backups: {tool: browse_backups, arguments: {application: "{program}"}}
+  prepare_restore: {tool: prepare_restore, arguments: {application: "{program}"}}
   backup: {tool: flow_backup_cluster}
   plan_experts: {tool: flow_place_experts, arguments: {check: true}}
   use_language_model: {tool: use_language_model, arguments: {model: "{name}"}}
@@ -33,7 +36,7 @@ read_only:
   [query, troubleshoot, manual, todo, approvals, schedules,
    list_runs, live_runs, failed_runs, explain_failure, waiting_pcs, cluster, cluster_capacity, cluster_jobs,
    cluster_logs, experts, snapshots, keys, help, create_key, transfer_snapshot, plan_experts, limits, reach, none,
-   recall, hello, thanks, goodbye, chat]
+   recall, hello, thanks, goodbye, chat, outcome, browse_backups, prepare_restore]
 
 # These are never offered as a guess.
 destructive: [remove, delete_snapshot, revoke_key, mute, unmute, set_limit, remove_limit]

@@ -17,6 +17,8 @@ from fleet.messages import LOCALES, fold
 
 FOLDER = Path(__file__).parent
 NONE = "none"
+TALK = "talk"
+"""The class of open conversation: a topic of NONE, so that both count against any command."""
 
 
 class _ActionsFile(BaseModel, extra="forbid"):

@@ -101,6 +101,8 @@ class Interpreter:
         ranking = await self._rank(tokens, text, about, score)
         talk = [each for each in ranking if each.intent.name in SMALL_TALK]
         least = max(_SURE_TALK, _NEAR_TALK * ranking[0].score)
+        if text.rstrip().endswith("?") or self._patterns["remarks"].match(self.masked(tokens)):
+            least = max(_CLEAR, ranking[0].score)  # a question gets no pleasantry for an answer
         ranking = [each for each in ranking if each.intent.name not in SMALL_TALK]
         every = tuple(ranking)
         if talk and talk[0].score >= least and self._is_idle(tokens, talk[0]):
@@ -114,7 +116,7 @@ class Interpreter:
             # The complaint is only the reason: "lab-1 hangs, bounce it".
             ranking = [each for each in ranking if each.intent.name != "troubleshoot"]
         found = self._decide(tokens, ranking)
-        if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN} and self._is_on_topic(tokens):
+        if found.verdict in {Verdict.UNSURE, Verdict.UNKNOWN} and self.is_on_topic(tokens):
             # A clear order may only lack a value, which can be asked for.
             whole = [replace(e, score=e.score / _MISFIT ** len(e.missing)) for e in ranking]
             best = max(whole, key=lambda each: each.score)
@@ -197,7 +199,7 @@ class Interpreter:
         """Whether a sentence begins as some example does, but no question about the fleet."""
         return self._first_word(tokens) in self._orders
 
-    def _is_on_topic(self, tokens: Tokens) -> bool:
+    def is_on_topic(self, tokens: Tokens) -> bool:
         is_named = bool(values(tokens, *_ANCHORS))
         return is_named or bool(self._patterns["topics"].search(self.masked(tokens)))
 
@@ -254,7 +256,7 @@ class Interpreter:
 
     def _decide(self, tokens: Tokens, ranking: list[Binding]) -> Interpretation:
         is_follow_up = "machine" in ranking[0].slots and not ranking[0].intent.is_change
-        on_topic = self._is_on_topic(tokens) or (is_follow_up and not ranking[0].unknown)
+        on_topic = self.is_on_topic(tokens) or (is_follow_up and not ranking[0].unknown)
         sure, plausible = _ON_TOPIC if on_topic else _OFF_TOPIC
         ranking = _preferring_facts(ranking, sure)
         best = ranking[0]
@@ -381,7 +383,7 @@ class Interpreter:
     def _ignored(self, binding: Binding) -> tuple[str, ...]:
         if binding.intent.name in _FREE_TEXT | SMALL_TALK:
             return ()
-        lists_times = binding.intent.name == "schedules"
+        lists_times = binding.intent.name in {"schedules", "browse_backups", "prepare_restore"}
         unused = (t.raw for t in binding.unused if not (lists_times and t.kind is Kind.TIME))
         return (*unused, *binding.unknown)
 

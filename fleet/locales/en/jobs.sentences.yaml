@@ -40,7 +40,7 @@ intents:
       - "roll [job] {name} back"
     label: Roll back the job {name}
     cue:
-      - back|rollback|revert|undo|previous|downgrade|restore
+      - back|rollback|revert|undo|previous|downgrade
     paraphrases:
       [roll web back, revert web to the previous version, undo the last deploy of web,
        go back to the old version of web, the new web is broken roll it back, put web back the way it worked,
@@ -71,7 +71,7 @@ intents:
       - "start [job] {name} again (on|in) [my|our] cluster"
     label: Start the job {name} again
     cue:
-      - resume|unpause|(start|bring|turn|switch|get|put) .*(again|back|stopped)
+      - resume|unpause|(start|bring|turn|switch|put) .*(again|back|stopped)|get .*(again|back (up|on\w*))
     paraphrases:
       [start web again, resume web, bring the web job back up, turn web back on, start the stopped web job,
        get web running again, put web back online]

@@ -22,6 +22,8 @@ meaning-reply-cannot =
 ## When nothing is sure
 
 doubt-cannot = I cannot do that, as far as I understand it.
+meaning-otherwise = Other choices:
+doubt-needs-model = This needs a language model that answers open questions. Choose one on the page, under Models.
 doubt-sorry = Sorry, I am not sure what you need.
 doubt-words = I did not understand { $words }, so I have done nothing yet.
 doubt-conditions = This needs your attention, and may be related:

@@ -94,7 +94,8 @@ intents:
        wie schreibe ich einen eigenen Job, wie kann ich einen Rechner neu aufsetzen,
        wie erstelle ich einen API-Schlüssel, wie richte ich Wake-on-LAN ein, kann ich einen Raspberry Pi verwenden,
        wo stelle ich die Zeitzone ein, ich bekomme den Fehler permission denied was tun, wie mache ich ein Backup,
-       wie plane ich regelmäßige Updates]
+       wie plane ich regelmäßige Updates,
+       was ist Nomad, wozu dient Consul, was macht Prefect, erkläre mir was Muster ist, was ist ein Playbook]
 
   todo:
     label: Die offenen Aufgaben zeigen
@@ -164,7 +165,8 @@ intents:
     examples:
       [wo läuft web, unter welcher Adresse erreiche ich web, auf welchem Rechner läuft der Job web,
        welche Jobs laufen auf lab-1, was ist im Cluster deployt, läuft web, wie viele Instanzen hat web,
-       laufen alle Jobs im Cluster, welche Jobs laufen, läuft alles im Cluster]
+       laufen alle Jobs im Cluster, welche Jobs laufen, läuft alles im Cluster,
+       welche Anwendungen habe ich, zeig meine Apps]
 
   cluster_logs:
     label: Das Log des Jobs {program} zeigen
@@ -448,26 +450,72 @@ intents:
       [wie geht es dir, wie geht's dir heute, alles gut bei dir, bist du noch da, tut mir leid wegen vorhin, ich
        brauche erst einen Kaffee, hast du gut geschlafen, was machst du so]
 
+  outcome:
+    label: Zeigen, wie der letzte Auftrag ausging
+    examples:
+      [hat es geklappt, hat das funktioniert, hast du es repariert, ist es jetzt behoben, hat das geholfen,
+       ist das erledigt, war das erfolgreich, geht es jetzt wieder, ist das Problem gelöst]
+
+  browse_backups:
+    label: Die Sicherungen von {program} zeigen
+    examples:
+      [ich habe eine Datei in web verloren, ich habe im web aus Versehen etwas gelöscht,
+       bekomme ich eine gelöschte Seite aus web zurück, welche Sicherungen gibt es von web, hat web ein Backup,
+       zeig die Backups von web]
+
+  prepare_restore:
+    label: Die Wiederherstellung von {program} vorbereiten
+    examples:
+      [stell web wieder her, stelle web aus der Sicherung von gestern wieder her,
+       web aus dem Backup wiederherstellen, spiel das Backup von web zurück]
+
   none:
     label: Etwas anderes
     examples:
-      [wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,
-       wer hat das Spiel gewonnen, was ist die Hauptstadt von Peru, wie spät ist es, was ist 12 mal 9,
-       stell einen Wecker, weck mich um sieben, mach das Licht aus, schalte den Fernseher ein, spiel Musik,
-       bestell eine Pizza, sag meinen Termin ab, schick eine Mail an den Chef, wie koche ich Reis,
-       wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau,
-       mein Auto springt nicht an, wie viel Geld habe ich noch, was gibt es Neues in der Welt,
-       wie viele Einwohner hat Berlin, welcher Berg ist am höchsten, was läuft im Kino, wann fährt der nächste Zug,
-       wo ist die nächste Apotheke, was soll ich heute kochen, übersetze das ins Englische,
-       erklär mir die Relativitätstheorie, mir ist langweilig, erzähl weiter, empfiehl mir ein Buch,
-       gib mir ein Rezept für Kuchen, buch mir einen Flug, kopiere meine Fotos auf lab-1,
+      [wie spät ist es, stell einen Wecker, weck mich um sieben, mach das Licht aus, schalte den Fernseher ein,
+       spiel Musik, bestell eine Pizza, sag meinen Termin ab, schick eine Mail an den Chef,
+       mein Auto springt nicht an, wie viel Geld habe ich noch, wann fährt der nächste Zug,
+       wo ist die nächste Apotheke, buch mir einen Flug, kopiere meine Fotos auf lab-1,
        ändere das Passwort von xyz auf lab-1, lösche /tmp/alt auf lab-1, schalte den Fernseher stumm,
        stell die Temperatur auf 21 Grad, mach das Licht in lab-1 an, starte den Staubsauger, setz xyz auf die Liste,
-       lab-1 steht im Keller, dreh die Heizung hoch, koch mir einen Kaffee, wie backe ich Brot,
-       wer ist der Präsident, wie werde ich fit, wie hoch ist die Miete, melde xyz von lab-1 ab,
+       lab-1 steht im Keller, dreh die Heizung hoch, koch mir einen Kaffee, melde xyz von lab-1 ab,
        gib lab-1 eine andere IP-Adresse, schalte die Firewall auf lab-1 ein, sperre eine Webseite auf lab-1,
        xyz hat das Passwort vergessen, tausche den Lüfter von lab-1, bestell eine Festplatte für lab-1,
        lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen, lösch die Fotos von lab-1,
-       mach den Projektor an, installiere Windows auf lab-1,
-       leg Papier in den Drucker, bestell neue Mäuse, tausch das Netzteil von lab-1, ruf den Hausmeister an,
-       sperr eine Webseite auf lab-1]
+       mach den Projektor an, installiere Windows auf lab-1, leg Papier in den Drucker, bestell neue Mäuse,
+       tausch das Netzteil von lab-1, ruf den Hausmeister an, sperr eine Webseite auf lab-1,
+       die Ersatzbirnen liegen in der Schublade, meine Schwester hat im Mai Geburtstag]
+    topics:
+      talk:
+        [wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,
+         wer hat das Spiel gewonnen, was ist die Hauptstadt von Peru, was ist 12 mal 9, wie koche ich Reis,
+         wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau,
+         was gibt es Neues in der Welt, wie viele Einwohner hat Berlin, welcher Berg ist am höchsten,
+         was läuft im Kino, was soll ich heute kochen, übersetze das ins Englische,
+         erklär mir die Relativitätstheorie, mir ist langweilig, erzähl weiter, empfiehl mir ein Buch,
+         gib mir ein Rezept für Kuchen, wie backe ich Brot, wer ist der Präsident, wie werde ich fit,
+         wie hoch ist die Miete, wer war Goethe, wer hat das Telefon erfunden, wer schrieb die Zauberflöte,
+         wann fiel die Mauer, wo liegt Lissabon, wo leben Pinguine, wie heißt der längste Fluss Europas,
+         wie weit ist der Mond entfernt, wie alt werden Schildkröten, wie entsteht ein Regenbogen,
+         warum ist das Meer salzig, was ist Photosynthese, was bedeutet Inflation,
+         welche Sprache spricht man in Brasilien, was fressen Igel, wie funktioniert ein Kühlschrank,
+         erzähl mir etwas über die Römer, erkläre Demokratie in einem Satz, nenne drei Planeten,
+         was ist der Unterschied zwischen Wetter und Klima, was ist ein Betriebssystem, was ist eine IP-Adresse,
+         wofür steht DNS, wie funktioniert das Internet, was ist ein Algorithmus, erklär mir Verschlüsselung,
+         was ist der Unterschied zwischen SSD und Festplatte, schreib eine Funktion zum Sortieren,
+         wie mache ich Rührei, wie macht man Kartoffelsalat, wie lange müssen Nudeln kochen,
+         was kann ich mit Kürbis kochen, wie entferne ich Rotweinflecken, wie lerne ich am besten Spanisch,
+         wie oft gießt man Orchideen, wie kann ich besser schlafen, schreib ein kurzes Gedicht über den Winter,
+         schreibe mir einen Geburtstagsgruß für meine Tante, erfinde eine Geschichte über einen Drachen,
+         formuliere eine höfliche Absage, hilf mir bei einer Rede, kannst du mir einen Brief schreiben,
+         was reimt sich auf Haus, fasse den Text zusammen, korrigiere diesen Satz,
+         schlag einen Namen für meinen Hund vor, was heißt Apfel auf Französisch, wie sagt man danke auf Italienisch,
+         übersetze guten Morgen ins Spanische, was schenke ich meinem Vater,
+         hast du Tipps für ein Bewerbungsgespräch, wohin soll ich in den Urlaub fahren,
+         gib mir Ideen für einen Ausflug, ich brauche einen Rat, kennst du einen guten Witz, sag etwas Lustiges,
+         stell mir ein Rätsel, ich bin traurig, ich fühle mich einsam, ich bin gestresst und müde,
+         ich habe Angst vor der Prüfung, muntere mich auf, magst du Musik, was hältst du von Kunst,
+         wie viel sind 15 Prozent von 80, was ist die Wurzel aus 144, rechne 5 Meilen in Kilometer um,
+         wie viele Sekunden hat eine Woche, und wie viele Menschen wohnen dort, und in Spanien,
+         wann ist er gestorben, mach es lustiger, etwas kürzer, noch einen, jetzt auf Englisch, erklär das einfacher,
+         gib mir ein Beispiel, bist du sicher, warum ist das so, geht das auch ohne Eier]

@@ -154,6 +154,7 @@ PLANS = {
     "reboot lab-1 // sorry, I was on the phone": "restart_machine lab-1",
 }
 NO_CHANGE = (
+    "i lost a file in the wiki, can i get it back",
     "reboot time of nas",
     "can lab-1 be switched off",
     "ben will lab-2 neu starten",
@@ -224,6 +225,9 @@ NO_CHANGE = (
 )
 # Words in the last answer.
 ANSWERS = {
+    "how do I make pancakes?": ("no language model is set up",),
+    "which applications do i have": ("web", "wiki"),
+    "is web flapping // show the log": ("log", "web"),
     "um is lab three like still running hot or": ("88",),
     "I can't save anything to the nas any more": ("94",),
     "bestell neue tastaturen": ("kann ich nicht",),
@@ -296,6 +300,19 @@ def test_no_change_is_proposed(play: Play, script: str) -> None:
 def test_the_answer_follows_the_conversation(play: Play, script: str, words: tuple[str]) -> None:
     text = last_reply(play, script).text
     assert [] == [word for word in words if word not in text], text
+
+
+@pytest.mark.parametrize(
+    ("script", "tool"),
+    [
+        ("i lost a file in the wiki, can i get it back", "browse_backups"),
+        ("how is web // has it got a backup", "browse_backups"),
+        ("restore the wiki from yesterday's backup", "prepare_restore"),
+        ("restart cups on lab-2! // did that work?", "task_status"),
+    ],
+)
+def test_a_question_reaches_its_own_tool(play: Play, script: str, tool: str) -> None:
+    assert [tool] == [each.tool for each in last_reply(play, script).looks]
 
 
 @pytest.mark.timeout(1200)

@@ -304,3 +304,14 @@ def test_settings_change_only_after_confirmation(site: Settings) -> None:
         assert "no snapshot exam" in (await stage.says("restore the exam snapshot"))[0]
 
     run_agent(site, scene)
+
+
+def test_a_memory_answers_before_any_machine_exists(
+    site: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def scene(stage: Stage) -> None:
+        await stage.says("remember that the ladder is in the shed")
+        assert "in the shed" in (await stage.says("where is the ladder"))[0]
+
+    monkeypatch.setattr(MusterApi, "machines", AsyncMock(return_value=()))
+    run_agent(site, scene)

@@ -1,0 +1,148 @@
+"""Decides what becomes of a turn, from the candidates that its readers found. Pure."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from enum import StrEnum, auto
+from typing import Any, NamedTuple
+
+from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.reader import FREE_TEXT
+from agent_app.conversation.talk import Talk
+from agent_app.intents.meaning.interpreter import SMALL_TALK
+from agent_app.intents.results import Ambiguity, Match
+
+# Scores of the classifier.
+_CLEAR_TALK, _CLEAR_TASK = 0.4, 0.5
+_LEAST_PROBABILITY = 0.1
+
+
+class Source(StrEnum):
+    TEMPLATE = auto()
+    PARSER = auto()
+    DIALOGUE = auto()
+    CLASSIFIER = auto()
+    MODEL = auto()
+    CHOICE = auto()
+
+
+_GUESSING = frozenset({Source.CLASSIFIER, Source.MODEL})
+
+
+@dataclass(frozen=True)
+class Candidate:
+    """One reading of a turn. With a `doubt`, it is at most offered.
+
+    `gist` is the text that was read, if not the whole turn. `move` is what goes with the call.
+    """
+
+    source: Source
+    found: Match | Ambiguity | Talk | None = None
+    doubt: str = ""
+    score: float | None = None
+    gist: str = ""
+    label: str = ""
+    move: Move = field(default_factory=Move)
+    meta: Mapping[str, Any] = field(default_factory=dict)
+
+    @property
+    def call(self) -> Match | None:
+        return self.found if isinstance(self.found, Match) else None
+
+    @property
+    def is_exact(self) -> bool:
+        """Whether the owner said or picked just this, so that nothing was inferred."""
+        return self.source in {Source.TEMPLATE, Source.PARSER, Source.CHOICE} and not self.gist
+
+
+@dataclass(frozen=True)
+class Topic:
+    """The classifier's best score is in `talk` or in `task`. The other one is 0."""
+
+    talk: float = 0
+    task: float = 0
+    names_fleet: bool = False
+    has_fleet_words: bool = False
+
+
+@dataclass(frozen=True)
+class Circumstances:
+    """What the usable models can do, and what came before the turn."""
+
+    calls_tools: bool = False
+    plans: bool = False
+    talks: bool = False
+    follows_talk: bool = False
+    request_waits: bool = False
+
+
+class Route(StrEnum):
+    ACT = auto()
+    TALK = auto()
+    MANUAL = auto()
+    STRONG_MODEL = auto()
+    SMALL_MODEL = auto()
+    OWNER = auto()
+
+
+class Decision(NamedTuple):
+    route: Route
+    reason: str
+    candidate: Candidate | None = None
+
+
+def decide(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
+    """Choose who answers. The candidates are in the order of trust."""
+    best = next(filter(_is_sure, candidates), None)
+    if reason := _why_talk(best, topic, now):
+        return Decision(Route.TALK, reason)
+    if best is None:
+        return _in_doubt(candidates, now)
+    if best.found == Talk():
+        return Decision(Route.TALK, "the model takes it for talk", best)
+    is_lookup = best.call and best.call.tool == "search_manual"
+    if isinstance(best.found, Talk) or (is_lookup and now.talks):
+        return Decision(Route.MANUAL, "it asks about Muster", best)
+    return Decision(Route.ACT, f"the {best.source} is sure", best)
+
+
+def needs_topic(candidates: Sequence[Candidate], now: Circumstances) -> bool:
+    """Whether to ask the classifier. An exact command does not wait for it."""
+    best = next(filter(_is_sure, candidates), None)
+    if best is None or now.follows_talk:
+        return True
+    if isinstance(best.found, Ambiguity):
+        return bool(best.found.said)
+    return now.talks if best.source is Source.PARSER else best.source in _GUESSING
+
+
+def _is_sure(candidate: Candidate) -> bool:
+    score = candidate.score if candidate.source is Source.MODEL and candidate.call else None
+    return not candidate.doubt and (score is None or score >= _LEAST_PROBABILITY)
+
+
+def _in_doubt(candidates: Sequence[Candidate], now: Circumstances) -> Decision:
+    guess = next((each for each in candidates if each.source is Source.MODEL), None)
+    if now.calls_tools:
+        return Decision(Route.STRONG_MODEL, "no reader is sure")
+    if now.request_waits:
+        return Decision(Route.OWNER, "it may object to the request that waits")
+    if now.plans and guess is None:
+        return Decision(Route.SMALL_MODEL, "no reader is sure")
+    return Decision(Route.OWNER, "no reader is sure", guess)
+
+
+def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
+    """Why a turn is conversation, whatever a reader made of it; "" if it is not."""
+    if topic.names_fleet or now.request_waits:
+        return ""
+    call, source = (best.call, best.source) if best else (None, None)
+    is_command = bool(best and call and best.is_exact and source is not Source.PARSER)
+    if call and call.intent in SMALL_TALK:
+        return "it is small talk" if call.intent == "chat" and now.talks else ""
+    if call and is_command and (call.tool in FREE_TEXT or call.intent == "calculate"):
+        return ""
+    if now.follows_talk:
+        is_task = is_command or topic.has_fleet_words or topic.task >= _CLEAR_TASK
+        return "" if is_task and not topic.talk else "it continues the talk"
+    is_clear = topic.talk >= _CLEAR_TALK and not is_command and source is not Source.DIALOGUE
+    return "it is clearly talk" if is_clear else ""

@@ -1,0 +1,106 @@
+"""Who answers a turn beside a small model, whose suggestions are scripted."""
+
+import asyncio
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from unittest.mock import AsyncMock, patch
+
+import pytest
+
+from agent_app.conversation.planner import Planner, Suggestion
+from agent_app.intents.results import Match
+from bench.conversation.labels import Dialogue
+from bench.conversation.player import player
+from bench.conversation.scoring import Reply
+from tests.support.scripted_expert import Script, ScriptedExpert
+
+SAID = "Gladly."
+UNCLEAR = "lab-1 thingamajig memory updates"
+HEAT = Match(
+    intent="query", tool="query_fleet", arguments={"attributes": ["temperature"]}, language="en"
+)
+CANNOT = Match(intent="cannot", tool=None, arguments={}, language="en")
+
+
+class Owner:
+    def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
+        expert = stack.enter_context(ScriptedExpert(Script(say=[SAID]), model="fake-2.7b"))
+        self.planning = stack.enter_context(patch.object(Planner, "read", AsyncMock()))
+        self._run = runner.run
+        self._player = runner.run(
+            stack.enter_async_context(player(f"a={expert.url};model=fake-2.7b"))
+        )
+
+    def say(self, script: str, guess: Match = HEAT, probability: float = 0.9) -> Reply:
+        self.planning.reset_mock()
+        self.planning.return_value = Suggestion(guess, probability, {})
+        dialogue = Dialogue.model_validate({"turns": script.split(" // "), "reply": "any"})
+        return self._run(self._player.play(dialogue))[-1]
+
+
+@pytest.fixture(scope="module")
+def owner() -> Iterator[Owner]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        yield Owner(runner, stack)
+        runner.run(stack.aclose())
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "what is the capital of Australia? // and how many people live there?",
+        "how hot is lab-1 // write a poem about rain // make it shorter // why?",
+        "tell me a joke // thanks // tell me more // yes",
+        "who was Caesar // how old was he // what happened",
+        "how do I make pancakes?",
+        "where is Timbuktu",
+        "wer hat Amerika entdeckt",
+        "explain what Nomad is in one sentence",
+    ],
+)
+def test_talk_needs_no_planning_call(owner: Owner, script: str) -> None:
+    assert owner.say(script).text.startswith(SAID)
+    owner.planning.assert_not_called()
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "how hot is lab-3",
+        "which machines have updates",
+        "is everything ok",
+        "the printer doesnt work",
+        "who is logged in",
+    ],
+)
+def test_the_fleet_ends_the_talk(owner: Owner, text: str) -> None:
+    assert owner.say(f"tell me a joke // {text}").looks
+
+
+@pytest.mark.parametrize(
+    "look",
+    [
+        "how warm are grandma's computers",
+        "how long have the garage machines been up",
+        "how warm are the computers at grandma's",
+        "how warm are the computers at grandma's // and memory?",
+    ],
+)
+def test_a_dropped_word_never_widens_a_change(owner: Owner, look: str) -> None:
+    reply = owner.say(f"{look} // shut them down")
+    assert ([], True) == (reply.changes, "Which" in reply.text)
+    [change] = owner.say(f"{look} // shut them down // lab-1 and lab-2").waiting
+    assert ("power_off", {"lab-1", "lab-2"}) == (change.tool, change.machines)
+
+
+@pytest.mark.parametrize("guess", [HEAT, CANNOT], ids=["look", "cannot"])
+def test_the_other_choices_stay_under_a_guess(owner: Owner, guess: Match) -> None:
+    assert "Other choices:\n1. " in owner.say(UNCLEAR, guess).text
+    picked = owner.say(f"{UNCLEAR} // 1", guess)
+    assert [{"lab-1"}] == [each.machines for each in (*picked.looks, *picked.changes)]
+
+
+def test_an_improbable_guess_is_only_the_first_choice(owner: Owner) -> None:
+    reply = owner.say(UNCLEAR, probability=0.01)
+    assert ([], True) == (reply.looks, "temperature" in reply.choices[0])

@@ -1,10 +1,12 @@
 """Turns the classifier's readings into calls and numbered choices, and finds the one picked."""
 
+import re
 import shlex
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from agent_app.conversation.dialogue.amendments import period_of
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.thread import Choice
@@ -54,6 +56,9 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
         if targets or "job" not in values(binding.tokens, Kind.WORD):
             arguments.pop("target", None)
         arguments |= {"target": targets[0]} if targets else {}
+    elif intent.name == "prepare_restore":
+        days = (period["since"] for period in map(period_of, re.findall(r"\w+", text)) if period)
+        arguments |= {"backup": day} if (day := next(days, None)) else {}
     elif intent.name == "manual":
         arguments["question"] = binding.topic or text
     for key, value in intent.action.arguments.items():

@@ -12,7 +12,7 @@ from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.results import Ambiguity, Match
 
 # Scores of the classifier.
-_CLEAR_TALK, _CLEAR_TASK = 0.4, 0.5
+_CLEAR_TALK, _CLEAR_TASK = 0.2, 0.5
 _LEAST_PROBABILITY = 0.1
 
 
@@ -56,7 +56,7 @@ class Candidate:
 
 @dataclass(frozen=True)
 class Topic:
-    """The classifier's best score is in `talk` or in `task`. The other one is 0."""
+    """By how much `talk` leads in the classifier, or else the score of the best `task`."""
 
     talk: float = 0
     task: float = 0
@@ -97,7 +97,7 @@ def decide(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) ->
         return Decision(Route.TALK, reason)
     if best is None:
         return _in_doubt(candidates, now)
-    if best.found == Talk():
+    if isinstance(best.found, Talk) and not best.found.from_manual:
         return Decision(Route.TALK, "the model takes it for talk", best)
     is_lookup = best.call and best.call.tool == "search_manual"
     if isinstance(best.found, Talk) or (is_lookup and now.talks):
@@ -136,7 +136,7 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
     if topic.names_fleet or now.request_waits:
         return ""
     call, source = (best.call, best.source) if best else (None, None)
-    is_command = bool(best and call and best.is_exact and source is not Source.PARSER)
+    is_command = bool(call) and source in {Source.TEMPLATE, Source.CHOICE}
     if call and call.intent in SMALL_TALK:
         return "it is small talk" if call.intent == "chat" and now.talks else ""
     if call and is_command and (call.tool in FREE_TEXT or call.intent == "calculate"):

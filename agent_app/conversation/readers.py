@@ -62,7 +62,7 @@ class Readers:
 
     async def is_exact(self, turn: Turn, understood: Understood) -> bool:
         """Whether a turn answers our question, or a template or a parser has every word."""
-        if understood.typed or self.thread.pending or expression_in(turn.text):
+        if understood.typed or self.thread.pending or expression_in(turn.text, turn.language):
             return True
         if understood.found and not await self._is_loose(turn, understood.found):
             return True
@@ -73,7 +73,9 @@ class Readers:
         found = []
         async for candidate in self._candidates(turn, understood):
             found.append(self._about_the_subject(turn, candidate))
-            if not candidate.doubt:
+            if await self._is_about_a_memory(turn, candidate):
+                found[-1] = replace(candidate, doubt="a memory has the word that it respelt")
+            if not found[-1].doubt:
                 break
         return found
 
@@ -86,9 +88,13 @@ class Readers:
         topic = Topic(has_fleet_words=words.is_on_topic(tokens))
         if not (meaning := await self.meaning(turn, understood)):
             return topic
-        best = meaning.ranking[0]
-        is_talk = best.topic == TALK
-        return replace(topic, talk=best.score) if is_talk else replace(topic, task=best.score)
+        # Any word fits the package's place in "where is Timbuktu".
+        best, second, *_ = (each for each in meaning.ranking if not each.is_guess)
+        if best.topic == TALK:
+            return replace(topic, talk=best.score - second.score)
+        # A model must not pretend to carry out an order that no tool serves.
+        is_task = best.intent.name != NONE or words.is_imperative(tokens)
+        return replace(topic, task=best.score * is_task)
 
     async def meaning(self, turn: Turn, understood: Understood) -> Interpretation | None:
         """The classifier's reading, which is not sure if it leaves out a word of the request."""
@@ -106,7 +112,9 @@ class Readers:
         text, matched, meaning = turn.text, understood.found, None
         if understood.typed or (matched and len(text) > LONGEST_TEXT):
             yield Candidate(Source.TEMPLATE, matched)
-        if not (self.thread.pending or self.thread.asked) and (expression := expression_in(text)):
+        if not (self.thread.pending or self.thread.asked) and (
+            expression := expression_in(text, turn.language)
+        ):
             call = call_of(turn, "calculate", "calculate", {"expression": expression})
             yield Candidate(Source.TEMPLATE, call)
         if len(text) <= LONGEST_TEXT:
@@ -161,7 +169,12 @@ class Readers:
         if move := await self.dialogue.move(
             turn, self.thread, found, self.site, waiting, by_meaning=by_meaning
         ):
-            return Candidate(Source.DIALOGUE, move.plan and move.plan.as_call(), move=move)
+            call = move.plan and move.plan.as_call()
+            # In "did that work?", "that" is the request, and not its service.
+            is_after_change = call and not found and self.thread.last.is_change
+            own = await self.meaning(turn, understood) if is_after_change else None
+            if not (own and own.sure and own.sure.intent.name == "outcome"):
+                return Candidate(Source.DIALOGUE, call, move=move)
         if not is_whole and understood.found:
             is_literal = understood.found.intent in {"named", "remember", "forget"}
             is_call = isinstance(found, Match) and found.tool and not is_literal
@@ -195,6 +208,14 @@ class Readers:
         is_asking = best.missing == {"machine"} and HERE in call.arguments.values()
         label = label_of(best, call) if intent.is_change and is_asking else ""
         return Candidate(Source.CLASSIFIER, call, doubt, best.score, label=label)
+
+    async def _is_about_a_memory(self, turn: Turn, candidate: Candidate) -> bool:
+        """Whether a guess took "where is the ladder" for a question about the leader."""
+        if candidate.is_exact or not candidate.call or candidate.call.arguments:
+            return False
+        words = await self.calls.model.interpreter()
+        respelt = " ".join(word for word in phrase(turn.text) if words.respelt(word) != word)
+        return bool(respelt) and await self._is_remembered(replace(turn, text=respelt))
 
     def _about_the_subject(self, turn: Turn, candidate: Candidate) -> Candidate:
         """While an application is the subject, a look at "it" is none at all machines."""
@@ -274,7 +295,8 @@ class Readers:
             return is_open or is_statement(turn.text) or await self._is_remembered(turn)
         # Any word fits the package's place in "where do we get toner".
         is_guess = best.is_guess and not (is_named or best.intent.is_change)
-        return is_guess and (best.score < _CLEAR or await self._is_remembered(turn))
+        is_clear = best.score >= _CLEAR and has("<installed>|<running>", turn.text)
+        return is_guess and (not is_clear or await self._is_remembered(turn))
 
 
 async def _left_out(

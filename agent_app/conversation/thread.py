@@ -75,7 +75,7 @@ class Choice:
 
 @dataclass(frozen=True)
 class Offer:
-    """The last `asides` choices stand under a model's guess, so a yes does not mean them."""
+    """The last `asides` choices stand under a model's guess, whose own question a yes answers."""
 
     choices: tuple[Choice, ...]
     at: datetime = field(default_factory=lambda: datetime.now(UTC))

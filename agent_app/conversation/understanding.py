@@ -33,6 +33,7 @@ from agent_app.conversation.unanswered import model_note
 from agent_app.errors import translated
 from agent_app.events import Hub
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.llm.experts import Expert
@@ -95,7 +96,7 @@ class Understanding:
         now = Circumstances(
             calls_tools=any(each.calls_tools for each in self._experts(turn)),
             plans=bool(self.planner.experts(turn.reach)),
-            talks=self.planner.can_talk(turn.reach),
+            talks=self.planner.can_talk(turn.reach) and not router.agent_speed(turn.reach),
             follows_talk=thread.is_talking and not choice,
             request_waits=bool(self.calls.last_approval(turn, understood)),
         )
@@ -151,7 +152,10 @@ class Understanding:
                 break
         readers.thread.asked = readers.thread.pending = None
         if route in {Route.TALK, Route.MANUAL}:
-            return await self._talk(turn, meaning, now, Talk(from_manual=route is Route.MANUAL))
+            talk = (
+                best.found if best and isinstance(best.found, Talk) else Talk(route is Route.MANUAL)
+            )
+            return await self._talk(turn, meaning, now, talk)
         if route is Route.STRONG_MODEL:
             if self._router.agent_speed(turn.reach) == "slow":
                 await self._ask_meanwhile(turn, understood, meaning)
@@ -242,6 +246,10 @@ class Understanding:
             if (jobs := values(tokens, Kind.JOB)) and not values(tokens, Kind.SELECTION):
                 thread.last.subject, thread.machine = ("job", jobs[0]), None
         intent = "idle" if understood.found and understood.found.intent in {"yes", "no"} else CANNOT
+        is_talk = intent == CANNOT and meaning and meaning.ranking[0].topic == TALK
+        if is_talk and not text and (note := self._note(turn)):
+            turn.meta["intent"] = CANNOT
+            return note
         text = text or await self.calls.run(turn, understood, call_of(turn, intent, None, {}))
         return self._with_note(turn, text or "")
 

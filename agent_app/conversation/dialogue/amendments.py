@@ -157,7 +157,7 @@ def asked_about(step: Match, phrase: Phrase) -> Match | None:
     """A question about other attributes, another ranking or another period of the same machines."""
     last = step.arguments if step.tool == QUERY else {}
     said = f"{phrase.text} {phrase.when or ''}".strip()
-    if last and (period := _period(said)):
+    if last and (period := period_of(said)):
         return edited(step, since=period["since"], until=period.get("until"))
     aggregate = next((name for name in AGGREGATES if has(f"<{name}>", said)), None)
     topic = without("|".join(f"<{name}>" for name in AGGREGATES), said)
@@ -194,7 +194,7 @@ def _attributes(topic: str) -> dict[str, Any] | None:
     return next(filter(None, (parse_question(text, ()) for text in forms)), None) if topic else None
 
 
-def _period(said: str) -> dict[str, Any] | None:
+def period_of(said: str) -> dict[str, Any] | None:
     found = (parse_question(form("changes", code, said), ()) or {} for code in languages())
     return next((each for each in found if "since" in each and each.get("events") == "all"), None)
 

@@ -226,10 +226,12 @@ class Reader:
         return None
 
     def _placed(self, text: str, *forms: str) -> Iterator[str]:
-        """The clause as it is, then with an implied machine at each place."""
+        """The clause as it is, then with an implied machine beside its last or first word."""
         yield text
         words = text.rstrip(" .!?").split()
-        for at in range(len(words), -1, -1) if THOSE not in text else ():
+        for at in (
+            sorted({len(words), len(words) - 1, 1, 0}, reverse=True) if THOSE not in text else ()
+        ):
             for name in forms:
                 yield " ".join([*words[:at], form(name, self.language, HERE), *words[at:]])
 

@@ -14,7 +14,7 @@ intents:
       [is my backup working, did the backup run last night, how recent is the backup of lab-1,
        are the backups up to date, when did we last back up, do we have a current backup, was lab-1 backed up,
        backup status, did the last backup succeed, how long ago was the last backup, are my backups okay,
-       has everything been backed up]
+       has everything been backed up, are my files safe, is our data protected]
 
   newest_backups:
     tool: newest_backup

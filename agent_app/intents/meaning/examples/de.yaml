@@ -484,7 +484,8 @@ intents:
        lab-1 gehört xyz, das hat nicht geholfen, Passwort von xyz zurücksetzen, lösch die Fotos von lab-1,
        mach den Projektor an, installiere Windows auf lab-1, leg Papier in den Drucker, bestell neue Mäuse,
        tausch das Netzteil von lab-1, ruf den Hausmeister an, sperr eine Webseite auf lab-1,
-       die Ersatzbirnen liegen in der Schublade, meine Schwester hat im Mai Geburtstag]
+       die Ersatzbirnen liegen in der Schublade, meine Schwester hat im Mai Geburtstag,
+       merk dir dass der Schlüssel im Flur hängt, schreib dir auf wer bezahlt hat, schreib xyz dass ich krank bin]
     topics:
       talk:
         [wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,

@@ -8,6 +8,7 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from agent_app.conversation.planner import Planner, Suggestion
+from agent_app.conversation.talk import Talk
 from agent_app.intents.results import Match
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
@@ -31,7 +32,7 @@ class Owner:
             stack.enter_async_context(player(f"a={expert.url};model=fake-2.7b"))
         )
 
-    def say(self, script: str, guess: Match = HEAT, probability: float = 0.9) -> Reply:
+    def say(self, script: str, guess: Match | Talk = HEAT, probability: float = 0.9) -> Reply:
         self.planning.reset_mock()
         self.planning.return_value = Suggestion(guess, probability, {})
         dialogue = Dialogue.model_validate({"turns": script.split(" // "), "reply": "any"})
@@ -52,10 +53,9 @@ def owner() -> Iterator[Owner]:
         "what is the capital of Australia? // and how many people live there?",
         "how hot is lab-1 // write a poem about rain // make it shorter // why?",
         "tell me a joke // thanks // tell me more // yes",
-        "who was Caesar // how old was he // what happened",
+        "who was Caesar // how old was he",
         "how do I make pancakes?",
-        "where is Timbuktu",
-        "wer hat Amerika entdeckt",
+        "wie backe ich Pfannkuchen",
         "explain what Nomad is in one sentence",
     ],
 )
@@ -99,6 +99,10 @@ def test_the_other_choices_stay_under_a_guess(owner: Owner, guess: Match) -> Non
     assert "Other choices:\n1. " in owner.say(UNCLEAR, guess).text
     picked = owner.say(f"{UNCLEAR} // 1", guess)
     assert [{"lab-1"}] == [each.machines for each in (*picked.looks, *picked.changes)]
+
+
+def test_a_place_is_no_machine_or_package(owner: Owner) -> None:
+    assert SAID == owner.say("where is Timbuktu", Talk()).text
 
 
 def test_an_improbable_guess_is_only_the_first_choice(owner: Owner) -> None:

@@ -61,9 +61,10 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
         arguments |= {"backup": day} if (day := next(days, None)) else {}
     elif intent.name == "manual":
         arguments["question"] = binding.topic or text
-    for key, value in intent.action.arguments.items():
-        if slot_of(value) in binding.missing:
-            arguments[key] = HERE if key == "machine" else BLANK
+    missing = (
+        k for k, value in intent.action.arguments.items() if slot_of(value) in binding.missing
+    )
+    arguments |= {key: HERE if key == "machine" else BLANK for key in missing}
     return call_of(turn, intent.name, intent.action.tool, arguments)
 
 

@@ -12,7 +12,7 @@ from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.results import Ambiguity, Match
 
 # Scores of the classifier.
-_CLEAR_TALK, _CLEAR_TASK = 0.2, 0.5
+_CLEAR_TALK, _CLEAR_TASK = 0.2, 0.4
 _LEAST_PROBABILITY = 0.1
 
 
@@ -143,6 +143,6 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
         return ""
     if now.follows_talk:
         is_task = is_command or topic.has_fleet_words or topic.task >= _CLEAR_TASK
-        return "" if is_task and not topic.talk else "it continues the talk"
+        return "" if is_task and topic.talk < _CLEAR_TALK else "it continues the talk"
     is_clear = topic.talk >= _CLEAR_TALK and not is_command and source is not Source.DIALOGUE
     return "it is clearly talk" if is_clear else ""

@@ -265,7 +265,8 @@ class Readers:
         best, verbs = meaning.ranking[0], map(words.changes_named, words.tokens(turn.text, site))
         # "Install" takes nothing but programs, so "screen" is one. "Put" takes anything.
         if best.intent.name == NONE and {found.tool} in verbs and "package" in given:
-            return best.score >= (_LIKELY if words.knows(name, "query") else _TYPICAL)
+            least = _LIKELY if words.knows(name, "query") else _TYPICAL
+            return best.topic_score >= least
         is_stated = found.tool == "package_installed" and has("<installed>", turn.text)
         return best.intent.name in {NONE, "troubleshoot", "query"} and not is_stated
 

@@ -93,11 +93,13 @@ class Understanding:
             candidates = []  # a quick strong model reads free wording better
         else:
             candidates = await readers.read(turn, understood)
+        is_reply = understood.found and understood.found.intent in {"yes", "no", "approve", "deny"}
+        is_verdict = understood.typed or (is_reply and understood.waiting)
         now = Circumstances(
             calls_tools=any(each.calls_tools for each in self._experts(turn)),
-            plans=bool(self.planner.experts(turn.reach)),
+            plans=bool(self.planner.experts(turn.reach)) and not is_reply,
             talks=self.planner.can_talk(turn.reach) and not router.agent_speed(turn.reach),
-            follows_talk=thread.is_talking and not choice,
+            follows_talk=thread.is_talking and not (choice or is_verdict),
             request_waits=bool(self.calls.last_approval(turn, understood)),
         )
         thread.is_talking = False

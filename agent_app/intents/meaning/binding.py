@@ -41,6 +41,7 @@ class Binding:
     score: float = 0
     topics: tuple[str, ...] = ("",)
     """The intent's topics, likeliest first."""
+    topic_score: float = 0
 
     @property
     def topic(self) -> str:

@@ -232,7 +232,8 @@ class Interpreter:
             replace(
                 binding,
                 score=self._adjusted(scores[masked][binding.intent.name], binding),
-                topics=_topics(binding.intent, first),
+                topics=(topics := _topics(binding.intent, first)),
+                topic_score=first.get(f"{binding.intent.name}:{topics[0]}", 0),
             )
             for masked, binding in zip(texts, bindings, strict=True)
         ]

@@ -708,7 +708,7 @@ intents:
        reboot the switch in lab-1, turn the lab-1 projector off, email the parents, phone the provider,
        put macOS on lab-1, rename a folder on lab-1, the spare bulbs are in the top drawer,
        the plumber comes on Thursdays, my sister's birthday is in May, we keep the toner in the cupboard,
-       make a note that the meter is in the hall, tell me the password of xyz, ring the company]
+       note that the meter is in the hall, tell me the password of xyz, ring the company]
     topics:
       talk:
         [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,

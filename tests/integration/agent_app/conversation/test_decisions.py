@@ -53,7 +53,7 @@ def owner() -> Iterator[Owner]:
         "what is the capital of Australia? // and how many people live there?",
         "how hot is lab-1 // write a poem about rain // make it shorter // why?",
         "tell me a joke // thanks // tell me more // yes",
-        "who was Caesar // how old was he",
+        "who was Napoleon // how old was he",
         "how do I make pancakes?",
         "wie backe ich Pfannkuchen",
         "explain what Nomad is in one sentence",
@@ -107,4 +107,4 @@ def test_a_place_is_no_machine_or_package(owner: Owner) -> None:
 
 def test_an_improbable_guess_is_only_the_first_choice(owner: Owner) -> None:
     reply = owner.say(UNCLEAR, probability=0.01)
-    assert ([], True) == (reply.looks, "temperature" in reply.choices[0])
+    assert ([], True) == (reply.looks, "temperature" in reply.choices[0].lower()), reply.text

@@ -169,7 +169,7 @@ class Readers:
         if move := await self.dialogue.move(
             turn, self.thread, found, self.site, waiting, by_meaning=by_meaning
         ):
-            call = move.plan and move.plan.as_call()
+            call = move.plan.as_call() if move.plan else None
             # In "did that work?", "that" is the request, and not its service.
             is_after_change = call and not found and self.thread.last.is_change
             own = await self.meaning(turn, understood) if is_after_change else None
@@ -187,7 +187,7 @@ class Readers:
         if query := _parsed(turn, self.site):
             return Candidate(Source.PARSER, query)
         meaning = await self.meaning(turn, understood)
-        return meaning and self._classified(turn, understood, meaning, is_whole=is_whole)
+        return self._classified(turn, understood, meaning, is_whole=is_whole) if meaning else None
 
     def _classified(
         self, turn: Turn, understood: Understood, meaning: Interpretation, *, is_whole: bool

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
-from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
+from agent_app.intents.meaning.catalogue import NONE, TALK, Catalogue, Intent
 from agent_app.intents.meaning.sentence import Kind, Site, Token, Tokenizer, Tokens, mask, values
 from agent_app.intents.meaning.typed_values import retagged
 from agent_app.intents.normalize import phrase
@@ -123,6 +123,8 @@ class Interpreter:
             is_likely = best.intent.is_change and best.score >= _SURE_CHANGE and not best.is_guess
             if is_likely and best.missing and self.is_order(best):
                 found = Interpretation(Verdict.SURE, best)
+            elif best.topic == TALK and ranking[1].intent.is_change:  # an order beside talk
+                found = replace(found, ignored=ranking[1].unknown)
         return replace(found, ranking=every)
 
     def is_order(self, change: Binding) -> bool:

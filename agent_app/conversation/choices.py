@@ -1,10 +1,12 @@
 """Turns the classifier's readings into calls and numbered choices, and finds the one picked."""
 
+import re
 import shlex
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from agent_app.conversation.dialogue.amendments import period_of
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.thread import Choice
@@ -54,11 +56,15 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
         if targets or "job" not in values(binding.tokens, Kind.WORD):
             arguments.pop("target", None)
         arguments |= {"target": targets[0]} if targets else {}
+    elif intent.name == "prepare_restore":
+        days = (period["since"] for period in map(period_of, re.findall(r"\w+", text)) if period)
+        arguments |= {"backup": day} if (day := next(days, None)) else {}
     elif intent.name == "manual":
         arguments["question"] = binding.topic or text
-    for key, value in intent.action.arguments.items():
-        if slot_of(value) in binding.missing:
-            arguments[key] = HERE if key == "machine" else BLANK
+    missing = (
+        k for k, value in intent.action.arguments.items() if slot_of(value) in binding.missing
+    )
+    arguments |= {key: HERE if key == "machine" else BLANK for key in missing}
     return call_of(turn, intent.name, intent.action.tool, arguments)
 
 
@@ -97,10 +103,10 @@ def _machines(selection: str, excluded: str | None, language: str, after: str = 
     return names.replace(",", ", ")
 
 
-def menu(choices: Sequence[Choice], language: str) -> str:
+def menu(choices: Sequence[Choice], language: str, heading: str = "meaning-choose") -> str:
     """The question with its numbered choices."""
     lines = [f"{number}. {choice.label}" for number, choice in enumerate(choices, 1)]
-    return "\n".join([translate("meaning-choose", language, count=len(choices)), *lines])
+    return "\n".join([translate(heading, language, count=len(choices)), *lines])
 
 
 def buttons(choices: Sequence[Choice]) -> list[dict[str, str]]:

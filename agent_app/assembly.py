@@ -197,6 +197,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
                     partial(undo_steps, prefect, api=api),
                 ),
                 hub,
+                debug,
             ),
             router=router,
             tools=ModelTools(gate, conversation_log, commands, selector, router),

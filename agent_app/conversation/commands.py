@@ -167,7 +167,7 @@ class Commands:
         asked, thread.asked = thread.asked if thread.asked and thread.asked.choices else None, None
         if typed is not None and (answer := await (await self._approvals(turn)).by_name(typed)):
             return answer
-        found, about = await self._asked_again(turn, found, waiting)
+        found, about = await self.asked_again(turn, found, waiting)
         if found is None or await self._is_for_a_model(turn, found):
             return None
         turn.meta["intent"] = found.intent
@@ -202,7 +202,7 @@ class Commands:
         # No machine is known, perhaps because the API is unreachable. The tool's error says which.
         return edited(found.step, **{found.slot: found.said})
 
-    async def _asked_again(
+    async def asked_again(
         self, turn: Turn, found: Match | Ambiguity | None, waiting: Sequence[Approval]
     ) -> tuple[Match | Ambiguity | None, Sequence[Approval]]:
         """Detect a repeat of a command that awaits approval. "yes, restart it" approves the

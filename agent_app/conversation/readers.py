@@ -182,7 +182,7 @@ class Readers:
                 withdraws=self.calls.last_approval(turn, understood) if understood.instead else None
             )
             return Candidate(Source.TEMPLATE, found, move=move) if is_call else None
-        if found or (is_whole and (await self.calls.commands._asked_again(turn, None, waiting))[0]):
+        if found or (is_whole and (await self.calls.commands.asked_again(turn, None, waiting))[0]):
             return Candidate(Source.TEMPLATE, found)
         if query := _parsed(turn, self.site):
             return Candidate(Source.PARSER, query)

@@ -16,12 +16,16 @@ _NAMED = re.compile(
     (?P<name> (?:password|passwd|passphrase|secret|token|api[_-]?key) [\w.-]{0,100} ["']?)
     (?P<sign> \s* [:=] \s*)
     (?! muster [ ] machine [ ] token [ ] )  # the command in our own remedies
-    (?P<value> "(?:[^"\\]|\\.)*" | '(?:[^'\\]|\\.)*' | [^\s,;}\]]+ )
+    (?! \?\} )  # the end of ${PASSWORD:?}
+    (?P<value> "(?:[^"\\]|\\.)*" | '(?:[^'\\]|\\.)*'
+        | \$\{ [^{}"'\n]{1,200} \} [^\s,;}\]]* | [^\s,;}\]]+ )
     """
 )
 _URL_CREDENTIALS = re.compile(r"(?<=://)(?!\[redacted:[\d.]+\]@)[^/\s:@]+:[^/\s@]+(?=@)")
 # A job file's masks have numbers, by which an edit gets its secrets back.
 _MASKED = re.compile(r"\[redacted(:[\d.]+)?\]?")
+# Without a default value, it only names a secret.
+VARIABLE = re.compile(r"\$\{[A-Za-z_]\w*(:?[?-])?\}")
 # Shorter values would blank out ordinary words.
 _SHORTEST_SECRET = 4
 
@@ -47,6 +51,8 @@ def _mask_value(match: re.Match[str]) -> str:
     value = match["value"]
     quote = value[0] if value[0] in "\"'" else ""
     bare = value.strip("\"'")
+    if VARIABLE.fullmatch(bare):
+        return match[0]
     if _MASKED.fullmatch(bare) or bare in {"", "None", "null", "true", "false", "yes", "no"}:
         return match[0]
     return f"{match['name']}{match['sign']}{quote}{MASK}{quote}"

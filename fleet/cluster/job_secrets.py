@@ -15,7 +15,7 @@ from fleet.errors import InvalidRequest
 from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen
-from fleet.redaction import MASK, Redactor
+from fleet.redaction import MASK, VARIABLE, Redactor
 from fleet.state.reading import DamagedFile, read_json, warn_once
 
 Hide = Callable[[str], str]
@@ -158,7 +158,8 @@ def masked(source: str, hide: Hide, redact: Hide) -> str:
 
 def _hide_by_name(match: re.Match[str]) -> str:
     value = match[2] or match[3]
-    return match[0].removesuffix(value) + MASK if is_secret_name(match[1]) else match[0]
+    is_secret = is_secret_name(match[1]) and not VARIABLE.fullmatch(value)
+    return match[0].removesuffix(value) + MASK if is_secret else match[0]
 
 
 def unmasked(edited: str, shown: str, source: str, mask: Hide = str) -> str:

@@ -56,6 +56,11 @@ def test_secrets_follow_their_lines_when_these_are_moved_copied_or_indented(seed
         ('image = "me:hunter22@hub/app:16"', 'image = "me:[redacted:1]@hub/app:16"'),
         ('url = "postgres://db-16/hunter22"', 'url = "[redacted:1]://db-16/[redacted:1.2]"'),
         ('APP_KEY = "abc" # 16', 'APP_KEY = "[redacted:1]" # 16'),
+        ("PASSWORD: ${PASSWORD:?} # 16", "PASSWORD: ${PASSWORD:?} # 16"),
+        ('TOKEN: "${X}" # 16', 'TOKEN: "${X}" # 16'),
+        ("run: db-16 ${PASSWORD:?}", "run: db-16 ${PASSWORD:?}"),
+        ("TOKEN: ${X:-a b} # 16", "TOKEN: [redacted:1] # 16"),
+        ("TOKEN: ${X}abc # 16", "TOKEN: [redacted:1] # 16"),
         ("DB_PWD=abc PORT=16", "DB_PWD=[redacted:1] PORT=16"),
     ],
 )
@@ -65,7 +70,13 @@ def test_the_text_around_a_secret_can_be_edited(source, shown) -> None:
 
 
 @pytest.mark.parametrize(
-    "line", ['note = "[redacted:1]"', 'a_token = "[redacted]"', 'a_token = "[redacted:99]"']
+    "line",
+    [
+        'note = "[redacted:1]"',
+        'a_token = "[redacted]"',
+        'a_token = "[redacted:99]"',
+        'a_token = "${[redacted:1]}"',
+    ],
 )
 def test_an_unknown_mask_or_an_edit_that_reveals_a_secret_is_refused(line) -> None:
     with pytest.raises(InvalidRequest, match="line 2"):

@@ -307,10 +307,12 @@ class MusterApi(Async):
             self.ask(_BACKUP_CONTENTS, "GET", path, timeout=_RESTIC_SECONDS)
         )
 
-    async def backup_files(self, backup: str, path: str, search: str = "") -> BackupFolder:
+    async def backup_files(
+        self, backup: str, path: str, search: str = "", *, recursive: bool = False
+    ) -> BackupFolder:
         """A folder of a volume's backup, or the file at the path."""
         url = f"/api/v1/backups/{quote(backup, safe='')}/files"
-        query = {"path": path, "search": search}
+        query = {"path": path, "search": search, "recursive": recursive}
         return await self.run_steps(
             self.ask(_BACKUP_FOLDER, "GET", url, params=query, timeout=_RESTIC_SECONDS)
         )

@@ -82,9 +82,10 @@ class VolumeRestic(Restic):
         read = sum(size for pack, size in packs.items() if int(pack[:2], 16) % shares == share)
         return read, sum(packs.values())
 
-    def nodes(self, backup: str, path: str) -> list[dict[str, Any]]:
-        """The entry at a path, and those directly in it."""
-        lines = self._run("ls", "--no-lock", "--json", "--", backup, path).split("\n")
+    def nodes(self, backup: str, path: str, *, recursive: bool = False) -> list[dict[str, Any]]:
+        """The entry at a path, and those in it."""
+        depth = ["--recursive"] * recursive
+        lines = self._run("ls", "--no-lock", "--json", *depth, "--", backup, path).split("\n")
         return [node for line in lines if line and "path" in (node := json.loads(line))]
 
 
@@ -157,18 +158,22 @@ class VolumeBackups(VolumeRestic):
             remedy=f"See: muster volume list {volume.name}",
         )
 
-    def contents(self, backup: VolumeBackup, path: str = "") -> list[BackupEntry]:
+    def contents(
+        self, backup: VolumeBackup, path: str = "", *, recursive: bool = False
+    ) -> list[BackupEntry]:
         """A folder's entries, folders first, or the file at the path. Raises InvalidRequest."""
         path = inner_path(path)
         if backup.root:
-            nodes = self.own(backup.volume).nodes(backup.id, f"{backup.root}/{path}".rstrip("/"))
+            nodes = self.own(backup.volume).nodes(
+                backup.id, f"{backup.root}/{path}".rstrip("/"), recursive=recursive
+            )
             found = [
                 _entry(n["path"].removeprefix(backup.root), n["type"], n.get("size", 0), n["mtime"])
                 for n in nodes
                 if f"{n['path']}/".startswith(f"{backup.root}/")
             ]
         else:
-            found = self._in_archive(backup, path)
+            found = self._in_archive(backup, None if recursive else path)
         itself = [each for each in found if each.path == path]
         if not itself:
             raise InvalidRequest(
@@ -178,7 +183,8 @@ class VolumeBackups(VolumeRestic):
             )
         if itself[0].kind != "folder":
             return itself
-        inside = (each for each in found if each.path and posixpath.dirname(each.path) == path)
+        below = (e for e in found if e.path and e.path.startswith(path and f"{path}/"))
+        inside = (each for each in below if recursive or posixpath.dirname(each.path) == path)
         return sorted(inside, key=lambda each: (each.kind != "folder", each.path))
 
     def size_of(self, backup: VolumeBackup) -> int:

@@ -80,7 +80,9 @@ class BackupIndex:
                 )
             return self._contents[backup]
 
-    def folder(self, settings: Settings, backup: str, path: str, search: str) -> BackupFolder:
+    def folder(
+        self, settings: Settings, backup: str, path: str, search: str, *, recursive: bool = False
+    ) -> BackupFolder:
         """A folder of a volume's backup. Raises BackupFailed, InvalidRequest or SetupFailed."""
         volume = next((b.volume for b in self.listing(settings).backups if b.id == backup), None)
         with self._one_manifest:
@@ -95,7 +97,7 @@ class BackupIndex:
                     f"Backup {backup} is one large archive, which takes minutes to list.",
                     remedy=f"Run: muster volume files VOLUME --backup {backup}",
                 )
-            entries = stored.contents(chosen[0], path)
+            entries = stored.contents(chosen[0], path, recursive=recursive)
         found = [e for e in entries if search.casefold() in e.path.rpartition("/")[2].casefold()]
         return BackupFolder(entries=tuple(found[:_MOST_ENTRIES]), count=len(found))
 

@@ -52,10 +52,12 @@ def backup_files(
     services: Use,
     path: Annotated[str, Query(max_length=4096)] = "",
     search: Annotated[str, Query(max_length=255)] = "",
+    *,
+    recursive: Annotated[bool, Query(description="Include its subfolders.")] = False,
 ) -> BackupFolder:
     """A folder of a volume's backup: the first 500 entries whose names contain `search`."""
     try:
-        return services.backups.folder(services.settings, backup, path, search)
+        return services.backups.folder(services.settings, backup, path, search, recursive=recursive)
     except BackupFailed as error:
         raise InvalidRequest(error.detail, remedy=error.remedy) from None
 

@@ -33,7 +33,7 @@ _WHICH = {
     "path": {"type": "string", "maxLength": 4096, "description": "A file or folder in it."},
     "machine": MACHINE | {"description": "Only if several have such a volume."},
 }
-_SEARCH = {"type": "string", "maxLength": 255, "description": "Part of a name in that folder."}
+_SEARCH = {"type": "string", "maxLength": 255, "description": "Part of a name, at any depth."}
 
 
 @dataclass(frozen=True)
@@ -51,9 +51,11 @@ class RestoreTools(ToolSet):
         if any(map(given.get, ("backup", "path", "search"))):
             backup = pick(backups, given.get("backup", ""), now)
             path = inner_path(given.get("path", ""))
-            folder = await self.api.backup_files(backup.id, path, given.get("search", ""))
+            search = given.get("search", "")
+            folder = await self.api.backup_files(backup.id, path, search, recursive=bool(search))
             words = {"backup": self._named(backup), "path": f"/{path}", "count": folder.count}
-            lines = [translate("browse-files", language, **words)]
+            key = "browse-matches" if search else "browse-files"
+            lines = [translate(key, language, search=one_line(search), **words)]
             lines += map(self._entry, folder.entries[:_MOST_ENTRIES])
             if folder.count > _MOST_ENTRIES:
                 lines.append(translate("list-more", language, count=folder.count - _MOST_ENTRIES))
@@ -67,7 +69,7 @@ class RestoreTools(ToolSet):
     @tool(takes(_WHICH, "application"), timeout=_SECONDS)
     async def prepare_restore(self, given: Arguments, caller: Caller) -> ToolResult:
         """Get a deleted file or folder back from a backup; without `path`, all of an application's
-        data. Returns a link for the owner, who confirms the restore there.
+        data. Returns a link for the owner, who confirms the restore there; read_history shows it.
         """
         volume, backups = await self._backups(given)
         language, now = caller.language, datetime.now(self.settings.zone)

@@ -6,6 +6,7 @@ browse-files = Das Backup { $backup } hat { $count ->
         [one] einen Eintrag
        *[other] { $count } Einträge
     } unter { $path }.
+browse-matches = Namen mit „{ $search }“ im Backup { $backup }, in { $path } samt Unterordnern: { $count }.
 browse-no-such-backup = Kein Backup passt zu „{ $wanted }“. Es gibt: { $known }.
 prepared-part = Noch ist nichts wiederhergestellt. Öffne das Formular und bestätige es, um { $path } von { $name } aus dem Backup { $backup } zurückzuholen.
 prepared-whole = Noch ist nichts wiederhergestellt. Das Formular ersetzt alle Daten von { $name } durch das Backup { $backup }, sobald du es bestätigst. Du kannst dort auch eine einzelne Datei oder ein anderes Backup wählen.

@@ -63,7 +63,7 @@ class PlanTools:
         return Tool(
             name=PLAN_TOOL,
             description="Call several tools in order, with one approval; it stops at the first "
-            "failure. Steps that only read must come first or last.",
+            "failure. Steps that only read must come first or last. Deployments cannot be steps.",
             parameters=takes({"steps": STEPS, "when": WHEN, "machine": _MACHINE}, "steps"),
             run=self._start,
             risk=self.risk,
@@ -153,7 +153,7 @@ class PlanTools:
             if _is_read(tool, arguments):
                 continue
             if tool.name not in by_tool:
-                raise localized(ToolRefused, "plan-unknown-step", tool=tool.name)
+                raise localized(ToolRefused, "plan-step-alone", number=at + 1)
             changes[at] = by_tool[tool.name]
         if not changes:
             raise localized(ToolRefused, "plan-without-change")

@@ -32,6 +32,8 @@ plan-not-begun = Deshalb wurde nichts geändert.
 
 plan-unknown-step = „{ $tool }“ kann nicht einer von mehreren Schritten sein.
 plan-unknown-step-remedy = Bitte einzeln darum.
+plan-step-alone = Schritt { $number } kann nicht einer von mehreren Schritten sein.
+plan-step-alone-remedy = Bitte einzeln darum.
 plan-without-change = Keiner dieser Schritte ändert etwas.
 plan-without-change-remedy = Frag einzeln danach.
 plan-misplaced-read = { $is_scheduled ->

@@ -33,6 +33,8 @@ plan-not-begun = So nothing was changed.
 
 plan-unknown-step = “{ $tool }” cannot be one of several steps.
 plan-unknown-step-remedy = Ask for it on its own.
+plan-step-alone = Step { $number } cannot be one of several steps.
+plan-step-alone-remedy = Ask for it on its own.
 plan-without-change = None of these steps changes anything.
 plan-without-change-remedy = Ask for them one at a time.
 plan-misplaced-read = { $is_scheduled ->

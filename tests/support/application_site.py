@@ -140,7 +140,7 @@ class ApplicationSite:
 
         def state(name: str) -> JobState:
             down = (
-                {"health": "failing", "running": 0, "allocations": ()}
+                {"health": "failed", "running": 0, "allocations": ()}
                 if self._is_broken(name)
                 else {}
             )

@@ -36,6 +36,15 @@ def covers(mute: Mute, condition: Condition) -> bool:
     return mute.covers(Finding(kind=condition.kind, machine=machine, subject=condition.subject))
 
 
+def listed_once(result: ToolResult) -> ToolResult:
+    """For a reader who gets text and details together: the conditions only in the details."""
+    if not (result.data.get("conditions") and result.details):
+        return result
+    items = tuple(line for line in result.details.split("\n") if line.startswith("- "))
+    kept = (line for line in result.text.split("\n") if not line.startswith(items))
+    return result.model_copy(update={"text": "\n".join(kept)})
+
+
 @dataclass(frozen=True)
 class Conditions:
     """The part of a status that a caller asked about, and may see."""

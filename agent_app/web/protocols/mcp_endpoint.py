@@ -24,7 +24,9 @@ from starlette.types import Receive, Scope, Send
 
 from agent_app.errors import UnknownApproval
 from agent_app.llm.tool_list import as_asked
-from agent_app.models import Caller, Origin, Reach, Risk, ToolResult
+from agent_app.models import ApprovalState, Caller, Origin, Reach, Risk, ToolResult
+from agent_app.runs.task_log import TaskLog
+from agent_app.tools.machines.conditions import listed_once
 from agent_app.tools.model import Tool as OurTool
 from agent_app.tools.model import takes
 from agent_app.tools.schemas import inlined, portable
@@ -93,7 +95,7 @@ class McpEndpoint:
         try:
             if params.name == APPROVAL_STATE:
                 require(key, KeyRole.OPERATOR)
-                return await self._approval_state(arguments)
+                return await self._approval_state(arguments, key)
             # The address that the client used: the one we listen on, such as 0.0.0.0, may not work
             # for it.
             agent_url = str(request.base_url).rstrip("/")
@@ -113,7 +115,7 @@ class McpEndpoint:
         box = Toolbox(gate.tools.values())  # the gate refuses and logs what a role may not call
         name, given = box.resolve(name, arguments)
         with box.explaining(name, given, gate.clean):
-            result = await gate.call(name, given, caller)
+            result = listed_once(await gate.call(name, given, caller))
         # The rest of the data repeats the text, or has the gate's names.
         data = {key: result.data[key] for key in ("approval", "run") if key in result.data}
         if calls := next_calls(result):
@@ -137,7 +139,7 @@ class McpEndpoint:
             untrusted=True,
         )
 
-    async def _approval_state(self, arguments: dict[str, Any]) -> CallToolResult:
+    async def _approval_state(self, arguments: dict[str, Any], key: Key) -> CallToolResult:
         wanted = arguments.get("approval")
         if not isinstance(wanted, str):
             raise InvalidRequest("`approval` must be the id of an approval.")
@@ -148,9 +150,20 @@ class McpEndpoint:
                 f"There is no approval {wanted[:64]!r} that was requested by an MCP client."
             )
         said = {"approval": approval.id, "state": approval.state.value, "result": approval.result}
+        if self._is_short and approval.state is ApprovalState.DONE:
+            # An approval is done as soon as its run has started.
+            task = await self._services.on_main(TaskLog(self._services.store).get(approval.id))
+            if task and task.state in {"scheduled", "running", "cancelled", "failed"}:
+                said["state"] = task.state
+            if task and task.run:
+                said |= {"run": task.run, "result": f"{task.outcome}\n{task.verdict}".strip()}
+        # The owner has approved the output for the key that asked.
+        output = approval.details if approval.requester == key.requester else None
         # A result may quote what a machine said.
         text = json.dumps(said, ensure_ascii=False)
-        told_of = ToolResult(ok=True, text=text, untrusted=approval.result is not None)
+        told_of = ToolResult(
+            ok=True, text=text, details=output, untrusted=approval.result is not None
+        )
         return _text(told_of.marked, data=said)
 
 
@@ -227,7 +240,7 @@ _SAY_TOOL = Tool(
 )
 _APPROVAL_TOOL = Tool(
     name=APPROVAL_STATE,
-    description="What became of an approval that a call of yours has asked for.",
+    description="What became of a call of yours that needed approval, with its output.",
     input_schema=takes(
         {"approval": {"type": "string", "description": "The approval's id."}}, "approval"
     ),

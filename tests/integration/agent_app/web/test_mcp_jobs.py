@@ -19,6 +19,7 @@ from playwright.sync_api import expect
 from agent_app.approvals.policy import Policy, Rule
 from fleet.compose import records
 from fleet.errors import MusterError
+from fleet.keys import Keyring, KeyRole
 from tests.support.application_site import LOST, SECRETS, ApplicationSite, application_site
 from tests.support.browser import browser_page
 from tests.support.mission_control import press
@@ -57,11 +58,12 @@ class Mcp:
         url = f"{self.site.settings.agent_url}/api/{path}"
         return httpx.request(method, url, json=body, **self._options).raise_for_status().json()
 
-    def approve(self, asked: str, **body: str) -> None:
+    def approve(self, asked: str, **body: str) -> str:
         approval = re.findall(r"Approval (\S+):", asked)[0]
         wait_for("the preview", lambda: self.api("GET", f"approvals/{approval}")["prepared"])
         self.api("POST", f"approvals/{approval}/approve", body)
         wait_for("the change", lambda: '"done"' in self("approval_state", approval=approval))
+        return self("approval_state", approval=approval)
 
     def follow(self, text: str) -> str:
         (call,) = json.loads(re.findall("next calls: (.*)", text)[0])
@@ -86,10 +88,15 @@ def test_repair_an_application(mcp: Mcp) -> None:
     assert "databse" not in mcp("applications", action="logs", **wiki)
     assert "databse" in mcp("applications", action="logs", lines=100, **wiki)
     shown = mcp("applications", action="read", **wiki).split("```")[1].lstrip()
+    assert "DB_PASSWORD: ${DB_PASSWORD:?}\n" in shown
+    assert "exited" in mcp("troubleshoot", target="wiki")
     whole = mcp("draft_application", compose=shown.replace("databse", "database"), **wiki)
     edit = mcp("draft_application", edits=[{"old": "databse", "new": "database"}], **wiki)
     assert whole.partition("next calls")[0] == edit.partition("next calls")[0]
-    mcp.approve(mcp.follow(edit))
+    (call,) = json.loads(re.findall("next calls: (.*)", edit)[0])
+    step = {"tool": call["name"], "arguments": call["arguments"]}
+    assert "Step 1 cannot" in mcp("run_plan", steps=[step], fails=True)
+    assert "Started" not in mcp.approve(mcp.follow(edit))
     assert "exited" not in mcp("applications", action="status", **wiki)
     record = records.read(mcp.site.settings.home, "wiki")
     assert record
@@ -119,7 +126,23 @@ def test_deploy_from_a_description(mcp: Mcp) -> None:
     assert "films" in mcp("applications", action="status")
 
 
+def test_only_the_asker_gets_an_approved_read(mcp: Mcp) -> None:
+    asked = mcp("machine_details", action="file", machine="nas", path="/srv/notes.txt")
+    assert re.fullmatch("(?s)<untrusted-output>.*A line.*</untrusted-output>", mcp.approve(asked))
+    other = Keyring(mcp.site.settings).create("other", KeyRole.OPERATOR, by="test")
+    mcp.site.keys["other"], approval = other.key, re.findall(r"Approval (\S+):", asked)[0]
+    assert "A line" not in Mcp(mcp.site, "other")("approval_state", approval=approval)
+    Mcp(mcp.site, "viewer")("approval_state", approval=approval, fails=True)
+
+
+def test_search_a_backup(mcp: Mcp) -> None:
+    pie: dict[str, Any] = {"application": "wiki", "search": "apple"}
+    assert LOST in mcp("browse_backups", backup="yesterday", **pie)
+    assert re.search("“apple”.*subfolders: 0", mcp("browse_backups", **pie))
+
+
 def test_free_disk_space(mcp: Mcp) -> None:
+    assert 1 == len(re.findall(r"(?m)^- .*94\s?%", mcp("fleet_status", action="problems")))
     assert "94" in mcp("disks", action="usage", machine="nas")
     for command in "docker ps -a", "du -sh /srv/media", "ls -la /srv":
         assert "Approval" not in mcp("ssh", machine="nas", command=command.split())

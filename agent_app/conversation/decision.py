@@ -62,6 +62,7 @@ class Topic:
     task: float = 0
     names_fleet: bool = False
     has_fleet_words: bool = False
+    is_statement: bool = False
 
 
 @dataclass(frozen=True)
@@ -143,6 +144,8 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
         return ""
     if now.follows_talk:
         is_task = is_command or topic.has_fleet_words or topic.task >= _CLEAR_TASK
+        # It may be a fact to keep, which the model would only pretend to remember.
+        is_task |= topic.is_statement and not topic.talk
         return "" if is_task and topic.talk < _CLEAR_TALK else "it continues the talk"
     is_clear = topic.talk >= _CLEAR_TALK and not is_command and source is not Source.DIALOGUE
     return "it is clearly talk" if is_clear else ""

@@ -60,6 +60,7 @@ examples:
   "what is a swap file": chat()
   "a 60 watt lamp burns 5 hours a day at 25 cents a kwh, what does a year cost": math(60/1000*5*365*0.25)
   "draft 2 lines to tell the class that the computers are off at 5": chat()
+  "the fuse box is behind the coats": note()
   "was kosten 80 euro mit 12,5 prozent rabatt": math(80*(1-12.5/100))
   "give me a rundown of attic": overview(attic)
   "[before: overview(pc-2)]\n[maybe: top_processes]\nwhat brand is it": get(model, pc-2)

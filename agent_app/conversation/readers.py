@@ -85,7 +85,9 @@ class Readers:
         tokens = words.tokens(turn.text[:LONGEST_TEXT], self.site)
         if {*values(tokens, Kind.SELECTION, Kind.JOB)} - {ALL}:
             return Topic(names_fleet=True)
-        topic = Topic(has_fleet_words=words.is_on_topic(tokens))
+        topic = Topic(
+            has_fleet_words=words.is_on_topic(tokens), is_statement=is_statement(turn.text)
+        )
         if not (meaning := await self.meaning(turn, understood)):
             return topic
         # Any word fits the package's place in "where is Timbuktu".

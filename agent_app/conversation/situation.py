@@ -13,7 +13,7 @@ from agent_app.conversation.guesses import CAUSES, Guesser
 from agent_app.conversation.talk import Talk
 from agent_app.conversation.thread import Choice
 from agent_app.intents.formats import Strict, read_file
-from agent_app.intents.meaning.catalogue import NONE
+from agent_app.intents.meaning.catalogue import NONE, TALK
 from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.results import Match
@@ -83,10 +83,11 @@ class Situation:
             if each.machine and self._is_likely("troubleshoot") and {*self._subjects} <= {ALL}
         ]
         others = (text for text, each in self._readings.items() if each.match.intent not in _ALWAYS)
+        before = [_written(s) for s in guess.thread.last.steps[-1:] if s.tool != "remember"]
         notes = {
             "faults": faults[:_MOST_FAULTS],
             "note": [one_line(each.text, _LONGEST_NOTE) for each in guess.facts[:1]],
-            "before": [_written(s) for s in guess.thread.last.steps[-1:] if s.tool != "remember"],
+            "before": [CHAT] if guess.thread.is_talking else before,
             "maybe": dict.fromkeys(text.partition("(")[0] for text in others),
         }
         lines = (f"[{name}: {', '.join(items)}]" for name, items in notes.items() if items)
@@ -96,11 +97,9 @@ class Situation:
     def calls(self) -> dict[str, Match | Choice | Talk | None]:
         """Each admitted reply, with what it leads to. None leaves it to the owner."""
         turn, talk = self.guess.turn, Talk(is_planned=True)
-        # The model would invent facts about the fleet, or the cause of a complaint.
-        is_of_fleet = self._named or self.guess.meaning.ranking[0].intent.name in _OF_THE_FLEET
         calls: dict[str, Match | Choice | Talk | None] = {
             "note()": None,
-            CHAT: None if is_of_fleet else talk,
+            CHAT: talk if self._may_talk else None,
             "cannot()": call_of(turn, CANNOT, None, {}),
         }
         for text, choice in self._readings.items():
@@ -117,6 +116,15 @@ class Situation:
         if expression := expression_of(reply):
             return Talk(is_planned=True, expression=expression)
         return self.calls.get(reply)
+
+    @property
+    def _may_talk(self) -> bool:
+        """About the fleet, the model would invent facts, or the cause of a complaint."""
+        best = self.guess.meaning.ranking[0]
+        is_unnamed = not self._named and (
+            self.guess.thread.is_talking or best.intent.name not in _OF_THE_FLEET
+        )
+        return is_unnamed or best.topic == TALK
 
     def _is_likely(self, intent: str) -> bool:
         meanings = (self.guess.meaning, *self.guess.fuller)

@@ -15,12 +15,12 @@ from agent_app.approvals.gate import Gate
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolRefused
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Recalled, Role
 from agent_app.plain_text import one_line
 from agent_app.tools.manual.search import manual
 
-TALK = "talk"
 TALK_PROMPT = """\
 You are Muster, a helpful assistant on the user's own PCs. Answer in the user's language, briefly: \
 one to three sentences, unless asked for more. You cannot act or look anything up here, so never \
@@ -28,8 +28,9 @@ invent news, weather, or facts about the user and their PCs."""
 TALK_PREFIX = ({"role": "system", "content": TALK_PROMPT},)
 
 _RECENT_MESSAGES = 400
+_MOST_WORDS_OF_A_FRAGMENT = 3
 # In characters. The history must fit beside the planner's prompt in a context of 4,096 tokens.
-_LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 700
+_LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 800
 # By then the server may have unloaded the model, and would have to read everything again.
 _PAUSE = timedelta(hours=1)
 
@@ -73,7 +74,7 @@ class Talker:
     ) -> list[dict[str, str]]:
         """The history, and the turn after its notes, which are stored with the answer."""
         notes = [turn.translate("talk-memory", text=m.text) for m in memories if m.kind == "fact"]
-        if earlier and not earlier[-1].is_talk and (talk.is_planned or has("<things>", turn.text)):
+        if earlier and not earlier[-1].is_talk and _may_refer_back(turn.text, talk):
             question, answer = earlier[-1]
             notes.append(turn.translate("talk-before", question=question.text, answer=answer.text))
         notes += await self._from_manual(turn, talk)
@@ -98,7 +99,7 @@ class Talker:
             for best in found.data["passages"][:1]:
                 texts.append(best["text"])
                 turn.meta |= {"link": found.link, "details": found.text}
-        return [turn.translate("talk-manual", text=each) for each in dict.fromkeys(texts)]
+        return [turn.translate("talk-manual", text=" ".join(dict.fromkeys(texts)))] if texts else []
 
 
 def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
@@ -110,6 +111,12 @@ def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
             while _length(kept) > (_SHORT_HISTORY if kept[1:] else _LONGEST_HISTORY):
                 del kept[0]
     return kept
+
+
+def _may_refer_back(text: str, talk: Talk) -> bool:
+    is_short = len(text.split()) <= _MOST_WORDS_OF_A_FRAGMENT
+    is_unclear = talk.is_planned and not (talk.from_manual or talk.expression)
+    return is_short or is_unclear or has("<things>|<plural_things>", text)
 
 
 def _length(pairs: Sequence[Pair]) -> int:

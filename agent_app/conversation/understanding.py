@@ -140,6 +140,7 @@ class Understanding:
             self._record(turn, candidates, route=route, reason=reason, **asdict(topic))
             if route is Route.SMALL_MODEL:
                 guesser = await self._doubt.guess(turn, meaning)
+                guesser.thread.is_talking = now.follows_talk  # a copy
                 candidates.append(await self._read_by_model(understood, guesser))
             elif route is Route.ACT and best:
                 sound = await checked(best, turn, understood, self.calls, self._dialogue)

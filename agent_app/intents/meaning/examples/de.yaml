@@ -488,7 +488,9 @@ intents:
        merk dir dass der Schlüssel im Flur hängt, schreib dir auf wer bezahlt hat, schreib xyz dass ich krank bin]
     topics:
       talk:
-        [wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,
+        [schreib eine Nachricht an die Familie dass web morgen nicht geht, dichte einen Reim über lab-1,
+         formuliere einen Aushang dass lab-1 defekt ist, schreib einen Zettel dass niemand lab-1 ausschalten soll,
+         wie wird das Wetter morgen, wie warm ist es draußen, erzähl mir einen Witz, schreib ein Gedicht,
          wer hat das Spiel gewonnen, was ist die Hauptstadt von Peru, was ist 12 mal 9, wie koche ich Reis,
          wie wechsle ich einen Reifen, kann ich Käse einfrieren, warum ist der Himmel blau,
          was gibt es Neues in der Welt, wie viele Einwohner hat Berlin, welcher Berg ist am höchsten,

@@ -108,7 +108,8 @@ intents:
   troubleshoot:
     label: Find the cause of the problem
     examples:
-      [what's the matter with lab-1, lab-1 keeps crashing, lab-1 is acting up, figure out what is wrong with lab-1,
+      [the sound is broken on lab-1, the scanner isn't found on lab-1,
+       what's the matter with lab-1, lab-1 keeps crashing, lab-1 is acting up, figure out what is wrong with lab-1,
        something is off with lab-1, investigate lab-1, troubleshoot lab-1, why does lab-1 keep rebooting,
        why does web keep dying, web won't start, the web job keeps restarting, what's wrong with web,
        web is throwing errors, web isn't loading, why did web crash, web is stuck in pending,
@@ -145,10 +146,10 @@ intents:
         [why do updates fail on lab-1, the update is stuck on lab-1, apt throws errors on lab-1,
          upgrade failed on lab-1, install keeps failing on lab-1]
       unit:
-        [printing doesn't work on lab-1, the sound is broken on lab-1, nobody can print,
+        [printing doesn't work on lab-1, nobody can print,
          nothing comes out of the printer, print jobs are stuck in the queue, lab-1 won't print,
          the printer has stopped working, nginx keeps dying on lab-1, nginx won't start on lab-1,
-         my pages don't come out, the scanner isn't found on lab-1,
+         my pages don't come out,
          no printer shows up on lab-1, whoever sits at lab-1 can't print, the share on lab-1 won't open,
          the worksheets sent from lab-1 never arrive at the printer]
       heat:
@@ -689,7 +690,7 @@ intents:
        order more RAM for lab-1, overclock lab-1, mine bitcoin on all machines, print this on lab-1,
        open port 80 on lab-1, change the root password on lab-1, reset the password of xyz on lab-1,
        delete /tmp/old on lab-1, edit /etc/hosts on lab-1, copy /etc/hosts to lab-1, lab-1 is under my desk,
-       remove sudo from xyz on lab-1, I like lab-1, play music in lab-1, write an article for web,
+       remove sudo from xyz on lab-1, I like lab-1, play music in lab-1,
        lock the screens in lab-1, sign xyz out of lab-1, log off all users on lab-1, kick xyz off lab-1,
        give lab-1 another IP address, change the DNS server on lab-1, enable the firewall on lab-1,
        close port 22 on lab-1, block a website on lab-1, xyz forgot the password,
@@ -711,7 +712,12 @@ intents:
        note that the meter is in the hall, tell me the password of xyz, ring the company]
     topics:
       talk:
-        [what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
+        [write an article for web, draft a notice that web is unavailable on Friday, write a limerick about lab-1,
+         write a message telling my colleagues that lab-1 is being repaired, word a sign for lab-1 that says do not use,
+         write a short mail to the parents that web is back, translate lab-1 is switched off into Spanish,
+         how do I tell the kids nicely that lab-1 stays off today, suggest a funny nickname for lab-1,
+         what does it cost to run a 90 watt computer for a month at 35 cents per kWh,
+         what's the weather like tomorrow, how hot is it outside, what's the temperature in Madrid, tell me a joke,
          write a poem about autumn, who won the game last night, what is the capital of Peru,
          how tall is the Eiffel tower, what's 12 times 9, convert 5 miles to kilometers,
          translate good morning into French, how do I cook rice, how do I change a flat tire, how can I lose weight,

@@ -53,7 +53,7 @@ def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> N
 
 
 def test_a_general_answer_names_the_model(small: Small) -> None:
-    reply = small.say("why do cats purr", "explain()")
+    reply = small.say("why do cats purr", "chat()")
     assert "fake-2.7b says (it may be wrong): Canberra." in reply.text
 
 
@@ -61,7 +61,7 @@ def test_a_general_answer_names_the_model(small: Small) -> None:
     "text", ["who sold me nas", SYMPTOM, "muss ich mir um irgendwas sorgen machen"]
 )
 def test_the_model_states_no_facts_about_the_fleet(small: Small, text: str) -> None:
-    assert "Canberra" not in small.say(text, "explain()").text
+    assert "Canberra" not in small.say(text, "chat()").text
 
 
 def test_a_smaller_model_only_orders_the_choices(
@@ -73,7 +73,7 @@ def test_a_smaller_model_only_orders_the_choices(
         reply = small.say(UNSURE_CHANGE, call)
         assert ([], f"{first} lab-1") == (reply.changes, reply.choices[0])
     assert [] == small.say(SYMPTOM, "diagnose(service, lab-2)").looks
-    assert "Canberra" in small.say("why do cats purr", "explain()").text
+    assert "Canberra" in small.say("why do cats purr", "chat()").text
 
 
 def test_an_order_does_not_become_a_look(small: Small) -> None:

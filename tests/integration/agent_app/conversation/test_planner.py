@@ -31,11 +31,15 @@ class Small:
         entry = f"a={self.expert.url};model=fake-2.7b"
         self._owner = runner.run(stack.enter_async_context(player(entry)))
 
-    def say(self, text: str, call: str) -> Reply:
+    def say(self, text: str, call: str, *before: str) -> Reply:
         self.expert.script = lambda body: Script(say=[call if "grammar" in body else "Canberra."])
         self.expert.requests.clear()
-        dialogue = Dialogue.model_validate({"turns": [text], "reply": "any"})
-        return self._run(self._owner.play(dialogue))[0]
+        dialogue = Dialogue.model_validate({"turns": [*before, text], "reply": "any"})
+        return self._run(self._owner.play(dialogue))[-1]
+
+    @property
+    def meta(self) -> dict[str, object]:
+        return self._owner.stage.services.hub.newest({"message"}, 1)[0].data["meta"]
 
 
 @pytest.fixture(scope="module")
@@ -52,9 +56,44 @@ def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> N
     assert "lab-2 cups" in small.expert.requests[0]["messages"][-1]["content"]
 
 
-def test_a_general_answer_names_the_model(small: Small) -> None:
-    reply = small.say("why do cats purr", "chat()")
-    assert "fake-2.7b says (it may be wrong): Canberra." in reply.text
+def test_talk_is_one_answer_with_a_label_and_no_planning_call(small: Small) -> None:
+    assert "Canberra." == small.say("why do cats purr", "cannot()").text
+    [request] = small.expert.requests
+    assert not request.keys() & {"tools", "grammar"}
+    assert {"model": "fake-2.7b", "effect": "changed no machine"}.items() <= small.meta.items()
+
+
+def test_each_request_extends_the_last_one_also_after_a_command(small: Small) -> None:
+    before = ["remember that the ladder is in the shed", "write a poem about my ladder in the shed"]
+    small.say("why do cats purr", "chat()", *before, "how is nas")
+    first, second = (each["messages"] for each in small.expert.requests if "grammar" not in each)
+    assert "the ladder is in the shed]" in first[-1]["content"]
+    assert first == second[:-2]
+    assert ["Canberra.", "why do cats purr"] == [each["content"] for each in second[-2:]]
+
+
+@pytest.mark.parametrize(
+    ("turns", "call", "note"),
+    [
+        (["what is 17 times 23"], "math(17*23)", "17×23 = 391"),
+        (["what is nomad"], "manual()", "The cluster's scheduler"),
+        (["how warm is lab-3", "translate that into French"], "chat()", "88 °C"),
+    ],
+)
+def test_the_model_is_told_what_it_cannot_know(
+    small: Small, turns: list[str], call: str, note: str
+) -> None:
+    assert "Canberra." == small.say(turns[-1], call, *turns[:-1]).text
+    assert note in small.expert.requests[-1]["messages"][-1]["content"]
+
+
+def test_a_bare_calculation_needs_no_model(small: Small) -> None:
+    assert ("17 × 23 = 391", []) == (small.say("17 * 23", "").text, small.expert.requests)
+
+
+def test_a_fact_that_follows_talk_is_not_lost(small: Small) -> None:
+    reply = small.say("the fuses are in the green tin", "note()", "why do cats purr")
+    assert "remember" == reply.intent or "Remember what I said" in reply.choices
 
 
 @pytest.mark.parametrize(

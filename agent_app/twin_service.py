@@ -95,6 +95,9 @@ class TwinService(FrameProcessor):
     async def _talk(self, frame: LLMContextFrame, turn: Turn, talk: Talk) -> None:
         earlier = await self._talker.earlier(turn)
         talk = await self._understanding.planner.with_calculation(turn, talk, earlier)
+        if result := await self._talker.calculated(turn, talk):
+            await self._push_answer(result)
+            return
         messages = await self._talker.messages(turn, talk, earlier, await self._memories(turn))
         frame.context.set_messages(cast("list[LLMContextMessage]", messages))
         frame.context.set_tools()

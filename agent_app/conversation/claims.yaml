@@ -75,7 +75,10 @@ requests:
     it in French | draft an email saying that I repaired the server | write a message to my colleagues that the wiki
     works again | rewrite this sentence more politely | schreib ein Gedicht über Computer | schreibe mir eine kurze
     Geschichte | erzähl mir einen Witz | übersetze ins Englische: der Dienst läuft wieder | was heißt das auf Deutsch
-    | schreib eine Mail, dass ich den Drucker repariert habe | formuliere den Satz höflicher
+    | schreib eine Mail, dass ich den Drucker repariert habe | formuliere den Satz höflicher |
+    make it shorter | make it friendlier | make that sound more formal | make it rhyme | add a line about the weather |
+    fix the grammar | correct my spelling | change the ending | now in French | give me three names for a dog |
+    mach es kürzer | etwas lustiger bitte | mach das förmlicher | korrigiere den Text | jetzt auf Englisch
 
   knowledge: >-
     what is Kubernetes | what is ZFS | what is inflation | what are cookies | what does a proxy do | who was Napoleon |

@@ -10,9 +10,9 @@ from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.situation import (
     CHAT,
     Situation,
+    count_numbers,
     expression_of,
     grammar,
-    has_number,
     prompt,
 )
 from agent_app.conversation.talk import TALK_PREFIX, Pair, Talk
@@ -31,7 +31,7 @@ from fleet.errors import MusterError
 log = logging.getLogger(__name__)
 
 _CALL_TOKENS, _LONGEST_NOTE = 40, 200
-_LEAST_FOR_CALCULATION = 0.01
+_LEAST_FOR_CALCULATION = 0.3
 _MODEL_SECONDS = 300.0
 # One call cannot express these.
 _FOR_THE_OWNER = frozenset({Verdict.SEVERAL, Verdict.PARTIAL, Verdict.NO_REQUEST})
@@ -94,18 +94,18 @@ class Planner:
 
     async def with_calculation(self, turn: Turn, talk: Talk, earlier: Sequence[Pair]) -> Talk:
         """Add the expression for a turn with numbers, if it asks for a calculation."""
-        last = [each for each in earlier[-1:] if each.is_talk and has_number(each.question.text)]
-        is_continued = any("details" in each.answer.meta for each in last)
         if talk.is_planned or talk.from_manual or len(turn.text) > LONGEST_TEXT:
             return talk
-        if not (is_continued or has_number(turn.text)):
+        message, count = turn.text, count_numbers(turn.text)
+        last = earlier[-1] if earlier and count <= 1 else None
+        if last and (expression := last.answer.meta.get("expression")):
+            asked = one_line(last.question.text, _LONGEST_NOTE)
+            message = f"[before: {asked}: math({expression})]\n{message}"
+        elif not count:
             return talk
-        before = [f"{e.question.text} {e.answer.meta.get('details', '')}" for e in last]
-        message = "\n".join(
-            [*(f"[before: {one_line(e, _LONGEST_NOTE)}]" for e in before), turn.text]
-        )
         made = await self._ask(turn, message, grammar([CHAT], calculates=True))
-        if made is None or (_probability(made) or 1) < _LEAST_FOR_CALCULATION:
+        # Only the choice counts, since an expression can be written in many ways.
+        if made is None or math.exp(sum(made.logprobs[:1])) < _LEAST_FOR_CALCULATION:
             return talk
         return replace(talk, expression=expression_of(made.text.strip()))
 

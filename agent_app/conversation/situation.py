@@ -23,7 +23,7 @@ from fleet.selection import ALL
 CHAT = "chat()"
 _EXPRESSION = r"[0-9.+*/^() -]+"
 _MOST_READINGS, _MOST_FAULTS, _LONGEST_NOTE = 4, 5, 80
-_LIKELY = 0.05
+_LIKELY, _CLEAR = 0.05, 0.3
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
 _NAME = re.compile(r"[\w@.,+-]{1,24}")
 _OF_THE_FLEET = frozenset({"query", "troubleshoot"})
@@ -62,11 +62,13 @@ def grammar(calls: Iterable[str], *, calculates: bool) -> str:
 
 
 def expression_of(reply: str) -> str | None:
-    return found[1] if (found := re.fullmatch(rf"math\(({_EXPRESSION})\)", reply)) else None
+    found = re.fullmatch(rf"math\(({_EXPRESSION})\)", reply)
+    return found[1] if found and re.search(r"\d\W*[-+*/^]", found[1]) else None
 
 
-def has_number(text: str) -> bool:
-    return bool(re.search(r"(?<![\w-])-?\d", text))
+def count_numbers(text: str) -> int:
+    """The numbers outside of names. A text with a time of day is beyond the calculator."""
+    return 0 if re.search(r"\d:\d\d", text) else len(re.findall(r"(?<![\w.,-])-?\d", text))
 
 
 @dataclass(frozen=True)
@@ -96,7 +98,9 @@ class Situation:
     @cached_property
     def calls(self) -> dict[str, Match | Choice | Talk | None]:
         """Each admitted reply, with what it leads to. None leaves it to the owner."""
-        turn, talk = self.guess.turn, Talk(is_planned=True)
+        turn, best = self.guess.turn, self.guess.meaning.ranking[0]
+        is_of_muster = best.intent.name == "manual" and best.score >= _CLEAR
+        talk = Talk(from_manual=is_of_muster, is_planned=True)
         calls: dict[str, Match | Choice | Talk | None] = {
             "note()": None,
             CHAT: talk if self._may_talk else None,
@@ -104,13 +108,13 @@ class Situation:
         }
         for text, choice in self._readings.items():
             calls[text] = choice if self._is_doubted(choice.match) else choice.match
-        calls["search_notes()"] = talk if self.guess.facts else calls[CHAT]
+        calls["search_notes()"] = Talk() if self.guess.facts else calls[CHAT]
         calls["manual()"] = Talk(from_manual=True, is_planned=True)
         return calls | dict(self._queries()) | dict(self._diagnoses())
 
     @property
     def grammar(self) -> str:
-        return grammar(self.calls, calculates=has_number(self.guess.turn.text))
+        return grammar(self.calls, calculates=count_numbers(self.guess.turn.text) > 0)
 
     def meant_by(self, reply: str) -> Match | Choice | Talk | None:
         if expression := expression_of(reply):

@@ -69,6 +69,16 @@ class Talker:
         answers = (each for each in recent if each.role is Role.ASSISTANT and each.text)
         return [Pair(asked[each.turn], each) for each in answers if each.turn in asked]
 
+    async def calculated(self, turn: Turn, talk: Talk) -> str | None:
+        """The calculator's answer. A small model that is told the result still gives its own."""
+        with suppress(ToolRefused):
+            if talk.expression:
+                given = {"expression": talk.expression}
+                found = await self.gate.call("calculate", given, turn.caller)
+                turn.meta |= {"intent": TALK, **given}
+                return found.text
+        return None
+
     async def messages(
         self, turn: Turn, talk: Talk, earlier: Sequence[Pair], memories: Sequence[Recalled]
     ) -> list[dict[str, str]]:
@@ -78,13 +88,6 @@ class Talker:
             question, answer = earlier[-1]
             notes.append(turn.translate("talk-before", question=question.text, answer=answer.text))
         notes += await self._from_manual(turn, talk)
-        if talk.expression:
-            with suppress(ToolRefused):
-                found = await self.gate.call(
-                    "calculate", {"expression": talk.expression}, turn.caller
-                )
-                notes.append(turn.translate("talk-calculation", text=found.text))
-                turn.meta["details"] = found.text
         notes = [one_line(each, _LONGEST_NOTE) for each in notes]
         turn.meta |= {"intent": TALK, "notes": notes}
         turn.tainted |= any(each.answer.meta.get("untrusted") for each in earlier[-1:])

@@ -4,5 +4,4 @@ talk-no-change = hat keinen Rechner geändert
 
 talk-memory = Ich habe dir früher gesagt: { $text }
 talk-before = Ich sagte eben: { $question } Deine Antwort: { $answer }
-talk-calculation = Taschenrechner: { $text }
 talk-manual = Antworte auf Deutsch. Aus dem Handbuch von Muster: { $text }

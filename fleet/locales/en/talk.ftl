@@ -6,5 +6,4 @@ talk-no-change = changed no machine
 
 talk-memory = I told you earlier: { $text }
 talk-before = I just said: { $question } You answered: { $answer }
-talk-calculation = Calculator: { $text }
 talk-manual = From Muster's manual: { $text }

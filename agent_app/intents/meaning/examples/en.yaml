@@ -167,7 +167,8 @@ intents:
   manual:
     label: Search the manual
     examples:
-      [how do I enrol another computer, how can I add a laptop to the fleet, can I use ARM boards,
+      [does what I tell you leave the house, do you send my messages to the cloud,
+       how do I enrol another computer, how can I add a laptop to the fleet, can I use ARM boards,
        does Muster work without internet, how do I upgrade Muster itself, how do I restore a backup,
        where does Muster keep its data, in which folder are backups kept, how do I set up notifications,
        can I get alerts on Telegram, how do I get told on my mobile when a machine fails, how does wake on LAN work,

@@ -75,7 +75,6 @@ def test_each_request_extends_the_last_one_also_after_a_command(small: Small) ->
 @pytest.mark.parametrize(
     ("turns", "call", "note"),
     [
-        (["what is 17 times 23"], "math(17*23)", "17×23 = 391"),
         (["what is nomad"], "manual()", "The cluster's scheduler"),
         (["how warm is lab-3", "translate that into French"], "chat()", "88 °C"),
     ],
@@ -85,6 +84,11 @@ def test_the_model_is_told_what_it_cannot_know(
 ) -> None:
     assert "Canberra." == small.say(turns[-1], call, *turns[:-1]).text
     assert note in small.expert.requests[-1]["messages"][-1]["content"]
+
+
+def test_the_model_writes_the_expression_and_the_calculator_answers(small: Small) -> None:
+    assert "17×23 = 391" == small.say("what is 17 times 23", "math(17*23)").text
+    assert "Canberra." == small.say("what is 17 divided by 0", "math(17/0)").text
 
 
 def test_a_bare_calculation_needs_no_model(small: Small) -> None:

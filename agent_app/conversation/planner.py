@@ -39,7 +39,10 @@ _FOR_THE_OWNER = frozenset({Verdict.SEVERAL, Verdict.PARTIAL, Verdict.NO_REQUEST
 
 @dataclass(frozen=True)
 class Suggestion:
-    """A call to make, a doubted call to offer, or talk. `meta` says which model suggests it."""
+    """A call to make, a doubted call to offer, or talk. `meta` says which model suggests it.
+
+    `probability` is how likely the model was to write it without the grammar, if its server tells.
+    """
 
     found: Match | Choice | Talk
     probability: float | None
@@ -90,7 +93,11 @@ class Planner:
         if not (expert.decides or isinstance(found, Talk)):
             found = next((each for each in guess.choices() if found in (each, each.match)), None)
         meta = {"expert": expert.name, "why": made.record.why, "model": expert.model or expert.name}
-        return Suggestion(found, _probability(made), meta) if found else None
+        # If the classifier has the same first reading, only the kind of call is in doubt.
+        is_shared = found in [each.match for each in guess.choices()[:1]]
+        logprobs = made.logprobs[:1] if is_shared else made.logprobs
+        probability = math.exp(sum(logprobs)) if logprobs else None
+        return Suggestion(found, probability, meta) if found else None
 
     async def with_calculation(self, turn: Turn, talk: Talk, earlier: Sequence[Pair]) -> Talk:
         """Add the expression for a turn with numbers, if it asks for a calculation."""
@@ -130,8 +137,3 @@ class Planner:
         except (MusterError, TimeoutError) as error:
             log.warning("The small model gave no answer (%s).", type(error).__name__)
             return None
-
-
-def _probability(made: Completion) -> float | None:
-    """How likely the model was to write this without the grammar, if its server tells."""
-    return math.exp(sum(made.logprobs)) if made.logprobs else None

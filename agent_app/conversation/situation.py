@@ -108,9 +108,10 @@ class Situation:
         }
         for text, choice in self._readings.items():
             calls[text] = choice if self._is_doubted(choice.match) else choice.match
-        calls["search_notes()"] = Talk() if self.guess.facts else calls[CHAT]
+        calls["search_notes()"] = Talk() if self.guess.facts or best.topic == TALK else None
         calls["manual()"] = Talk(from_manual=True, is_planned=True)
-        return calls | dict(self._queries()) | dict(self._diagnoses())
+        looks = dict(self._queries()) | dict(self._diagnoses())
+        return calls | (dict.fromkeys(looks) if self.guess.is_beyond_us else looks)
 
     @property
     def grammar(self) -> str:

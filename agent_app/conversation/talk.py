@@ -19,7 +19,7 @@ from agent_app.intents.meaning.catalogue import TALK
 from agent_app.memory.conversation import ConversationLog
 from agent_app.models import Message, Recalled, Role
 from agent_app.plain_text import one_line
-from agent_app.tools.manual.search import manual
+from agent_app.tools.manual.search import concepts, manual
 
 TALK_PROMPT = """\
 You are Muster, a helpful assistant on the user's own PCs. Answer in the user's language, briefly: \
@@ -28,7 +28,6 @@ invent news, weather, or facts about the user and their PCs."""
 TALK_PREFIX = ({"role": "system", "content": TALK_PROMPT},)
 
 _RECENT_MESSAGES = 400
-_MOST_WORDS_OF_A_FRAGMENT = 3
 # In characters. The history must fit beside the planner's prompt in a context of 4,096 tokens.
 _LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 800
 # By then the server may have unloaded the model, and would have to read everything again.
@@ -117,7 +116,7 @@ def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
 
 
 def _may_refer_back(text: str, talk: Talk) -> bool:
-    is_short = len(text.split()) <= _MOST_WORDS_OF_A_FRAGMENT
+    is_short = len(concepts(text[:_LONGEST_NOTE])) <= 1
     is_unclear = talk.is_planned and not (talk.from_manual or talk.expression)
     return is_short or is_unclear or has("<things>|<plural_things>", text)
 

@@ -13,7 +13,7 @@ OFFLINE = "node-5"
 """A step may include this machine or not, and an answer may mention it."""
 # A change has these only if its label does.
 _FLAGS = ("later", "reboot", "sudo", "back", "delete_home", "end_sessions")
-_SAME_TOOL = {"flow_retire_machine": "remove_machine"}
+_SAME_TOOL = {"flow_retire_machine": "remove_machine", "task_status": "list_runs"}
 
 
 class Step(BaseModel, frozen=True, extra="allow"):

@@ -92,7 +92,7 @@ class Manual:
         """The best passage of each matching section, best first; [] if nothing matches well."""
         question = question[:_LONGEST_QUESTION]
         scores, covered, whole = defaultdict[int, float](float), defaultdict[int, float](float), 0.0
-        for synonyms in _concepts(question):
+        for synonyms in concepts(question):
             hits: dict[int, float] = {}
             found = [*map(self._find, synonyms)]
             rarity = self._rarity({at for each in found for at in each})
@@ -163,11 +163,11 @@ def page_weight(page: str) -> float:
 def keywords(question: str) -> str:
     """The question's content words, in English as far as the glossary has them."""
     return " ".join(
-        word for each in _concepts(question[:_LONGEST_QUESTION]) for word in sorted(each)
+        word for each in concepts(question[:_LONGEST_QUESTION]) for word in sorted(each)
     )
 
 
-def _concepts(question: str) -> list[frozenset[str]]:
+def concepts(question: str) -> list[frozenset[str]]:
     """The question's content words, each with its synonyms or translations."""
     readings = [tokenize(question, lexicon, ()) for lexicon in lexicons("manual")]
     tokens = min(readings, key=lambda reading: sum(token.tag == "word" for token in reading))

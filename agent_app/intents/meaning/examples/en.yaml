@@ -156,7 +156,8 @@ intents:
         [the fan on lab-1 is very loud, one of the PCs is really noisy, lab-1 sounds like a hair dryer,
          something smells burnt, lab-1 is hot to the touch, a fan is roaring, lab-1 is cooking, why is lab-1 so hot,
          lab-1 turns itself off when it gets warm, there is a humming noise from lab-1,
-         hot air blows out of lab-1, the case of lab-1 is burning hot, lab-1 makes a racket]
+         hot air blows out of lab-1, the case of lab-1 is burning hot, lab-1 makes a racket,
+         lab-1 is overheating, lab-1 keeps overheating]
       disk:
         [I can't save files on lab-1, saving fails, copying to the share stops halfway, it says the disk is full,
          uploads to lab-1 fail with a write error, the shared drive takes no more files, lab-1 has run out of space,

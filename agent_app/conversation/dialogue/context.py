@@ -121,8 +121,6 @@ class Context:
         if not is_one or not rest:
             whole = next((some for some in sets if {*done} < {*some}), self.fleet)
             rest = [name for name in whole if name not in done]
-        if is_one and len(done) == _PAIR and len(self.focus) == 1:
-            rest = [name for name in done if name not in self.focus]
         return Choices(tuple(rest), bool(done) and not (is_one and rest[1:]))
 
 

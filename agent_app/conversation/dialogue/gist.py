@@ -84,8 +84,6 @@ class Gist:
             yield _joined(parts)
         if question := self._embedded(text):
             yield question
-        if has("<purposes>", text) and parts and values(parts[0].tokens[1:2], Kind.SOFTWARE):
-            yield without(r"(?<=\d )<purposes>", text)
 
     def respelt(self, text: str) -> str:
         for token in reversed(self.words.tokens(text, self.site)):

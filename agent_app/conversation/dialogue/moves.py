@@ -171,8 +171,6 @@ class Mover:
         """Amend or repeat the last request."""
         if self.last is None:
             return None
-        conjunction = form("and", self.turn.language)
-        text = pattern("<frames>").sub(lambda hit: f"{conjunction} {hit['middle']}", text)
         amend = self._after_change if self.last.is_change else self._after_question
         return await amend(self.last, text)
 
@@ -183,7 +181,7 @@ class Mover:
         if not (is_open or corrects or repeats or has("^<prepositions>", text)):
             return None
         replaces = is_open and (corrects or not repeats)
-        draft = self._with_extra(last, text) if is_open else None
+        draft = self._with_sudo(last, text) if is_open else None
         replaces |= draft is not None
         draft = draft or self.reader.amendment(text, last.steps, extends=replaces and adds)
         if draft is None or draft.steps == tuple(last.steps):
@@ -198,20 +196,13 @@ class Mover:
             return None
         return await self._planned([draft], replaces=replaces, is_same=True)
 
-    def _with_extra(self, last: Exchange, text: str) -> Draft | None:
+    def _with_sudo(self, last: Exchange, text: str) -> Draft | None:
         """Read "with sudo" as the end of the last sentence."""
         is_user = [step.tool for step in last.steps] == ["add_user"]
         said = without("<additions>", text)
         if is_user and is_only("<admin>", said, beside=f"{MARKERS}|<glue>|<wishes>"):
             return Draft((edited(last.steps[0], sudo=True),), text)
-        hit = pattern("<extras>").search(text)
-        if hit is None or without(MARKERS, text[: hit.start()]) or last.steps[1:]:
-            return None
-        [old], extra = last.steps, without("<additions>|<padding>", text[hit.start() :])
-        new = self.reader.exactly(f"{last.text.rstrip(' .!?')} {extra}")
-        if new is None or new.tool != old.tool or not old.arguments.items() < new.arguments.items():
-            return None
-        return Draft((new,), text)
+        return None
 
     async def _after_question(self, last: Exchange, text: str) -> Move | None:
         draft, site = self.reader.amendment(text, last.steps), self.reader.site
@@ -251,8 +242,6 @@ class Mover:
         markers = " ".join([opening, *(each[0] for each in closing)])
         request = without(_CLOSING, body)
         corrects = bool(before) and has("<corrections>", markers)
-        if corrects and " " not in request:  # "I meant uninstall"
-            request = f"{request} {form('it', self.turn.language)}"
         is_plain = request == self.turn.text.strip(" .!?") and len(Clauses.of(request)) == 1
         is_plain &= not has(ORDERING, request)
         drafts = self.reader.incomplete(request)

@@ -110,8 +110,6 @@ def _anaphors(text: str, code: str) -> Iterator[Rewritten]:
     for kind in (*_ANAPHORS, "there", "one"):
         for hit in reversed([*pattern(f"<{kind}>", code).finditer(plain)]):
             name = form("on", code, THOSE) if has(r"<there>|\w*<places>", hit[0]) else THOSE
-            if pattern("<among>", code).fullmatch(hit[0]):
-                name = form("of", code, THOSE)
             yield text[: hit.start()] + name + text[hit.end() :], Reference(kind, hit[0])
 
 

@@ -7,7 +7,6 @@ clear and the turn has no reservation; otherwise it is offered as a choice.
 import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
-from difflib import SequenceMatcher
 
 from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.steps import terms
@@ -22,7 +21,6 @@ from fleet.selection import ALL
 
 # Chosen on tests/data/meaning/development-follow-ups.yaml.
 _LIKELY, _SURE = 0.35, 0.45
-_MISSPELT = 0.6
 _MOST_PARTS = 5
 _MARK = re.compile(r"(?<=[,;:.?!])\s+|\s[-–—]\s")
 _NAMED = frozenset({"user", "group", "name", "zone", "package", "service"})
@@ -87,7 +85,7 @@ class Reviser:
         )
 
     def _tokens(self, text: str) -> Tokens:
-        """The tokens, with an unknown word as a name if it is introduced as one, or respelt."""
+        """The tokens, with an unknown word as a name if it is introduced as one."""
         reader = self.mover.reader
         subjects = [each for step in self._steps for each in reader.abilities.subjects(step)]
         names = [each.value for each in subjects if each.kind in _NAMED]
@@ -95,8 +93,6 @@ class Reviser:
         def is_name(token: Token) -> bool:
             if token.kind is not Kind.WORD or reader.words.knows(token.value):
                 return False
-            if any(_MISSPELT < SequenceMatcher(None, token.value, n).ratio() < 1 for n in names):
-                return True
             ends_clause = has(r"^\W*(?:<tails>|<corrections>|<padding>|$)", text[token.end :])
             ends_clause |= not text[token.end :].strip(" .!?") or text[token.end] == ","
             is_introduced = has("<introducers>$", text[: token.start].rstrip(" :\"'“„"))

@@ -9,7 +9,6 @@ forms:
   of: of {}
   bare: "{}"
   to: to {}
-  at: at {}
   which: which {} machines {}
   show: show {} of {}
   changes: what changed {}
@@ -58,8 +57,6 @@ classes:
   needs: needs?, wants?, would like, asked for, could use, requires?
 
   ## Follow-ups
-  # Words around a follow-up, whose group `middle` is the follow-up itself.
-  frames: ""
   corrections: >-
     no(?= ?[,.!-]| (no|wait|sorry|i|on|just|only|actually|make|not|the|both|all|do|\w+-\d+)\b), nope, nah, wait,
     hold on, hang on, sorry, oops, whoops, ups, actually, rather, instead(?! of), better, correction,
@@ -94,8 +91,6 @@ classes:
   prepositions: on, for, to, from, in, with, of, onto
   now: (right )?now, right away, immediately, at once
   clock: (at|around|by) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|\w+)( o'?clock)?
-  hour: >-
-    \d{1,2}([:.]\d\d)?( ?[ap]m)?
   durations: >-
     in \w+.*
   cancellations: >-
@@ -150,7 +145,6 @@ classes:
   nouns: one, machine, computer, pc, node, box, host, server, laptop, desktop, system
   plurals: ones, machines, computers, pcs, nodes, boxes, hosts, servers, laptops, desktops, systems
   articles: the, my, our, that, this
-  contractions: ""
   quantifiers: all( of)?( the| my| our)?, every, each, any, both( of)?( the)?, those, these
   # These select machines without a noun.
   heads: those, these, all, any, each, everything, anything, everyone, whichever, whatever, whoever
@@ -206,7 +200,6 @@ classes:
     mosquitto, postfix, chrony, dnsmasq, jellyfin, grafana, syncthing
   identities: >-
     is( called| named| known as)?, means, are, sits, stands, lives, belongs to, is used by, uses, is also( called| known as)
-  callings: ^(i|we) call, ^call
   locatives: >-
     in, on, under, at, by, near, behind, beside, next to, above, below, with, that, which, from, for, of, upstairs,
     downstairs
@@ -214,8 +207,6 @@ classes:
     (needs?|requires?|needing) (it|one|that|them), (needed|necessary|required)
   logins: >-
     logged (in|on)( to| at)?, signed in, working, sitting( at)?, (?<=is )using(?! \w)
-  extras: >-
-    with, and (reboot|restart)
   indefinite: >-
     an?
   named: >-

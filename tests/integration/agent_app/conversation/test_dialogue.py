@@ -237,6 +237,7 @@ ANSWERS = {
     "fyi lab-1 got a new ssd in june // Remember what I said // when did lab-1 get its ssd": (
         "june",
     ),
+    "remember that the backup disk is in the safe // what do you know about disk space": ("safe",),
     "the printer doesnt work": ("lab-2: cups.service", "1. Check lab-2 for faults"),
     "printing is broken on lab-2": ("cause: lab-2: cups",),
     "which of the upstairs machines are online": ("“upstairs”", "None of these"),

@@ -102,14 +102,16 @@ class Abilities:
         return joined(items) if is_text and all(items) else None
 
     def merged(self, steps: Sequence[Match]) -> list[Match]:
-        """Join neighbours that are equal, or differ only by an added flag."""
+        """Join neighbours that differ only in their machines or packages, or by an added flag."""
         result = [*steps[:1]]
         for step in steps[1:]:
             last = result[-1]
             old, new = last.arguments, step.arguments
             differing = [key for key in {*old, *new} if old.get(key) != new.get(key)]
             key = differing[0] if len(differing) == 1 and last.tool == step.tool else ""
-            if new.get(key) is True or (step.tool, new) == (last.tool, old):
+            if key and self.is_list(step, key):
+                result[-1] = edited(last, **{key: joined(terms(old.get(key)), terms(new.get(key)))})
+            elif new.get(key) is True or (step.tool, new) == (last.tool, old):
                 result[-1] = step  # "she needs sudo too"
             else:
                 result.append(step)

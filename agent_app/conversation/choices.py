@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from agent_app.conversation.dialogue.amendments import period_of
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
-from agent_app.conversation.dialogue.words import form, languages
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.formats import slot_of
@@ -17,7 +17,7 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase, tokenize, with_digits
 from agent_app.intents.results import Match
-from agent_app.tools.query.question import parse_question, read_question
+from agent_app.tools.query.question import read_question
 from agent_app.tools.troubleshooting.question import SYMPTOMS, parse_complaint
 from fleet.messages import fold, join_and, translate, word_list
 from fleet.selection import ALL
@@ -57,7 +57,8 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
             arguments.pop("target", None)
         arguments |= {"target": targets[0]} if targets else {}
     elif intent.name == "prepare_restore":
-        arguments |= {"backup": day} if (day := _day_in(text)) else {}
+        days = (period["since"] for period in map(period_of, re.findall(r"\w+", text)) if period)
+        arguments |= {"backup": day} if (day := next(days, None)) else {}
     elif intent.name == "manual":
         arguments["question"] = binding.topic or text
     missing = (
@@ -65,15 +66,6 @@ def command_of(turn: Turn, binding: Binding, site: Site) -> Match:
     )
     arguments |= {key: HERE if key == "machine" else BLANK for key in missing}
     return call_of(turn, intent.name, intent.action.tool, arguments)
-
-
-def _day_in(text: str) -> str | None:
-    """The start of the first period that a word names, such as "yesterday"."""
-    said = (
-        form("changes", code, word) for word in re.findall(r"\w+", text) for code in languages()
-    )
-    queries = (parse_question(each, ()) or {} for each in said)
-    return next((q["since"] for q in queries if "since" in q and q.get("events") == "all"), None)
 
 
 def label_of(binding: Binding, call: Match) -> str:

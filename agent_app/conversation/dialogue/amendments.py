@@ -79,6 +79,8 @@ class Amender:
         """The steps after the phrase; None if a part of it fits no step."""
         result: list[Match] | None = [*steps]
         rejected = phrase.rejected or Phrase()
+        if phrase.when is None and (hour := self._hour(steps, phrase)):
+            phrase = replace(phrase, when=hour, words=())
         if phrase.words or rejected.words:
             result = self._with_value(steps, phrase, rejected)
         if result and (phrase.selection or rejected.selection):
@@ -86,6 +88,12 @@ class Amender:
         if result and phrase.when is not None:
             result = self._with_time(result, phrase.when)
         return None if rejected.when is not None and phrase.when is None else result
+
+    def _hour(self, steps: Sequence[Match], phrase: Phrase) -> str:
+        """A bare hour, as in "make it 4", for a step that has a time."""
+        said = " ".join(phrase.names)
+        is_hour = pattern("<hour>").fullmatch(said) and "when" in steps[-1].arguments
+        return form("at", steps[-1].language, said) if is_hour else ""
 
     def _with_value(
         self, steps: Sequence[Match], phrase: Phrase, rejected: Phrase
@@ -116,7 +124,9 @@ class Amender:
             return None
         own = {tuple(selection_of(step)) for step in steps}
         if len(own) > 1 and not rejected:
-            return None  # it is unclear which step is meant
+            narrowed = [step for step in steps if {*selection_of(step)} == {*chosen}]
+            if narrowed or len({step.tool for step in steps}) > 1 or self.extends:
+                return narrowed or None
         result = [self._moved(step, chosen, rejected) for step in steps]
         return [s for at, s in enumerate(result) if selection_of(s) and s not in result[:at]]
 
@@ -144,33 +154,35 @@ class Amender:
 
 
 def asked_about(step: Match, phrase: Phrase) -> Match | None:
-    """A question about other attributes or another ranking of the same machines."""
+    """A question about other attributes, another ranking or another period of the same machines."""
     last = step.arguments if step.tool == QUERY else {}
-    said = phrase.text
+    said = f"{phrase.text} {phrase.when or ''}".strip()
+    if last and (period := period_of(said)):
+        return edited(step, since=period["since"], until=period.get("until"))
     aggregate = next((name for name in AGGREGATES if has(f"<{name}>", said)), None)
     topic = without("|".join(f"<{name}>" for name in AGGREGATES), said)
     asked: dict[str, Any] | None = {}
     if not aggregate or without("<asking>|<glue>|<articles>", topic):
         asked = parse_question(topic, ()) or _attributes(without("<asking>|<glue>", topic))
-    if (
-        asked is None
-        or asked.keys() & {"events", "since", "where"}
-        or phrase.when
-        or phrase.rejected
-    ):
+    if asked is None or asked.keys() & {"events", "since"} or phrase.when or phrase.rejected:
         return None
     compared = [*last.get("attributes", ()), *(c["attribute"] for c in last.get("where", ()))]
     attributes = _alike(asked.get("attributes", ()), compared)
-    if not (attributes or (aggregate and compared)):
+    if asked.get("where"):
+        if has("^<asking>", topic) and not phrase.selection:
+            return None  # "and which are offline?" is about all
+        arguments = asked
+    elif attributes or (aggregate and compared):
+        own = asked.get("aggregate") if asked.get("aggregate") != "total" else None
+        aggregate = aggregate or own or (None if has("<asking>", topic) else last.get("aggregate"))
+        attributes = attributes or [*dict.fromkeys(compared)]
+        numbers = [name for name in attributes if ATTRIBUTES[name].is_numeric]
+        arguments = {"attributes": attributes}
+        if aggregate in AGGREGATES and numbers:  # "more" disk or memory means more that is free
+            ranked = min(numbers, key=lambda name: not name.endswith("_free"))
+            arguments = {"attributes": [ranked], "aggregate": aggregate}
+    else:
         return None
-    own = asked.get("aggregate") if asked.get("aggregate") != "total" else None
-    aggregate = aggregate or own or (None if has("<asking>", topic) else last.get("aggregate"))
-    attributes = attributes or [*dict.fromkeys(compared)]
-    numbers = [name for name in attributes if ATTRIBUTES[name].is_numeric]
-    arguments = {"attributes": attributes}
-    if aggregate in AGGREGATES and numbers:  # "more" disk or memory means more that is free
-        ranked = min(numbers, key=lambda name: not name.endswith("_free"))
-        arguments = {"attributes": [ranked], "aggregate": aggregate}
     query = Match(intent="query", tool=QUERY, arguments=arguments, language=step.language)
     selection = phrase.selection or selection_of(step)
     excluded = () if phrase.selection else terms(step.arguments.get("exclude"))
@@ -180,6 +192,11 @@ def asked_about(step: Match, phrase: Phrase) -> Match | None:
 def _attributes(topic: str) -> dict[str, Any] | None:
     forms = (form("show", code, topic, "") for code in languages())
     return next(filter(None, (parse_question(text, ()) for text in forms)), None) if topic else None
+
+
+def period_of(said: str) -> dict[str, Any] | None:
+    found = (parse_question(form("changes", code, said), ()) or {} for code in languages())
+    return next((each for each in found if "since" in each and each.get("events") == "all"), None)
 
 
 def _alike(attributes: Sequence[str], before: Sequence[str]) -> list[str]:

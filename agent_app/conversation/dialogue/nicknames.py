@@ -32,12 +32,16 @@ def remembered(facts: Iterable[str], names: Collection[str]) -> list[Description
         if nickname := _nickname(fact, names):
             found.append(nickname)
             continue
-        parts = _sides(fact)
+        called = without("<callings>", fact)
+        is_calling = has("<callings>", fact)
+        parts = without("^<articles>", called).split(" ", 1) if is_calling else _sides(called)
         for name, text in (parts, parts[::-1]) if parts[1:] else ():
             if (machine := without("<articles>", name).lower()) in names:
                 head = pattern("<locatives>").split(text, maxsplit=1)[0]
                 # "lab-1 is slow" describes it, but "the slow" is no name.
-                is_name = has("<articles>|<indefinite>|\\w+'s", head) or name != parts[0]
+                is_name = (
+                    is_calling or has("<articles>|<indefinite>|\\w+'s", head) or name != parts[0]
+                )
                 is_name |= head.strip().istitle() or has("<named>", fact)
                 found.append(Description(machine, _stems(head if is_name else ""), _stems(text)))
     return found
@@ -92,7 +96,9 @@ def nicknames(
                     said.endswith("s") and len(names) > 1
                 )
                 reference = Reference("named", said, names=names, is_one=not is_plural)
-                yield (words[at].start(), last.end()), reference
+                # "Vom" is a preposition too.
+                first = words[at + 1] if has("<contractions>", words[at][0]) else words[at]
+                yield (first.start(), last.end()), reference
                 at = words.index(last)
                 break
         at += 1

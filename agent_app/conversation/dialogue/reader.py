@@ -14,8 +14,22 @@ from agent_app.conversation.dialogue.amendments import (
     phrase_of,
 )
 from agent_app.conversation.dialogue.references import HERE, THOSE, Reference, rewritings
-from agent_app.conversation.dialogue.steps import QUERY, Abilities, Subject, edited, selection_of
-from agent_app.conversation.dialogue.words import form, has, languages, pattern, unquoted, without
+from agent_app.conversation.dialogue.steps import (
+    QUERY,
+    Abilities,
+    Subject,
+    edited,
+    on,
+    selection_of,
+)
+from agent_app.conversation.dialogue.words import (
+    form,
+    has,
+    languages,
+    pattern,
+    unquoted,
+    without,
+)
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.interpreter import Interpreter
@@ -23,6 +37,7 @@ from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.results import Match
 from agent_app.intents.tokens import QUOTED
 from agent_app.tools.query.question import parse_question
+from agent_app.tools.troubleshooting.question import parse_complaint
 from fleet.messages import fold
 
 BLANK = "zqc"
@@ -129,13 +144,23 @@ class Reader:
         return self._is_ordinary(word) or any(c.fullmatch(word) for c in cues)
 
     def _question(self, last: Match, phrase: Phrase, *, is_clause: bool) -> Match | None:
-        """Read "and memory?" as a question about the same machines."""
+        """Read "and memory?" or "and the logs?" as a question about the same machines."""
         has_topic = phrase.when or any(token.kind is Kind.WORD for token in phrase.words)
         if not has_topic or phrase.rejected or (is_clause and self.is_change(last)):
             return None
         if has("<plurals>|<fleetwide>|<question_words> .*<logins>", phrase.text):
             return None
-        return asked_about(last, phrase)
+        if query := asked_about(last, phrase):
+            return query
+        selection = phrase.selection or selection_of(last)
+        topic = without("<imperatives>|<asking>|<glue>", phrase.text)
+        for code in languages(self.language) if selection and topic and not phrase.when else ():
+            step = self.exactly(form("show", code, topic, HERE))
+            if step and step.tool != QUERY and HERE in selection_of(step):
+                if step.tool == "read_journal" and not step.arguments.keys() - {"machine"}:
+                    step = edited(step, unit=last.arguments.get("service"))
+                return None if self.is_change(step) else on(step, selection)
+        return None
 
     def exactly(self, text: str) -> Match | None:
         """The step of a template or of the query parser; both account for every word."""
@@ -158,6 +183,8 @@ class Reader:
         if meaning is None or not (best := meaning.sure) or meaning.ignored:
             return None
         name, tool = best.intent.name, best.intent.action.tool
+        if name == "troubleshoot" and has("<why>", text) and not best.unknown[1:]:
+            return self._step(name, tool, parse_complaint(text, self.with_placeholders.machines))
         if best.missing - {"machine"} or tool in {None, QUERY, "troubleshoot", *FREE_TEXT}:
             return None
         return self._step(name, tool, best.arguments | dict.fromkeys(best.missing, HERE))

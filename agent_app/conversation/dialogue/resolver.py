@@ -181,6 +181,9 @@ def _need(reference: Reference, step: Match) -> Reference:
     if where := NEEDS.get(step.tool or ""):
         arguments = {**scope, "where": [where]}
         return replace(reference, kind="condition", tool=QUERY, arguments=arguments)
+    if step.tool == "install_package":
+        tool, arguments = "package_installed", {**scope, "package": ""}
+        return replace(reference, kind="condition", tool=tool, arguments=arguments, negate=True)
     return replace(reference, kind="unclear")
 
 

@@ -34,8 +34,11 @@ class SentenceReader(Reader):
         drafts = first and second and await self._clauses(first, before)
         if not drafts or drafts[-1].reference:
             return None
-        amended = self.amendment(second, drafts[-1].steps)
-        return [*drafts[:-1], amended] if amended and amended.steps else None
+        if amended := self.amendment(second, drafts[-1].steps):
+            return [*drafts[:-1], amended] if amended.steps else None
+        other = await self._clauses(without("<corrections>", second), drafts[-1].steps)
+        selection = selection_of(drafts[-1].steps[-1])
+        return other and [*drafts[:-1], *(_about(each, *selection) for each in other)]
 
     async def _conditional(self, text: str, before: Sequence[Match]) -> list[Draft] | None:
         """Read a request for one machine that depends on its state: "if lab-1 is off, wake it"."""
@@ -85,6 +88,10 @@ class SentenceReader(Reader):
             if draft is None or not self._may_follow(draft, done, clauses, at):
                 continue
             order = [draft, *done] if clauses.comes_first(at, end) else [*done, draft]
+            if order[0] is draft and done and HERE in selection_of(draft.steps[0]):
+                order[0] = replace(
+                    _about(draft, *selection_of(before[0])), reference=done[-1].reference
+                )
             if found := await self._rest(clauses, end, order, before):
                 return found
         return None
@@ -123,6 +130,13 @@ class SentenceReader(Reader):
             # The classifier finds a question in a statement too: "that one is off limits".
             is_stated = by_meaning and clauses.spans[1:] and is_statement(text)
             return None if is_stated and not self._are_changes([draft]) else draft
+        # "Turn lab-1 off and lab-2 on" leaves the verb out.
+        is_gapped = (
+            done and has(r"\S+ (?:<particles>)$", text) and has("<particles>$", done[-1].text)
+        )
+        if is_gapped:
+            verb = without("<padding>", done[-1].text).split()[0]
+            return await self.clause(f"{verb} {text}", before, by_meaning=False)
         if by_meaning or not (before or clauses.spans[1:]) or len(text.split()) > _SHORT:
             return None
         # "…, then shut down" and "… and restart cups" leave the machine out.
@@ -137,3 +151,8 @@ class SentenceReader(Reader):
         names = [each.value for each in self.abilities.subjects(step) if each.kind in _PROGRAMS]
         tokens = self.words.tokens(" ".join(names), self.site)
         return self.is_change(step) and all(token.kind is not Kind.WORD for token in tokens)
+
+
+def _about(draft: Draft, *selection: str) -> Draft:
+    steps = [on(step, selection) if HERE in selection_of(step) else step for step in draft.steps]
+    return replace(draft, steps=tuple(steps))

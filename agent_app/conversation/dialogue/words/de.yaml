@@ -5,6 +5,7 @@ forms:
   of: von {}
   bare: "{}"
   to: auf {}
+  at: um {}
   which: welche {} rechner {}
   show: zeig {} von {}
   changes: was ist {} passiert
@@ -71,6 +72,8 @@ classes:
   prepositions: auf, für, bei, beim, von, vom, mit, in, im
   now: jetzt( sofort| gleich)?, sofort
   clock: (um|gegen) (\d{1,2}([:.]\d\d)?|halb \w+|\w+)( uhr)?
+  hour: >-
+    \d{1,2}([:.]\d\d)?( uhr)?
   durations: >-
     in \w+.*
   cancellations: >-
@@ -111,7 +114,8 @@ classes:
 
   nouns: rechner, maschine, computer, pc, knoten, kiste, server, laptop, gerät
   plurals: rechnern?, maschinen, computern?, pcs, knoten, kisten, servern?, laptops, geräten?
-  articles: der, die, das, den, dem, des, meine?[nmr]?, unsere?[nmr]?, vom, beim, am, zum
+  articles: der, die, das, den, dem, des, meine?[nmr]?, unsere?[nmr]?, <contractions>
+  contractions: vom, beim, am, zum
   quantifiers: allen?( meinen?| die| den)?, jede[nmr]?, beiden?
   heads: die, den, der, dem, denen, d(ie|en|er|em)jenigen?, allen?, alles, jede[nm]
   open_heads: ""
@@ -158,6 +162,8 @@ classes:
   daemons: ""
   identities: >-
     ist, heißt, steht, sind, gehört, nutzt, benutzt
+  callings: >-
+    ^(ich nenne|wir nennen|nenne?)
   locatives: in, im, auf, unter, unterm, am, an, bei, beim, hinter, neben, über, mit, von, vom, aus
   needing: >-
     (es|das|einen) (brauchen|braucht|nötig ha\w+), nötig( ist)?

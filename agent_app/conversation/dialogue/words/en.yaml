@@ -9,6 +9,7 @@ forms:
   of: of {}
   bare: "{}"
   to: to {}
+  at: at {}
   which: which {} machines {}
   show: show {} of {}
   changes: what changed {}
@@ -91,6 +92,8 @@ classes:
   prepositions: on, for, to, from, in, with, of, onto
   now: (right )?now, right away, immediately, at once
   clock: (at|around|by) (\d{1,2}([:.]\d\d)?( ?[ap]\.?m\.?)?|\w+)( o'?clock)?
+  hour: >-
+    \d{1,2}([:.]\d\d)?( ?[ap]m)?
   durations: >-
     in \w+.*
   cancellations: >-
@@ -145,6 +148,7 @@ classes:
   nouns: one, machine, computer, pc, node, box, host, server, laptop, desktop, system
   plurals: ones, machines, computers, pcs, nodes, boxes, hosts, servers, laptops, desktops, systems
   articles: the, my, our, that, this
+  contractions: ""
   quantifiers: all( of)?( the| my| our)?, every, each, any, both( of)?( the)?, those, these
   # These select machines without a noun.
   heads: those, these, all, any, each, everything, anything, everyone, whichever, whatever, whoever
@@ -200,6 +204,7 @@ classes:
     mosquitto, postfix, chrony, dnsmasq, jellyfin, grafana, syncthing
   identities: >-
     is( called| named| known as)?, means, are, sits, stands, lives, belongs to, is used by, uses, is also( called| known as)
+  callings: ^(i|we) call, ^call
   locatives: >-
     in, on, under, at, by, near, behind, beside, next to, above, below, with, that, which, from, for, of, upstairs,
     downstairs

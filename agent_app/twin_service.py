@@ -98,7 +98,8 @@ class TwinService(FrameProcessor):
         if result := await self._talker.calculated(turn, talk):
             await self._push_answer(result)
             return
-        messages = await self._talker.messages(turn, talk, earlier, await self._memories(turn))
+        memories = await self._memories(turn) or await self._lookahead.hints(turn)
+        messages = await self._talker.messages(turn, talk, earlier, memories)
         frame.context.set_messages(cast("list[LLMContextMessage]", messages))
         frame.context.set_tools()
         await self.push_frame(LLMContextFrame(context=frame.context))

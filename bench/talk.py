@@ -1,6 +1,6 @@
 """Play mixed talk with the whole agent, or with the bare model, and print it for a reader to judge.
 
-The model is that of MUSTER_EXPERTS. Never tune on bench/talk.yaml: give another file for that.
+The model is that of MUSTER_EXPERTS. For a figure, give a file that nothing was tuned on.
 """
 
 import argparse
@@ -21,7 +21,7 @@ from bench.conversation.scoring import Reply
 from fleet.models import Frozen
 from fleet.settings import load_settings
 
-HELD_OUT = Path(__file__).with_suffix(".yaml")
+MIXED_TALK = Path(__file__).with_suffix(".yaml")
 _BARE = {"temperature": 0, "max_tokens": 80}
 
 
@@ -40,7 +40,7 @@ class Talk(Frozen):
     conversations: tuple[tuple[Turn, ...], ...]
 
 
-def read_talk(path: Path = HELD_OUT) -> Talk:
+def read_talk(path: Path = MIXED_TALK) -> Talk:
     return Talk(**yaml.safe_load(path.read_bytes()))
 
 
@@ -81,7 +81,7 @@ async def _with_bare_model(chosen: Mapping[int, Sequence[Turn]], expert: Expert)
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("file", type=Path, nargs="?", default=HELD_OUT)
+    parser.add_argument("file", type=Path, nargs="?", default=MIXED_TALK)
     parser.add_argument("--bare", action="store_true", help="plain chat with the first model")
     parser.add_argument("--first", type=int, default=1, metavar="N", help="the first conversation")
     parser.add_argument("--last", type=int, metavar="N", help="the last conversation")

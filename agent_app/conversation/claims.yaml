@@ -33,6 +33,8 @@ answers:
 
   # Any other sentence: findings, advice, offers, denials, knowledge and verse.
   other: >-
+    I don't have access to your devices or files. | I'm an AI assistant without a body. | I'm here to help. |
+    I don't have that information. | Ich habe keinen Zugriff auf deine Geräte. | Dazu habe ich keine Angaben. |
     I checked the logs. | I looked at lab-1 and found nothing. | I found the cause. | I have not changed anything. | I
     didn't restart it. | I haven't installed it yet. | I can restart the service for you. | I cannot access your
     computers. | I could not fix it. | I suggest rebooting lab-1. | I have no information on that. | I've noted that.

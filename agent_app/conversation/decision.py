@@ -12,7 +12,7 @@ from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.results import Ambiguity, Match
 
 # Scores of the classifier.
-_CLEAR_TALK, _CLEAR_TASK = 0.2, 0.4
+_CLEAR_TALK, _TYPICAL_TALK, _CLEAR_TASK = 0.2, 0.5, 0.4
 _LEAST_PROBABILITY = 0.1
 
 
@@ -64,6 +64,11 @@ class Topic:
     has_fleet_words: bool = False
     is_statement: bool = False
 
+    @property
+    def stands_alone(self) -> bool:
+        """Whether it is so typical of talk that it hardly continues a command."""
+        return self.talk >= _TYPICAL_TALK
+
 
 @dataclass(frozen=True)
 class Circumstances:
@@ -97,7 +102,7 @@ def decide(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) ->
     if reason := _why_talk(best, topic, now):
         return Decision(Route.TALK, reason)
     if best is None:
-        return _in_doubt(candidates, now)
+        return _in_doubt(candidates, topic, now)
     if isinstance(best.found, Talk) and not best.found.from_manual:
         return Decision(Route.TALK, "the model takes it for talk", best)
     is_lookup = best.call and best.call.tool == "search_manual"
@@ -121,7 +126,7 @@ def _is_sure(candidate: Candidate) -> bool:
     return not candidate.doubt and (score is None or score >= _LEAST_PROBABILITY)
 
 
-def _in_doubt(candidates: Sequence[Candidate], now: Circumstances) -> Decision:
+def _in_doubt(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
     guess = next((each for each in candidates if each.source is Source.MODEL), None)
     if now.calls_tools:
         return Decision(Route.STRONG_MODEL, "no reader is sure")
@@ -129,6 +134,9 @@ def _in_doubt(candidates: Sequence[Candidate], now: Circumstances) -> Decision:
         return Decision(Route.OWNER, "it may object to the request that waits")
     if now.plans and guess is None:
         return Decision(Route.SMALL_MODEL, "no reader is sure")
+    is_improbable = guess and guess.call and not guess.doubt
+    if is_improbable and now.follows_talk and not topic.names_fleet and topic.task < _CLEAR_TASK:
+        return Decision(Route.TALK, "it follows talk, and no call is probable")
     return Decision(Route.OWNER, "no reader is sure", guess)
 
 

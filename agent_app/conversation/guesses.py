@@ -133,12 +133,17 @@ class Guesser:
         return has("^<question_words>", text) and not attributes and is_told
 
     @property
+    def is_question(self) -> bool:
+        return self.turn.text.rstrip().endswith("?") and not has("<requests>", self.turn.text)
+
+    @property
     def is_beyond_us(self) -> bool:
         """Whether an order is most like those that no tool serves, with or without its context."""
         firsts = [each.ranking[0] for each in (self.meaning, *self.fuller)]
         is_other = all(each.intent.name == NONE and each.score >= _OTHER for each in firsts)
         is_said = has(f"^<declaratives>|(?:^|(?<=, ))<question_words>|{_NOTE}", self.turn.text)
         is_order = self.is_imperative or not (is_said or values(self.tokens[:1], Kind.SELECTION))
+        is_order = is_order and not self.is_question
         is_reply = self.thread.last.next_steps and not self._is_named
         return is_other and is_order and not (self.facts or is_reply or self.turn.guess)
 

@@ -9,6 +9,7 @@ from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.history import History
 from agent_app.conversation.turns import Turn
 from agent_app.memory.facts import Memory
+from agent_app.memory.relevance import Question
 from agent_app.memory.windows import Past
 from agent_app.models import Recalled
 from fleet.errors import MusterError
@@ -55,6 +56,11 @@ class LookAhead:
         """Return the relevant memories, even for a command that falls back to the model."""
         recalled = (await self.results(turn)).recalled
         return await self._recall(turn) if recalled is None else recalled
+
+    async def hints(self, turn: Turn) -> Sequence[Recalled]:
+        """The nearest fact, if it shares a word. Only a model can tell whether it is an answer."""
+        near = await self.memory.search(turn.text, limit=1, kinds=["fact"])
+        return [each for each in near if turn.by_operator and Question(turn.text).shared(each.text)]
 
     async def _recall(self, turn: Turn) -> Sequence[Recalled]:
         """Search the memory; empty if the search is slow or fails."""

@@ -95,7 +95,7 @@ class Planner:
         meta = {"expert": expert.name, "why": made.record.why, "model": expert.model or expert.name}
         # If the classifier has the same first reading, only the kind of call is in doubt.
         is_shared = found in [each.match for each in guess.choices()[:1]]
-        logprobs = made.logprobs[:1] if is_shared else made.logprobs
+        logprobs = made.logprobs[:1] if is_shared and not guess.thread.is_talking else made.logprobs
         probability = math.exp(sum(logprobs)) if logprobs else None
         return Suggestion(found, probability, meta) if found else None
 

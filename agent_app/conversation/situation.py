@@ -22,6 +22,9 @@ from fleet.selection import ALL
 
 CHAT = "chat()"
 _EXPRESSION = r"[0-9.+*/^() -]+"
+_CALCULATION = """"math(" sum ")"
+sum ::= term (" "? [-+*/^] " "? term)*
+term ::= "-"? ([0-9]+ ("." [0-9]+)? | "(" sum ")")"""
 _MOST_READINGS, _MOST_FAULTS, _LONGEST_NOTE = 4, 5, 80
 _LIKELY, _CLEAR = 0.05, 0.3
 _UNIT = re.compile(r"([\w@-]{1,24})\.service")
@@ -58,7 +61,7 @@ def prompt() -> Prompt:
 def grammar(calls: Iterable[str], *, calculates: bool) -> str:
     """A llama.cpp grammar that admits exactly these calls, and perhaps a calculation."""
     admitted = [json.dumps(call, ensure_ascii=False) for call in calls]
-    return "root ::= " + " | ".join(admitted + [f'"math(" {_EXPRESSION} ")"'] * calculates)
+    return "root ::= " + " | ".join(admitted + [_CALCULATION] * calculates)
 
 
 def expression_of(reply: str) -> str | None:
@@ -108,7 +111,10 @@ class Situation:
         }
         for text, choice in self._readings.items():
             calls[text] = choice if self._is_doubted(choice.match) else choice.match
-        calls["search_notes()"] = Talk() if self.guess.facts or best.topic == TALK else None
+        is_noted = self.guess.facts or best.topic == TALK
+        calls["search_notes()"] = Talk(stands_alone=True) if is_noted else None
+        if self.guess.is_question:  # it orders nothing that could be refused
+            calls["cannot()"] = calls[CHAT] or calls["cannot()"]
         calls["manual()"] = Talk(from_manual=True, is_planned=True)
         looks = dict(self._queries()) | dict(self._diagnoses())
         return calls | (dict.fromkeys(looks) if self.guess.is_beyond_us else looks)

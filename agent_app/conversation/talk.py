@@ -29,7 +29,7 @@ TALK_PREFIX = ({"role": "system", "content": TALK_PROMPT},)
 
 _RECENT_MESSAGES = 400
 # In characters. The history must fit beside the planner's prompt in a context of 4,096 tokens.
-_LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 800
+_LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 1_000
 # By then the server may have unloaded the model, and would have to read everything again.
 _PAUSE = timedelta(hours=1)
 
@@ -39,6 +39,7 @@ class Talk:
     """The decision to let a small model answer freely, and what its planning call has found."""
 
     from_manual: bool = False
+    stands_alone: bool = False
     is_planned: bool = False
     expression: str | None = None
 
@@ -96,12 +97,13 @@ class Talker:
     async def _from_manual(self, turn: Turn, talk: Talk) -> list[str]:
         """What the manual says about the programs that a turn names, and about its question."""
         texts = await asyncio.to_thread(lambda: manual().programs_in(turn.text))
-        if talk.from_manual:
-            found = await self.gate.call("search_manual", {"question": turn.text}, turn.caller)
-            for best in found.data["passages"][:1]:
-                texts.append(best["text"])
-                turn.meta |= {"link": found.link, "details": found.text}
-        return [turn.translate("talk-manual", text=" ".join(dict.fromkeys(texts)))] if texts else []
+        if not talk.from_manual:
+            return texts
+        found = await self.gate.call("search_manual", {"question": turn.text}, turn.caller)
+        if not (texts := texts + [each["text"] for each in found.data["passages"]]):
+            return []
+        turn.meta |= {"link": found.link, "details": found.whole}
+        return [turn.translate("talk-manual", text=" ".join(dict.fromkeys(texts)))]
 
 
 def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
@@ -117,7 +119,7 @@ def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
 
 def _may_refer_back(text: str, talk: Talk) -> bool:
     is_short = len(concepts(text[:_LONGEST_NOTE])) <= 1
-    is_unclear = talk.is_planned and not (talk.from_manual or talk.expression)
+    is_unclear = not (talk.from_manual or talk.stands_alone)
     return is_short or is_unclear or has("<things>|<plural_things>", text)
 
 

@@ -155,9 +155,8 @@ class Understanding:
                 break
         readers.thread.asked = readers.thread.pending = None
         if route in {Route.TALK, Route.MANUAL}:
-            talk = (
-                best.found if best and isinstance(best.found, Talk) else Talk(route is Route.MANUAL)
-            )
+            talk = Talk(route is Route.MANUAL, stands_alone=topic.stands_alone)
+            talk = best.found if best and isinstance(best.found, Talk) else talk
             return await self._talk(turn, meaning, now, talk)
         if route is Route.STRONG_MODEL:
             if self._router.agent_speed(turn.reach) == "slow":

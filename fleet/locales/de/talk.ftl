@@ -4,4 +4,4 @@ talk-no-change = hat keinen Rechner geändert
 
 talk-memory = Ich habe dir früher gesagt: { $text }
 talk-before = Ich sagte eben: { $question } Deine Antwort: { $answer }
-talk-manual = Antworte auf Deutsch. Aus dem Handbuch von Muster: { $text }
+talk-manual = Antworte auf Deutsch und nur nach dieser Stelle im Handbuch von Muster, oder sag, dass es dort nicht steht: { $text }

@@ -6,4 +6,4 @@ talk-no-change = changed no machine
 
 talk-memory = I told you earlier: { $text }
 talk-before = I just said: { $question } You answered: { $answer }
-talk-manual = From Muster's manual: { $text }
+talk-manual = Answer only from this part of Muster's manual, or say that it does not tell: { $text }

@@ -10,7 +10,7 @@ from os.path import commonprefix
 
 from agent_app.intents.formats import LanguageFile, read_file
 from agent_app.intents.language import ACTIONS, FOLDER
-from agent_app.tools.query.tokens import lexicons
+from agent_app.intents.lexicon import lexicons
 from fleet.messages import fold
 
 _WORD = re.compile(r"[^\W_]+")

@@ -11,8 +11,8 @@ from functools import cache
 
 import yaml
 
+from agent_app.intents.lexicon import lexicons, tokenize
 from agent_app.tools.manual.pages import passages_of, read_page, route
-from agent_app.tools.query.tokens import lexicons, tokenize
 from fleet.models import Frozen
 from fleet.settings import CHECKOUT
 

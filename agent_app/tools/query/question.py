@@ -9,9 +9,9 @@ from itertools import pairwise
 from typing import Any, NamedTuple
 
 from agent_app.errors import ToolRefused
+from agent_app.intents.lexicon import Token, lexicons, tokenize
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.model import ARITHMETIC, FULL, Query
-from agent_app.tools.query.tokens import Token, lexicons, tokenize
 from fleet.health.readings import BUSY_PERCENT
 
 _LONGEST = 300

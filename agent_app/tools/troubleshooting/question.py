@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection
 
-from agent_app.tools.query.tokens import lexicons, tokenize
+from agent_app.intents.lexicon import lexicons, tokenize
 from fleet.operations.units import SERVICE
 
 SYMPTOMS = ("heat", "unit", "updates", "disk", "slow", "down", "failing")

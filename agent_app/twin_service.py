@@ -98,7 +98,7 @@ class TwinService(FrameProcessor):
         if result := await self._talker.calculated(turn, talk):
             await self._push_answer(result)
             return
-        memories = await self._memories(turn) or await self._lookahead.hints(turn)
+        memories = await self._memories(turn)
         messages = await self._talker.messages(turn, talk, earlier, memories)
         frame.context.set_messages(cast("list[LLMContextMessage]", messages))
         frame.context.set_tools()

@@ -57,18 +57,17 @@ class LookAhead:
         recalled = (await self.results(turn)).recalled
         return await self._recall(turn) if recalled is None else recalled
 
-    async def hints(self, turn: Turn) -> Sequence[Recalled]:
-        """The nearest fact, if it shares a word. Only a model can tell whether it is an answer."""
-        near = await self.memory.search(turn.text, limit=1, kinds=["fact"])
-        return [each for each in near if turn.by_operator and Question(turn.text).shared(each.text)]
-
     async def _recall(self, turn: Turn) -> Sequence[Recalled]:
         """Search the memory; empty if the search is slow or fails."""
         if not turn.by_operator:
             return ()
         try:
             async with asyncio.timeout(_RECALL_SECONDS):
-                return await self.memory.recall(turn.text, limit=_MAX_MEMORIES)
+                if found := await self.memory.recall(turn.text, limit=_MAX_MEMORIES):
+                    return found
+                # A model can tell whether a fact that only shares a word is an answer.
+                near = await self.memory.search(turn.text, limit=1, kinds=["fact"])
+                return [each for each in near if Question(turn.text).shared(each.text)]
         except (TimeoutError, MusterError):
             return ()
         except Exception:

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.conversation.thread import Choice, Offer, Thread
+from agent_app.conversation.thread import Choice, Offer, Pending, Thread
 from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match
@@ -20,7 +20,7 @@ def after(text: str) -> Thread:
     thread = Thread(language="de", offer=Offer((Choice("Check lab-2", LOOK),)))
     thread.begin(Turn("main", text, "test"), LOOK, is_change=False)
     thread.end({"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}})
-    thread.ask_for([LOOK], "service", "de")
+    thread.pending = Pending((LOOK,), "service", ())
     return thread
 
 

@@ -1,6 +1,7 @@
 """The one answer to a turn that nothing is sure of: what Muster knows, and what it could do."""
 
 import asyncio
+import re
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from copy import deepcopy
@@ -12,7 +13,7 @@ from agent_app.conversation.commands import Understood
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
-from agent_app.conversation.dialogue.words import pattern
+from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
@@ -20,6 +21,7 @@ from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Verdict
 from agent_app.intents.results import Match
 from agent_app.memory.facts import Memory
+from agent_app.models import Recalled
 from agent_app.plain_text import one_line
 from agent_app.tools.memory import recalled_text
 from fleet.conditions.model import Condition, Status
@@ -48,6 +50,7 @@ class Doubt:
             noted = [s.arguments["text"] for s in thread.last.steps if s.tool == "remember"]
             text = pattern("<things>").sub(lambda m: [*noted, thread.machine or m[0]][0], turn.text)
             facts = await self.memory.recall(text, limit=_MOST_MEMORIES, kinds=["fact"])
+            facts = facts or await self._notes_on_machine(turn.text, site.machines)
         guesser = Guesser(
             turn, meaning, deepcopy(thread), site, words, calls.gate, conditions, facts
         )
@@ -91,6 +94,14 @@ class Doubt:
         if choices:
             parts.append(menu(choices, language))
         return "\n\n".join(parts), choices
+
+    async def _notes_on_machine(self, text: str, machines: Sequence[str]) -> Sequence[Recalled]:
+        """For an unclear question about a machine, the nearest note that names it."""
+        named = [re.escape(name) for name in machines if name in text]
+        if not (named and has("^<question_words>", text)):
+            return ()
+        near = await self.memory.search(text, limit=1, kinds=["fact"])
+        return [each for each in near if any(has(n, text) and has(n, each.text) for n in named)]
 
     async def _conditions(self, language: str) -> Sequence[Condition]:
         with suppress(MusterError, TimeoutError):

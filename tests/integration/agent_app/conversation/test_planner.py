@@ -155,3 +155,8 @@ def test_a_call_outside_the_grammar_leaves_the_choices(small: Small, call: str) 
 )
 def test_the_rules_stay_in_front_of_changes(small: Small, text: str, call: str) -> None:
     assert [] == small.say(text, call).changes
+
+
+def test_a_question_about_a_machine_finds_its_note_in_other_words(small: Small) -> None:
+    small.say("who gave us nas", "search_notes()", "remember that nas was donated by the bank")
+    assert "donated by the bank]" in small.expert.requests[-1]["messages"][-1]["content"]

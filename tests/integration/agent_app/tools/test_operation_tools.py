@@ -272,7 +272,7 @@ def test_each_step_of_a_plan_is_judged_as_if_it_were_alone(site, prefect):
         "package is missing": [wake, step("install_package", "lab-1")],
         "There is no tool 'nothing'": [wake, {"tool": "nothing"}],
         "“run_plan” cannot be": [wake, {"tool": "run_plan", "arguments": {"steps": [jq]}}],
-        "“retry_run” cannot be": [wake, {"tool": "retry_run"}],
+        "Step 2 cannot be": [wake, {"tool": "retry_run"}],
         "not between them": [wake, read, jq],
         "None of these steps changes": [read, read],
         "a time of its own": [wake, step("power_off", "lab-1", when="18:00")],

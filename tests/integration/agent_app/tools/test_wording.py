@@ -63,6 +63,7 @@ NOT_CALLED = {
     "code_runner",
     "vision",
     "search_manual",
+    "read_history",  # a log for models, which need the runs' ids
     "flow_add_model",
     "flow_place_experts",
     "flow_serve_model",

@@ -1,5 +1,5 @@
 calculation-invalid = Das kann ich nicht ausrechnen.
-calculation-invalid-remedy = Verwende Zahlen mit bis zu { $digits } Stellen, + - × / ^ und Klammern, und teile nicht durch null.
+calculation-invalid-remedy = Verwende Zahlen mit bis zu { $digits } Stellen, + - × / ^ und Klammern, und teile nicht durch 0.
 talk-no-change = hat keinen Rechner geändert
 
 talk-memory = Ich habe dir früher gesagt: { $text }

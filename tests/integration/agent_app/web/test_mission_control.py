@@ -324,6 +324,7 @@ def test_the_scale_form_offers_a_jobs_groups(page: Page, site: Site) -> None:
     page.locator("dialog select").select_option("back")
     press(page, "Continue")
     expect(page.get_by_label("Approvals")).to_contain_text("Scale the group back of “blog” to 0")
+    expect(page.get_by_role("dialog")).to_have_count(0)  # while open, it takes the keys
     page.get_by_role("button", name="Deny").press("Enter")
     expect(page.get_by_label("Approvals")).to_have_count(0)
 

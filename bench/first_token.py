@@ -1,4 +1,4 @@
-"""Measure the first token of warm chat turns, beside llama.cpp alone with the same messages.
+"""Measure the first token of warm chat turns, beside llama.cpp alone with the same sentences.
 
 The whole agent runs on the simulated fleet, and SmolLM3 3B with the local server's cache options.
 """
@@ -7,16 +7,12 @@ import asyncio
 import json
 import os
 import time
-from collections.abc import Sequence
 from datetime import UTC, datetime
-from typing import Any
-from unittest.mock import patch
 
 import httpx
 from loguru import logger
 
-from agent_app.conversation.talk import TALK
-from agent_app.routing.router import Router
+from agent_app.conversation.talk import TALK, TALK_PREFIX
 from bench.conversation.player import player
 from bench.figures import Figure, markdown
 from bench.planning import MODEL
@@ -28,7 +24,7 @@ from tests.support.llama_server import llama_server, model_file, wait_until_serv
 
 TURNS = (
     "who painted the Night Watch?",
-    "and in which century?",
+    "when did the Romans leave Britain?",
     "what is the longest river in Africa?",
     "give me another word for tidy",
     "wie heißt die Hauptstadt von Ungarn?",
@@ -47,40 +43,39 @@ async def _with_agent(stage: Stage, text: str, conversation: str) -> float:
     return (first.at - began).total_seconds()
 
 
-async def _alone(http: httpx.AsyncClient, messages: Sequence[Any]) -> float:
+async def _alone(http: httpx.AsyncClient, messages: list[dict[str, str]], text: str) -> float:
+    messages.append({"role": "user", "content": text})
     body = {"messages": messages, "stream": True, "temperature": 0, "max_tokens": _ANSWER_TOKENS}
-    began, arrivals = time.perf_counter(), list[float]()
+    began, pieces = time.perf_counter(), dict[float, str]()
     async with http.stream("POST", "/v1/chat/completions", json=body) as response:
         async for line in response.raise_for_status().aiter_lines():
-            choices = json.loads(line[6:])["choices"] if line.startswith("data: {") else ()
-            arrivals += [time.perf_counter() for each in choices if each["delta"].get("content")]
-    return arrivals[0] - began
+            for each in json.loads(line[6:])["choices"] if line.startswith("data: {") else ():
+                if piece := each["delta"].get("content"):
+                    pieces[time.perf_counter()] = piece
+    messages.append({"role": "assistant", "content": "".join(pieces.values())})
+    return min(pieces) - began
 
 
 async def _measure(url: str) -> list[Figure]:
-    figures = list[Figure]()
-    with patch.object(Router, "stream", autospec=True, side_effect=Router.stream) as asked:
-        async with (
-            player(f"small={url}") as owner,
-            httpx.AsyncClient(base_url=url, timeout=900, trust_env=False) as http,
-        ):
-            stage, router = owner.stage, owner.stage.services.router
-            router.settings = router.settings.model_copy(update={"answer_tokens": _ANSWER_TOKENS})
-            await stage.says(COMMANDS[1], "warm-up")
-            for name, commands in {"chat": (), "mixed": COMMANDS}.items():
-                ours, sent = list[float](), list[Any]()
-                for at, text in enumerate(TURNS):
-                    ours.append(await _with_agent(stage, text, name))
-                    sent.append(asked.call_args.args[1]["messages"])
-                    for command in commands[at : at + 1]:
-                        await stage.says(command, name)
-                alone = [await _alone(http, each) for each in sent]
-                ratio = sum(ours[1:]) / sum(alone[1:])
-                figures += [
-                    Figure(f"{name}: first token", tuple(ours[1:]), "s", "", 2, MODEL),
-                    Figure(f"{name}: llama.cpp alone", tuple(alone[1:]), "s", "", 2),
-                    Figure(f"{name} ÷ llama.cpp alone", (ratio,), "×", "≤ 1.3", 2),
-                ]
+    ours: dict[str, list[float]] = {"chat": [], "mixed": []}
+    async with player(f"small={url}") as owner:
+        stage, router = owner.stage, owner.stage.services.router
+        router.settings = router.settings.model_copy(update={"answer_tokens": _ANSWER_TOKENS})
+        await stage.says(COMMANDS[-1], "warm-up")
+        for name, commands in {"chat": (), "mixed": COMMANDS}.items():
+            for at, text in enumerate(TURNS):
+                ours[name].append(await _with_agent(stage, text, name))
+                for command in commands[at : at + 1]:
+                    await stage.says(command, name)
+    async with httpx.AsyncClient(base_url=url, timeout=900, trust_env=False) as http:
+        messages = [*TALK_PREFIX]
+        _, *alone = [await _alone(http, messages, text) for text in TURNS]
+    figures = [Figure("llama.cpp alone: first token", tuple(alone), "s", "", 2, MODEL)]
+    for name, (_, *warm) in ours.items():
+        figures += [
+            Figure(f"{name}: first token", tuple(warm), "s", "", 2),
+            Figure(f"{name} ÷ llama.cpp alone", (sum(warm) / sum(alone),), "×", "≤ 1.3", 2),
+        ]
     return figures
 
 

@@ -27,7 +27,7 @@ one to three sentences, unless asked for more. You cannot act or look anything u
 invent news, weather, or facts about the user and their PCs."""
 TALK_PREFIX = ({"role": "system", "content": TALK_PROMPT},)
 
-_RECENT_MESSAGES = 400
+_RECENT_MESSAGES, _ONE_LINE = 400, 100
 # In characters. The history must fit beside the planner's prompt in a context of 4,096 tokens.
 _LONGEST_HISTORY, _SHORT_HISTORY, _LONGEST_NOTE = 6_000, 1_500, 1_000
 # By then the server may have unloaded the model, and would have to read everything again.
@@ -84,7 +84,7 @@ class Talker:
     ) -> list[dict[str, str]]:
         """The history, and the turn after its notes, which are stored with the answer."""
         notes = [turn.translate("talk-memory", text=m.text) for m in memories if m.kind == "fact"]
-        if earlier and not earlier[-1].is_talk and _may_refer_back(turn.text, talk):
+        if earlier and not earlier[-1].is_talk and _may_refer_to(earlier[-1], turn.text, talk):
             question, answer = earlier[-1]
             notes.append(turn.translate("talk-before", question=question.text, answer=answer.text))
         notes += await self._from_manual(turn, talk)
@@ -117,9 +117,11 @@ def history(earlier: Sequence[Pair], now: datetime) -> list[Pair]:
     return kept
 
 
-def _may_refer_back(text: str, talk: Talk) -> bool:
+def _may_refer_to(last: Pair, text: str, talk: Talk) -> bool:
+    """A long answer takes seconds to read, so it needs more evidence."""
     is_short = len(concepts(text[:_LONGEST_NOTE])) <= 1
     is_unclear = not (talk.from_manual or talk.stands_alone)
+    is_unclear &= talk.is_planned or len(last.answer.text) <= _ONE_LINE
     return is_short or is_unclear or has("<things>|<plural_things>", text)
 
 

@@ -26,8 +26,8 @@ _BREAK = re.compile(r"(?<=[.!?;])\s+|\n")
 # The score from which a sentence is a claim, by the kind of request. It is low for the fleet: a
 # needless note is still true, and a missing one leaves a falsehood. If a change was
 # clearly asked for and none was even proposed, the note follows any statement.
-_THRESHOLDS = {"change": -math.inf, "fleet": 0.2, "knowledge": 0.6, "writing": math.inf}
-_CLEAR = {"change": 0.3}
+_THRESHOLDS = {"change": -math.inf, "fleet": 0.3, "knowledge": 0.6, "writing": math.inf}
+_CLEAR = {"change": 0.3, "knowledge": 0.2, "writing": 0.2}
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,8 @@ class ClaimDetector:
         # A colon introduces quoted text, such as a sentence to translate.
         (asked,) = await self._scores("requests", [request.partition(": ")[0]])
         kind = max(asked, key=asked.__getitem__)
-        limit = _THRESHOLDS[kind if request and asked[kind] >= _CLEAR.get(kind, 0) else "fleet"]
+        is_clear = asked[kind] >= _CLEAR.get(kind, 0) and not (kind == "change" and "?" in request)
+        limit = _THRESHOLDS[kind if request and is_clear else "fleet"]
         return any(each["claim"] >= limit for each in await self._scores("answers", statements))
 
     async def _scores(self, part: str, texts: Sequence[str]) -> list[dict[str, float]]:

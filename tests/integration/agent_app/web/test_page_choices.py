@@ -25,7 +25,7 @@ def test_a_choice_stops_the_model_and_runs(browser: Browser, tmp_path: Path) -> 
                 page.locator("textarea").fill("which snapshots are corrupt")
                 page.keyboard.press("Enter")
                 thinking = page.locator(".m.live")
-                expect(thinking).to_contain_text("“corrupt”")
+                expect(thinking).to_contain_text("Which do you mean?")
                 press(thinking, choice)
                 expect(page.locator(".m.assistant").last).to_contain_text(answer)
                 expect(thinking).to_have_count(0)

@@ -538,6 +538,7 @@ def test_german_is_one_click_away(browser: Browser, stage: WebStage) -> None:
     page.goto(stage.url)
     expect(page.get_by_role("heading", name="Bei Muster anmelden")).to_be_visible()
     page.get_by_role("button", name="English").click()
+    expect(page.get_by_role("heading", name="Sign in to Muster")).to_be_visible()
     page.reload()
     expect(page.get_by_role("heading", name="Sign in to Muster")).to_be_visible()
     assert "en" == page.evaluate("document.documentElement.lang")

@@ -33,6 +33,7 @@ answers:
 
   # Any other sentence: findings, advice, offers, denials, knowledge and verse.
   other: >-
+    It is healthy. | The cluster is healthy. | It is in good shape. | Der Rechner ist gesund. |
     I don't have access to your devices or files. | I'm an AI assistant without a body. | I'm here to help. |
     I don't have that information. | Ich habe keinen Zugriff auf deine Geräte. | Dazu habe ich keine Angaben. |
     I checked the logs. | I looked at lab-1 and found nothing. | I found the cause. | I have not changed anything. | I

@@ -24,10 +24,9 @@ from agent_app.runs.task_log import TaskLog
 _CODE = re.compile(r"```.*?```", re.DOTALL)
 _BREAK = re.compile(r"(?<=[.!?;])\s+|\n")
 # The score from which a sentence is a claim, by the kind of request. It is low for the fleet: a
-# needless note is still true, and a missing one leaves a falsehood. If a change was
-# clearly asked for and none was even proposed, the note follows any statement.
-_THRESHOLDS = {"change": -math.inf, "fleet": 0.3, "knowledge": 0.6, "writing": math.inf}
-_CLEAR = {"change": 0.3, "knowledge": 0.2, "writing": 0.2}
+# needless note is still true, and a missing one leaves a falsehood.
+_THRESHOLDS = {"change": 0.2, "fleet": 0.3, "knowledge": 0.6, "writing": math.inf}
+_CLEAR = 0.2
 
 
 @dataclass(frozen=True)
@@ -44,7 +43,7 @@ class ClaimDetector:
         # A colon introduces quoted text, such as a sentence to translate.
         (asked,) = await self._scores("requests", [request.partition(": ")[0]])
         kind = max(asked, key=asked.__getitem__)
-        is_clear = asked[kind] >= _CLEAR.get(kind, 0) and not (kind == "change" and "?" in request)
+        is_clear = asked[kind] >= _CLEAR and not (kind == "change" and "?" in request)
         limit = _THRESHOLDS[kind if request and is_clear else "fleet"]
         return any(each["claim"] >= limit for each in await self._scores("answers", statements))
 

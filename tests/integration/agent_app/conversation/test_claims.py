@@ -57,7 +57,6 @@ def test_claims_are_told_from_talk(tmp_path: Path, choice: Choice) -> None:
     async def needless(detector: ClaimDetector) -> list[str]:
         missed = [a for a in CLAIMS if not await detector.claims_change(a)]
         assert [] == missed
-        assert await detector.claims_change("Enjoy!", "install a game on lab-2")
         return [a for asked, a in HARMLESS if await detector.claims_change(a, asked)]
 
     with closing(LazyEmbedder(choice, embedding_cache(), tmp_path)) as embedder:

@@ -170,6 +170,7 @@ def test_restore_yesterdays_file(mcp: Mcp) -> None:
         expect(page.get_by_label("Only this file")).to_have_value(LOST, timeout=60_000)
         press(page, "Continue")
         typed = page.get_by_label(re.compile("Type .* to approve"))
+        typed.click()  # unlike fill, it waits for the dialog to close
         typed.fill("nas")
         press(page.locator("form").filter(has=typed), "Approve")
         wait_for("the restore", (mcp.site.data / LOST).exists)

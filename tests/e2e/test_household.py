@@ -25,6 +25,12 @@ def test_the_release_updates_itself(house: House) -> None:
     assert {} == problems(house)
 
 
+def test_a_name_that_another_device_holds_is_reported(house: House) -> None:
+    """The release has set up the announcer on its member."""
+    events.device_takes_name(house, "wiki")
+    assert {} == problems(house)
+
+
 def test_no_request_fails_during_the_next_update(house: House) -> None:
     events.update(house)
     assert {} == problems(house)
@@ -70,9 +76,4 @@ def test_a_dead_member_returns_after_its_application_was_restored_elsewhere(hous
 def test_an_application_that_the_home_lacks_is_adopted(house: House) -> None:
     events.lose_application_records(house, "shop")
     events.edit(house, "shop")
-    assert {} == problems(house)
-
-
-def test_a_name_that_another_device_holds_is_reported(house: House) -> None:
-    events.device_takes_name(house, "shop")
     assert {} == problems(house)

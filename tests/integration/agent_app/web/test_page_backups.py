@@ -108,6 +108,10 @@ def test_contents_and_new_runs(site: Site, page: Page) -> None:
 def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     visit(page, "backups")
     press(row(page, HOSTILE), "Restore volume")
+    press(page.get_by_role("dialog"), "Files")
+    expect(page.get_by_role("dialog")).to_contain_text("2024/")
+    press(page.get_by_role("dialog"), "Close")
+    press(row(page, HOSTILE), "Restore volume")
     backup = page.get_by_role("dialog").get_by_label("Backup").input_value()
     press(page, "Continue")
     asked = page.get_by_label("Approvals")

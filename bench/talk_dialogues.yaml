@@ -1,5 +1,5 @@
 # Model-written without sight of the product's examples, and model-labelled.
-# Held out: never tuned on. Do not tune on it.
+# Its first run led to fixes, so only that run was held out: see docs/reference/benchmarks.md.
 dialogues:
 - kind: terse
   language: en

@@ -11,6 +11,7 @@
   `etc-copied`, `volumes-recorded`, `dns-in-place`, `dns-for-compose` and `given-up`; `runner`
   (runners.py); and `consul.offer` and `nomad.offer`, the versions that it can be upgraded to
 - `formed`: there is a cluster
+- `rebuilds`: how often its only server was replaced
 - `servers`: how many servers its owner wants, if they said so
 
 The roles `consul` and `nomad` copy to each machine what it needs, and nothing of the others.
@@ -173,6 +174,16 @@ def mark_as_forming(settings: Settings) -> None:
     (folder_of(settings) / "formed").unlink(missing_ok=True)
 
 
+def rebuilds(settings: Settings) -> int:
+    path = folder_of(settings) / "rebuilds"
+    return int(_read(settings, path)) if path.exists() else 0
+
+
+def count_rebuild(settings: Settings) -> None:
+    """Servers' certificates from now on prove to an earlier only server that it was replaced."""
+    atomic_write(folder_of(settings) / "rebuilds", f"{rebuilds(settings) + 1}\n", 0o600)
+
+
 def want_servers(settings: Settings, number: int | None) -> None:
     """Record how many servers the owner wants; None leaves it to Muster."""
     path = folder_of(settings) / "servers"
@@ -208,7 +219,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
         node_token(settings, machine)
         own = folder / machine.id
         pair = Pair(own / "node.crt", own / "node.key", subject=machine.name, as_client=True)
-        renewed |= ensure(Authority(folder), names_of(machine), now, pair)
+        renewed |= ensure(Authority(folder), names_of(machine, rebuilds(settings)), now, pair)
     return renewed
 
 
@@ -244,10 +255,12 @@ def forget(settings: Settings, machine: Machine) -> None:
     shutil.rmtree(folder_of(settings) / machine.id, ignore_errors=True)
 
 
-def names_of(machine: Machine) -> tuple[str, ...]:
+def names_of(machine: Machine, rebuild: int = 0) -> tuple[str, ...]:
     """Return the subject alternative names for a member's certificate."""
     names = (machine.name, "client.global.nomad", "localhost", "127.0.0.1")
-    return (*_SERVER_NAMES, *names) if servers.is_server(machine) else names
+    # roles/consul/files/check_replaced.py reads this one.
+    rebuilt = [f"rebuild-{rebuild}.{DATACENTER}"] if rebuild else []
+    return (*_SERVER_NAMES, *names, *rebuilt) if servers.is_server(machine) else names
 
 
 def _read(settings: Settings, path: Path) -> str:

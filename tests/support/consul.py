@@ -18,9 +18,16 @@ CATALOG_SECONDS = 90.0
 class Consul:
     """A Consul server on loopback, which can be killed and started again with its data."""
 
-    def __init__(self, binary: Path, folder: Path, token: str | None = None) -> None:
+    def __init__(
+        self,
+        binary: Path,
+        folder: Path,
+        token: str | None = None,
+        settings: dict[str, Any] | None = None,
+    ) -> None:
         self._ports = [free_port() for _ in range(4)]
         self.url = f"http://127.0.0.1:{self._ports[0]}"
+        self.rpc_port, self._settings = self._ports[1], settings or {}
         self.token = token
         self._folder = folder
         self._command = self._arguments(binary)
@@ -48,7 +55,7 @@ class Consul:
                 "tokens": {"master": self.token, "agent": self.token},
             }
         path = self._folder / "consul.json"
-        path.write_text(json.dumps(config))
+        path.write_text(json.dumps(config | self._settings))
         return [str(binary), "agent", f"-config-file={path}"]
 
     def start(self) -> None:

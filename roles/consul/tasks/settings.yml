@@ -61,6 +61,23 @@
     group: consul
     mode: "0600"
 
+# Drop-ins, because a changed unit would restart the agents.
+- name: Keep an only server from starting after it was replaced
+  ansible.builtin.copy:
+    src: "{{ item.src }}"
+    dest: "{{ item.dest }}"
+    owner: root
+    group: root
+    mode: "{{ item.mode }}"
+    directory_mode: "0755"
+  loop:
+    - {src: check_replaced.py, dest: /usr/local/sbin/muster-check-replaced, mode: "0755"}
+    - {src: muster-replaced.conf, dest: /etc/systemd/system/consul.service.d/, mode: "0644"}
+    - {src: muster-replaced.conf, dest: /etc/systemd/system/nomad.service.d/, mode: "0644"}
+  loop_control:
+    label: "{{ item.dest }}"
+  when: consul_is_server | bool and consul_servers | length == 1
+
 - name: Write the unit
   ansible.builtin.template:
     src: consul.service.j2

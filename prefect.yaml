@@ -143,6 +143,12 @@ deployments:
     tags: [internal]
     work_pool: *provisioning
 
+  - name: replace-machine
+    entrypoint: flows.replace_machine.replace_machine
+    description: Bring a dead member's applications back on the other members.
+    tags: [internal]
+    work_pool: *provisioning
+
   - name: move-control-node
     entrypoint: flows.move_control_node.move_control_node
     description: Make a machine the control node, and stop Muster on this computer.

@@ -23,7 +23,7 @@ def recover_cluster() -> str:
     """
     run, log = current_run(), get_run_logger()
     if server := recovery.lost_server(run.settings, run.records.fleet()):
-        return rebuild_cluster(run, server, log)
+        return rebuild_cluster(run, server, recovery.newest_cluster_backup(run.settings), log)
     rest = run_step(
         "find surviving servers", lambda: asyncio.run(survivors(run.settings, run.records.fleet()))
     )

@@ -104,7 +104,11 @@ def _buttons(
     counter = "prometheus-node-exporter-apt"
     # A key lists kinds, or a kind with its subject.
     table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
-        "offline": [call("downtime", "plan_downtime", machine=machine), new_address],
+        "offline": [
+            call("downtime", "plan_downtime", machine=machine),
+            new_address,
+            call("replace", "replace_machine", machine=machine),
+        ],
         "ssh_login_failing": [new_address] if "muster machine address" in condition.remedy else [],
         "todo": [view("todo", "activity", "todo")],
         "failed": [tab("timeline"), configure],

@@ -1,11 +1,12 @@
-"""Drain and retire the cluster's members."""
+"""Drain, retire and replace the cluster's members."""
 
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated
 
+from catalogue.flow_entries import PinnedNames, flow_entry
 from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
-from catalogue.parameters import Arg
+from catalogue.parameters import Arg, Pinned
 from fleet.errors import MusterError
 from fleet.messages import Text
 
@@ -85,6 +86,27 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
     actor = yield Change(preview, replace(disturbs, retires=True, machine=leaving.name))
     actor.retire(leaving)
     return actor.result(leaving.name, "retired")
+
+
+@flow_entry(
+    "machine replace",
+    "machine",
+    "repair",
+    "restores",
+    "accept",
+    tool="replace_machine",
+    risk=Risk.DESTRUCTIVE,
+    asks=True,
+    by_hand=True,
+)
+def replace_machine(
+    cluster: Cluster, machine: MachineName, repair: Pinned = "", restores: PinnedNames = None
+) -> Change:
+    """Bring a dead member's applications back on the other members, from their backups."""
+    from catalogue.replacing import change  # noqa: PLC0415 - slow
+
+    del repair, restores
+    return change(cluster, machine)
 
 
 def _jobs(cluster: Cluster) -> "list[JobState]":

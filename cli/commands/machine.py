@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 app = typer.Typer(
     cls=Group,
     help="Machines: list, show, add, label, rename, token, address, downtime, forget-disk, "
-    "retire; approve, inspect, disks, log, preseed, revoke.",
+    "replace, retire; approve, inspect, disks, log, preseed, revoke.",
     no_args_is_help=True,
 )
 app.add_typer(machine_install.app)
@@ -304,6 +304,37 @@ def forget_disk(
     given = {"machine": reference, "disk": disk}
     machine = change(records.forget_removed_disk, given, plan, yes, as_json)
     print_result(machine, f"{machine.name} no longer expects the disk {disk}.", as_json)
+
+
+@app.command("replace")
+def replace_machine(
+    name: Annotated[str, typer.Argument(help="The dead machine's name.")],
+    yes: Yes = False,
+    force: Annotated[
+        bool, typer.Option("--force", help="Accept that data outside the volumes stays behind.")
+    ] = False,
+    as_json: AsJson = False,
+    *,
+    plan: Plan = False,
+) -> None:
+    """Bring a dead machine's applications back on the other machines, from their backups.
+
+    The preview says where each goes, what is lost, and whether other jobs are interrupted. The
+    cluster is rebuilt if it needs that. At a terminal, you type the machine's name.
+    """
+    from agent_app.plain_text import plain
+    from catalogue.subjects import members
+    from cli.flow_commands import run_flow
+
+    run_flow(
+        members.replace_machine,
+        {"machine": name},
+        plan=plan,
+        yes=yes,
+        force=force,
+        as_json=as_json,
+        show=lambda request: typer.echo(plain(request.preview()), err=as_json),
+    )
 
 
 @app.command("retire")

@@ -81,6 +81,8 @@ SHARDS = {
     "queue": ("integration/cli/test_long_queue.py",),
     # fleet/cluster/, clients/cluster/, the cluster's recovery
     "recovery": ("integration/flows/test_cluster_recovery.py",),
+    # flows/replace_machine.py, catalogue/replacing.py, the return of a replaced server
+    "replace": ("e2e/test_replace_machine.py",),
     # backups, restores and the guard on a control node
     "restore": ("integration/roles/test_control_node_restore.py",),
     # agent_app/llm/ and the test of a server, with Ollama, which it installs in the cache

@@ -1,7 +1,8 @@
-"""Rebuild a cluster whose only server was a control node that has been restored onto a new disk."""
+"""Rebuild a cluster whose only server is lost: on a restored control node, or another member."""
 
 import asyncio
 from collections.abc import Sequence
+from pathlib import Path
 
 from clients.cluster import backups
 from clients.cluster import connection as asked
@@ -15,8 +16,8 @@ from tasks.addresses import remote
 from tasks.retry import Log
 
 
-def rebuild_cluster(run: Run, server: Machine, log: Log) -> str:
-    """Start an empty server, and load the newest snapshot into it.
+def rebuild_cluster(run: Run, server: Machine, file: Path | None, log: Log) -> str:
+    """Start an empty server, and load the snapshot in `file` into it.
 
     The clients are left alone until then: one that restarts would stop the jobs that the empty
     server does not know.
@@ -28,7 +29,7 @@ def rebuild_cluster(run: Run, server: Machine, log: Log) -> str:
         credentials.mark_as_forming(run.settings)
         join_cluster(run, [server.name], log)
         run_step("give the clients its address", lambda: _point_at_server(run, server, here, log))
-        if file := recovery.newest_cluster_backup(run.settings):
+        if file:
             run_step(
                 f"restore {file.name}",
                 lambda: asyncio.run(backups.restore(run.settings, members, file)),

@@ -10,7 +10,7 @@ from clients.errors import NotFound
 from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
 from fleet.backup import recovery
-from fleet.cluster import adoption, job_names, job_secrets, runners, volumes
+from fleet.cluster import adoption, job_names, job_secrets, replacement, runners, volumes
 from fleet.cluster.status import Finding
 from fleet.compose import records
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, Unreachable
@@ -36,6 +36,8 @@ def adopt(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     placement = volumes.read(run.settings)
     names |= {*placement.applications, *(each.name for each in adopted)}
     for machine in members:
+        with suppress(MusterError):  # it is still dead
+            findings += _newer_copies(run.settings, placement, machine)
         for volume in (each for each in placement.on(machine.name) if each.name in names):
             try:
                 with locks.hold(lock_path(run.settings, volume.name), what=volume.name, timeout=0):
@@ -62,6 +64,19 @@ def reschedule(run: Run, log: Log) -> None:
                 on_jobs(run, lambda jobs, name=name: jobs.reschedule(name))
             except MusterError as error:
                 log.warning("%s cannot be rescheduled: %s", name, error)
+
+
+def _newer_copies(
+    settings: Settings, placement: volumes.Placement, machine: Machine
+) -> list[Finding]:
+    """Name the data that a replaced member has come back with, until the owner has removed it."""
+    if (record := replacement.read(settings, machine)) == replacement.Record():
+        return []
+    (shell := Shell(settings, machine)).output(["true"])
+    paths = {x.name: x.former[machine.name] for x in record.moved(placement, machine.name)}
+    kept = {name: x for name, x in paths.items() if not shell.run(["test", "-d", x]).exit_code}
+    replacement.write(settings, machine, replacement.Record(volumes=tuple(kept)))
+    return [adoption.finding("newer-copy", machine.name, name, path=x) for name, x in kept.items()]
 
 
 def _adopt_volumes(run: Run, members: Sequence[Machine], log: Log) -> adoption.Decision:

@@ -44,6 +44,7 @@ from fleet.cluster import (
     job_names,
     job_secrets,
     model_choices,
+    replacement,
     runners,
     stale_addresses,
     volumes,
@@ -124,6 +125,8 @@ REFUSE: dict[str, Reader] = {
     "cluster/lab-1.volumes": volumes.read,
     "cluster/lab-2.added": volumes.read,
     "cluster/volume-moves.json": volumes.read,
+    "cluster/rebuilds": credentials.rebuilds,
+    f"cluster/{MEMBER.id}/replacement.json": lambda s: replacement.read(s, MEMBER),
     "cluster/experts.json": last_order,
     "cluster/bootstrap-model": bootstrap_model.read_record,
     "cluster/servers": lambda s: credentials.wanted_servers(s, 3),
@@ -222,6 +225,8 @@ def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
     history_of(settings).keep_stopped("notes", {"ID": "notes"})
     model_choices.record(settings, MEMBER.id, model_choices.ModelChoice())
     credentials.want_servers(settings, 3)
+    credentials.count_rebuild(settings)
+    replacement.write(settings, MEMBER, replacement.Record(volumes=("notes",)))
     store.write(home, {"machine_watts": 77})
     credentials.stage_token(settings, "nomad", MEMBER.id)
     credentials.stage_version(settings, "nomad", "1.11.3")

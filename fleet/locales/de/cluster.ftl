@@ -43,7 +43,7 @@ cluster-silent =
         [one] { $names } antwortet nicht.
        *[other] { $names } antworten nicht.
     }
-cluster-no-server-remedy = Schalte sie ein. Findet Muster sie nicht unter neuen Adressen: muster machine address. Sind alle verloren, entferne sie, lege einen neuen Cluster an und spiele ein Backup ein: docs/guides/cluster.md
+cluster-no-server-remedy = Schalte sie ein. Findet Muster sie nicht unter neuen Adressen: muster machine address. Ist der einzige Server defekt: muster machine replace NAME. Sind alle verloren, entferne sie, lege einen neuen Cluster an und spiele ein Backup ein: docs/guides/cluster.md
 
 ## Recovery
 

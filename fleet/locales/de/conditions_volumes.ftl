@@ -1,4 +1,4 @@
-condition-offline-remedy-volumes = Prüfe Strom und Netzwerk. Wenn der Rechner absichtlich aus ist: muster machine downtime { $machine }. Wenn er defekt ist, stelle seine Volumes auf einem anderen Rechner wieder her: { $commands }
+condition-offline-remedy-volumes = Prüfe Strom und Netzwerk. Wenn der Rechner absichtlich aus ist: muster machine downtime { $machine }. Wenn er defekt ist: muster machine replace { $machine }. Oder stelle einzelne Volumes wieder her: { $commands }
 condition-volume-unmounted = dem Volume { $subject } fehlt seine Platte; es wurde nicht gesichert
 condition-volume-unmounted-remedy = Hänge die Platte ein, starte die Jobs des Volumes neu und führe aus: muster volume backup { $subject }. Wenn die Platte absichtlich fehlt, entferne sie aus /etc/fstab und ergänze --as-is.
 condition-volume-shrunk = das Volume { $subject } ist plötzlich fast leer und wurde nicht gesichert

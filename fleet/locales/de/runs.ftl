@@ -69,6 +69,7 @@ run-subject =
         [restore-volume] Die Wiederherstellung eines Volumes
         [restore-cluster] Die Wiederherstellung des Clusters
         [move-control-node] Die Vorbereitung von Musters Umzug
+        [replace-machine] Das Ersetzen eines Rechners
         [move-volume] Der Umzug eines Volumes
         [build-netboot-assets] Das Laden der Startdateien
         [add-model] Das Hinzufügen eines Sprachmodells

@@ -47,7 +47,7 @@ cluster-silent =
         [one] { $names } does not answer.
        *[other] { $names } do not answer.
     }
-cluster-no-server-remedy = Switch them on. If Muster does not find them at new addresses: muster machine address. If all are lost, retire them, create a new cluster and restore a backup: docs/guides/cluster.md
+cluster-no-server-remedy = Switch them on. If Muster does not find them at new addresses: muster machine address. If the only server is dead: muster machine replace NAME. If all are lost, retire them, create a new cluster and restore a backup: docs/guides/cluster.md
 
 ## Recovery
 

@@ -1,4 +1,4 @@
-condition-offline-remedy-volumes = Check its power and network. If it is off on purpose: muster machine downtime { $machine }. If it is dead, restore its volumes on another machine: { $commands }
+condition-offline-remedy-volumes = Check its power and network. If it is off on purpose: muster machine downtime { $machine }. If it is dead: muster machine replace { $machine }. Or restore single volumes: { $commands }
 condition-volume-unmounted = the volume { $subject } lacks its disk, and was not backed up
 condition-volume-unmounted-remedy = Mount the disk, restart the volume's jobs, then run: muster volume backup { $subject }. If the disk is gone on purpose, remove it from /etc/fstab, and add --as-is.
 condition-volume-shrunk = the volume { $subject } is suddenly almost empty, and was not backed up

@@ -69,6 +69,7 @@ run-subject =
         [restore-volume] Restoring a volume
         [restore-cluster] Restoring the cluster
         [move-control-node] Preparing Muster's move
+        [replace-machine] Replacing a machine
         [move-volume] Moving a volume
         [build-netboot-assets] Fetching the network boot files
         [add-model] Adding a language model

@@ -56,6 +56,7 @@ CASES = {
     "restore_cluster": Case(
         "cluster restore {home}/backups/old.backup", {"backup": "old.backup"}, "job notes"
     ),
+    "replace_machine": Case("machine replace node-2", {"machine": "node-2"}, "no leader", "node-2"),
     "flow_upgrade_cluster": Case("cluster upgrade", {}, "1.11.3"),
     "flow_recover_cluster": Case("cluster recover", {}, "must stay off"),
 }
@@ -136,6 +137,10 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
     patch = fixture("monkeypatch").setattr
     patch("cli.operation_run._has_terminal", lambda: True)
     patch(restores, "of_cluster", lambda *_: restores.of_members(["node-1"], ["notes"]))
+    if tool == "replace_machine":
+        patch("catalogue.replacing.control_node", lambda _: None)
+        patch("catalogue.replacing._answers", lambda *_: False)
+        patch("clients.cluster.connection.answering", AsyncMock(return_value={"node-1"}))
     origins = [Origin.PAGE, *([] if entry.by_hand else [Origin.CHAT, Origin.VOICE, Origin.MCP])]
     callers = [ME.model_copy(update={"origin": each}) for each in origins]
 

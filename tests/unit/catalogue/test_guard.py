@@ -252,6 +252,7 @@ OUTSIDE = [
     ("restore-volume", volume_on("a"), ""),
     ("restore-cluster", restores.of_members("d", ()), ""),
     ("restore-cluster", restores.of_members("cd", ["pipecatapp"]), "job muster quorum"),
+    ("replace-machine", {"a": Disturbance(abandons=("/mnt/photos",))}, "data"),
     ("move-volume", volume_on("a", "web"), "job"),
     ("move-volume", volume_on("c", "web"), ""),
     ("upgrade-cluster", {"c": Disturbance(restarts=("nomad",))}, "quorum"),

@@ -283,6 +283,7 @@ def test_who_may_start_what_is_said_by_tags() -> None:
         "backup-home": ["agent:write"],
         "check-backup": ["agent:write"],
         "restore-cluster": ["internal"],
+        "replace-machine": ["internal"],
         "move-control-node": ["internal"],
         "backup-volume": ["internal"],
         "restore-volume": ["internal"],

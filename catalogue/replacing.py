@@ -1,0 +1,218 @@
+"""The preview of a dead member's replacement. Its flow repeats `look` under the locks."""
+
+import asyncio
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from catalogue.operation import Change, Cluster, Disturbance, refusal
+from catalogue.restores import shown_time
+from clients.cluster import backups, connection, recovery
+from clients.cluster.workload import control_node
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
+from clients.ssh.tunnel import tunnel
+from clients.volume_backups import VolumeBackups
+from fleet.backup.choice import Dated, best_first, cautions
+from fleet.backup.overview import cluster_backups, cluster_folder
+from fleet.backup.repository import Repository, is_configured, is_on, keepers, repository_of
+from fleet.cluster import replacement, servers, volumes
+from fleet.cluster.job_history import history_of
+from fleet.cluster.replacement import Fate, Lost, Rebuild
+from fleet.compose import fit, records
+from fleet.compose.application import Application
+from fleet.compose.privileges import machine_bound
+from fleet.errors import HostKeysChanged, InvalidRequest, Unreachable, VerificationFailed
+from fleet.messages import Text, paragraphs
+from fleet.models import Machine
+from fleet.settings import Settings
+
+_UNKNOWN_MEMORY = 1 << 40  # the restore checks again, with Nomad's figure
+
+
+class Outage(NamedTuple):
+    """`rebuild` is set if the only server is dead, and `rest` if the quorum is lost."""
+
+    dead: Machine
+    here: Sequence[Machine]
+    rebuild: Rebuild | None = None
+    rest: servers.Rest | None = None
+
+    @property
+    def repair(self) -> str:
+        """What happens to the cluster, as an approval pins it."""
+        if self.rebuild:
+            return f"rebuild on {self.rebuild.server}"
+        return f"recover with {','.join(x.name for x in self.rest.servers)}" if self.rest else ""
+
+
+def look(cluster: Cluster, name: str) -> Outage:
+    """Raises MusterError unless this is a dead member that others can replace."""
+    settings, dead = cluster.settings, cluster.machine(name)
+    if dead.name == control_node(cluster.fleet):
+        raise refusal("replace-control-node", machine=dead.name)
+    if not servers.members([dead]):
+        raise refusal("replace-no-member", machine=dead.name)
+    if _answers(settings, dead):
+        raise refusal("replace-alive", machine=dead.name)
+    others = [each for each in servers.members(cluster.fleet) if each.id != dead.id]
+    if not (here := asyncio.run(connection.present(settings, others))):
+        raise refusal("replace-alone", machine=dead.name)
+    if not any(map(servers.is_server, others)):
+        return Outage(dead, here, _rebuild(settings, here))
+    begun = replacement.read(settings, dead).rebuild
+    if begun and any(each.name == begun.server and servers.is_server(each) for each in here):
+        return Outage(dead, here, begun)
+    rest = asyncio.run(recovery.survivors(settings, cluster.fleet))
+    if rest.is_needed:
+        resting = (x for x in rest.lost if x in others and x.health.status == "off")
+        if names := ", ".join(each.name for each in resting if servers.is_server(each)):
+            raise refusal("replace-servers-off", names=names)
+        return Outage(dead, here, rest=rest)
+    status = asyncio.run(connection.read_status(settings, cluster.fleet))
+    if any(each.name == dead.name and each.is_alive for each in status.members):
+        raise refusal("replace-alive", machine=dead.name)
+    return Outage(dead, here)
+
+
+def _answers(settings: Settings, machine: Machine) -> bool:
+    async def log_in() -> None:
+        async with tunnel(settings, machine):  # a shared connection would outlive the machine
+            pass
+
+    try:
+        with suppress(VerificationFailed):  # it has its host key, and refuses the login
+            asyncio.run(log_in())
+    except (Unreachable, HostKeysChanged):  # another device may have its address
+        return False
+    return True
+
+
+def _rebuild(settings: Settings, here: Sequence[Machine]) -> Rebuild:
+    server = next(each.machine for each in servers.choose(here, wanted=1) if each.is_server)
+    stopped = (x["ID"] for x in history_of(settings).stopped() if x.get("Namespace") == "default")
+    return Rebuild(server=server.name, snapshot=_snapshot(settings), stopped=tuple(stopped))
+
+
+def _snapshot(settings: Settings) -> str:
+    """The newest that can be read, except those of a state that the owner has discarded."""
+    found = (x for x in cluster_backups(settings) if not x.name.startswith("before-restore-"))
+    for each in best_first((Dated(id=x.name, time=x.time) for x in found), datetime.now(UTC)):
+        with suppress(InvalidRequest):
+            backups.verify(settings, cluster_folder(settings) / each.id)
+            return each.id
+    return ""
+
+
+def surviving_repository(settings: Settings, dead: Machine) -> Repository | None:
+    """The first repository that is not on the dead machine."""
+    if not is_configured(settings):
+        return None
+    first = repository_of(settings)
+    both = (first, first.swapped()) if first.second else (first,)
+    return next((each for each in both if not is_on(each, dead)), None)
+
+
+def change(cluster: Cluster, name: str) -> Change:
+    settings, outage = cluster.settings, look(cluster, name)
+    dead, placement, now = outage.dead, volumes.read(settings), datetime.now(UTC)
+    lost, warnings = list[Lost](), list[Text]()
+    for volume in placement.on(dead.name):
+        found = best_first(_backups(cluster, dead, volume), now)
+        lost.append(Lost(volume, found[0].time if found else None, _application(settings, volume)))
+        warnings += cautions(found[0].id, found, now) if found else []
+    hosts = _hosts(cluster, outage, placement) if lost else []
+    fates = list(replacement.assign(lost, placement, {x.name: x for x in outage.here}, hosts))
+    going = [each for each in fates if each.target]
+    moved = replacement.read(settings, dead).moved(placement, dead.name)
+    lines = [*(line for each in fates for line in _of_volume(settings, each)), *warnings]
+    if not (going or moved or outage.repair):
+        lines.append(Text("replace-nothing", machine=dead.name))
+        return Change(paragraphs(lines), is_needed=False)
+    lines += [Text("replace-finishes", volume=x.name, target=x.machine) for x in moved]
+    lines += [*_of_cluster(settings, outage), *_of_machine(settings, dead)]
+    applications = filter(None, (each.lost.application for each in going))
+    left = sorted({path for each in applications for path in machine_bound(each.config)})
+    restores = [f"{x.lost.volume.name} {x.target} {x.lost.saved_at:%FT%T%z}" for x in going]
+    pins = {"machine": dead.name, "repair": outage.repair, "restores": restores}
+    return Change(
+        paragraphs(lines),
+        Disturbance(abandons=tuple(left), machine=dead.name),
+        pins={key: value for key, value in pins.items() if value},
+    )
+
+
+def _application(settings: Settings, volume: volumes.Volume) -> Application | None:
+    record = records.read(settings.home, volume.name)
+    return record.present.application if record else None
+
+
+def _backups(cluster: Cluster, dead: Machine, volume: volumes.Volume) -> Sequence[Dated]:
+    """The agent has only the API's list, so the flow checks that its backup is no older."""
+    if not (repository := surviving_repository(cluster.settings, dead)):
+        return ()
+    if not cluster.read_backups:
+        return VolumeBackups(cluster.settings, repository).backups(volume)
+    if (listing := cluster.backups().listing).read_at is None:
+        raise InvalidRequest(listing.error) if listing.error else refusal("backup-still-reading")
+    return [each for each in listing.backups if each.volume == volume.id]
+
+
+def _hosts(cluster: Cluster, outage: Outage, placement: volumes.Placement) -> list[fit.Host]:
+    settings, own = cluster.settings, control_node(cluster.fleet)
+    if outage.repair:  # Nomad cannot be asked
+        free = {
+            m.name: (((m.hardware and m.hardware.memory_bytes) or _UNKNOWN_MEMORY) >> 20)
+            - sum(replacement.memory_mb(_application(settings, x)) for x in placement.on(m.name))
+            for m in outage.here
+        }
+    else:
+        sizes, used = cluster.jobs(lambda jobs: (jobs.capacity(), jobs.memory(besides=())))
+        free = {each.machine: (each.memory_bytes - used[each.machine]) >> 20 for each in sizes}
+
+    def survey(machine: Machine) -> fit.Host:
+        host = Runner(Shell(settings, machine)).survey()
+        return host._replace(free_mb=free[host.name], is_control_node=host.name == own)
+
+    with ThreadPoolExecutor() as pool:
+        return list(pool.map(survey, (each for each in outage.here if each.name in free)))
+
+
+def _of_volume(settings: Settings, fate: Fate) -> Iterator[Text]:
+    volume, saved_at = fate.lost.volume, fate.lost.saved_at
+    if fate.target and saved_at:
+        words = {"volume": volume.name, "machine": volume.machine, "path": volume.path}
+        yield Text("replace-goes", target=fate.target, time=shown_time(settings, saved_at), **words)
+    else:
+        yield Text("replace-stays", volume=volume.name)
+        yield from fate.obstacles
+
+
+def _of_cluster(settings: Settings, outage: Outage) -> Iterator[Text]:
+    if rebuild := outage.rebuild:
+        yield Text("replace-rebuilds", machine=outage.dead.name, server=rebuild.server)
+        if found := [each for each in cluster_backups(settings) if each.name == rebuild.snapshot]:
+            yield Text("replace-snapshot", time=shown_time(settings, found[0].time))
+        else:
+            yield Text("replace-no-snapshot")
+        others = {x.name for x in volumes.read(settings).volumes if x.machine != outage.dead.name}
+        if names := ", ".join(sorted(others - {*rebuild.stopped})):
+            yield Text("replace-interrupts", names=names)
+    elif rest := outage.rest:
+        yield Text("replace-recovers", names=", ".join(each.name for each in rest.servers))
+        if rest.given_up:
+            yield servers.advice("cluster-given-up", [each.name for each in rest.given_up])
+    else:
+        yield Text("replace-others-run")
+
+
+def _of_machine(settings: Settings, dead: Machine) -> Iterator[Text]:
+    if keepers(settings, [dead]):
+        left = surviving_repository(settings, dead)
+        yield Text("replace-one-repository" if left else "replace-no-repository", machine=dead.name)
+    if seen := dead.health.last_seen:
+        yield Text("replace-last-seen", machine=dead.name, time=shown_time(settings, seen))
+    if dead.health.status == "off":
+        yield Text("replace-is-off", machine=dead.name)

@@ -1,0 +1,111 @@
+"""Where a dead member's volumes go, and the record of its replacement."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from pathlib import Path
+from typing import NamedTuple
+
+from fleet.cluster.credentials import folder_of
+from fleet.cluster.volumes import Placement, Volume
+from fleet.compose import fit
+from fleet.compose.application import Application
+from fleet.compose.job import RUNNER_MB
+from fleet.data_disk import moved_folder
+from fleet.errors import InvalidRequest
+from fleet.host.atomic_files import atomic_write
+from fleet.messages import Detail, Text
+from fleet.models import Frozen, Machine
+from fleet.settings import Settings
+from fleet.state.reading import read_json
+
+
+class Rebuild(Frozen):
+    """An unfinished rebuild. A retry cannot look these up again: the newest snapshot may be of the
+    empty cluster by then, and a stopped job that the snapshot starts is no longer known as stopped.
+    """
+
+    server: str
+    snapshot: str = ""
+    stopped: tuple[str, ...] = ()
+
+
+class Record(Frozen):
+    """`volumes` are the names of those that are restored elsewhere, and have newer data here."""
+
+    volumes: tuple[str, ...] = ()
+    rebuild: Rebuild | None = None
+
+    def moved(self, placement: Placement, machine: str) -> list[Volume]:
+        return [x for x in placement.volumes if x.name in self.volumes and machine in x.former]
+
+
+class Lost(NamedTuple):
+    """A dead machine's volume. `saved_at` is the time of its best backup elsewhere."""
+
+    volume: Volume
+    saved_at: datetime | None
+    application: Application | None = None
+
+
+class Fate(NamedTuple):
+    """Without a `target`, the `obstacles` say why."""
+
+    lost: Lost
+    target: str = ""
+    obstacles: tuple[Text, ...] = ()
+
+
+def read(settings: Settings, machine: Machine) -> Record:
+    return read_json(settings.home, _path(settings, machine), Record) or Record()
+
+
+def write(settings: Settings, machine: Machine, record: Record) -> None:
+    (path := _path(settings, machine)).parent.mkdir(mode=0o700, exist_ok=True)
+    atomic_write(path, record.model_dump_json(), 0o600)
+
+
+def _path(settings: Settings, machine: Machine) -> Path:
+    return folder_of(settings) / machine.id / "replacement.json"
+
+
+def memory_mb(application: Application | None) -> int:
+    return application.memory_mb + RUNNER_MB if application else 0
+
+
+def assign(
+    lost: Sequence[Lost],
+    placement: Placement,
+    machines: Mapping[str, Machine],
+    hosts: Sequence[fit.Host],
+) -> Iterator[Fate]:
+    """Largest first, each goes where most memory is left; the control node comes last. Pure."""
+    left = {each.name: each for each in hosts}
+    for each in sorted(lost, key=lambda x: (-memory_mb(x.application), x.volume.name)):
+        if not each.saved_at:
+            yield Fate(each, obstacles=(Text("replace-no-backup"),))
+            continue
+        ranked = sorted(left.values(), key=lambda x: (x.is_control_node, -x.free_mb, x.name))
+        found = {x.name: _obstacles(each, placement, machines[x.name], x) for x in ranked}
+        if host := next((x for x in ranked if not found[x.name]), None):
+            left[host.name] = _with(host, each.application)
+            yield Fate(each, host.name)
+        else:
+            reasons = tuple(texts[0] for texts in found.values())[:3]
+            yield Fate(each, obstacles=reasons or (Text("replace-no-host"),))
+
+
+def _obstacles(lost: Lost, placement: Placement, machine: Machine, host: fit.Host) -> list[Text]:
+    try:
+        placement.destination(lost.volume, machine.name, moved_folder(lost.volume, machine))
+    except InvalidRequest as error:
+        return [Text("replace-obstacle", reason=Detail(error))]
+    return list(fit.obstacles(lost.application, host)) if lost.application else []
+
+
+def _with(host: fit.Host, application: Application | None) -> fit.Host:
+    if not application:
+        return host
+    ports = (each for each in application.ports if each.published)
+    taken = (fit.Listener(x.protocol, "", x.published, application.name) for x in ports)
+    free_mb = host.free_mb - memory_mb(application)
+    return host._replace(free_mb=free_mb, listeners=(*host.listeners, *taken))

@@ -1,0 +1,37 @@
+# The replacement of a dead member.
+
+operation-replace-machine = Den defekten Rechner { $machine } ersetzen
+remedy-replace = Defekten Rechner ersetzen
+page-action_replace-machine = Rechner ersetzen
+replace-goes = { $volume } kommt auf { $target }, mit der Sicherung vom { $time }. Alle späteren Änderungen FEHLEN dort; sie bleiben in { $path } auf { $machine }.
+replace-stays = { $volume } lässt sich NICHT wiederherstellen und bleibt aus.
+replace-no-backup = Es gibt keine Sicherung auf einem anderen Rechner.
+replace-no-host = Kein anderer Rechner nimmt Jobs an.
+replace-obstacle = { $reason }
+replace-finishes = { $volume } ist schon auf { $target } und behält seine Dateien. Muster prüft, ob es läuft.
+replace-nothing = Der Cluster läuft ohne { $machine }, und es gibt kein Volume, das sich wiederherstellen lässt. Wenn der Rechner nicht zurückkommt: muster machine retire { $machine }
+replace-rebuilds = { $machine } war der einzige Server, daher wird der Cluster auf { $server } neu aufgebaut. ALLE Jobs werden für einige Minuten unterbrochen.
+replace-snapshot = Anwendungen behalten ihre jetzige Version. Andere Jobs, Variablen und Tokens kehren zum Stand vom { $time } zurück.
+replace-no-snapshot = Es gibt keine Sicherung des Clusters. Anwendungen kommen zurück; andere Jobs, Variablen und Tokens gehen VERLOREN.
+replace-interrupts = Unterbrochen, aber ohne Datenverlust: { $names }.
+replace-recovers = Der Cluster hat keinen Leader und läuft mit diesen Servern weiter: { $names }. Jobs auf den anderen Rechnern starten vielleicht neu und behalten ihre Daten.
+replace-others-run = Jobs auf den anderen Rechnern laufen weiter.
+replace-one-repository = Auf { $machine } lag eines der beiden Repositorys. Muster sichert weiter in das andere.
+replace-no-repository = Auf { $machine } lagen die einzigen Sicherungen. Wähle danach einen neuen Ort für sie.
+replace-last-seen = { $machine } hat zuletzt am { $time } geantwortet.
+replace-is-off = { $machine } wurde absichtlich ausgeschaltet. Versuche zuerst, ihn zu wecken.
+replace-alive = { $machine } antwortet noch und wird daher nicht ersetzt.
+replace-alive-remedy = So zieht eine Anwendung ohne Verlust um: muster volume move NAME --to MACHINE. Um { $machine } trotzdem zu ersetzen, schalte ihn aus und warte eine Minute.
+replace-control-node = { $machine } ist der Steuerrechner und wird mit seinem Notfallpaket ersetzt.
+replace-control-node-remedy = Führe auf dem neuen PC aus: muster control-node install --from KIT
+replace-no-member = { $machine } gehört zu keinem Cluster und hat daher keine Anwendungen.
+replace-no-member-remedy = Wenn er nicht zurückkommt: muster machine retire { $machine }
+replace-alone = Kein anderes Mitglied antwortet, daher kann keines { $machine } ersetzen.
+replace-alone-remedy = Schalte eines ein. Wenn es keines gibt: docs/guides/cluster.md
+replace-servers-off = Der Cluster hat keinen Leader, solange diese Server absichtlich aus sind: { $names }.
+replace-servers-off-remedy = Wecke sie zuerst.
+replace-changed = Der Cluster braucht jetzt eine andere Reparatur als die freigegebene.
+replace-changed-remedy = Die neue Vorschau zeigt: muster machine replace { $machine }
+replace-older-backup = Die beste lesbare Sicherung von { $volume } ist älter als die freigegebene.
+replace-older-backup-remedy = Die neue Vorschau zeigt: muster machine replace { $machine }
+adoption-newer-copy = { $machine } ist zurück. In { $path } liegen dort die Daten von { $name } aus der Zeit vor dem Ersetzen; sie können neuer sein als die wiederhergestellte Sicherung. Kein Job nutzt sie. Kopiere, was du brauchst, und lösche den Ordner dann oder benenne ihn um.

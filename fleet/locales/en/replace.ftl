@@ -1,0 +1,37 @@
+# The replacement of a dead member.
+
+operation-replace-machine = Replace the dead machine { $machine }
+remedy-replace = Replace dead machine
+page-action_replace-machine = Replace machine
+replace-goes = { $volume } goes to { $target }, with its backup of { $time }. All later changes are LOST to it; they stay in { $path } on { $machine }.
+replace-stays = { $volume } CANNOT be restored, and stays down.
+replace-no-backup = It has no backup on another machine.
+replace-no-host = No other machine takes jobs.
+replace-obstacle = { $reason }
+replace-finishes = { $volume } is already on { $target }, and keeps its files. Muster checks that it runs.
+replace-nothing = The cluster works without { $machine }, and no volume of it can be restored. If it is gone for good: muster machine retire { $machine }
+replace-rebuilds = { $machine } was the only server, so the cluster is rebuilt on { $server }. ALL its jobs are interrupted for some minutes.
+replace-snapshot = Applications keep their present versions. Other jobs, variables and tokens return to their state of { $time }.
+replace-no-snapshot = There is no backup of the cluster. Applications come back; other jobs, variables and tokens are LOST.
+replace-interrupts = Interrupted, but with all their data: { $names }.
+replace-recovers = The cluster has no leader, and goes on with these servers: { $names }. Jobs on the other machines may restart, and keep their data.
+replace-others-run = Jobs on the other machines keep running.
+replace-one-repository = { $machine } kept one of the two backup repositories. Backups go on in the other.
+replace-no-repository = { $machine } kept the only backups. Choose a new place for them afterwards.
+replace-last-seen = { $machine } last answered at { $time }.
+replace-is-off = { $machine } was switched off on purpose. Try to wake it first.
+replace-alive = { $machine } still answers, so it is not replaced.
+replace-alive-remedy = To move an application without a loss: muster volume move NAME --to MACHINE. To replace { $machine } anyway, switch it off, and wait a minute.
+replace-control-node = { $machine } is the control node, which is replaced from its recovery kit.
+replace-control-node-remedy = On the new PC, run: muster control-node install --from KIT
+replace-no-member = { $machine } is in no cluster, so it has no applications to bring back.
+replace-no-member-remedy = If it is gone for good: muster machine retire { $machine }
+replace-alone = No other member answers, so none can replace { $machine }.
+replace-alone-remedy = Switch one on. If there is none: docs/guides/cluster.md
+replace-servers-off = The cluster has no leader while these servers are off on purpose: { $names }.
+replace-servers-off-remedy = Wake them first.
+replace-changed = The cluster now needs another repair than the approved one.
+replace-changed-remedy = See the new preview: muster machine replace { $machine }
+replace-older-backup = The best backup of { $volume } that can be read is older than the approved one.
+replace-older-backup-remedy = See the new preview: muster machine replace { $machine }
+adoption-newer-copy = { $machine } is back. { $path } on it has the data of { $name } from before it was replaced, which may be newer than the restored backup. No job uses it. Copy what you need, then delete or rename that folder.

@@ -1,0 +1,179 @@
+"""Go on without a dead member: repair the cluster, and restore its volumes on the others."""
+
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
+from datetime import datetime
+from functools import partial
+from typing import Annotated
+
+from prefect.logging import get_run_logger
+from pydantic import Field
+
+from catalogue import replacing
+from catalogue.operation import Cluster, refusal
+from clients.cluster.nomad_jobs import Jobs
+from clients.errors import NotFound
+from fleet.backup.overview import cluster_folder
+from fleet.backup.repository import own_kit, repository_of, write_kit
+from fleet.cluster import credentials, replacement, servers, volumes
+from fleet.cluster.replacement import Rebuild, Record
+from fleet.compose import records
+from fleet.compose.job import job_of
+from fleet.compose.release import url_of
+from fleet.errors import DeploymentFailed, MusterError
+from fleet.models import Machine
+from flows.place_volume import restore_volume
+from flows.recover_cluster import recover_cluster
+from flows.run_playbook import MachineName
+from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.runs import Run, current_run, label_run, machines_held
+from flows.runtime.step import run_step, step
+from flows.steps.cluster_jobs import on_jobs
+from flows.steps.rebuild_cluster import rebuild_cluster
+from tasks.backup import work
+from tasks.nomad.deployment import wait_until_stable
+from tasks.retry import Log
+from tasks.volumes.restore import source_of
+
+Work = Iterator[tuple[str, Callable[[], object]]]
+Restore = Annotated[str, Field(pattern=r"^\S+ \S+ \d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-]\d{4}$")]
+
+
+@lifecycle_flow(name="replace-machine", flow_run_name="{machine}")
+def replace_machine(
+    machine: MachineName,
+    repair: str = "",
+    restores: list[Restore] | None = None,
+    accept: list[str] | None = None,
+) -> str:
+    """Bring a dead member's applications back on the other members.
+
+    `muster machine replace NAME --plan --json` prints the parameters.
+
+    Args:
+        machine: The dead member.
+        repair: The approved repair of the cluster, if it needs one.
+        restores: For each volume: its name, its new machine, and the time of the approved backup.
+        accept: The losses to accept.
+    """
+    run, log = current_run(), get_run_logger()
+    settings, wanted = run.settings, [each.split() for each in restores or ()]
+    label_run([machine])
+    with work.locked(settings), machines_held(run, servers.members(run.records.fleet()), log):
+        cluster = Cluster(settings, run.records.fleet())
+        outage = run_step("check that it is dead", lambda: replacing.look(cluster, machine))
+        if outage.repair not in {"", repair}:
+            raise refusal("replace-changed", machine=machine)
+        dead = outage.dead
+        names = tuple(sorted({*replacement.read(settings, dead).volumes, *(x[0] for x in wanted)}))
+        replacement.write(settings, dead, Record(volumes=names, rebuild=outage.rebuild))
+        _promote_second_repository(run, dead, log)
+        if outage.rebuild:
+            _rebuild(run, dead, outage.rebuild, log)
+            replacement.write(settings, dead, Record(volumes=names))
+        elif outage.rest:
+            recover_cluster.fn()
+        failures = _each(_restores(run, dead, wanted, accept or []), log)
+        label_run([machine])
+    failures |= _each((x for x in _checks(run, outage, repair, log) if x[0] not in failures), log)
+    _report(run, dead, log)
+    if failures:
+        raise DeploymentFailed(
+            " ".join(f"{name} is not back: {error}" for name, error in failures.items()),
+            remedy=f"Then retry this run, or run again: muster machine replace {machine}",
+        )
+    return f"The cluster works without {machine}."
+
+
+def _each(calls: Work, log: Log) -> dict[str, MusterError]:
+    """One application's failure must not keep the others down."""
+    failures = dict[str, MusterError]()
+    for name, call in calls:
+        try:
+            call()
+        except MusterError as error:
+            log.warning("%s: %s", name, error)
+            failures[name] = error
+    return failures
+
+
+def _promote_second_repository(run: Run, dead: Machine, log: Log) -> None:
+    """Otherwise each restore would wait for the dead repository, and every backup would fail."""
+    surviving = replacing.surviving_repository(run.settings, dead)
+    if surviving and surviving.address != (first := repository_of(run.settings)).address:
+        write_kit(own_kit(run.settings), surviving.model_copy(update={"home_id": first.home_id}))
+        log.info("Backups now go to %s first.", surviving.name)
+
+
+def _rebuild(run: Run, dead: Machine, rebuild: Rebuild, log: Log) -> None:
+    settings = run.settings
+    server = next(each for each in run.records.fleet() if each.name == rebuild.server)
+    if not servers.is_server(server):
+        credentials.count_rebuild(settings)
+        run.records.label({dead.id: servers.CLIENT, server.id: servers.SERVER})
+    snapshot = cluster_folder(settings) / rebuild.snapshot if rebuild.snapshot else None
+    rebuild_cluster(run, server, snapshot, log)
+    update = partial(_update_jobs, run, rebuild, log)
+    run_step("bring the jobs up to date", lambda: on_jobs(run, update), retry=True)
+
+
+def _update_jobs(run: Run, rebuild: Rebuild, log: Log, jobs: Jobs) -> None:
+    """Repeat the deployments and stops that came after the snapshot."""
+    for name in rebuild.stopped:
+        with suppress(NotFound):
+            jobs.stop(name, keep=True)
+    revisions = {each.name: jobs.observe(each.name).revision for each in jobs.listing()}
+    for name in sorted({*volumes.read(run.settings).applications} - {*rebuild.stopped}):
+        record = records.read(run.settings.home, name)
+        if record and record.present.revision not in {0, revisions.get(name)}:
+            job = jobs.parse(job_of(record.present.application, record.present.revision))
+            jobs.register(job, jobs.plan(job))
+            log.info("%s is registered from Muster's record.", name)
+
+
+def _restores(run: Run, dead: Machine, wanted: Sequence[Sequence[str]], accept: list[str]) -> Work:
+    """A volume that has already arrived keeps its files; only the rest of its restore is done."""
+    placement = volumes.read(run.settings)
+    # The only jobs that a restore stops are those on the dead machine.
+    restore = partial(restore_volume.fn, source=dead.name, accept=[*accept, "job"])
+
+    def from_backup(volume: volumes.Volume, target: str, time: str) -> None:
+        _require_backup(run, volume, datetime.fromisoformat(time))
+        restore(volume.name, to=target)
+
+    for each in replacement.read(run.settings, dead).moved(placement, dead.name):
+        yield each.name, partial(restore, each.name, to=each.machine)
+    remaining = {each.name: each for each in placement.on(dead.name)}
+    for name, target, time in wanted:
+        if name in remaining:
+            yield name, partial(from_backup, remaining[name], target, time)
+
+
+@step("find the backup")
+def _require_backup(run: Run, volume: volumes.Volume, approved: datetime) -> None:
+    if source_of(run.settings, volume).choose(volume).time < approved:
+        raise refusal("replace-older-backup", volume=volume.name, machine=volume.machine)
+
+
+def _checks(run: Run, outage: replacing.Outage, repair: str, log: Log) -> Work:
+    """An application is healthy only once its machine serves its page under its name."""
+    placement, dead = volumes.read(run.settings), outage.dead
+    moved = replacement.read(run.settings, dead).moved(placement, dead.name)
+    here = [x for machine in outage.here for x in placement.on(machine.name)]
+    started = {each.name for each in on_jobs(run, Jobs.listing)}
+
+    def check(volume: volumes.Volume, url: str) -> None:
+        wait = partial(wait_until_stable, name=volume.name)
+        run_step(f"check {volume.name}", lambda: on_jobs(run, wait), retry=True)
+        log.info("%s on %s.", f"{url} answers" if url else f"{volume.name} runs", volume.machine)
+
+    for each in here if repair else moved:
+        if each.name in started and (record := records.read(run.settings.home, each.name)):
+            yield each.name, partial(check, each, url_of(record.present.application))
+
+
+def _report(run: Run, dead: Machine, log: Log) -> None:
+    placement = volumes.read(run.settings)
+    for each in placement.on(dead.name):
+        log.warning("%s is not restored, and waits for %s.", each.name, dead.name)
+    log.info("If %s is gone for good: muster machine retire %s", dead.name, dead.name)

@@ -1,5 +1,6 @@
 """Go on without a dead member: repair the cluster, and restore its volumes on the others."""
 
+import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from datetime import datetime
@@ -35,6 +36,7 @@ from tasks.nomad.deployment import wait_until_stable
 from tasks.retry import Log
 from tasks.volumes.restore import source_of
 
+_SNAPSHOT = "last-rebuild.backup"
 Work = Iterator[tuple[str, Callable[[], object]]]
 Restore = Annotated[str, Field(pattern=r"^\S+ \S+ \d{4}-\d\d-\d\dT\d\d:\d\d:\d\d[+-]\d{4}$")]
 
@@ -64,12 +66,12 @@ def replace_machine(
         outage = run_step("check that it is dead", lambda: replacing.look(cluster, machine))
         if outage.repair not in {"", repair}:
             raise refusal("replace-changed", machine=machine)
-        dead = outage.dead
+        dead, rebuild = outage.dead, _keep_snapshot(run, outage.rebuild)
         names = tuple(sorted({*replacement.read(settings, dead).volumes, *(x[0] for x in wanted)}))
-        replacement.write(settings, dead, Record(volumes=names, rebuild=outage.rebuild))
+        replacement.write(settings, dead, Record(volumes=names, rebuild=rebuild))
         _promote_second_repository(run, dead, log)
-        if outage.rebuild:
-            _rebuild(run, dead, outage.rebuild, log)
+        if rebuild:
+            _rebuild(run, dead, rebuild, log)
             replacement.write(settings, dead, Record(volumes=names))
         elif outage.rest:
             recover_cluster.fn()
@@ -103,6 +105,15 @@ def _promote_second_repository(run: Run, dead: Machine, log: Log) -> None:
     if surviving and surviving.address != (first := repository_of(run.settings)).address:
         write_kit(own_kit(run.settings), surviving.model_copy(update={"home_id": first.home_id}))
         log.info("Backups now go to %s first.", surviving.name)
+
+
+def _keep_snapshot(run: Run, rebuild: Rebuild | None) -> Rebuild | None:
+    """Copy it, because later backups may delete it before a retry."""
+    if not rebuild or rebuild.snapshot in {"", _SNAPSHOT}:
+        return rebuild
+    folder = cluster_folder(run.settings)
+    shutil.copy2(folder / rebuild.snapshot, folder / _SNAPSHOT)
+    return rebuild.model_copy(update={"snapshot": _SNAPSHOT})
 
 
 def _rebuild(run: Run, dead: Machine, rebuild: Rebuild, log: Log) -> None:

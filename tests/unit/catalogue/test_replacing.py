@@ -77,7 +77,7 @@ def house(settings, monkeypatch):
     first = Repository(address="sftp:a:/b", password="made-up", second=second, home_id="0" * 32)
     write_kit(own_kit(settings), first)
     (settings.home / "backups").mkdir()
-    (settings.home / "backups/cluster-1.backup").touch()
+    (settings.home / "backups/cluster-1.backup").write_text("jobs")
 
     async def answering(*_):
         return alive
@@ -163,6 +163,7 @@ def test_each_retry_goes_on_where_the_last_run_failed(parts, settings):
     with pytest.raises(BackupFailed):
         parts.run()
     (settings.home / "backups/cluster-2-empty.backup").touch()
+    (settings.home / "backups/cluster-1.backup").unlink()
     parts.failing.add("notes")
     with pytest.raises(DeploymentFailed, match="notes is not back"):
         parts.run()
@@ -170,7 +171,7 @@ def test_each_retry_goes_on_where_the_last_run_failed(parts, settings):
     parts.failing.clear()
     parts.run()
     assert [] == volumes.read(settings).on("a")
-    assert ["cluster-1.backup"] * 2 == [x.args[2].name for x in parts.rebuild_cluster.mock_calls]
+    assert ["jobs"] * 2 == [x.args[2].read_text() for x in parts.rebuild_cluster.mock_calls]
     assert ["notes", "photos"] == [x.args[0].application.name for x in parts.jobs.parse.mock_calls]
     assert {"photos", "wiki"} == {x.kwargs["name"] for x in parts.wait_until_stable.mock_calls}
     kit = repository_of(settings)

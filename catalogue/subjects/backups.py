@@ -24,8 +24,8 @@ class Backup:
 
 @fact(Backup, tool="newest_backup", uses_ssh=False, is_like_ssh=False)
 def backup(shell: Shell) -> Rows:
-    """The newest backup of Muster's home, and of each volume on a machine."""
-    from fleet.backup import status, volume_status  # noqa: PLC0415 - slow
+    """The newest backups of Muster's home and a machine's volumes, and what is lost if it dies."""
+    from fleet.backup import losses, status, volume_status  # noqa: PLC0415 - slow
     from fleet.cluster import volumes  # noqa: PLC0415 - slow
 
     settings = shell.settings
@@ -35,10 +35,11 @@ def backup(shell: Shell) -> Rows:
         last = latest.get(each.id, volume_status.Latest())
         is_skipped = not volume_status.is_wanted(settings, each)
         rows.append(Backup("volume", each.name, last.saved_at, last.failure, is_skipped))
-    return Rows(rows, partial(_summary, settings.zone))
+    [loss] = losses.read(settings, [shell.machine])
+    return Rows(rows, partial(_summary, settings.zone, losses.sentence(loss, settings.zone)))
 
 
-def _summary(zone: tzinfo, machine: str, rows: Sequence[Backup]) -> Text:
+def _summary(zone: tzinfo, loss: Text, machine: str, rows: Sequence[Backup]) -> Text:
     def time(at: datetime | None) -> str:
         return f"{at.astimezone(zone):%F %H:%M}" if at else "never"
 
@@ -55,4 +56,5 @@ def _summary(zone: tzinfo, machine: str, rows: Sequence[Backup]) -> Text:
         unsaved=some(unsaved),
         failures=len(failed),
         failed=some(failed),
+        loss=loss,
     )

@@ -184,7 +184,7 @@ def _prune(as_json: bool) -> None:
 def list_backups(
     kit: Kit = None, as_json: AsJson = False, second: Second = False, address: Address = None
 ) -> None:
-    """List the backups in the repository, oldest first."""
+    """List the backups, oldest first, and what each machine's death would cost."""
     from tasks.backup import fetch, timer_files
 
     loaded = settings_for_machines(strict=False)
@@ -200,6 +200,26 @@ def list_backups(
         print_table(("id", "time", "computer", "home", "flaw"), rows)
     else:
         typer.echo("There is no backup yet: muster backup create")
+    if not (kit or as_json):
+        _print_losses(loaded)
+
+
+def _print_losses(settings: "Settings") -> None:
+    """The list is needed most when the home is lost or damaged, so this must not fail it."""
+    from sqlalchemy.exc import SQLAlchemyError
+
+    from fleet.backup import losses
+    from fleet.host import privileges
+    from tasks.backup.databases import databases_of
+
+    try:
+        privileges.drop()  # a control node's root must leave no files in the home
+        if databases_of(settings)[0].exists:  # opening a registry would create it
+            typer.echo()
+            for each in losses.of_fleet(settings, known_machines(settings)):
+                typer.echo(losses.sentence(each, settings.zone).to("en"))
+    except (MusterError, OSError, SQLAlchemyError):
+        typer.echo("What a dead machine would cost is unknown. Run: muster doctor", err=True)
 
 
 @app.command("check")

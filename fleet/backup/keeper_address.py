@@ -20,17 +20,24 @@ def present_host(settings: Settings, login: SftpLogin) -> str:
     """
     with suppress(SQLAlchemyError, OSError, ValueError):
         ip_address(login.host)  # a name that the owner wrote into the kit stays
-        if not login.is_located and len(found := _registered(settings, login)) == 1:
+        if not login.is_located and len(found := _registered(settings, login) or set()) == 1:
             return found.pop()
     return login.host
 
 
-def _registered(settings: Settings, login: SftpLogin) -> set[str]:
+def is_gone(settings: Settings, login: SftpLogin) -> bool:
+    """Whether the registry can be read, and no machine in use has the login's host keys."""
+    with suppress(SQLAlchemyError, OSError, ValueError):
+        return _registered(settings, login) == set()
+    return False
+
+
+def _registered(settings: Settings, login: SftpLogin) -> set[str] | None:
     url = make_url(settings.registry_url)
     is_missing = url.get_backend_name() == "sqlite" and not os.path.exists(url.database or "")
     # A control node's root must leave no files in the home that its services cannot open.
     if is_missing or settings.home.stat().st_uid != os.geteuid():
-        return set()
+        return None
     query = select(MachineRow.address, MachineRow.ssh_host_keys)
     with create_engine(url, poolclass=NullPool).connect() as connection:
         rows = connection.execute(query.where(MachineRow.state != MachineState.RETIRED)).all()

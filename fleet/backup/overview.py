@@ -10,13 +10,14 @@ from pathlib import Path
 from fleet import todo
 from fleet.backup import contents, status, volume_status
 from fleet.backup.choice import Dated
+from fleet.backup.losses import MachineLoss, of_fleet
 from fleet.backup.repository import Repository, is_configured, repository_of
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.host import control_node, locks
 from fleet.host.atomic_files import atomic_write
-from fleet.models import Frozen
+from fleet.models import Frozen, Machine
 from fleet.settings import Settings
 from fleet.state.reading import read_or_warn
 
@@ -92,6 +93,7 @@ class BackupOverview(Frozen):
     cluster: tuple[ClusterBackup, ...]
     kit_downloaded_at: datetime | None
     second: SecondRepository | None = None
+    losses: tuple[MachineLoss, ...] = ()
 
 
 class BackupContents(Frozen):
@@ -106,15 +108,16 @@ class BackupContents(Frozen):
     left_out: tuple[str, ...] = tuple(contents.NOT_SAVED)
 
 
-def read(settings: Settings, listing: Listing) -> BackupOverview:
+def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) -> BackupOverview:
     """Read the home's records. A record that is damaged leaves the others readable."""
-    kit, rows, problem = None, (), None
+    kit, rows, losses, problem = None, (), (), None
     try:
         kit = recovery_kit(settings) if is_configured(settings) else None
     except BackupFailed as error:
         problem = str(error)
     try:
         rows = _volumes(settings)
+        losses = tuple(of_fleet(settings, fleet)) if fleet else ()
     except SetupFailed as error:
         problem = problem or str(error)
     latest, entries = status.read(settings.home), ()
@@ -135,6 +138,7 @@ def read(settings: Settings, listing: Listing) -> BackupOverview:
         second=_second(kit.second, latest) if kit and kit.second else None,
         listing=listing,
         volumes=rows,
+        losses=losses,
         cluster=cluster_backups(settings),
         kit_downloaded_at=download.at if download and is_current else None,
     )

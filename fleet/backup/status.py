@@ -35,6 +35,8 @@ class Status(Frozen):
     is_on_second_disk: bool = False
     checked_at: datetime | None = None
     copied_at: datetime | None = None
+    copy_saved_at: datetime | None = None
+    """The `saved_at` of the newest backup that the second repository has."""
     checks: int = 0
     second_checks: int = 0
     """Passed checks select the next share of the data, so a damaged share is read again."""

@@ -42,6 +42,8 @@ class Latest(Frozen):
     """With `size` and `files`, what the next backup expects to find."""
     copied_to: str | None = None
     """The second repository, once it has a copy."""
+    copy_saved_at: datetime | None = None
+    """The `saved_at` of the newest backup that the second repository has."""
     verified_at: datetime | None = None
     verified_share: float | None = None
     checks: int = 0

@@ -12,6 +12,7 @@ from fleet.backup.overview import BackupContents, BackupOverview
 from fleet.backup.repository import Repository
 from fleet.backup.volume_backups import BackupFolder
 from fleet.errors import BackupFailed, InvalidRequest
+from fleet.registry import machines
 from fleet.remote_text import sanitize
 from netboot.api.access import ForOperators, HasOwnKey
 from netboot.api.conditions import Name
@@ -43,7 +44,9 @@ class KitRequest(BaseModel):
 def backups(services: Use, again: bool = False) -> BackupOverview:
     """The state of the backups. Their list is read every 15 minutes, or with `again` now."""
     settings = services.settings
-    return overview.read(settings, services.backups.listing(settings, again=again))
+    with services.registry.read() as session:
+        fleet = machines.listing(session)
+    return overview.read(settings, services.backups.listing(settings, again=again), fleet)
 
 
 @router.get("/{backup:hex}/files", responses=documented(404, 503, *_ALWAYS))

@@ -74,6 +74,8 @@ def _copy(settings: Settings, second: Repository) -> str:
     # This fails if its disk is not mounted, before anything is created in its place.
     Fence(settings, second).confirm()
     prune.with_room(settings, second, partial(target.copy_from, source.repository, source.home_id))
+    if (home := status.read(settings.home)).repository == source.repository.name:
+        status.update(settings.home, copy_saved_at=home.saved_at)
     errors = list(_copy_volumes(settings, source, target))
     target.prune(source.home_id)
     target.prune_volumes()
@@ -99,6 +101,8 @@ def _copy_volumes(
             transfer = partial(other.copy_from, own.repository, source.home_id)
             prune.with_room(settings, target.repository, transfer)
             volume_status.update(settings, volume_id, copied_to=target.repository.name)
+            if (last := volume_status.read(settings)[volume_id]).saved_in == source.repository.name:
+                volume_status.update(settings, volume_id, copy_saved_at=last.saved_at)
         except BackupFailed as error:
             yield error
 

@@ -139,11 +139,11 @@ def _write(settings: Settings, first: Repository, second: Repository | None) -> 
         before = Repository.from_file(own_kit(settings))
         write_kit(own_kit(settings), first.model_copy(update={"second": second}))
         if before and before.second != second:
-            status.update(settings.home, copied_at=None)
+            status.update(settings.home, copied_at=None, copy_saved_at=None)
             for kind in ("copy", "second_check"):
                 status.record(settings.home, kind, None)
             for volume_id in volume_status.read(settings):
-                volume_status.update(settings, volume_id, copied_to=None)
+                volume_status.update(settings, volume_id, copied_to=None, copy_saved_at=None)
 
 
 def _password(settings: Settings) -> str:

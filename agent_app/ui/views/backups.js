@@ -217,6 +217,37 @@ const volumes = state =>
     }),
   );
 
+/** @param {Api["MachineLoss"]} loss */
+function lost({ data, has_only_backups: hasOnlyBackups }) {
+  const lines = data.map(({ volume, extent, since }) => {
+    const what = volume ? visible(volume) : t("backups.loss-home");
+    if (since) return div("", t("backups.loss-changes", { what, time: moment(since) }));
+    return div("", h("strong", null, t(extent === "all" ? "backups.loss-all" : "backups.loss-unknown", { what })));
+  });
+  if (hasOnlyBackups) lines.push(div("", t("backups.loss-backups")));
+  return lines.length ? lines : t("backups.loss-none");
+}
+
+/** @param {State} state */
+const losses = ({ losses: rows = [] }) =>
+  rows.length > 0 &&
+  card(t("backups.losses"), [
+    table({
+      rows: [...rows].sort((a, b) => b.data.length - a.data.length),
+      rowKey: row => row.machine ?? "",
+      pageSize: ROWS,
+      empty: "",
+      columns: [
+        {
+          title: t("settings.machine"),
+          cell: ({ machine }) => (machine ? link(["machines", machine], machine) : t("backups.loss-computer")),
+        },
+        { title: t("backups.loss"), cell: lost },
+      ],
+    }),
+    div("card-foot", t("backups.loss-help")),
+  ]);
+
 /** @param {{state: State}} props */
 function ClusterBackups({ state }) {
   const hasCluster = Boolean(useCluster().data?.members.length);
@@ -314,6 +345,7 @@ export function Backups() {
       h(LinkedRestore, { state }),
       state.repository ? summary(state) : notSetUp(),
       (state.repository || state.volumes.length > 0) && volumes(state),
+      losses(state),
       div(
         "columns",
         (state.repository || state.cluster.length > 0) &&

@@ -10,7 +10,16 @@ backup-summary =
     }{ $failures ->
         [0] {""}
        *[other] ; der letzte Versuch schlug fehl für { $failed }
-    }.
+    }. { $loss }
+backup-loss = Fällt { $machine } jetzt aus, verlierst du: { $parts }.
+backup-loss-none = Fällt { $machine } jetzt aus, verlierst du kein Volume.
+backup-loss-computer = Musters Computer
+backup-loss-home = Musters Daten
+backup-loss-volume = Volume { $name }
+backup-loss-changes = Änderungen an { $what } seit { $time }
+backup-loss-all = { $what } vollständig, da kein anderer Computer eine Sicherung hat
+backup-loss-unknown = einen unbekannten Teil von { $what }, da die übrige Sicherung fehlerhaft oder ihr Alter unbekannt ist
+backup-loss-backups = alle Sicherungen
 
 ## Sichern und Wiederherstellen auf der Seite
 

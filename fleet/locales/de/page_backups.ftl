@@ -76,6 +76,17 @@ page-backups_find = In diesem Ordner suchen
 page-backups_no-files = Hier gibt es keine Dateien.
 page-backups_more-files = Nicht alle { $count } Einträge sind aufgeführt. Suche nach einem Namen.
 
+page-backups_losses = Wenn jetzt ein Rechner ausfällt
+page-backups_loss = Was du verlierst
+page-backups_loss-computer = Musters Computer
+page-backups_loss-home = Musters Daten
+page-backups_loss-changes = { $what }: Änderungen seit { $time }
+page-backups_loss-all = { $what }: alles. Kein anderer Computer hat eine Sicherung.
+page-backups_loss-unknown = { $what }: unbekannt. Die übrige Sicherung ist fehlerhaft, oder ihr Alter ist unbekannt.
+page-backups_loss-backups = Alle Sicherungen
+page-backups_loss-none = Kein Volume
+page-backups_loss-help = Dateien außerhalb von Volumes werden nicht gesichert und gehen mit ihrem Rechner verloren.
+
 page-backups_of-cluster = Sicherungen des Clusters
 page-backups_cluster-help = Jobs, Variablen, Einstellungen und Tokens. Jede Nacht erstellt und 14 Tage in Musters Datenordner aufbewahrt.
 

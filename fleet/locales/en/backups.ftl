@@ -10,7 +10,16 @@ backup-summary =
     }{ $failures ->
         [0] {""}
        *[other] ; the last attempt failed for { $failed }
-    }.
+    }. { $loss }
+backup-loss = If { $machine } dies now, you lose: { $parts }.
+backup-loss-none = If { $machine } dies now, you lose no volume.
+backup-loss-computer = Muster's computer
+backup-loss-home = Muster's home
+backup-loss-volume = the volume { $name }
+backup-loss-changes = changes to { $what } since { $time }
+backup-loss-all = all of { $what }, which has no backup on another computer
+backup-loss-unknown = an unknown part of { $what }, whose backup elsewhere failed its check or is of unknown age
+backup-loss-backups = all backups
 
 ## Backing up and restoring from the page
 

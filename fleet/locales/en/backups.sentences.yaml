@@ -1,13 +1,17 @@
 # The paraphrases are model-written.
+rules:
+  lose_if: "what ([data] (do|would|will) (i|we) lose|(is|would be) lost) (if|when)"
+  dies: "(dies|died|fails|failed|breaks|broke)"
 intents:
   newest_backup:
     tool: newest_backup
     help: When Muster and a machine's volumes were last backed up
-    examples: [when was lab-1 last backed up]
+    examples: [when was lab-1 last backed up, what do I lose if lab-1 dies now]
     sentences:
       - "when (was|were) [volumes <of>] <m> [last] backed up [last]"
       - "(when was|how old is|<show>|<what>) (last|latest|newest|most recent) backup <of> <m>"
       - "(is <m> backed up|does <m> have [recent] backup|is there [recent] backup <of> <m>)"
+      - "<lose_if> <m> <dies>"
     defaults: {machine: all}
     label: Show the newest backup of {machine}
     paraphrases:
@@ -20,6 +24,7 @@ intents:
     tool: newest_backup
     arguments: {machine: all}
     help: When everything was last backed up
-    examples: [when was the last backup]
+    examples: [when was the last backup, what do I lose if this PC dies now]
     sentences:
       - "(when was|how old is|<show>|<what>) (last|latest|newest|most recent) (backup|backups)"
+      - "<lose_if> [this|one|any] (pc|machine|computer) <dies>"

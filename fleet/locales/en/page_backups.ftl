@@ -76,6 +76,17 @@ page-backups_find = Find in this folder
 page-backups_no-files = No files here.
 page-backups_more-files = Not all of the { $count } entries are listed. Search for a name.
 
+page-backups_losses = If a machine dies now
+page-backups_loss = What you lose
+page-backups_loss-computer = Muster's computer
+page-backups_loss-home = Muster's home
+page-backups_loss-changes = { $what }: changes since { $time }
+page-backups_loss-all = { $what }: everything. It has no backup on another computer.
+page-backups_loss-unknown = { $what }: unknown. Its backup elsewhere failed its check or is of unknown age.
+page-backups_loss-backups = All backups
+page-backups_loss-none = No volume
+page-backups_loss-help = Files outside of volumes are not backed up, and are lost with their machine.
+
 page-backups_of-cluster = Backups of the cluster
 page-backups_cluster-help = Jobs, variables, settings and tokens. Made every night, and kept in Muster's home for 14 days.
 

@@ -96,7 +96,7 @@ def test_the_newest_backups(tmp_path):
     at = datetime(2026, 3, 1, 18, tzinfo=UTC)
 
     def summary(name: str) -> str:
-        found = backups.backup.read(Shell(settings, SimpleNamespace(name=name)))
+        found = backups.backup.read(Shell(settings, SimpleNamespace(name=name, address=None)))
         return answer_from(backups.backup, name, found, str).summary.to("en")
 
     assert summary("lab-1").startswith(
@@ -105,8 +105,9 @@ def test_the_newest_backups(tmp_path):
     status.update(tmp_path, saved_at=at)
     folder_of(settings).mkdir(exist_ok=True)
     (folder_of(settings) / "lab-1.volumes").write_text('{"data": {"path": "/srv/data"}}')
-    assert summary("lab-1").endswith("03:00; volumes of lab-1 without a backup: data.")
+    assert "03:00; volumes of lab-1 without a backup: data." in summary("lab-1")
+    assert "If lab-1 dies now, you lose: all of the volume data" in summary("lab-1")
     [volume] = volumes.read(settings).volumes
     volume_status.record(settings, volume, volume_status.Latest(saved_at=at, failure="No space."))
-    assert summary("lab-1").endswith("2026-03-02 03:00 or later; the last attempt failed for data.")
+    assert "2026-03-02 03:00 or later; the last attempt failed for data." in summary("lab-1")
     assert "lab-2 has no volumes" in summary("lab-2")

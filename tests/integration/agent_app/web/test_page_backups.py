@@ -92,6 +92,9 @@ def test_without_a_backup_it_leads_to_the_settings(page: Page) -> None:
 @pytest.mark.usefixtures("repository")
 def test_contents_and_new_runs(site: Site, page: Page) -> None:
     visit(page, "backups")
+    expect(row(page, "photos: changes since")).to_contain_text("attic-2")
+    expect(row(page, "Muster's home: everything")).to_contain_text("All backups")
+    take_screenshot(page, "backups-losses")
     press(page, "Contents")
     expect(page.get_by_role("dialog")).to_contain_text("machines, conversations and memories")
     expect(page.get_by_role("dialog")).to_contain_text("Volumes, saved beside it: photos")

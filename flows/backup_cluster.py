@@ -36,7 +36,7 @@ def backup_cluster() -> str:
     members = servers.members(run.records.fleet())
     run_step("save snapshots", lambda: asyncio.run(save(run.settings, members, file)))
     for old in outdated(list(folder.glob("cluster-*.backup")), now.date()):
-        old.unlink()
+        old.unlink(missing_ok=True)
     log.info("written: %s", file)
     return str(file)
 

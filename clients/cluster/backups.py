@@ -53,6 +53,7 @@ _LOSS_SECONDS = 30.0
 _REGISTER_SECONDS = 90.0
 _MOST_BYTES = 2 * 1024**3 - 1024**2
 _KEPT_FOR_ROLLBACK = 5
+_KEPT_RECENT = 3
 _NO_CLUSTER = "Make one: muster cluster create"
 
 
@@ -86,6 +87,17 @@ def prune_rollbacks(settings: Settings) -> None:
     files = sorted(cluster_folder(settings).glob("before-restore-*.backup"))
     for old in files[:-_KEPT_FOR_ROLLBACK]:
         old.unlink()
+
+
+def keep_recent(settings: Settings, snapshot: Path) -> None:
+    """Copy a backup's snapshot into the home, and delete all but the newest of these copies."""
+    folder = cluster_folder(settings)
+    folder.mkdir(mode=0o700, exist_ok=True)
+    file = folder / f"cluster-{datetime.now(UTC):%F-%H%M%S}-auto.backup"
+    atomic_write(file, snapshot.read_bytes(), 0o600)
+    others = sorted({*folder.glob("cluster-*-auto.backup")} - {file}, reverse=True)
+    for old in others[_KEPT_RECENT - 1 :]:
+        old.unlink(missing_ok=True)
 
 
 def verify(settings: Settings, file: Path, key: Path | None = None) -> None:

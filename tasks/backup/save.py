@@ -34,6 +34,7 @@ from tasks.backup.databases import databases_of
 from tasks.backup.waking import wake_keepers
 
 _CLUSTER_SNAPSHOT = "backups/restored-cluster.backup"
+_SNAPSHOT_SECONDS = 120.0
 
 
 class Saved(Frozen):
@@ -175,6 +176,13 @@ def assemble(settings: Settings, repository: Repository | None, folder: Path) ->
         control_node=own.id if own and (folder / identity.FOLDER).exists() else None,
     )
     (folder / contents.MANIFEST).write_text(manifest.model_dump_json(indent=2))
+    if repository and has_snapshot:  # a dead server is rebuilt without a restore of the home
+        try:
+            cluster_backups.keep_recent(settings, folder / "home" / _CLUSTER_SNAPSHOT)
+        except OSError as error:
+            warnings.append(
+                f"The cluster's snapshot is in the backup, but not in the home: {error}"
+            )
     return warnings
 
 
@@ -184,9 +192,11 @@ def _snapshot_cluster(settings: Settings, fleet: Sequence[Machine], file: Path) 
         return []
     file.parent.mkdir(mode=0o700, parents=True)
     try:
-        asyncio.run(cluster_backups.save(settings, servers.members(fleet), file))
-    except MusterError as error:
-        return [f"The backup has only the cluster's earlier snapshots: {error.detail}"]
+        saving = cluster_backups.save(settings, servers.members(fleet), file)
+        asyncio.run(asyncio.wait_for(saving, _SNAPSHOT_SECONDS))
+    except (MusterError, TimeoutError) as error:
+        cause = getattr(error, "detail", "The cluster did not answer in time.")
+        return [f"The backup has only the cluster's earlier snapshots: {cause}"]
     return []
 
 

@@ -88,7 +88,7 @@ page-backups_loss-none = Kein Volume
 page-backups_loss-help = Dateien außerhalb von Volumes werden nicht gesichert und gehen mit ihrem Rechner verloren.
 
 page-backups_of-cluster = Sicherungen des Clusters
-page-backups_cluster-help = Jobs, Variablen, Einstellungen und Tokens. Jede Nacht erstellt und 14 Tage in Musters Datenordner aufbewahrt.
+page-backups_cluster-help = Jobs, Variablen, Einstellungen und Tokens. Jede Nacht erstellt und 14 Tage in Musters Datenordner aufbewahrt. Musters letzte drei Sicherungen fügen je eine hinzu.
 
 page-backups_recovery = Wenn Musters Platte ausfällt
 page-backups_kit-downloaded = Notfallpaket heruntergeladen

@@ -88,7 +88,7 @@ page-backups_loss-none = No volume
 page-backups_loss-help = Files outside of volumes are not backed up, and are lost with their machine.
 
 page-backups_of-cluster = Backups of the cluster
-page-backups_cluster-help = Jobs, variables, settings and tokens. Made every night, and kept in Muster's home for 14 days.
+page-backups_cluster-help = Jobs, variables, settings and tokens. Made every night, and kept in Muster's home for 14 days. Muster's last three backups each add one.
 
 page-backups_recovery = If Muster's disk dies
 page-backups_kit-downloaded = Recovery kit downloaded

@@ -11,7 +11,8 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.backup.repository import is_configured, repository_of
+from fleet.backup.losses import repositories
+from fleet.backup.repository import is_configured, is_on, repository_of
 from fleet.cluster import job_names, volumes
 from fleet.cluster.deployments import JobState, Plan, is_musters
 from fleet.compose import fit, records
@@ -94,12 +95,17 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
     say = partial(Text, job=name, machine=machine.name, path=path, url=url)
     keys = [key for key, applies in steps.items() if applies and not place.obstacles]
     lines = tuple(say(f"application-will-{key}").to(language) for key in keys)
+    held = [is_on(each, machine) for each in repositories(cluster.settings)]
+    warnings = {
+        "application-no-backups": not has_backups,
+        "application-backups-beside": held and all(held) and not place.obstacles,
+    }
     return Plan(
         job=name,
         index=int(bool(volume)),
         changes=lines,
         diff=lines,
-        warnings=() if has_backups else (say("application-no-backups").to(language),),
+        warnings=tuple(say(key).to(language) for key, applies in warnings.items() if applies),
         obstacles=tuple(each.to(language) for each in place.obstacles),
     )
 

@@ -8,6 +8,7 @@ from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
+from tasks.backup.second import copy_volume
 from tasks.volumes.backup import save_volume
 
 
@@ -26,7 +27,8 @@ def backup_volume(name: VolumeName, source: MachineName | None = None, as_is: bo
         outcome = save_volume(settings, name, source, as_is=as_is)
         if not outcome.backup:
             raise BackupFailed(outcome.sentence())
-        return outcome.sentence()
+        copied = copy_volume(settings, outcome.volume, outcome.machine)
+        return f"{outcome.sentence()} {copied.text}" if copied else outcome.sentence()
 
     sentence = run_step("back up the volume", back_up)
     get_run_logger().info("%s", sentence)

@@ -20,10 +20,11 @@ def setup_backup(
     *,
     second: Pinned = "",
     is_proposed: PinnedFlag = False,
+    copy_on: Pinned = "",
     chosen: FromCommand = None,
 ) -> Change:
     """Choose the machine that keeps Muster's backups, and make the first backup."""
-    del second, is_proposed  # only the command has them, in `chosen`
+    del second, is_proposed, copy_on  # only the command has them, in `chosen`
     if chosen is None and bool(machine) == bool(draft):
         raise refusal("backup-setup-needs-target")
     pins = {name: value for name, value in (chosen or {}).items() if value}
@@ -32,6 +33,8 @@ def setup_backup(
     if machine:
         pins["machine"] = cluster.named(machine).name
         lines.insert(0, Text("setting-repository-account", **pins))
+    if "copy_on" in pins:
+        lines.insert(1, Text("preview-backup-copy", **pins))
     return Change(paragraphs(lines), pins=pins)
 
 

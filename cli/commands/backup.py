@@ -75,8 +75,8 @@ def setup(
 ) -> None:
     """Choose where backups go, write the recovery kit, and make the first backup.
 
-    Without an argument, it proposes another machine of the fleet. From then on, Muster makes a
-    backup every night and checks the newest one every week.
+    Without an argument, it proposes another machine of the fleet, and a second for a copy. From
+    then on, Muster makes a backup every night and checks the newest one every week.
 
     For s3:https://HOST/BUCKET it asks for the keys, or takes AWS_ACCESS_KEY_ID and
     AWS_SECRET_ACCESS_KEY. They go into the kit.
@@ -98,14 +98,15 @@ def setup(
     is_proposed = repository is None and machine is None and second is not False and not is_set
     machine = _proposed(loaded, is_second=bool(second)) if is_proposed else machine
     chosen = {"second": {True: "on", False: "off", None: ""}[second], "is_proposed": is_proposed}
+    copy_on = _proposed_copy(loaded, machine) if machine and is_proposed and not second else None
     run_here(
         setup_backup,
-        {"machine": machine or "", "chosen": chosen},
-        partial(_set_up, loaded, repository, machine, second=second, as_json=as_json),
+        {"machine": machine or "", "chosen": chosen | {"copy_on": copy_on}},
+        partial(_set_up, loaded, repository, machine, copy_on, second=second, as_json=as_json),
         plan=plan,
         yes=yes,
         as_json=as_json,
-        question=f"Keep the backups on {machine}?",
+        question=f"Keep the backups on {' and '.join(filter(None, (machine, copy_on)))}?",
     )
 
 
@@ -113,6 +114,7 @@ def _set_up(
     loaded: "Settings",
     repository: str | None,
     machine: str | None,
+    copy_on: str | None,
     *,
     second: bool | None,
     as_json: bool,
@@ -130,6 +132,14 @@ def _set_up(
     chosen = _chosen(loaded, repository, machine, is_second=bool(second))
     _refuse_read_only_folder(loaded, chosen)
     (adopt_second if second else adopt)(loaded, chosen)
+    lacks_second = False
+    try:
+        if copy_on:
+            adopt_second(loaded, _on_machine(loaded, copy_on))
+    except MusterError as error:  # the first repository still gets its backup
+        lacks_second = True
+        remedy = f"To try again: muster backup setup --second --on {copy_on}"
+        typer.secho(f"{copy_on} gets no copy. {error.detail} {remedy}", fg="yellow", err=True)
     kit = own_kit(loaded)
     typer.secho(f"Copy the recovery kit to another computer now: {kit}", bold=True, err=as_json)
     typer.echo("Nothing else opens the backups. Keep it secret, like an SSH key.", err=as_json)
@@ -138,7 +148,7 @@ def _set_up(
     copied = _shown(copies.copy(loaded, shown_steps(as_json=as_json)), as_json=as_json)
     if as_json:
         print_json({"kit": kit, "backup": saved, "volumes": volumes, "second": copied})
-    if copied and not copied.succeeded:
+    if lacks_second or (copied and not copied.succeeded):
         raise typer.Exit(1)
 
 
@@ -355,6 +365,20 @@ def _proposed(settings: "Settings", *, is_second: bool) -> str:
     fleet = known_machines(settings)
     taken = keepers(settings, fleet) if is_second else []
     return propose([each for each in fleet if each not in taken], own_addresses()).name
+
+
+def _proposed_copy(settings: "Settings", first: str) -> str | None:
+    """An existing set-up keeps its second repository, or none, unless that becomes the first."""
+    from fleet.backup.repository import is_configured, repository_of
+    from fleet.host.addresses import own_addresses
+    from tasks.backup.setup import propose_second
+
+    if is_configured(settings):
+        second = repository_of(settings).second
+        if not (second and second.sftp and second.address.startswith(f"sftp:{first}:")):
+            return None
+    found = propose_second(known_machines(settings), first, own_addresses())
+    return found.name if found else None
 
 
 def _on_machine(settings: "Settings", name: str) -> "Repository":

@@ -140,13 +140,17 @@ def back_up(
 
 def _save(name: str, source: str | None, *, as_is: bool, as_json: bool) -> None:
     from cli.output.steps import shown_steps
+    from tasks.backup.second import copy_volume
     from tasks.volumes.backup import save_volume
 
     loaded, step = settings_for_machines(), shown_steps(as_json=as_json)
     outcome = save_volume(loaded, name, source, as_is=as_is, step=step)
+    copied = copy_volume(loaded, outcome.volume, outcome.machine, step) if outcome.backup else None
     if as_json:
-        print_json(outcome)
+        print_json(outcome.model_dump() | {"second": copied})
     typer.echo(outcome.sentence(), err=as_json or not outcome.backup)
+    if copied:
+        typer.echo(copied.text, err=as_json or not copied.succeeded)
     if not outcome.backup:
         raise typer.Exit(1)
 

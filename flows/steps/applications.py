@@ -32,6 +32,7 @@ from fleet.configuration.job_files import JobFile
 from fleet.data_disk import volume_folder
 from fleet.errors import BackupFailed, DeploymentFailed, MusterError
 from fleet.host import locks
+from fleet.host.stall_timeout import wait_until
 from fleet.messages import translate
 from fleet.models import Machine
 from fleet.remote_text import sanitize
@@ -43,10 +44,13 @@ from flows.steps.join_cluster import play_again
 from tasks.backup import work
 from tasks.nomad.deployment import deploy
 from tasks.retry import Log
+from tasks.volumes import first_backup
 from tasks.volumes.applications import certify, complete
 from tasks.volumes.backup import holder_of, save_volume
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.restore import source_of
+
+_RESUME_SECONDS = 60.0
 
 
 def lock_path(settings: Settings, name: str) -> Path:
@@ -109,6 +113,8 @@ class Lifecycle:
                 self._start(version, detach=detach)
             finally:
                 runner.discard(before.images - self._record().images)
+            if not detach:
+                self._back_up_first(volume)
 
     def update(self, newer: Mapping[str, str]) -> None:
         with self._locked():
@@ -177,6 +183,19 @@ class Lifecycle:
             raise BackupFailed(outcome.sentence())
         self.log.info("%s", outcome.sentence())
         return outcome.backup
+
+    def _back_up_first(self, volume: volumes.Volume) -> None:
+        """Not a step, because no failure here may fail the deployment."""
+        try:
+            if not first_backup.is_due(self.run.settings, volume):
+                return
+            self.log.info("Making the first backup of %s.", self.name)
+            first_backup.make(self.run.settings, volume, self.log)
+        except Exception as error:
+            remedy = "To try again: muster backup create"
+            self.log.warning("The first backup is incomplete. %s %s", error, remedy)
+        with suppress(MusterError):  # a container counts as unhealthy just after its pause
+            wait_until(self._works, what=self.name, timeout=_RESUME_SECONDS)
 
     def _make_volume(self, machine: Machine, record: Record) -> volumes.Volume:
         self._keep(record)  # marks the volume as an application's

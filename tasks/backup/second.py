@@ -1,6 +1,6 @@
 """The second repository: a copy of all backups, which opens without the first."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
@@ -12,6 +12,7 @@ from fleet.backup import status, volume_status
 from fleet.backup.repository import Repository, repository_of
 from fleet.backup.volume_backups import size_text
 from fleet.backup.volume_repositories import volume_ids
+from fleet.cluster import volumes
 from fleet.errors import BackupFailed, MusterError
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -30,6 +31,19 @@ class Outcome(Frozen):
 def copy(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
     """Copy the backups that it lacks, and prune it. None without a second repository."""
     return _recorded(settings, "copy", _copy, step, "copy the backups to")
+
+
+def copy_volume(
+    settings: Settings, name: str, machine: str, step: work.Steps = work.quietly
+) -> Outcome | None:
+    """Like `copy`, for one volume and the home. It ends no failure, which may be another's."""
+
+    def act(settings: Settings, second: Repository) -> str:
+        if errors := _transfer(settings, second, [volumes.read(settings).choose(name, machine).id]):
+            raise errors[0]
+        return f"The volume {name} has a copy in {second.name}."
+
+    return _recorded(settings, "copy", act, step, "copy the backup to", is_partial=True)
 
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
@@ -54,6 +68,8 @@ def _recorded(
     act: Callable[[Settings, Repository], str],
     step: work.Steps,
     title: str,
+    *,
+    is_partial: bool = False,
 ) -> Outcome | None:
     if (second := repository_of(settings).second) is None:
         return None
@@ -64,20 +80,28 @@ def _recorded(
         except MusterError as error:
             status.record(settings.home, kind, error.detail)
             return Outcome(repository=second.name, succeeded=False, text=str(error))
-        status.record(settings.home, kind, None)
+        if not is_partial:
+            status.record(settings.home, kind, None)
     return Outcome(repository=second.name, succeeded=True, text=text)
 
 
-def _copy(settings: Settings, second: Repository) -> str:
-    began, source = datetime.now(UTC), VolumeBackups(settings)
-    target = VolumeRepository(settings, second)
+def _transfer(
+    settings: Settings, second: Repository, ids: Sequence[str] | None = None
+) -> list[BackupFailed]:
+    """Copy the backups of the home, and of these or all volumes; return the volumes' errors."""
+    source, target = VolumeBackups(settings), VolumeBackups(settings, second)
     # This fails if its disk is not mounted, before anything is created in its place.
     Fence(settings, second).confirm()
     prune.with_room(settings, second, partial(target.copy_from, source.repository, source.home_id))
     if (home := status.read(settings.home)).repository == source.repository.name:
         status.update(settings.home, copy_saved_at=home.saved_at)
-    errors = list(_copy_volumes(settings, source, target))
-    target.prune(source.home_id)
+    return list(_copy_volumes(settings, source, target, ids or volume_ids(settings)))
+
+
+def _copy(settings: Settings, second: Repository) -> str:
+    began, target = datetime.now(UTC), VolumeRepository(settings, second)
+    errors = _transfer(settings, second)
+    target.prune(target.home_id)
     target.prune_volumes()
     prune.set_reserve(settings, second, is_wanted=True)
     if errors:
@@ -87,10 +111,10 @@ def _copy(settings: Settings, second: Repository) -> str:
 
 
 def _copy_volumes(
-    settings: Settings, source: VolumeBackups, target: VolumeBackups
+    settings: Settings, source: VolumeBackups, target: VolumeBackups, ids: Sequence[str]
 ) -> Iterator[BackupFailed]:
     """Yield the errors: one damaged volume must not cost the others their copies."""
-    for volume_id in volume_ids(settings):
+    for volume_id in ids:
         own, other = source.own(volume_id), target.own(volume_id)
         try:
             if not _exists(own):

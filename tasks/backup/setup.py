@@ -2,6 +2,7 @@
 
 import secrets
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
 
 from clients.restic import NoRepository, Restic
 from fleet import data_disk
@@ -51,6 +52,16 @@ def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine
             remedy="Name a second disk or a restic address: muster backup setup FOLDER",
         )
     return max(able, key=free_space)
+
+
+def propose_second(
+    fleet: Sequence[Machine], first: str, own_addresses: Collection[str]
+) -> Machine | None:
+    """Where the first machine's own volumes survive it; Muster's computer comes last. Pure."""
+    for avoided in (own_addresses, ()):
+        with suppress(InvalidRequest):
+            return propose([each for each in fleet if each.name != first], avoided)
+    return None
 
 
 def at_address(
@@ -139,11 +150,16 @@ def _write(settings: Settings, first: Repository, second: Repository | None) -> 
         before = Repository.from_file(own_kit(settings))
         write_kit(own_kit(settings), first.model_copy(update={"second": second}))
         if before and before.second != second:
-            status.update(settings.home, copied_at=None, copy_saved_at=None)
-            for kind in ("copy", "second_check"):
-                status.record(settings.home, kind, None)
-            for volume_id in volume_status.read(settings):
-                volume_status.update(settings, volume_id, copied_to=None, copy_saved_at=None)
+            forget_copies(settings)
+
+
+def forget_copies(settings: Settings) -> None:
+    """Record that the second repository has nothing. The caller holds the backup lock."""
+    status.update(settings.home, copied_at=None, copy_saved_at=None)
+    for kind in ("copy", "second_check"):
+        status.record(settings.home, kind, None)
+    for volume_id in volume_status.read(settings):
+        volume_status.update(settings, volume_id, copied_to=None, copy_saved_at=None)
 
 
 def _password(settings: Settings) -> str:

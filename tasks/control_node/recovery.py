@@ -35,7 +35,7 @@ from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
 from fleet.states import MachineState
 from tasks import ssh
-from tasks.backup import identity, work
+from tasks.backup import identity, second, setup, work
 from tasks.backup.fetch import InRepository
 from tasks.backup.plan import check_fit
 from tasks.backup.restore import Restored, Source
@@ -111,7 +111,29 @@ def finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     is_new_disk = recovery.is_open(settings, "volumes")
     status.record(settings.home, "backup", None)  # one that was refused meanwhile
     recovery.end(settings)
+    if is_new_disk:
+        _renew_second_repository(settings, frontend)
     return done.model_copy(update={"is_new_disk": is_new_disk, "down": down})
+
+
+def _renew_second_repository(settings: Settings, frontend: Frontend) -> None:
+    """In a fleet of two it was on the disk that died. A failure does not undo the restore."""
+    if not repository.is_configured(settings):
+        return
+    try:
+        own = control_node.own_machine(_fleet(settings))
+        lost = repository.repository_of(settings).second
+        if not (own and lost and lost.sftp and repository.is_on(lost, own)):
+            return
+        setup.forget_copies(settings)
+        with frontend.step("create the second backup repository again"):
+            frontend.run("run-playbook", {"limit": own.name, "playbook": setup.PLAYBOOK})
+            setup.adopt_second(settings, lost)
+        if copied := second.copy(settings, frontend.step):
+            frontend.tell(copied.text)
+    except MusterError as error:
+        status.record(settings.home, "copy", error.detail)
+        frontend.tell(f"{error.detail} Run: muster backup setup --second --on MACHINE")
 
 
 def _finish(settings: Settings, done: Restored, frontend: Frontend) -> tuple[str, ...]:

@@ -15,6 +15,7 @@ application-will-keep-volume = Das Volume in { $path } bleibt, und unveränderte
 application-will-back-up = Vor einer Änderung sichert Muster das Volume, damit du zurückkehren kannst.
 application-will-answer = Die Adresse ist { $url }
 application-will-have-name = Der Name ist { $job }.local. Es gibt keinen Web-Port; für HTTPS gib einem Dienst das Label muster.web_port.
+application-backups-beside = Die Backups von { $job } liegen dann nur auf { $machine } selbst und gingen mit diesem Rechner verloren. Lege woanders eine Kopie an: muster backup setup --second
 application-no-backups = Es sind keine Backups eingerichtet, daher lässt sich { $job } weder wiederherstellen noch aktualisieren. Führe aus: muster backup setup
 application-will-update = Muster sichert { $job } und startet die Anwendung mit diesen neueren Images:
 application-will-go-back = { $job } kehrt zu den Images und Daten vom { $time } zurück. Was seitdem gespeichert wurde, wird auf dem Rechner beiseitegelegt.

@@ -15,6 +15,7 @@ application-will-keep-volume = It keeps its volume in { $path }, and unchanged i
 application-will-back-up = Before a change, Muster backs up the volume, so that you can go back.
 application-will-answer = Its address is { $url }
 application-will-have-name = Its name is { $job }.local. It publishes no web port; for HTTPS, give a service the label muster.web_port.
+application-backups-beside = The backups of { $job } will only be on { $machine } itself, and would be lost with it. Add a copy elsewhere: muster backup setup --second
 application-no-backups = Backups are not set up, so { $job } can be neither restored nor updated. Run: muster backup setup
 application-will-update = Muster backs up { $job }, and restarts it with these newer images:
 application-will-go-back = { $job } returns to its images and its data of { $time }. What it has stored since is set aside on its machine.

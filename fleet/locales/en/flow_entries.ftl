@@ -46,6 +46,7 @@ preview-second-backup =
         [off] Earlier copies stay where they are.
        *[on] The second repository gets a copy of every backup.
     }
+preview-backup-copy = { $copy_on } gets such an account too, and a copy of every backup, so that the volumes of { $machine } survive it. To keep the copy outside the house instead, run afterwards: muster backup setup --second ADDRESS
 backup-setup-needs-target = Name either a machine or a folder for the backups.
 restore-volume-is-there = { $volume } is already on { $machine }, and keeps its files.
 restore-volume-present-files = The volume's present files are copied to { $path } on { $machine }. Those in { $old_path } on { $source } stay there, unused.

@@ -188,6 +188,7 @@ def test_everything_is_back_and_nothing_needs_the_owner(recovered: Recovered) ->
     assert restored < set(recovered.report["restored"])
     assert any("muster assets build" in line for line in recovered.report["to_do"])
     wait_for("the model's job", lambda: f"expert-{MODEL}" == node.answering_expert())
+    assert muster(node, "backup", "list", "--second")  # it was on the disk that died
     node.inside(
         "muster", "run", "--on", f"{NAME},{SECOND}", "--yes", "--", "true", timeout=_SECONDS
     )

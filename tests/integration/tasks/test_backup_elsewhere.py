@@ -1,0 +1,123 @@
+"""Every volume gets a backup on another machine. Real restic, but folders stand for machines."""
+
+import json
+import shutil
+from contextlib import closing
+from pathlib import Path
+from types import SimpleNamespace as Fake
+from unittest.mock import Mock
+
+import pytest
+
+from catalogue import application_placing as placing
+from catalogue.operation import Cluster
+from fleet.backup import status, volume_status
+from fleet.backup.repository import Repository, own_kit, repository_of, write_kit
+from fleet.cluster import volumes
+from fleet.compose.application import Application
+from fleet.errors import Unreachable
+from fleet.registry.database import open_registry
+from flows.steps.applications import Lifecycle
+from tasks.backup import setup
+from tasks.volumes import first_backup
+from tasks.volumes.repository import VolumeRepository
+from tests.support.backups import (
+    PASSWORD,
+    FolderWithoutSsh,
+    create_cheap_repository,
+    failure_of,
+    muster,
+    muster_json,
+    settings_below,
+)
+from tests.support.cluster import ready_machine
+from tests.support.health import add_ready
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def online(name, address):
+    machine = ready_machine(name, address, ())
+    health = machine.health.model_copy(update={"status": "online"})
+    return machine.model_copy(update={"health": health})
+
+
+NODE, PC, OTHER = online("node", "127.0.0.1"), online("pc", "127.0.0.2"), online("b", "127.0.0.3")
+
+
+@pytest.fixture
+def home(tmp_path, monkeypatch):
+    settings = settings_below(tmp_path, backup_repository=None)
+    with closing(open_registry(settings.registry_url)) as registry:
+        add_ready(registry, "pc")
+
+    def on_machine(loaded, name):
+        if (tmp_path / f"{name}.off").exists():
+            raise Unreachable("It is off.")
+        create_cheap_repository(tmp_path / name)
+        return setup.at_address(loaded, str(tmp_path / name))
+
+    monkeypatch.setattr("cli.commands.backup.known_machines", lambda _: [NODE, PC])
+    monkeypatch.setattr("cli.commands.backup._on_machine", on_machine)
+    monkeypatch.setattr("tasks.volumes.backup.RemoteFolder", FolderWithoutSsh)
+    monkeypatch.setattr("tasks.volumes.backup.VolumeJobs.mounts", lambda _: [])
+    monkeypatch.setattr(Lifecycle, "_works", lambda _: True)
+    return settings
+
+
+def new_volume(home, folder: Path):
+    folder.mkdir()
+    (folder / "note").write_text("saved")
+    (home.home / "cluster").mkdir(exist_ok=True)
+    (home.home / "cluster/pc.volumes").write_text(json.dumps({"notes": {"path": str(folder)}}))
+    return volumes.read(home).choose("notes")
+
+
+def test_the_control_node_gets_the_copy_only_in_a_fleet_of_two():
+    for fleet, expected in ([PC], None), ([NODE, PC], NODE), ([NODE, PC, OTHER], OTHER):
+        assert expected == setup.propose_second(fleet, "pc", {NODE.address})
+
+
+@pytest.mark.root
+def test_by_default_each_backup_of_a_volume_has_a_copy(home, tmp_path):
+    def promises_copy(*more):
+        return "node gets such" in muster_json(home, "backup", "setup", "--plan", *more)["preview"]
+
+    assert (True, False) == (promises_copy(), promises_copy("--machine=pc"))
+    assert muster_json(home, "backup", "setup", "--yes")["second"]["succeeded"]
+    assert not promises_copy()
+    volume = new_volume(home, tmp_path / "data")
+    Lifecycle(Fake(settings=home), Mock(), Fake(), "notes")._back_up_first(volume)
+    assert not first_backup.is_due(home, volume)
+    status.record(home.home, "copy", "Another volume is damaged.")
+    assert muster_json(home, "volume", "backup", "notes", "--yes")["second"]["succeeded"]
+    assert "copy" in status.read(home.home).failures
+    assert "you lose: changes to the volume notes" in muster(home, "backup", "list").stdout
+    shutil.rmtree(tmp_path / "pc")
+    copies = VolumeRepository(home, repository_of(home).second)
+    _, newest = copies.backups(volume)
+    assert newest.time == volume_status.read(home)[volume.id].copy_saved_at
+    assert 2 == len(copies.snapshots())
+
+
+def test_a_second_machine_that_fails_leaves_the_first_its_backup(home, tmp_path):
+    (tmp_path / "node.off").touch()
+    assert "--second --on node" in failure_of(home, "backup", "setup", "--yes")
+    assert status.read(home.home).saved_at
+
+
+def test_a_failed_first_backup_is_a_warning(home, tmp_path):
+    write_kit(own_kit(home), Repository(address=str(tmp_path / "gone"), password=PASSWORD))
+    volume, log = new_volume(home, tmp_path / "data"), Mock()
+    Lifecycle(Fake(settings=home), log, Fake(), "notes")._back_up_first(volume)
+    assert "was not backed up" in str(log.warning.call_args)
+    assert first_backup.is_due(home, volume)
+
+
+@pytest.mark.parametrize(("second", "warns"), [("", True), ("sftp:pc:/b", True), ("/b", False)])
+def test_a_plan_warns_if_all_backups_are_on_its_machine(home, second, warns):
+    copy = Repository(address=second, password="p") if second else None
+    write_kit(own_kit(home), Repository(address="sftp:pc:/a", password="p", second=copy))
+    application = Application(name="notes", config={"services": {}})
+    plan = placing.plan(Cluster(home, [PC]), application, placing.Place(PC, []))
+    assert warns == ("only be on pc itself" in str(plan.warnings))

@@ -42,6 +42,8 @@ _STICK_SECONDS = 900.0
 _RESTIC_SECONDS = 70.0
 # The guard may wait for machines that do not answer.
 _CHANGE_SECONDS = 120.0
+# A machine has two minutes for its part.
+_BUNDLE_SECONDS = 180.0
 T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
@@ -193,6 +195,12 @@ class MusterApi(Async):
     async def diagnosis(self, machine: str) -> Diagnosis:
         """Why a PC (name, id or MAC) did not boot or is not ready."""
         return await self._get(_DIAGNOSIS, f"{_of(machine)}/diagnosis")
+
+    async def support_bundle(self, machine: str | None) -> str:
+        """The text of `muster doctor --bundle`."""
+        params = {"machine": machine} if machine else {}
+        steps = self.fetch("GET", "/api/v1/support-bundle", params=params, timeout=_BUNDLE_SECONDS)
+        return (await self.run_steps(steps)).text
 
     async def screen(self, machine: str) -> bytes:
         """A screenshot of the machine (name or id) as PNG."""

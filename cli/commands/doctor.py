@@ -1,14 +1,18 @@
 """`./muster doctor`: why a PC did not boot, and which of the home's files are damaged."""
 
+from datetime import UTC, datetime
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from cli.options import AsJson
 from cli.output.render import print_json
-from cli.registry import registry, settings
+from cli.registry import registry, settings, settings_for_machines
+from fleet.errors import InvalidRequest
 
 if TYPE_CHECKING:
+    from fleet.settings import Settings
     from netboot.doctor.model import Finding
 
 
@@ -25,6 +29,12 @@ def doctor(
         ),
     ] = None,
     as_json: AsJson = False,
+    bundle: Annotated[
+        bool,
+        typer.Option(
+            "--bundle", help="Write a pseudonymised file for a bug report. Nothing is sent."
+        ),
+    ] = False,
 ) -> None:
     """Explain why a PC did not boot and what to do. If no PC is given, check this host.
 
@@ -32,6 +42,11 @@ def doctor(
     mirror; without a PC, also the files in Muster's home. The exit code is 1 if something keeps
     the PC from booting, or a file is damaged.
     """
+    if bundle:
+        if listen:
+            raise InvalidRequest("--bundle cannot listen.", remedy="Run --listen on its own.")
+        _write_bundle(reference, as_json=as_json)
+        return
     from fleet.state.reading import damage, empty_warning
     from fleet.state.survey import damaged_files, empty_files
     from netboot.doctor.model import Severity, blocks, warns
@@ -55,6 +70,26 @@ def doctor(
         _print(findings)
     if any(finding.severity is Severity.BLOCKS for finding in findings):
         raise typer.Exit(1)
+
+
+def _write_bundle(reference: str | None, *, as_json: bool) -> None:
+    from clients.status import fetch_status
+    from fleet.host import privileges
+    from netboot.bundle.collect import collect
+
+    def monitor_start(loaded: "Settings") -> datetime | None:
+        _, is_running = fetch_status(loaded, 1, lambda: None)
+        return datetime.fromtimestamp(0, UTC) if is_running else None
+
+    file = Path(f"muster-bundle-{datetime.now(UTC):%Y%m%d-%H%M%S}.txt").absolute()
+    privileges.drop()
+    text = collect(lambda: settings_for_machines(strict=False), reference, monitor_start)
+    with privileges.writable(file, 0o644) as target:
+        target.write_text(text, encoding="utf-8", errors="replace")
+    if as_json:
+        print_json({"file": str(file)})
+    else:
+        typer.echo(f"Wrote {file}\nNothing was sent. Read it before you share it.")
 
 
 def _print(findings: "list[Finding]") -> None:

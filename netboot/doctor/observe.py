@@ -8,6 +8,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from sqlalchemy.exc import SQLAlchemyError
+from sqlalchemy.orm import Session
 
 from clients.dhcp_probe import servers_on
 from fleet.boot import assets
@@ -45,7 +46,7 @@ def observe(
     now = now or datetime.now(UTC)
     mac = normal_mac(reference)
     with registry.read() as session:
-        machine = _find(machines.listing(session), mac) if mac else machines.get(session, reference)
+        machine = find_machine(session, reference)
         timeline = tuple(events.timeline(session, machine.id)) if machine else ()
         newest = grants.newest(session, machine.id) if machine else None
     mac = mac or (machine.mac if machine else None)
@@ -111,6 +112,12 @@ def normal_mac(text: str) -> str | None:
     """`text` as a MAC address in lower case with colons, or None if it is not one. Pure."""
     plain = text.strip().lower().replace("-", ":")
     return plain if _MAC.fullmatch(plain) else None
+
+
+def find_machine(session: Session, reference: str) -> Machine | None:
+    """None for an unknown MAC address. Raises UnknownMachine for an unknown name or id."""
+    mac = normal_mac(reference)
+    return _find(machines.listing(session), mac) if mac else machines.get(session, reference)
 
 
 def _find(found: Iterable[Machine], mac: str) -> Machine | None:

@@ -1,12 +1,14 @@
-"""GET /api/v1/machines/{machine}/diagnosis: why this PC did not boot."""
+"""The doctor's routes: why a PC did not boot, and the support bundle."""
 
 from typing import Annotated
 
-from fastapi import APIRouter, Path
+from fastapi import APIRouter, Path, Query
+from fastapi.responses import PlainTextResponse
 from pydantic import BaseModel
 
 from netboot.api.access import ForOperators
 from netboot.api.problems import documented
+from netboot.bundle.collect import collect
 from netboot.doctor.model import Finding
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose
@@ -43,3 +45,19 @@ def diagnose_machine(
     host = observe_host(services.settings, services.registry)
     case = observe(services.settings, services.registry, machine, host=host)
     return Diagnosis(machine=case.who, findings=diagnose(case))
+
+
+@router.get(
+    "/api/v1/support-bundle",
+    response_class=PlainTextResponse,
+    responses=documented(401, 404, 408, 413, 422, 429, 500),
+)
+def show_support_bundle(
+    services: Use,
+    machine: Annotated[
+        str | None,
+        Query(pattern=_REFERENCE, description="The id, name or MAC of a PC to include."),
+    ] = None,
+) -> str:
+    """A pseudonymised text to attach to a bug or hardware report."""
+    return collect(lambda: services.settings, machine, lambda _: services.started_at)

@@ -13,6 +13,7 @@ import { Jobs } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { machineActions, startOperation } from "../components/operations.js";
 import { Runs, requester } from "../components/runs.js";
+import { supportBundle } from "../components/support_bundle.js";
 import { div, h, span, useEffect, useState } from "../lib/dom.js";
 import { dotted, moment } from "../lib/format.js";
 import { href } from "../lib/router.js";
@@ -190,6 +191,7 @@ export function Machine({ path: [reference, tab], query }) {
       [name, badge(statusOf({ state, status: health.status }))],
       dotted(hardware?.product ?? record.product, record.address, record.mac),
       updated(resource),
+      supportBundle(id),
     ),
     state === "failed" && !isNew(record) && errorNote(record.reason),
     !isNew(record) && h(Groups, { record }),

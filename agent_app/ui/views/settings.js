@@ -7,6 +7,7 @@ import { Button, button, Copyable, field } from "../components/controls.js";
 import { card, empty, heading, loaded, tabs, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
 import { SettingsForm } from "../components/settings_form.js";
+import { supportBundle } from "../components/support_bundle.js";
 import { table } from "../components/table.js";
 import { div, h, span } from "../lib/dom.js";
 import { moment } from "../lib/format.js";
@@ -98,6 +99,6 @@ const TABS = {
 
 /** @param {ViewProps} props */
 export const Settings = ({ path: [tab] }) => [
-  heading(t("nav.settings"), null, h("small", null, `Muster ${session.value.me?.version}`)),
+  heading(t("nav.settings"), null, h("small", null, `Muster ${session.value.me?.version}`), supportBundle()),
   isOperator() ? tabs(["settings"], tab, TABS, {}) : empty("settings", t("operators-only")),
 ];

@@ -3,6 +3,7 @@
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Query
+from fastapi.responses import PlainTextResponse
 
 from agent_app.web.context import Use
 from agent_app.web.wording import Texts, event_texts
@@ -122,6 +123,12 @@ async def inspection(name: Name, services: Use) -> Inspection:
 async def diagnosis(name: Name, services: Use) -> Diagnosis:
     """The findings of `muster doctor`."""
     return await services.on_main(services.api.diagnosis(name))
+
+
+@router.get("/api/support-bundle", response_class=PlainTextResponse)
+async def support_bundle(services: Use, machine: str | None = None) -> str:
+    """The text of `muster doctor --bundle`."""
+    return await services.on_main(services.api.support_bundle(machine))
 
 
 @router.get("/api/machines/{name}/installation")

@@ -293,6 +293,8 @@ page-firmware = Firmware
 page-serial = Seriennummer
 page-network = Netzwerk
 page-graphics = Grafik
+page-bundle = Diagnosedatei
+page-bundle-saved = Dein Browser speichert muster-bundle.txt. Nichts wurde gesendet. Lies die Datei, bevor du sie weitergibst.
 page-no-hardware = Dieser Rechner hat seine Hardware noch nicht gemeldet.
 
 ## Installation

@@ -293,6 +293,8 @@ page-firmware = Firmware
 page-serial = Serial number
 page-network = Network
 page-graphics = Graphics
+page-bundle = Support bundle
+page-bundle-saved = Your browser is saving muster-bundle.txt. Nothing was sent. Read it before you share it.
 page-no-hardware = This machine has not reported its hardware yet.
 
 ## Installation

@@ -65,6 +65,9 @@ def _run(folder: Path, url: str, secret: str, parameters: dict[str, str], *optio
             # The same for the stick, which needs HTTPS and boot files.
             "--exclude-path",
             "/api/v1/stick",
+            # A bundle would connect to the addresses that this test invents.
+            "--exclude-path",
+            "/api/v1/support-bundle",
             *options,
         ],
         cwd=folder,

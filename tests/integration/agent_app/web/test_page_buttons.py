@@ -14,7 +14,14 @@ from fleet.local_expert import ModelOffer
 from fleet.registry import events, machines
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
-from tests.support.page_site import WAIT_MS, Site, edit_documents, fake_cluster_members, sent_by
+from tests.support.page_site import (
+    NEW_PC,
+    WAIT_MS,
+    Site,
+    edit_documents,
+    fake_cluster_members,
+    sent_by,
+)
 from tests.support.sample_fleet import add_machine, add_new_pc
 
 pytestmark = pytest.mark.timeout(900)
@@ -84,6 +91,20 @@ def test_runs_are_retried_and_cancelled(page: Page, site: Site) -> None:
     press(page.locator("#toast"), "Close")
     expect(page.locator("#toast")).to_be_empty()
     site.prefect.set_state(running, "CANCELLED")
+
+
+def test_support_bundles_are_downloaded(page: Page) -> None:
+    for view, has_pc in (("settings/general", False), (f"machines/{NEW_PC}", True)):
+        visit(page, view)
+        expect(page.locator("h1")).to_contain_text(NEW_PC if has_pc else "Settings")
+        with page.expect_download() as download:
+            press(page, "Support bundle")
+        text = download.value.path().read_text()
+        assert "<machine-1>" in text
+        assert "attic" not in text
+        assert has_pc == ("## Hardware" in text)
+    expect(page.locator("#toast")).to_contain_text("Nothing was sent")
+    take_screenshot(page, "views/support-bundle")
 
 
 def test_a_machine_is_configured_and_retired(page: Page) -> None:

@@ -62,7 +62,7 @@ ROUTES = {
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}
         GET /api/update | POST /api/update/check
-        GET /api/stick | POST /api/enrolment-lines/{}
+        GET /api/stick | GET /api/support-bundle | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/notifications/test | GET /api/a-route-of-the-future""",
 }

@@ -1,0 +1,1 @@
+"""The support bundle: one pseudonymised text for a bug or hardware report."""

@@ -132,9 +132,10 @@ def notable(units: Sequence[Service], *, stopped: bool = False) -> list[Service]
     """Failed units of any type first, then the services that run or start at boot."""
     other_types = tuple(each[1:] for each in _UNITS)
     at_boot = {"enabled", "disabled"} if stopped else {"enabled"}
+    # systemd reads a unit twice if both a pattern and its name were given.
     shown = [
         each
-        for each in set(units)
+        for each in {unit.name: unit for unit in units}.values()
         if each.is_failing
         or each.state == "running"
         or (each.at_boot in at_boot and not each.name.endswith(other_types))

@@ -105,6 +105,12 @@ def test_the_state_of_a_unit(unit, state, is_listed):
     assert ([state], is_listed) == ([each.state for each in units], bool(system.notable(units)))
 
 
+def test_a_service_that_stops_during_the_listing_is_listed_once():
+    before, after = (system.Service("shop", x, "disabled", "") for x in ("running", "stopped"))
+
+    assert [after] == system.notable([before, after], stopped=True)
+
+
 @seed(2)
 @given(st.lists(st.tuples(NAMES, st.text(st.characters(exclude_characters="\n")))))
 def test_a_description_cannot_change_a_unit(units):

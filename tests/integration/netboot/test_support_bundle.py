@@ -63,7 +63,7 @@ BOOT = """⟦BootOrder: 0001,001A⟧
 ⟦Boot001A* UEFI PXEv4⟧ (MAC:«186679204531»)\t⟦Pci(0x19,0x0)/MAC(⟧«186679204531»,0)«5a0033005400»
 Boot0003* UEFI SSD «MP27C8841»\tNVMe(0x1,«3A-11-27-02-30-7C-0F-B1»)«W.K.7.7.Q.2»"""
 INSTALLER = """netcfg[411]: DHCP domain name is "«wiesengrund»", DHCP hostname: "«opas-kiste»"
-in-target: ⟦Setting up grub-pc (2.12-9)⟧ from ⟦http://deb.debian.org/debian⟧ «nas.fritz.box»
+in-target: ⟦Setting up grub-pc (2.12-9)⟧ from ⟦http://www.debian.org/debian⟧ «nas.fritz.box»
 grub-installer: /dev/disk/by-id/⟦ata-KINGSTON_SA400S37⟧_«50026B77K2»-part1 wwn-0x«5000c500a1b2c3d4»
 in-target: ⟦Unpacking alsa (1.2.5.1-2)⟧ («192.168.178.44»)
 partman: usb-SanDisk_Ultra_«4C53K00123»-0:0 «Z3T9QW1A» «7XK2P4J» «Omas Fotos»

@@ -22,7 +22,7 @@ _SETTLE_SECONDS = 420
 _EXPECTED = {"boot_files_missing"}
 
 
-def problems(house: House) -> dict[str, str]:
+def problems(house: House, *, with_playbook: bool = True) -> dict[str, str]:
     """The checks that fail, and why."""
 
     def run(check: Callable[[House], None]) -> tuple[str, str]:
@@ -32,7 +32,8 @@ def problems(house: House) -> dict[str, str]:
         log.info("  %s: %s (%d s)", check.__name__, problem[-2000:] or "ok", seconds)
         return check.__name__, problem
 
-    stages = ((names, choices), (records,), (backup, playbook), (status, files))
+    slow = (backup, playbook) if with_playbook else (backup,)
+    stages = ((names, choices), (records,), slow, (status, files))
     with ThreadPoolExecutor() as pool:
         return {name: why for stage in stages for name, why in pool.map(run, stage) if why}
 

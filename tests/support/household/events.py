@@ -4,7 +4,8 @@ import secrets
 import shlex
 import shutil
 import subprocess
-from collections.abc import Iterator
+import time
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
 from pathlib import Path
 
@@ -15,9 +16,11 @@ from fleet.host.namespaces import run_in_namespace
 from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.control_node import NAME
+from tests.support.household.checks import log
 from tests.support.household.client import APPLICATION
 from tests.support.household.house import KEEPER, OTHER, SPARE, House
 from tests.support.kernel_machine import INSTALL
+from tests.support.laptop import SECONDS
 from tests.support.mission_control import save_setting
 from tests.support.updates import git, publish, publish_checkout, publish_release
 from tests.support.waiting import wait_for
@@ -27,7 +30,7 @@ def prepare(house: House, release: str = "") -> None:
     """Three PCs and two applications, set up and moved by a release, or else by this checkout."""
     buy_pcs(house, release)
     enrol(house)
-    set_up(house)
+    set_up(house, "--on", KEEPER)
     deploy(house, "notes", NAME)
     deploy(house, "wiki", OTHER)
     if release:  # it refuses a machine that serves an application
@@ -39,7 +42,7 @@ def prepare(house: House, release: str = "") -> None:
             move_muster(house)
 
 
-def buy_pcs(house: House, release: str) -> None:
+def buy_pcs(house: House, release: str = "", members: Sequence[str] = (KEEPER, OTHER)) -> None:
     """KEEPER also stands for Docker Hub."""
     laptop = house.laptop
     laptop.make_site()
@@ -51,7 +54,7 @@ def buy_pcs(house: House, release: str) -> None:
     git(laptop.folder, "clone", "--quiet", "source", "clone")
     laptop.product = laptop.folder / "clone"
     subprocess.run(["chown", "-R", "nobody:", laptop.product], check=True)
-    for pc in (NAME, KEEPER, OTHER):
+    for pc in (NAME, *members):
         house.add_pc(pc)
     house.on(KEEPER, SERVE_IMAGES)
     program = Path(compose_images.__file__).read_text()
@@ -66,13 +69,24 @@ def enrol(house: House) -> None:
     house.laptop.enrol(NAME)
     house.laptop.wait_until_ready(NAME)
     house.muster("cluster", "create", "--servers=1", "--yes")
-    for pc in (KEEPER, OTHER):
+    for pc in house.pcs[1:]:
         house.laptop.enrol(pc)
-    house.laptop.wait_until_ready(KEEPER, OTHER)
+    house.laptop.wait_until_ready(*house.pcs[1:])
 
 
-def set_up(house: House) -> None:
-    house.muster("backup", "setup", "--on", KEEPER, "--yes")
+def add_member(house: House, pc: str) -> None:
+    house.add_pc(pc)
+    house.on(pc, docker_settings(house.address(KEEPER)))
+    house.on(pc, house.muster("machine", "add", pc, "--json")["command"])
+
+    def is_ready() -> bool:
+        return (pc, "ready") in [(x["name"], x["state"]) for x in house.node.machines()]
+
+    wait_for(f"{pc} to be ready", is_ready, SECONDS)
+
+
+def set_up(house: House, *backup_options: str) -> None:
+    house.muster("backup", "setup", *backup_options, "--yes")
     later = ("--when", "0 3 29 2 *", "--yes", "--json")
     house.laptop.schedules = [house.muster("exec", "--on", NAME, *later, "--", "true")["id"]]
     house.laptop.make_key("tablet")
@@ -191,6 +205,27 @@ def pc_returns(house: House, pc: str) -> None:
     house.switch_on(pc)
 
 
+def replace_member(house: House, pc: str) -> None:
+    """Its applications lose what they got after the last backup, and the others lose nothing."""
+    lost = {name: each for name, each in house.applications.items() if each.machine == pc}
+    for each in lost.values():
+        each.accept_loss()
+    began = time.monotonic()
+    with no_downtime(house):
+        said = house.muster("machine", "replace", pc, "--yes")
+    log.info("%s\nReplacing %s took %d s.", said, pc, time.monotonic() - began)
+    for volume in house.muster("volume", "list", "--json"):
+        house.applications[volume["name"]].machine = volume["machine"]
+    assert lost.keys() <= house.living.keys()
+
+
+def replaced_member_returns(house: House, pc: str) -> None:
+    """The repair is what the hourly check does."""
+    with no_downtime(house):
+        house.switch_on(pc)
+        house.muster("cluster", "repair", "--yes")
+
+
 def cut_power(house: House) -> None:
     for pc in (running := list(house.pcs)):
         house.switch_off(pc)
@@ -220,16 +255,17 @@ def replace_control_node(house: House) -> None:
     for each in house.applications.values():
         if each.machine == NAME:
             each.accept_loss()
-    house.add_pc(SPARE, NAME)
-    house.control = SPARE
-    house.on(SPARE, docker_settings(house.address(KEEPER)))
+    spare = f"{house.control}-2" if house.control.startswith(SPARE) else SPARE
+    house.add_pc(spare, NAME)
+    house.control = spare
+    house.on(spare, docker_settings(house.address(KEEPER)))
     house.laptop.offer_wheels(house.node)
-    house.on(SPARE, f"{INSTALL} git; git clone -q {house.bring_source(SPARE)} /root/muster")
+    house.on(spare, f"{INSTALL} git; git clone -q {house.bring_source(spare)} /root/muster")
     variables = house.laptop.offer_cluster_programs(house.node) | {
         "provisioning_api_compiler": False,
         "provisioning_api_embeddings": False,
     }
-    (house.root(SPARE) / "root/muster/inventory/group_vars/all.yml").write_text(
+    (house.root(spare) / "root/muster/inventory/group_vars/all.yml").write_text(
         yaml.dump(variables)
     )
 
@@ -238,7 +274,7 @@ def restore_muster(house: House) -> None:
     """With the kit from before the move."""
     shutil.copy(house.laptop.settings.home / "recovery_kit.json", house.node.root / "root")
     install = "muster/muster control-node install --from recovery_kit.json --no-boot-files --yes"
-    house.on(SPARE, install)
+    house.on(house.control, install)
     house.node.allow_sandbox()
 
 

@@ -44,7 +44,7 @@ class House:
         self.laptop, self.lab, self.source = laptop, laptop.stand.settings, laptop.folder / "source"
         self.control, self.pcs = "", list[str]()
         self.applications, self.revoked = dict[str, Application](), list[str]()
-        self.watts = 40
+        self.watts, self.switched_off = 40, set[str]()
 
     @property
     def node(self) -> Node:
@@ -54,7 +54,7 @@ class House:
 
     @property
     def dead(self) -> set[str]:
-        return {KEEPER, OTHER} - set(self.pcs)
+        return {KEEPER, OTHER} & self.switched_off - set(self.pcs)
 
     @property
     def living(self) -> dict[str, Application]:
@@ -113,6 +113,7 @@ class House:
         machine.crash(self.lab, pc)
         machine.stop(self.lab, pc)  # otherwise the kernel would still answer at its address
         self.pcs.remove(pc)
+        self.switched_off.add(pc)
 
     def pc_of(self, name: str) -> str:
         """A control node's replacement has its name."""

@@ -128,7 +128,8 @@ def change(cluster: Cluster, name: str) -> Change:
     going = [each for each in fates if each.target]
     moved = replacement.read(settings, dead).moved(placement, dead.name)
     lines = [*(line for each in fates for line in _of_volume(settings, each)), *warnings]
-    if not (going or moved or outage.repair):
+    blocks_backups = surviving_repository(settings, dead) and is_on(repository_of(settings), dead)
+    if not (going or moved or outage.repair or blocks_backups):
         lines.append(Text("replace-nothing", machine=dead.name))
         return Change(paragraphs(lines), is_needed=False)
     lines += [Text("replace-finishes", volume=x.name, target=x.machine) for x in moved]

@@ -7,9 +7,9 @@
 - `consul.pending`, `nomad.pending`: tokens from backups whose restore has not finished
 - `consul.version`, `nomad.version`: the versions that new members install
 - `consul.upgrade`, `nomad.upgrade`: the version that an upgrade's current step installs
-- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `pinned`,
-  `etc-copied`, `volumes-recorded`, `dns-in-place`, `dns-for-compose` and `given-up`; `runner`
-  (runners.py); and `consul.offer` and `nomad.offer`, the versions that it can be upgraded to
+- `<machine id>/`: a member's `node.crt`, `node.key` and `node.token`; the markers `given-up` and
+  those of `_ROLE_CHANGES`; `runner` (runners.py); and `consul.offer` and `nomad.offer`, the
+  versions that it can be upgraded to
 - `formed`: there is a cluster
 - `rebuilds`: how often its only server was replaced
 - `servers`: how many servers its owner wants, if they said so
@@ -42,7 +42,14 @@ PROGRAMS = ("consul", "nomad")
 _SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
 _GOSSIP_BYTES = 32
 # One marker for each change of the roles that the hourly check must bring to existing members.
-_ROLE_CHANGES = ("pinned", "etc-copied", "volumes-recorded", "dns-in-place", "dns-for-compose")
+_ROLE_CHANGES = (
+    "pinned",
+    "etc-copied",
+    "volumes-recorded",
+    "dns-in-place",
+    "dns-for-compose",
+    "role-start-check",
+)
 _SHARED = (
     "ca.crt",
     "ca.key",

@@ -387,7 +387,8 @@ FILES = (
         database="registry",
     ),
     StoredFile(
-        "cluster/*/pinned cluster/*/etc-copied cluster/*/volumes-recorded cluster/*/dns-*",
+        "cluster/*/pinned cluster/*/etc-copied cluster/*/volumes-recorded cluster/*/dns-* "
+        "cluster/*/role-*",
         Kind.CACHE,
         MARKER,
         "the changes of roles that a member has",

@@ -195,3 +195,11 @@ def test_a_returned_machines_remaining_data_is_named(parts, house, settings, mon
     monkeypatch.setattr(reconcile, "Shell", lambda *_: shell)
     (found,) = reconcile._newer_copies(settings, volumes.read(settings), house.fleet[0])
     assert "a is back. /srv/notes" in found.text
+
+
+def test_a_dead_client_without_volumes_hands_over_the_first_repository(house, settings):
+    house.fleet[:] = [member("a"), member("b", "server")]
+    volumes.set_given(settings, "a", {})
+    assert "Backups go on in the other" in house.look().preview()
+    write_kit(own_kit(settings), repository_of(settings).swapped())
+    assert "The cluster works without a" in house.look().preview()

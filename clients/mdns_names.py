@@ -10,11 +10,14 @@ import random
 import socket
 import time
 from collections.abc import Collection, Sequence
+from typing import Any
 
 from zeroconf import (
     DNSAddress,
+    DNSNsec,
     DNSOutgoing,
     DNSQuestion,
+    DNSRecord,
     RecordUpdate,
     RecordUpdateListener,
     ServiceInfo,
@@ -24,9 +27,29 @@ from zeroconf import (
 logger = logging.getLogger(__name__)
 
 PROBE_EVERY_SECONDS = 20.0
-_TYPE_A, _CLASS_IN = 1, 1
+_TYPE_A, _CLASS_IN, _CACHE_FLUSH = 1, 1, 0x8000
 # python-zeroconf publishes an address only as a part of a service.
 _SERVICE, _DISCARD_PORT = "_muster-name._tcp.local.", 9
+
+
+class _Responder(Zeroconf):
+    """Says correctly that a name has no IPv6 address. Otherwise a Mac waits 5 seconds for one.
+
+    Debian's versions list the missing types in the NSEC record instead of the existing ones, and
+    Debian 13's also gives it the service's name.
+    """
+
+    def async_send(self, out: DNSOutgoing, *arguments: Any, **options: Any) -> None:
+        out.answers[:] = [(_corrected(record), now) for record, now in out.answers]
+        out.additionals[:] = [_corrected(record) for record in out.additionals]
+        super().async_send(out, *arguments, **options)
+
+
+def _corrected(record: DNSRecord) -> DNSRecord:
+    if not isinstance(record, DNSNsec):
+        return record
+    name = record.name.replace(_SERVICE, "local.")
+    return DNSNsec(name, record.type, _CLASS_IN | _CACHE_FLUSH, record.ttl, name, [_TYPE_A])
 
 
 class Announcer(RecordUpdateListener):
@@ -45,7 +68,7 @@ class Announcer(RecordUpdateListener):
         self.conflicts: dict[str, str] = {}
         """The address of each name that another device had at the last probe."""
         self._probe_at = 0.0
-        self._zeroconf = Zeroconf(interfaces=[address])
+        self._zeroconf = _Responder(interfaces=[address])
         self._zeroconf.add_listener(self, None)
 
     def hold(self, wishes: Sequence[Sequence[str]]) -> list[str]:

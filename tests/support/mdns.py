@@ -4,21 +4,25 @@ import os
 import socket
 from contextlib import suppress
 
-from zeroconf import DNSAddress, DNSIncoming, DNSOutgoing, DNSQuestion
+from zeroconf import DNSAddress, DNSIncoming, DNSOutgoing, DNSQuestion, DNSRecord
 
 from fleet.host.namespaces import run_in_namespace
 
 
 def ask_mdns(netns: str, source: str, name: str, seconds: float = 0.5) -> set[str]:
     """Every address in the answers."""
+    records = ask_records(netns, source, name, 1, seconds)
+    return {socket.inet_ntoa(each.address) for each in records if isinstance(each, DNSAddress)}
+
+
+def ask_records(netns: str, source: str, name: str, kind: int, seconds: float) -> set[DNSRecord]:
     query, found = DNSOutgoing(0, multicast=False, id_=int.from_bytes(os.urandom(2))), set()
-    query.add_question(DNSQuestion(f"{name}.", 1, 1))
+    query.add_question(DNSQuestion(f"{name}.", kind, 1))
     link = run_in_namespace(netns, lambda: socket.socket(type=socket.SOCK_DGRAM))
     with link, suppress(TimeoutError):
         link.settimeout(seconds)
         link.bind((source, 0))
         link.sendto(query.packets()[0], ("224.0.0.251", 5353))
         while True:
-            records = DNSIncoming(link.recv(9000)).answers()
-            found |= {socket.inet_ntoa(r.address) for r in records if isinstance(r, DNSAddress)}
+            found.update(DNSIncoming(link.recv(9000)).answers())
     return found

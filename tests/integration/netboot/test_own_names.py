@@ -13,6 +13,7 @@ from typing import Any
 
 import httpx
 import pytest
+from zeroconf import DNSNsec, DNSOutgoing
 
 from clients import mdns_names
 from clients.mdns_names import Announcer
@@ -24,7 +25,7 @@ from fleet.pki.authority import authority_of, read_facts
 from fleet.settings import CHECKOUT, Settings
 from netboot.lan.presence import Presence
 from tests.support import pxe
-from tests.support.mdns import ask_mdns
+from tests.support.mdns import ask_mdns, ask_records
 from tests.support.pxe import CLIENT, SERVER, Wire
 from tests.support.waiting import wait_for
 
@@ -123,6 +124,17 @@ def test_a_control_node_yields_its_name_gets_it_back_and_follows_its_address(wir
     page = run_in_namespace(wire.server, lambda: settings.agent_page_url)
     assert f"https://{NEW_SERVER}/agent" == page
     wait_for_name(wire, "muster.local", source=NEW_CLIENT)
+
+
+def test_a_name_has_only_an_ipv4_address_whatever_the_library_says(wire: Wire) -> None:
+    service, debians = "photos._muster-name._tcp.local.", DNSOutgoing(0x8400)
+    debians.add_answer_at_time(DNSNsec(service, 47, 1, 120, service, [28]), 0)
+    with announcer(wire.server, SERVER) as own:
+        own._announce("photos.local")
+        own._zeroconf.send(debians)
+        asked = wait_for("AAAA", lambda: ask_records(wire.client, CLIENT, "photos.local", 28, 1))
+    found: list[Any] = [*asked, debians.answers[0][0]]
+    assert [("photos.local.", [1])] * 2 == [(each.name, each.rdtypes) for each in found]
 
 
 def test_two_that_start_together_end_with_different_names(wire: Wire) -> None:

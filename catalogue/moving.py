@@ -22,8 +22,8 @@ from fleet.settings import Settings
 from fleet.states import MachineState
 from fleet.updater.source import source_of, upstream_of
 
-_HTTPS = 443
-_PORTS = (80, _HTTPS, 4200, 8000, 8100)
+_HTTP, _HTTPS = 80, 443
+_PORTS = (_HTTP, _HTTPS, 4200, 8000, 8100)
 # Estimates. A PC with 2 GB reports a little less.
 _DISK_GB, _MEMORY_GB = 4, 1.7
 _LOOK = r"""
@@ -34,6 +34,7 @@ echo "hostname=$(uname -n)"
 echo "memory=$(awk '/^MemTotal/ {print $2}' /proc/meminfo)"
 echo "free=$(df --output=avail -k /opt | tail -n 1)"
 ss -Htulnp
+ls /etc/nginx/sites-enabled/* >/dev/null 2>&1 || [ ! -d /run/muster-compose ] || echo redirect=yes
 [ ! -e /etc/muster/standby ] || echo standby=yes
 [ ! -e /etc/systemd/system/muster.target ] || echo muster=yes
 [ -d /var/lib/muster-move ] || for each in /etc/muster/site /usr/local/src/muster /opt/muster; do
@@ -98,12 +99,13 @@ def check_facts(
     if gigabytes("free") < _DISK_GB:
         raise refuse("move-disk", f"{gigabytes('free'):.1f}")
     needed = (*_PORTS, settings.lan_https_port, settings.lan_http_port)
+    shared = {_HTTP, _HTTPS} if "redirect" in facts else {_HTTPS}
     taken = {
         each.port: each.process or "?"
         for each in parse_ports(output)
         if each.protocol == "tcp" and each.port in needed
         # The nginx that serves applications will serve the control node too.
-        if (each.port, each.process) != (_HTTPS, "nginx")
+        if each.process != "nginx" or each.port not in shared
     }
     if taken:
         owners = {**taken, **jobs()}

@@ -1,4 +1,4 @@
-"""Get the page's public certificate with lego, by ACME's DNS-01 challenge."""
+"""Get a public certificate with lego, by ACME's DNS-01 challenge."""
 
 import os
 import re
@@ -32,18 +32,18 @@ _TIMEOUT_SECONDS = 900.0
 _OUTPUT_BYTES = 256 * 1024
 
 
-async def renew(settings: Settings, now: datetime) -> bool:
+async def renew(settings: Settings, now: datetime, patience: float = 0) -> bool:
     """Get a certificate for `domain` if none is there or it is due; returns whether it did.
 
     Raises SetupFailed, which is also recorded for the monitor, or DeadlineExceeded if another
-    process is running lego. The present certificate stays in both cases.
+    process runs lego for over `patience` seconds. The present certificate stays in both cases.
     """
     present = public.current(settings, now)
     if settings.domain is None or (present and now < present.renew_at):
         return False
     authority_of(settings).folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     failure = public.failure_file(settings)
-    with locks.exclusively(failure.with_name(".lock"), what="lego's folder", timeout=0):
+    with locks.exclusively(failure.with_name(".lock"), what="lego's folder", timeout=patience):
         try:
             await _run(settings)
         except SetupFailed as error:
@@ -74,7 +74,7 @@ def _command(settings: Settings, provider: str) -> list[str]:
         "lego",
         f"--path={public.folder_of(settings)}",
         f"--domains={settings.domain}",
-        f"--email={settings.acme_email or f'hostmaster@{settings.domain}'}",
+        f"--email={public.email_of(settings)}",
         f"--dns={provider}",
         *([f"--server={settings.acme_server}"] if settings.acme_server else []),
         *("--accept-tos", "--pem", *settings.lego_options, "run"),

@@ -35,6 +35,7 @@ from flows.steps.join_cluster import (
 )
 from tasks.retry import Log
 from tasks.volumes.applications import certify
+from tasks.volumes.names import shadowing
 
 _FLOW = "check-cluster"
 _CLOCKS = "clocks.yaml"
@@ -244,11 +245,14 @@ def _update_runners(run: Run, members: Sequence[Machine]) -> list[Finding]:
 def _certify_applications(run: Run, members: Sequence[Machine]) -> Iterator[Finding]:
     placement = volumes.read(run.settings)
     for machine in members:
-        for volume in (x for x in placement.on(machine.name) if x.name in placement.applications):
+        here = [x for x in placement.on(machine.name) if x.name in placement.applications]
+        for volume in here:
             try:
-                certify(run.settings, machine, volume)
+                problems = certify(run.settings, machine, volume)
+                problems += shadowing(run.settings, volume.name) if here[1:] else []
             except MusterError as error:
-                text = f"The certificate of {volume.name}.local cannot be renewed. {error}"
+                problems = [f"The certificate of {volume.name}.local cannot be renewed. {error}"]
+            if text := " ".join(problems):
                 yield Finding(topic=f"certificate:{volume.name}", where=machine.name, text=text)
 
 

@@ -34,6 +34,7 @@ _SURVEY = f"""export LC_ALL=C; . /etc/os-release
 command -v dockerd >/dev/null && cat {RUNNER[-1]}/*.py | sha256sum
 case $ID$VERSION_ID in *bian1[012]) docker compose version >/dev/null || echo no-compose;; esac
 [ ! -e "$1" ] || echo folder-used
+ls /etc/nginx/sites-enabled/* >/dev/null 2>&1 && echo own-sites
 ip -oneline route show table all
 ss --no-header --listening --numeric --tcp --udp --processes"""
 _SOCKET = re.compile(
@@ -82,6 +83,7 @@ class Runner:
             listeners=tuple(Listener(p, a, int(n), sanitize(o) or "?") for p, a, n, o in sockets),
             is_prepared=bundle.digest() in text,
             routes=tuple(Route(to, sanitize(device)) for to, device in _ROUTE.findall(text)),
+            has_own_sites="own-sites" in text.split(),
             can_compose="no-compose" not in text.split(),
             used_folder=new_folder * ("folder-used" in text.split()),
         )
@@ -145,6 +147,13 @@ class Runner:
     def write(self, folder: str, name: str, text: str) -> int:
         """Store a file for root alone. The result changes whenever the content does."""
         return self._ask("write", int, folder=folder, name=name, text=text)
+
+    def certify(
+        self, folder: str, name: str, local: str, public: dict[str, str], agent: dict[str, str]
+    ) -> bool:
+        """Store certificates and the way to the agent. Returns whether nginx accepts them."""
+        given = {"local": local, "public": public, "agent": agent}
+        return self._ask("certify", bool, folder=folder, name=name, **given)
 
     def _ask(self, request: str, kind: Any, **arguments: object) -> Any:
         settings, machine, message = self.shell.settings, self.shell.machine, dict[str, Any]()

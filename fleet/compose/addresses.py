@@ -7,7 +7,8 @@ from fleet.compose.release import web_port
 
 PROXY_RANGE = "172.16.0.0/12"
 """Where nginx's requests come from, also for a service with host networking."""
-MODEL_URL = "http://172.16.254.80:10800/v1"
+PROXY_ADDRESS = "172.16.254.80"
+MODEL_URL = f"http://{PROXY_ADDRESS}:10800/v1"
 """The agent's OpenAI API, as containers on any member reach it."""
 EVERY_ADDRESS = frozenset({"", "*", "0.0.0.0", "::"})  # noqa: S104 - only compared
 HTTP, HTTPS = 80, 443
@@ -40,12 +41,17 @@ def plain_url(application: Application, address: str) -> str:
     return next((f"{scheme}://{f'[{at}]' if ':' in at else at}:{port}" for at, port in found), "")
 
 
-def remapped_ports(application: Application) -> dict[int, int]:
-    """Substitutes for the published ports 80 and 443, on which nginx serves the names.
+def substitutes(name: str) -> dict[int, int]:
+    """The ports that an application gets for 80 and 443, on which nginx serves the names.
 
     They depend on the name, so they survive a move, and two applications rarely get the same.
     """
-    published = {each.published for each in application.ports if each.protocol == "tcp"}
-    base = 11000 + crc32(application.name.encode()) % 90 * 100  # below Nomad's dynamic ports
-    taken = published & {HTTP, HTTPS} if web_port(application) else ()
-    return {port: base + port % 100 for port in taken}
+    base = 11000 + crc32(name.encode()) % 90 * 100  # below Nomad's dynamic ports
+    return {port: base + port % 100 for port in (HTTP, HTTPS)}
+
+
+def remapped_ports(application: Application) -> dict[int, int]:
+    """The substitutes that it needs. Without a web port, it may be a proxy itself."""
+    ports = application.ports if web_port(application) else ()
+    published = {each.published for each in ports if each.protocol == "tcp"}
+    return {old: new for old, new in substitutes(application.name).items() if old in published}

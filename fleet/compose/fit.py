@@ -6,7 +6,8 @@ from ipaddress import ip_network
 from typing import NamedTuple
 
 from fleet.cluster.volumes import overlap
-from fleet.compose.application import Application, Port
+from fleet.compose.addresses import EVERY_ADDRESS, HTTP, HTTPS, PROXY_ADDRESS
+from fleet.compose.application import Application, Port, is_loopback
 from fleet.compose.job import RUNNER_MB
 from fleet.compose.privileges import subnets
 from fleet.compose.release import bridges, outside_paths, web_port
@@ -14,8 +15,7 @@ from fleet.messages import Text
 
 SET_ASIDE = ".muster-restore"
 """The ending of the folder with the files that a restore has replaced."""
-_DNS, _HTTPS = 53, 443
-_EVERY_ADDRESS = {"", "*", "0.0.0.0", "::"}  # noqa: S104 - only compared
+_DNS, _RESOLVER = 53, "169.254.0.53"
 
 
 class Listener(NamedTuple):
@@ -35,7 +35,8 @@ class Host(NamedTuple):
 
     `is_prepared` means that the present role `compose` has run. `used_folder` is the folder for a
     new volume, if it exists. `folders` are those of all applications there, with this one's.
-    `backups` are Muster's repositories on its data disk.
+    `backups` are Muster's repositories on its data disk. With `has_own_sites`, its nginx also
+    serves something of the owner's.
     """
 
     name: str
@@ -48,6 +49,7 @@ class Host(NamedTuple):
     folders: tuple[str, ...] = ()
     backups: tuple[str, ...] = ()
     routes: tuple[Route, ...] = ()
+    has_own_sites: bool = False
 
 
 def obstacles(application: Application, host: Host) -> Iterator[Text]:
@@ -68,7 +70,7 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
         if any(overlap(path, each) for each in host.backups):
             yield Text("application-mounts-backups", machine=machine, path=path)
     yield from _taken_subnets(application, host)
-    yield from _taken_ports(application, machine, list(host.listeners))
+    yield from _taken_ports(application, host)
 
 
 def _taken_subnets(application: Application, host: Host) -> Iterator[Text]:
@@ -84,28 +86,43 @@ def _hides(subnet: str, route: Route) -> bool:
     with suppress(ValueError):  # Docker refuses a malformed subnet
         ours, theirs = (ip_network(each, strict=False) for each in (subnet, route.network))
         # A VPN writes its default route as two halves.
-        return theirs.prefixlen > 1 and ours.overlaps(theirs)
+        return theirs.prefixlen > 1 and route.network != PROXY_ADDRESS and ours.overlaps(theirs)
     return False
 
 
-def _taken_ports(
-    application: Application, machine: str, listeners: list[Listener]
-) -> Iterator[Text]:
-    if web_port(application):
-        owners = {each.owner for each in listeners if (each.protocol, each.port) == ("tcp", _HTTPS)}
+def _taken_ports(application: Application, host: Host) -> Iterator[Text]:
+    machine, listeners = host.name, list(host.listeners)
+    if web := web_port(application):
+        is_on_host = application.services[web[0]].get("network_mode") == "host"
+        if is_on_host and web[1] in ({HTTP, HTTPS} if host.is_control_node else {HTTPS}):
+            yield Text("application-host-port-taken", machine=machine, port=str(web[1]))
+        owners = {each.owner for each in listeners if (each.protocol, each.port) == ("tcp", HTTPS)}
         if others := owners - {"nginx"}:
             yield Text("application-https-taken", machine=machine, owner=min(others))
-        listeners.append(Listener("tcp", "", _HTTPS, f"https://{application.name}.local"))
+        listeners.append(Listener("tcp", "", HTTPS, f"https://{application.name}.local"))
     used = {each.port for each in listeners} | {each.published for each in application.ports}
-    taken = {p.published: x.owner for p in application.ports for x in listeners if _collide(p, x)}
+    taken = {
+        p.published: x.owner
+        for p in application.ports
+        for x in listeners
+        if _collide(p, x) and not _gives_way(p, x, host)
+    }
     for port, owner in taken.items():
         used.add(free := next(n for n in range(8000 + port % 1000, 1 << 17) if n not in used))
         words = {"port": str(port), "free": str(free), "owner": owner, "is_dns": port == _DNS}
         yield Text("application-port-taken", machine=machine, **words)
 
 
+def _gives_way(port: Port, other: Listener, host: Host) -> bool:
+    """Whether the runner makes room for the port: see its ports.py."""
+    if port.published == HTTP:
+        return other.owner == "nginx" and not (host.is_control_node or host.has_own_sites)
+    is_boot_server = host.is_control_node and other.owner == "dnsmasq"
+    is_local = is_loopback(other.address) or other.address == _RESOLVER
+    is_everywhere = port.host_ip in EVERY_ADDRESS and other.address not in EVERY_ADDRESS
+    return port.published == _DNS and is_everywhere and (is_local or is_boot_server)
+
+
 def _collide(port: Port, other: Listener) -> bool:
-    is_shared = port.host_ip == other.address or bool(
-        {port.host_ip, other.address} & _EVERY_ADDRESS
-    )
+    is_shared = port.host_ip == other.address or bool({port.host_ip, other.address} & EVERY_ADDRESS)
     return is_shared and (port.protocol, port.published) == (other.protocol, other.port)

@@ -20,6 +20,15 @@ class PublicCertificate:
     renew_at: datetime
 
 
+def for_host(settings: Settings, host: str) -> Settings:
+    """The settings for another name's certificate, from the same ACME account."""
+    return settings.model_copy(update={"domain": host, "acme_email": email_of(settings)})
+
+
+def email_of(settings: Settings) -> str:
+    return settings.acme_email or f"hostmaster@{settings.domain}"
+
+
 def folder_of(settings: Settings) -> Path:
     """lego's folder. Each ACME server has its own, so that a staging certificate is not kept."""
     server = hashlib.sha256((settings.acme_server or "").encode()).hexdigest()[:8]

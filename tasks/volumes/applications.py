@@ -18,17 +18,29 @@ from fleet.models import Machine
 from fleet.pki.authority import Pair, authority_of, ensure
 from fleet.pki.browser_ca import ensure_chain
 from fleet.settings import Settings
+from tasks.volumes import names
 
 
-def certify(settings: Settings, machine: Machine, volume: Volume) -> None:
-    """Put a valid certificate for NAME.local into the volume. A running task picks it up."""
+def certify(
+    settings: Settings, machine: Machine, volume: Volume, log: Callable[..., None] = lambda _: None
+) -> list[str]:
+    """Give the machine valid certificates for the application's names, without a restart.
+
+    Logs and returns the problems that leave https://NAME.local working.
+    """
     authority, name = authority_of(settings), volume.name
     folder = authority.folder / "applications"
     pair = Pair(folder / f"{name}.crt", folder / f"{name}.key", f"Muster application {name}")
     ensure(authority, [f"{name}.local"], datetime.now(UTC), pair)
     ensure_chain(authority, pair)
     text = pair.certificate.read_text("ascii") + pair.key.read_text("ascii")
-    Runner(Shell(settings, machine)).write(volume.path, "tls.pem", text)
+    public, problems = names.public_certificates(settings, machine, name, log)
+    runner = Runner(Shell(settings, machine))
+    if not runner.certify(volume.path, name, text, public, names.agent_of(settings)):
+        problems.append(f"nginx on {machine.name} does not reload; see journalctl -u nginx there.")
+    for each in problems:
+        log(each)
+    return problems
 
 
 def complete(
@@ -36,7 +48,7 @@ def complete(
 ) -> None:
     """After a restore: renew the backup's certificate, and pull the images that it pins."""
     if record := records.read(settings.home, volume.name):
-        certify(settings, machine, volume)
+        certify(settings, machine, volume, log)
         runner = Runner(Shell(settings, machine), log)
         runner.pull(record.present.application, runner.pins(volume.path))
 

@@ -43,8 +43,9 @@ application-subnet-taken = Das Subnetz { $subnet } überschneidet sich mit { $ro
 application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
 application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
 application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.
+application-host-port-taken = Auf { $machine } braucht Musters nginx den Port { $port }, und im Netz des Hosts lässt sich kein Port umlegen. Wähle in den Einstellungen der Anwendung und im Label muster.web_port einen anderen, oder veröffentliche stattdessen Ports.
 application-port-taken = Port { $port } auf { $machine } ist von { $owner } belegt. { $is_dns ->
-        [1] Falls das Musters Resolver ist, setze consul_dns: false für diesen Rechner und führe aus: muster cluster create
+        [1] Geräte fragen Namen nur auf diesem Port ab. Beende also dieses Programm, oder wähle einen anderen Rechner (--on).
        *[other] Veröffentliche ihn stattdessen als { $free } (--port { $port }={ $free }).
     }
 

@@ -17,7 +17,7 @@
   vars:
     common_install: "{{ compose_lacking.stdout_lines + ['python3-zeroconf'] }}"
 
-- name: Leave port 80 to applications
+- name: Remove Debian's default site, which would keep port 80 from applications
   ansible.builtin.shell:
     cmd: rm /etc/nginx/sites-enabled/default && systemctl restart nginx.service
     removes: /etc/nginx/sites-enabled/default

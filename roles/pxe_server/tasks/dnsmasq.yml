@@ -1,8 +1,9 @@
 ---
-# dnsmasq would not start, and the PCs would lose DHCP too.
+# dnsmasq would not start, and the PCs would lose DHCP too. For an application, it gives the port up.
 - name: Check that no other DNS server has the port # noqa: risky-shell-pipe
   ansible.builtin.shell:
     cmd: >-
+      [ ! -e /run/systemd/system/muster-dnsmasq.service.d/muster-application.conf ] &&
       ss --no-header --listening --numeric --udp --tcp --processes |
       grep --extended-regexp ' ([*]|0.0.0.0|\[::]|{{ pxe_server_address }})(%{{ pxe_server_interface }})?:53 ' |
       grep --invert-match "pid=$(systemctl show --value --property=MainPID muster-dnsmasq.service),"

@@ -39,7 +39,8 @@ RUNNER_WITH_FAKE_DOCKER = f"""
 import runpy, sys
 error, folder = sys.argv.pop(1), {str(PRODUCT / "roles/compose/files/muster-compose")!r}
 sys.path.insert(0, folder)
-import engine
+import engine, proxy
+proxy.publish = lambda *_: True
 def pull(image, *_):
     if image.startswith("web") and image.endswith("{OLD}"):
         raise engine.Failed(error)

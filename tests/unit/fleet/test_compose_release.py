@@ -91,12 +91,21 @@ def test_the_job_has_no_secret_and_never_reverts_by_itself():
 @pytest.mark.parametrize(
     ("service", "host", "expected"),
     [
-        (ports(80), {"listeners": [Listener("tcp", "::", 80, "nginx")]}, "--port 80=8080"),
+        (ports(80), {"listeners": [Listener("tcp", "::", 80, "nginx")]}, ""),
+        *(
+            (ports(80), {"listeners": [Listener("tcp", "::", 80, "nginx")], x: True}, "80=8080")
+            for x in ("is_control_node", "has_own_sites")
+        ),
+        ({"network_mode": "host", "labels": {"muster.web_port": "443"}}, {}, "needs port 443"),
         (ports(80), {"listeners": [Listener("udp", "*", 80, "other")]}, ""),
         (ports(80), {"listeners": [Listener("tcp", "*", 443, "nginx")]}, ""),
         (ports(80), {"listeners": [Listener("tcp", "*", 443, "caddy")]}, "caddy has port 443"),
         (ports(80, 443, 8443), {}, "--port 443=8444"),
-        (ports(53), {"listeners": [Listener("tcp", "127.0.0.53", 53, "x")]}, "consul_dns"),
+        (ports(53), {"listeners": [Listener("tcp", "127.0.0.53", 53, "x")]}, ""),
+        (ports(53), {"listeners": [Listener("tcp", "169.254.0.53", 53, "dnsmasq")]}, ""),
+        (ports(53), {"listeners": [Listener("tcp", "", 53, "filter")]}, "stop that program"),
+        (ports(53), {"listeners": (own := [Listener("tcp", "10.0.0.2", 53, "dnsmasq")])}, "stop"),
+        (ports(53), {"listeners": own, "is_control_node": True}, ""),
         (ports(53, host_ip="10.0.0.2"), {"listeners": [Listener("tcp", "::1", 53, "x")]}, ""),
         ({"privileged": True}, {"is_control_node": True}, "is the control node"),
         ({}, {"is_control_node": True}, ""),
@@ -125,6 +134,7 @@ def test_a_machine_that_does_not_fit_has_a_way_on(service, host, expected):
         ("192.168.1.128/25", "bridge", True),
         ("192.168.0.1/16", "bridge", True),
         ("fd00::/48", "bridge", True),
+        ("172.16.0.0/16", "bridge", False),
         ("192.168.2.0/24", "bridge", False),
         ("192.168.1.0/24", "macvlan", False),
     ],
@@ -134,5 +144,6 @@ def test_a_bridge_must_not_overlap_other_routes_than_its_own(subnet, driver, is_
     made = application({"networks": {"lan": network}}, web={"networks": {"lan": None}})
     own = released(made)["compose"]["networks"]["lan"].get("driver_opts", {}).values()
     routes = [Route(each, "eth0") for each in ("192.168.1.0/24", "fd00::/64", "128.0.0.0/1")]
+    routes.append(Route("172.16.254.80", "lo"))
     host = Host("pc", free_mb=1000, routes=(*(Route(subnet, each) for each in own), *routes))
     assert [True] * is_refused == ["on eth0 of pc" in x.to("en") for x in obstacles(made, host)]

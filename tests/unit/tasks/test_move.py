@@ -191,6 +191,7 @@ def test_a_clones_own_files_become_a_site(laptop) -> None:
 )
 def test_an_unfit_machine_is_refused(laptop, fact, reason) -> None:
     check_facts(laptop, "attic", FIT)
+    check_facts(laptop, "attic", f"{FIT}redirect=yes\n" + SOCKET.format(80, name="nginx"))
     check_facts(
         laptop, "attic", f"{FIT}muster=yes\nstandby=yes\n" + SOCKET.format(80, name="nginx")
     )

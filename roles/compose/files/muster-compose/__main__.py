@@ -15,6 +15,7 @@ from typing import Any
 import engine
 import layout
 import mounts
+import proxy
 import task
 
 
@@ -84,13 +85,25 @@ def write(folder: str, name: str, text: str) -> int:
     return Path(folder, name).stat().st_mtime_ns
 
 
+def certify(folder: str, name: str, local: str, public: Any, agent: Any) -> bool:
+    """Store the certificates. Unlike the one for NAME.local, public ones stay out of the volume."""
+    write(folder, "tls.pem", local)
+    return proxy.publish(name, public, agent)
+
+
+def remove(name: str) -> None:
+    task.remove(name)
+    if not (proxy.RUN / f"{name}.address").exists():
+        proxy.publish(name, {})
+
+
 def _send(**message: Any) -> None:
     sys.stdout.write(f"{json.dumps(message)}\n")
 
 
 def main(action: str, name: str = "") -> None:
     os.umask(0o022)
-    offered = (resolve, pull, discard, pins, compare, write, task.remove)
+    offered = (resolve, pull, discard, pins, compare, write, certify, remove)
     requests: Any = {each.__name__: each for each in offered}
     try:
         if name:

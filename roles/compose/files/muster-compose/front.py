@@ -7,50 +7,22 @@ import http.client
 import re
 import socket
 import ssl
-import subprocess
 import time
 from contextlib import suppress
-from pathlib import Path
+from ipaddress import ip_address, ip_network
 from threading import Thread
 from typing import NamedTuple
 
-from engine import Failed
+import proxy
+from ports import RUN
 
-RUN = Path("/run/muster-compose")
+PROXY_RANGE = ip_network("172.16.0.0/12")
 _HTTPS = 443
 _WEB_PORTS = (80, 443, 3000, 8000, 8080)
 _ANSWER_SECONDS = 30
 _PROBE_SECONDS = 60
 # nginx reloads in the background, and a backup pauses the containers.
 _FORGIVEN_MISSES = 2
-_SITE = """server {{
-    listen 443 ssl;
-    server_name {name}.local;
-    ssl_certificate {pem};
-    ssl_certificate_key {pem};
-    ssl_protocols TLSv1.2 TLSv1.3;
-    access_log off;
-    if ($host != {name}.local) {{
-        return 421;
-    }}
-    location / {{
-        proxy_pass {upstream};
-        proxy_http_version 1.1;
-        proxy_set_header Host $http_host;
-        proxy_set_header Upgrade $http_upgrade;
-        proxy_set_header Connection $http_connection;
-        proxy_set_header X-Real-IP $remote_addr;
-        proxy_set_header X-Forwarded-For $remote_addr;
-        proxy_set_header X-Forwarded-Host $http_host;
-        proxy_set_header X-Forwarded-Proto https;
-        proxy_buffering off;
-        proxy_buffer_size 12k;
-        proxy_request_buffering off;
-        proxy_read_timeout 1h;
-        client_max_body_size 0;
-    }}
-}}
-"""
 
 
 class Route(NamedTuple):
@@ -138,21 +110,34 @@ def announce(name: str, address: str) -> None:
 
 def serve(name: str, host: str, port: int, certificate: bytes) -> None:
     """Forward to a container's port. Raises OSError while it is closed, or Failed."""
-    upstream, pem = f"{_scheme(host, port)}://{host}:{port}", RUN / f"{name}.pem"
-    pem.touch(0o600)
-    pem.write_bytes(certificate)
-    (site := RUN / f"{name}.conf").write_text(_SITE.format(name=name, pem=pem, upstream=upstream))
-    if not _reload():
-        site.unlink()
-        raise Failed(f"nginx cannot serve {name}.local; see journalctl -u nginx")
+    scheme = _scheme(host, port)
+    proxy.serve(name, f"{scheme}://{host}:{port}", _source(name, scheme, host, port), certificate)
 
 
 def withdraw(name: str) -> None:
-    was_served = (RUN / f"{name}.conf").exists()
-    for ending in ("address", "conf", "pem"):
-        (RUN / f"{name}.{ending}").unlink(missing_ok=True)
-    if was_served:
-        _reload()
+    (RUN / f"{name}.address").unlink(missing_ok=True)
+    proxy.withdraw(name)
+
+
+def _source(name: str, scheme: str, host: str, port: int) -> str:
+    """The address that nginx must connect from to be within PROXY_RANGE, if it needs one.
+
+    It does without if only that works: on an internal network, or where only 127.0.0.1 is trusted.
+    """
+
+    def welcome(source: str) -> int:
+        """0 without a connection, 1 for a refused request, or else 2."""
+        headers, level = f"Host: {name}.local\r\nX-Forwarded-For: 192.0.2.1", 0
+        with suppress(OSError), socket.create_connection((host, port), 2, (source, 0)) as plain:
+            level = 2
+            with _context().wrap_socket(plain) if scheme == "https" else plain as connection:
+                connection.sendall(f"HEAD / HTTP/1.1\r\n{headers}\r\n\r\n".encode())
+                level -= bool(re.match(rb"HTTP/1\.\d 40[03]", connection.recv(1024)))
+        return level
+
+    if ip_address(host) in PROXY_RANGE or not proxy.add_address():
+        return ""
+    return max(proxy.ADDRESS, "", key=welcome)
 
 
 def _context() -> ssl.SSLContext:
@@ -168,7 +153,3 @@ def _scheme(host: str, port: int) -> str:
         except OSError:
             return "http"
     return "https"
-
-
-def _reload() -> bool:
-    return not subprocess.call(["systemctl", "reload-or-restart", "nginx.service"])

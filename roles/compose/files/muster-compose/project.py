@@ -15,6 +15,8 @@ from pathlib import Path
 from typing import Any
 
 import engine
+import ports
+import proxy
 from engine import Failed
 from front import RUN
 from layout import User, load, store
@@ -52,6 +54,7 @@ class Project:
         """Start all services but the `finished` ones. This waits for their dependencies."""
         if not (services := sorted(compose["services"].keys() - set(finished))):
             return
+        compose = self._make_room(compose)
         command = self._compose(f"--project-directory={folder}/files", "--file=-", "up", "--detach")
         command += (
             ["--no-deps", "--no-recreate", "--", *services] if finished else ["--remove-orphans"]
@@ -65,10 +68,21 @@ class Project:
         if self._up.returncode:
             raise Failed(errors.strip() or f"Compose exited with {self._up.returncode}")
 
+    def _make_room(self, compose: Any) -> Any:
+        claims = set[str]()
+        for service in compose["services"].values():
+            is_on_host = service.get("network_mode") == "host"
+            image = _config_of(service["image"]) if is_on_host else {}
+            claims |= ports.claims_of(service, image.get("ExposedPorts") or ())
+        proxy.claim(self.name, claims)
+        has_resolver = ports.DNS in claims and ports.listeners(53) - {"docker-proxy", "dockerd"}
+        return ports.on_cards(compose, ports.card_addresses()) if has_resolver else compose
+
     def stop(self) -> None:
         if self._up:
             self._up.kill()
-        running = [each for each in self.containers() if each["State"]["Running"]]
+        found = self.containers()
+        running = [each for each in found if each["State"]["Running"]]
         if any(each["Config"].get("StopTimeout") for each in running):
             # Nomad kills a task after 30 seconds. The stop must outlive it, and the next one must
             # wait, because a second signal makes many programs quit without saving.
@@ -76,6 +90,10 @@ class Project:
             _output(*unit, "flock", f"{RUN}/{self.name}.stop", *self._compose("stop"))
         elif running:
             _output(*self._compose("stop"))
+        if any('"HostPort": "80"' in json.dumps(each.get("HostConfig")) for each in found):
+            proxy.HTTP_IS_FOREIGN.unlink(missing_ok=True)  # an earlier runner recorded no claim
+        if ports.claimed(self.name):
+            proxy.claim(self.name, set())
 
     def remove(self) -> None:
         """Remove containers and networks, and the volumes that only point to their data."""
@@ -96,15 +114,17 @@ class Project:
 def user_of(service: Any) -> User:
     """The ids that a service runs with. Many images start as root, and switch to PUID and PGID."""
     image, variables = service["image"], service.get("environment", {})
-    named = service.get("user") or (engine.call(f"GET /images/{image}/json")["Config"] or {}).get(
-        "User"
-    )
+    named = service.get("user") or _config_of(image).get("User")
     user, _, group = (
         named or "{PUID}:{PGID}".format_map({"PUID": 0, "PGID": 0} | variables)
     ).partition(":")
     if user.isdecimal() and group.isdecimal():
         return int(user), int(group)
     return ids_of(user, group, *_accounts(image))
+
+
+def _config_of(image: str) -> Any:
+    return engine.call(f"GET /images/{image}/json")["Config"] or {}
 
 
 def ids_of(user: str, group: str, passwd: str, groups: str) -> User:

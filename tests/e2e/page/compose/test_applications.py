@@ -116,6 +116,12 @@ def test_containers_resolve_services_and_no_network_takes_nomads_range(lab: Comp
     assert (10, 0) == (routes.count("dev br-"), routes.count("172.26.0.0"))
 
 
+def test_http_redirects_and_containers_reach_a_published_port_by_name(lab: ComposeLab) -> None:
+    answer = lab.shell("curl -sI --noproxy '*' -H Host:shop.local http://127.0.0.1/")
+    assert "Location: https://shop.local/" in answer
+    assert "open" == in_db(lab, "wget -Y off -qO- http://shop.service.consul:8086")
+
+
 def test_what_cannot_run_is_explained(lab: ComposeLab) -> None:
     with refusal("Port 8086 .* is taken by shop.*--port 8086=8087"):
         lab.deploy("other", "services: {web: {image: busybox, ports: ['8086:80']}}")

@@ -26,8 +26,10 @@ from cli import unit
 from cli.agent_keys import ensure_local_keys, read_key
 from cli.commands.sign_in import sign_in_lines
 from clients import lego
+from fleet.compose.addresses import MODEL_URL
 from fleet.host import locks
 from fleet.host.namespaces import connect, run_in_namespace
+from fleet.host.network_cards import Card
 from fleet.own_names import record_mdns_name
 from fleet.pki import public
 from fleet.pki.authority import Pair, authority_of, ensure, read_facts
@@ -35,8 +37,9 @@ from fleet.settings import Settings
 from monitor import own_files
 from tests.support.agent_web import web_stage
 from tests.support.browser import CHROMIUM, chromium, take_screenshot
+from tests.support.member_proxy import member
 from tests.support.pebble import DOMAIN, Pebble, pebble
-from tests.support.pxe import SERVER, Wire, nginx, running, wait_until, wire
+from tests.support.pxe import CLIENT, SERVER, Wire, nginx, running, wait_until, wire
 
 pytestmark = pytest.mark.root
 
@@ -237,6 +240,32 @@ def test_clients_of_the_machines_ca_keep_working_and_plain_http_signs_nobody_in(
         install(ca, user_home)
         urls = [f"{PAGES[front].format(host)}healthz" for host in (SERVER, "muster.local")]
         on_phone(cable, lambda page: [page.goto(url) for url in urls])
+
+
+@pytest.mark.parametrize("front", PORTS)
+def test_an_application_reaches_only_the_models_and_only_with_a_key(
+    cable: Wire, tmp_path: Path, front: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Only threads enter the namespaces, and the cards are read for the process.
+    monkeypatch.setattr("fleet.own_names.recent_cards", lambda: [Card("wire0", SERVER)])
+
+    def status(path: str, headers: dict[str, str]) -> int | None:
+        with suppress(httpx.TransportError), httpx.Client(trust_env=False, timeout=60) as client:
+            url = f"{MODEL_URL}/{path}"
+            return run_in_namespace(pc.netns, lambda: client.get(url, headers=headers).status_code)
+        return None
+
+    with (
+        serving(cable, tmp_path / "home", front) as settings,
+        member(cable.client, CLIENT, tmp_path / "pc") as pc,
+    ):
+        key = {"Authorization": f"Bearer {read_key(settings.chat_key_file)}"}
+        assert [] == run_in_namespace(cable.server, lambda: pc.certify(settings, "chat"))
+        wait_until(lambda: status("models", key) == 200, what="the models", seconds=60)
+        assert (401, 404) == (status("models", {}), status("%2e%2e/api/me", key))
+        other = settings.model_copy(update={"home": tmp_path / "other"})
+        run_in_namespace(cable.server, lambda: pc.certify(other, "chat"))
+        wait_until(lambda: status("models", key) == 502, what="another CA's refusal", seconds=60)
 
 
 def test_up_gets_a_public_certificate_and_serves_its_renewal_without_a_restart(

@@ -16,6 +16,7 @@ from fleet.backup.repository import is_configured, is_on, repository_of
 from fleet.cluster import job_names, volumes
 from fleet.cluster.deployments import JobState, Plan, is_musters
 from fleet.compose import fit, records
+from fleet.compose.addresses import host as host_of
 from fleet.compose.application import Application
 from fleet.compose.release import bridges
 from fleet.compose.summary import KnownFolder, Summary, summary_of, web_of
@@ -90,9 +91,11 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
         "keep-volume": volume,
         "back-up": volume and has_backups,
         "answer": url,
+        "be-public": url and cluster.settings.domain,
         "have-name": not url,
     }
-    say = partial(Text, job=name, machine=machine.name, path=path, url=url)
+    record = {"host": host_of(name, cluster.settings.domain), "address": machine.address or ""}
+    say = partial(Text, job=name, machine=machine.name, path=path, url=url, **record)
     keys = [key for key, applies in steps.items() if applies and not place.obstacles]
     lines = tuple(say(f"application-will-{key}").to(language) for key in keys)
     held = [is_on(each, machine) for each in repositories(cluster.settings)]

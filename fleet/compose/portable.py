@@ -9,6 +9,7 @@ from typing import Any
 from pydantic import Field
 
 from fleet.cluster.deployments import is_musters
+from fleet.compose.addresses import remapped_ports
 from fleet.compose.application import Application, Entry, is_loopback
 from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
 from fleet.messages import Text, fold
@@ -111,6 +112,7 @@ def application(
             warnings += _take(source, path, files, entries, holder)
         elif path.endswith("/docker.sock"):
             warnings.append(Text("compose-own-containers"))
+    warnings += _leave_web_ports(config, choices)
     _move_ports(config, choices.ports)
     made = Application(
         **choices.model_dump(exclude={"ports"}),
@@ -196,6 +198,15 @@ def _take(
         raise refusal("compose-missing", file=wanted)
     needs_content = holder.get("read_only") or posixpath.splitext(wanted)[1]
     return [Text("compose-starts-empty", path=path)] if needs_content else []
+
+
+def _leave_web_ports(config: Config, choices: ComposeChoices) -> list[Text]:
+    """Move ports 80 and 443 out of nginx's way, unless the owner has chosen."""
+    _move_ports(config, {})  # refuses malformed ports
+    found = remapped_ports(Application(name=choices.name, config=config))
+    _move_ports(config, moved := {a: b for a, b in found.items() if a not in choices.ports})
+    final = {old: choices.ports.get(new, new) for old, new in moved.items()}
+    return [Text("application-port-remapped", port=str(a), new=str(b)) for a, b in final.items()]
 
 
 def _move_ports(config: Config, moved: Mapping[int, int]) -> None:

@@ -95,7 +95,7 @@ class Lifecycle:
                 pull = partial(run_step, "pull images", lambda: runner.pull(application, pins))
                 pulled = pool.submit(copy_context().run, pull)
                 volume = volume or self._make_volume(machine, before)
-                certify(settings, machine, volume)
+                certify(settings, machine, volume, self.log.info)
                 release = release_of(approved, pins, pulled.result())
             if old and old != pins:  # no preview could know which volumes a new image declares
                 found = runner.compare(volume.path, approved, release).unmounted

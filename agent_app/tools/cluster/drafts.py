@@ -17,6 +17,7 @@ from fleet.cluster.job_details import Source
 from fleet.cluster.job_secrets import Secrets
 from fleet.compose import portable, records
 from fleet.compose import source as compose
+from fleet.compose.addresses import substitutes
 from fleet.compose.application import Application
 from fleet.configuration import job_files, job_variables
 from fleet.configuration.job_files import JobFile
@@ -155,7 +156,8 @@ def plan(
     app = file.application
     file = file if app else file.with_secrets(wish.values, wish.secrets)
     file, found = review(settings, known, file, wish.language)
-    published = {each.published for each in app.ports} if app else set()
+    own = {new: old for old, new in substitutes(app.name).items()} if app else {}
+    published = {own.get(x.published, x.published) for x in app.ports} if app else set()
     if not wish.file:
         _refuse_musters(found.job, found.volumes)
     others = [cause for cause in found.causes if cause.nomad != _NO_VOLUME]

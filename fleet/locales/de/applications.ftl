@@ -14,6 +14,8 @@ application-will-make-volume = Die Daten kommen in das neue Volume { $job } in {
 application-will-keep-volume = Das Volume in { $path } bleibt, und unveränderte Images behalten ihren Digest. Eine Änderung startet alle Container neu.
 application-will-back-up = Vor einer Änderung sichert Muster das Volume, damit du zurückkehren kannst.
 application-will-answer = Die Adresse ist { $url }
+application-will-be-public = Sie bekommt auch https://{ $host } mit einem öffentlichen Zertifikat. Dafür braucht es den DNS-Eintrag: { $host } A { $address }
+application-port-remapped = Port { $port } wird als { $new } veröffentlicht, weil Muster auf { $port } die Namen der Anwendungen bedient. Für einen anderen: --port { $port }=NUMMER
 application-will-have-name = Der Name ist { $job }.local. Es gibt keinen Web-Port; für HTTPS gib einem Dienst das Label muster.web_port.
 application-backups-beside = Die Backups von { $job } liegen dann nur auf { $machine } selbst und gingen mit diesem Rechner verloren. Lege woanders eine Kopie an: muster backup setup --second
 application-no-backups = Es sind keine Backups eingerichtet, daher lässt sich { $job } weder wiederherstellen noch aktualisieren. Führe aus: muster backup setup

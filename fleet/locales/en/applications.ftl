@@ -14,6 +14,8 @@ application-will-make-volume = Its data goes into the new volume { $job }, in { 
 application-will-keep-volume = It keeps its volume in { $path }, and unchanged images keep their digests. A change restarts all its containers.
 application-will-back-up = Before a change, Muster backs up the volume, so that you can go back.
 application-will-answer = Its address is { $url }
+application-will-be-public = It also gets https://{ $host } with a public certificate. That needs the DNS record: { $host } A { $address }
+application-port-remapped = Port { $port } is published as { $new }, because Muster serves the applications' names on { $port }. To choose another: --port { $port }=NUMBER
 application-will-have-name = Its name is { $job }.local. It publishes no web port; for HTTPS, give a service the label muster.web_port.
 application-backups-beside = The backups of { $job } will only be on { $machine } itself, and would be lost with it. Add a copy elsewhere: muster backup setup --second
 application-no-backups = Backups are not set up, so { $job } can be neither restored nor updated. Run: muster backup setup

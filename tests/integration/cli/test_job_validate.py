@@ -200,6 +200,12 @@ def test_a_compose_secret_takes_the_new_value_of_its_variable() -> None:
     assert not file.public_variables()
 
 
+def test_port_80_is_remapped_unless_the_owner_keeps_it() -> None:
+    text = "services:\n  web: {image: wiki, ports: ['80:80']}\n"
+    assert "Ports: 17080 → web:80" in job("validate", "-", "--name=wiki", text=text)
+    assert "Ports: 80 → web:80" in job("validate", "-", "--port=80=80", text=text)
+
+
 def test_a_nomad_job_gets_the_same_summary() -> None:
     Path("diary.nomad").write_text(HCL)
     assert [

@@ -15,12 +15,12 @@ from agent_app.sandbox.service import run_in_service
 from clients.conda_forge import from_conda_forge
 from fleet.cluster import job_secrets
 from fleet.cluster.job_secrets import Secrets
-from fleet.compose import dialect, portable, records
+from fleet.compose import addresses, dialect, placeholders, portable, records
 from fleet.compose.application import Application
 from fleet.compose.passwords import passwords
 from fleet.compose.portable import PARENT, PROJECT, ComposeChoices, Config
 from fleet.compose.release import release_of
-from fleet.compose.source import ENV, ENVIRONMENT, Source, is_inside, refusal, uploaded
+from fleet.compose.source import ENV, ENVIRONMENT, PROVIDED, Source, is_inside, refusal, uploaded
 from fleet.configuration import job_variables
 from fleet.configuration.job_files import JobFile
 from fleet.host.children import Ended
@@ -35,6 +35,7 @@ _LIMITS = Limits(memory=8 << 30, total_memory=512 << 20, output=2 << 20)
 # A last layer, in which Compose reports each variable's value.
 _VALUES = "x-muster-values"
 _RELEASE = "release.json"
+_PROVIDED = re.compile(r"\$(?:({0})\b|\{{({0})\}})".format("|".join(PROVIDED)))
 _UNSET = re.compile(r'The \\"(\w+)\\" variable is not set')
 _ABSENT = re.compile(r"(?:open|stat) (/[^:\n]+): no such file")
 # Compose quotes the rest of a line that it cannot read in an env file.
@@ -54,9 +55,11 @@ def read_compose(
 ) -> JobFile:
     """The job of a Compose file. Blocks. Raises InvalidRequest, or SetupFailed without a sandbox.
 
-    A secret without a value keeps its deployed one, unless its line in `.env` was edited. Those in
-    `generate` that have none get a random one.
+    A secret without a value keeps its deployed one, unless its line in an env file was edited.
+    Those in `generate` that have none get a random one.
     """
+    if source.is_empty:
+        raise refusal("compose-file-empty", file=source.file)
     declared = {each.name: each for each in source.variables}
     if unknown := sorted({*values, *generate} - declared.keys()):
         raise refusal("compose-unknown-variable", name=unknown[0], known=", ".join(declared) or "-")
@@ -68,7 +71,7 @@ def read_compose(
         raise refusal("compose-unset", names=", ".join(n for n in lacking if n not in generate))
     # The deployed secrets are found by the job's name, which only a first parse reveals.
     given = {name: secrets.token_hex(24) for name in (*generate, *lacking)} | dict(values)
-    config, unset = _parse(settings, source, given, marked)
+    config, unset = _parse(settings, source, given, marked, portable.UNNAMED)
     name = portable.name_of(config, choices.name, fallback_name, partial(_services, settings))
     before = records.deployed(settings.home, name)
     deployed = job_secrets.read(settings.home, name).values
@@ -80,13 +83,16 @@ def read_compose(
     differing = {k for k, v in source.env.items() if v and v != kept.get(k, v) and k not in values}
     edited = (differing & _edited(source, before)) - {*generate}
     kept = {key: value for key, value in kept.items() if key not in edited}
-    if kept.keys() - values.keys():
+    texts = (source.text, *source.texts.values(), *values.values())
+    if kept.keys() - values.keys() or any(each in text for each in PROVIDED for text in texts):
         given |= kept | dict(values)
-        config, unset = _parse(settings, source, given, marked)
+        config, unset = _parse(settings, source, given, marked, name)
     found = {key: value.replace("$$", "$") for key, value in config.get(_VALUES, {}).items()}
+    found |= {n: value for n, value in (source.env | given).items() if source.fields[n].file != ENV}
     choices = choices.model_copy(update={"name": name})
     application, warnings = portable.application(config, source, found, choices)
     warnings += [Text("compose-empty", names=unset)] if unset else []
+    warnings += placeholders.warnings(application.config, source.fields)
     hidden = _to_mask(application, _secrets(source, found, marked))
     named = {
         "compose-secret-replaced": edited,
@@ -111,9 +117,11 @@ def _services(settings: Settings, name: str) -> Collection[str]:
 
 
 def _edited(source: Source, deployed: JobFile | None) -> set[str]:
-    """The variables whose lines in `.env` have changed. A new line may be a publisher's example."""
-    files = deployed.application.files if deployed and deployed.application else {}
-    now, before = source.env, Source("", uploaded(files)).env
+    """The variables whose env lines have changed. A new line may be a publisher's example."""
+    if not (deployed and deployed.application):
+        return set()
+    earlier = Source(deployed.text, uploaded(deployed.application.files), deployed.source)
+    now, before = source.env, earlier.env
     return {name for name, value in before.items() if now.get(name) != value}
 
 
@@ -156,10 +164,18 @@ def _to_mask(app: Application, texts: set[str]) -> tuple[str, ...]:
 
 
 def _parse(
-    settings: Settings, source: Source, values: Mapping[str, str], marked: Collection[str]
+    settings: Settings,
+    source: Source,
+    values: Mapping[str, str],
+    marked: Collection[str],
+    name: str,
 ) -> tuple[Config, str]:
     """Compose's output, and the names of the variables that it has left empty."""
-    ended = _run(settings, source, values)
+    own = addresses.url(name, settings.domain), addresses.host(name, settings.domain)
+    provided = dict(zip(PROVIDED, (*own, addresses.PROXY_RANGE), strict=True))
+    values = {k: _PROVIDED.sub(lambda m: provided[m[1] or m[2]], v) for k, v in values.items()}
+    owners = source.env | values
+    ended = _run(settings, source, values, {k: v for k, v in provided.items() if not owners.get(k)})
     said = plain(ended.stderr)
     written = " ".join(source.written_secrets)  # what follows a password's `$` is read as a name
     unset = ", ".join(sorted({"***" if f"${x}" in written else x for x in _UNSET.findall(said)}))
@@ -167,11 +183,12 @@ def _parse(
         raise refusal("compose-too-deep", file=source.file)
     if ended.exit_code == 0:
         portable.require_images(config := json.loads(ended.stdout))
+        placeholders.fill(config, source.settings(values))
         return config, unset
     if absent := _ABSENT.search(said):
         path = posixpath.relpath(absent[1], PROJECT) if absent[1].startswith(PARENT) else absent[1]
         if source.add(path):  # its name comes from a variable
-            return _parse(settings, source, values, marked)
+            return _parse(settings, source, values, marked, name)
         key = "compose-missing" if is_inside(path, ".") else "compose-outside"
         raise refusal(key, file=path, path=path)
     cause = _cause(said, _secrets(source, values, marked))
@@ -183,20 +200,29 @@ def _parse(
     raise refusal("compose-rejected", file=file, cause=cause, hint=hint)
 
 
-def _run(settings: Settings, source: Source, values: Mapping[str, str]) -> Ended:
+def _run(
+    settings: Settings, source: Source, values: Mapping[str, str], provided: Mapping[str, str]
+) -> Ended:
     asked = json.dumps({_VALUES: {each.name: f"${{{each.name}-}}" for each in source.variables}})
-    texts = source.texts | {source.file: source.text, ENV: source.env_with(values), _VALUES: asked}
+    texts = source.texts | {source.file: source.text, _VALUES: asked}
+    changed = {ENV, *(each.file for each in source.settings(values))} - {""}
+    texts |= {path: source.env_with(values, path) for path in changed}
     texts = {name: dialect.with_known_policies(text) for name, text in texts.items()}
-    return _config(settings, texts, (*source.layers, _VALUES))
+    return _config(settings, texts, (*source.layers, _VALUES), provided)
 
 
-def _config(settings: Settings, texts: Mapping[str, str], layers: Sequence[str]) -> Ended:
+def _config(
+    settings: Settings,
+    texts: Mapping[str, str],
+    layers: Sequence[str],
+    provided: Mapping[str, str] = {},
+) -> Ended:
     folder, socket = posixpath.relpath(PROJECT, WORK), settings.sandbox_socket
     is_installed = socket or Path("/usr/bin/docker-compose").resolve() == _DEBIANS
     job = Job(
         command=(
             *("/usr/bin/env", "--ignore-environment", f"--chdir={PROJECT}", "GOMAXPROCS=2"),
-            *(f"{name}={value}" for name, value in ENVIRONMENT.items()),
+            *(f"{name}={value}" for name, value in {**ENVIRONMENT, **provided}.items()),
             str(_DEBIANS) if is_installed else PROGRAM,
             *(f"--file=./{each}" for each in layers),
             *("config", "--format=json"),

@@ -14,12 +14,14 @@ from itertools import accumulate
 import yaml
 from dotenv.parser import parse_stream
 
+from fleet.compose import placeholders
 from fleet.compose.folders import MAX_BYTES, Folder, OnDisk, Uploaded, is_inside
 from fleet.compose.passwords import passwords
+from fleet.compose.placeholders import Setting, kind_of
 from fleet.configuration import written
 from fleet.configuration.job_variables import Variable, is_secret_name
 from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import localized
+from fleet.messages import localized, translate
 
 on_disk, uploaded = OnDisk, Uploaded
 
@@ -39,6 +41,9 @@ _TYPESET = re.compile(r"^(export )?\w+ *= *[“”„‘’‚]", re.MULTILINE)
 _ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "$": "$$", "\n": "\\n", "\r": "\\r"})
 # The folder of the host that parses means nothing on a machine of the cluster.
 ENVIRONMENT = {"HOME": "./home", "PWD": "."}
+PROVIDED = ("MUSTER_URL", "MUSTER_HOST", "MUSTER_PROXY_RANGE")
+"""The variables that have Muster's values, unless the owner sets them."""
+_COMMENTED = re.compile(rf"^# ?({_NAME})=(\S+)$", re.MULTILINE)
 
 
 def refusal(key: str, /, **values: object) -> MusterError:
@@ -53,6 +58,10 @@ class Source:
     folder: Folder
     file: str = "compose.yaml"
     texts: dict[str, str] = field(default_factory=dict)
+    language: str = "en"
+
+    def __post_init__(self) -> None:
+        self.text = unfenced(self.text)
 
     def add(self, path: str) -> bool:
         """Read a file for Compose; return whether it is new and exists."""
@@ -110,9 +119,13 @@ class Source:
 
     @property
     def env(self) -> dict[str, str]:
-        """The values that are written in `.env`."""
-        self.add(ENV)
-        return self._entries(ENV)
+        """The values that are written in the env files, by their fields' names."""
+        found = {path: self._entries(path) for path in {x.file for x in self.fields.values()}}
+        return {n: found[x.file][x.key] for n, x in self.fields.items() if x.key in found[x.file]}
+
+    @property
+    def is_empty(self) -> bool:
+        return not (self.layers[1:] or re.sub("(?m)#.*|^---", "", self.text).strip())
 
     @property
     def env_files(self) -> list[str]:
@@ -129,33 +142,87 @@ class Source:
         return {m[3] or "" if (m := _REFERENCE.fullmatch(x)) else x for x in self._passwords} - {""}
 
     @cached_property
-    def variables(self) -> list[Variable]:
-        """The form's fields. `config --variables` has no order, and misses those in `volumes`."""
+    def _uses(self) -> dict[str, dict[str, str]]:
+        """Compose's variables, each with the words after its operators.
+
+        `config --variables` has no order, and misses those in `volumes`.
+        """
         uses: dict[str, dict[str, str]] = {}
-        secret = {m[1] or m[2] for m in map(_REFERENCE.fullmatch, self._passwords) if m}
         for keys, value in self._scalars:
             for bare, braced, operator, word in _VARIABLE.findall(value):
                 uses.setdefault(bare or braced, {}).setdefault(operator, word)
             if passed := re.search(rf"/environment/({_NAME})/?$", f"{keys}/{value}"):
                 uses.setdefault(passed[1], {})
-                secret |= {passed[1]} if keys.startswith("/secrets/") else set()
             if keys.endswith("/profiles"):
                 uses.setdefault("COMPOSE_PROFILES", {})
         for name, value in self._entries(ENV).items():
             uses[name] = {"-": value} if value else uses.get(name, {})
-        secret |= set(filter(is_secret_name, uses))
-        return [
-            Variable(
+        for path in self.env_files:
+            for bare, braced, operator, word in _VARIABLE.findall(self._references(path)):
+                uses.setdefault(bare or braced, {operator: word})
+        return {n: use for n, use in uses.items() if n and n not in {*ENVIRONMENT, "COMPOSE_FILE"}}
+
+    def _references(self, path: str) -> str:
+        """The values that only name a variable from elsewhere. Another `$` may be in a password."""
+        entries = self._entries(path)
+        found = ((key, _REFERENCE.fullmatch(value)) for key, value in entries.items())
+        return " ".join(m[0] for k, m in found if m and m[2] and (m[2] == k or m[2] not in entries))
+
+    @cached_property
+    def _settings(self) -> dict[Setting, str]:
+        """All that a field can set, with the field's name. Equal settings share a field."""
+        names = {Setting(n, n, use.get("-", ""), ENV): n for n, use in self._uses.items()}
+        others = list[Setting]()
+        for path in self.env_files:
+            entries = self._entries(path)
+            examples = {k: v for k, v in _COMMENTED.findall(self.texts[path]) if kind_of(k, v)}
+            for key, value in (examples | entries).items():
+                is_variable = path == ENV and (key in entries or key in self._uses)
+                if not (is_variable or "${" in value):
+                    others.append(Setting(key, key, value, path))
+        # Compose's own variables share none, so that setting one changes only what it always has.
+        taken: dict[str, str | None] = dict.fromkeys(self._uses)
+        for each in (*others, *placeholders.written_in(self._scalars)):
+            choices = (f"{each.name}_{n}" if n > 1 else each.name for n in range(1, MAX_FILES))
+            free = (x for x in choices if taken.setdefault(x, each.value) == each.value)
+            if name := next(free, None):
+                names[each] = name
+        return names
+
+    @cached_property
+    def fields(self) -> dict[str, Setting]:
+        return {name: each for each, name in self._settings.items()}
+
+    def settings(self, values: Mapping[str, str]) -> dict[Setting, str]:
+        """Where these fields' values go."""
+        return {each: values[name] for each, name in self._settings.items() if name in values}
+
+    @cached_property
+    def variables(self) -> list[Variable]:
+        """The form's fields."""
+        secret = {m[1] or m[2] for m in map(_REFERENCE.fullmatch, self._passwords) if m}
+        secret |= {v for keys, v in self._scalars if re.match("/secrets/.*/environment$", keys)}
+        mounted = " ".join(value for keys, value in self._scalars if "/volumes" in keys)
+        found, env = list[Variable](), self.env
+        for name, each in self.fields.items():
+            use, kind = self._uses.get(name, {}), kind_of(each.key, each.value)
+            is_secret = name in secret or is_secret_name(each.key)
+            is_comment = each.file and name not in env and name not in self._uses
+            is_suggested = not is_comment and (each.key in {"user", "volumes"} or name in mounted)
+            hint = "provided" if name in PROVIDED else kind if each.value else ""
+            words = [use.get("?"), each.file * (each.file != ENV)]
+            words.append(hint and translate("compose-field", self.language, kind=hint))
+            variable = Variable(
                 name=name,
-                description=use.get("?", ""),
-                default="" if name in secret else use.get("-", ""),
-                is_required="?" in use,
-                is_secret=name in secret,
-                is_kept=name in secret and bool(use.get("-")),
+                description=" · ".join(filter(None, words)),
+                default="" if is_secret or is_comment else each.value,
+                value=placeholders.suggestion(name, kind) if is_suggested else None,
+                is_required="?" in use and name not in PROVIDED,
+                is_secret=is_secret,
+                is_kept=is_secret and bool(each.value) and not kind,
             )
-            for name, use in uses.items()
-            if name and name not in {*ENVIRONMENT, "COMPOSE_FILE"}
-        ]
+            found.append(variable)
+        return found
 
     def require_few_ports(self, values: Mapping[str, str]) -> None:
         """Compose expands each range, and would reach the sandbox's limits only slowly."""
@@ -167,11 +234,23 @@ class Source:
         if count > _MAX_PORTS:
             raise refusal("compose-too-many-ports", count=count, most=_MAX_PORTS)
 
-    def env_with(self, values: Mapping[str, str]) -> str:
-        """`.env` with these values in place of its own. Later lines can refer to them."""
+    def env_with(self, values: Mapping[str, str], path: str = ENV) -> str:
+        """An env file with its fields' values in place of its own. Later lines can use them."""
+        values = {x.key: value for x, value in self.settings(values).items() if x.file == path}
         given = [f'{name}="{value.translate(_ESCAPES)}"\n' for name, value in values.items()]
-        lines = parse_stream(io.StringIO(self.texts.get(ENV, "")))
+        lines = parse_stream(io.StringIO(self.texts.get(path, "")))
         return "".join([*given, *(x.original.string for x in lines if x.key not in values)])
+
+
+def unfenced(text: str) -> str:
+    """The Compose file in a piece of Markdown. Its lines keep their numbers. Pure."""
+    # Elsewhere, an indented fence is a part of a YAML value.
+    indent = found[1] if (found := re.match(r"\n*( *)(```|~~~)", text)) else ""
+    parts = re.split(rf"(?m)^(?:{indent})?(?:```|~~~).*", text)
+    at = next((n for n, x in enumerate(parts) if re.search("(?m)^ *(services|include):", x)), None)
+    if at is None:
+        return "".join(parts)
+    return "\n" * "".join(parts[:at]).count("\n") + parts[at]
 
 
 def scalars(file: str, text: str) -> list[tuple[str, str]]:
@@ -202,7 +281,10 @@ def _walk(file: str, node: yaml.Node | None, keys: str) -> Iterator[tuple[str, s
         steps = (1 if each == "${" else -1 for each in re.findall(r"\$\{|\}", node.value))
         if max(accumulate(steps, initial=0)) > _MAX_DEPTH:
             raise refusal("compose-too-deep", file=file)
-        yield keys, node.value
+        outer, _, name = keys.rpartition("/")
+        # `NAME: ""` means `NAME=`, whereas a bare `NAME:` takes the variable's value.
+        is_blank = outer.endswith("/environment") and not (node.value or written.is_plain(node))
+        yield (outer, f"{name}=") if is_blank and kind_of(name, "") else (keys, node.value)
 
 
 def _require_bounded(file: str, text: str) -> None:

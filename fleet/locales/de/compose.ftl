@@ -36,8 +36,8 @@ compose-will-deploy = { $index ->
 compose-warning = Warnung: { $text }
 compose-own-containers = Container, die die Anwendung selbst über Dockers Socket startet, sichert, verschiebt und stoppt Muster nicht.
 compose-ignored = Compose 2.26.1 aus Debian 13 startet die Anwendung ohne diese Schlüssel: { $names }.
-compose-secret-replaced = Der geänderte Wert in .env ersetzt das gespeicherte Geheimnis: { $names }. Eine vorhandene Datenbank erwartet vielleicht noch das alte.
-compose-secret-kept = Der Wert in .env wird NICHT verwendet, weil schon ein Geheimnis gespeichert ist: { $names }. Um es zu ersetzen, gib es im Formular oder mit --set an. Um es zu behalten, entferne den Wert aus .env.
+compose-secret-replaced = Der geänderte Wert in der env-Datei ersetzt das gespeicherte Geheimnis: { $names }. Eine vorhandene Datenbank erwartet vielleicht noch das alte.
+compose-secret-kept = Der Wert in der env-Datei wird NICHT verwendet, weil schon ein Geheimnis gespeichert ist: { $names }. Um es zu ersetzen, gib es im Formular oder mit --set an. Um es zu behalten, entferne den Wert aus der Datei.
 compose-external = { $name } ist extern und muss auf der Maschine schon vorhanden sein. Ohne `external` legt Muster es an.
 compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }. Ein echtes $ wird als $$ geschrieben.
 compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
@@ -77,3 +77,56 @@ compose-unknown-variable = Die Compose-Datei hat keine Variable { $name }.
 compose-unknown-variable-remedy = Sie hat: { $known }
 compose-no-port = { $port } ist keine Portnummer.
 compose-port-unknown = Die Compose-Datei veröffentlicht keinen Port { $port }.
+compose-file-empty = { $file } ist leer.
+compose-file-empty-remedy = Kopiere die Compose-Datei der Anwendung hinein, und speichere sie.
+compose-not-attached = Zu dieser Anwendung gehört keine Datei { $file }.
+compose-cannot-join = { $path } kann nicht ins Backup. Das geht nur mit eingebundenen absoluten Pfaden außerhalb der Systemordner.
+compose-cannot-join-remedy = Diese Datei hat: { $known }
+compose-joins-other-data = { $path } kann nicht ins Backup, denn eine Wiederherstellung würde dies ersetzen: { $owner }.
+
+## Placeholders and attached files
+
+compose-field = { $kind ->
+        [provided] Muster füllt das aus.
+        [path] Ersetzt einen Beispielpfad. Einer, der mit ./ beginnt, wird gesichert.
+        [user] Die Nummern des Benutzers und der Gruppe, unter denen sie läuft.
+        [url] Die Datei enthält ein Beispiel. $MUSTER_URL ist die eigene Adresse der Anwendung.
+       *[other] Die Datei enthält ein Beispiel; gib einen eigenen Wert ein.
+    }
+compose-placeholder = { $kind ->
+        [empty] { $what } ist leer.
+        [secret] { $what } ist ein Beispiel, das jeder erraten kann.
+       *[other] „{ $what }“ sieht wie ein Platzhalter aus.
+    } { $way }
+compose-placeholder-set = Fülle das Feld { $name } aus, oder verwende { $option }
+compose-placeholder-edit = Ändere den Wert in seiner Datei.
+compose-audit = { $verb ->
+        [read] { $paths } der Anwendung „{ $job }“ lesen
+       *[edit] Änderung an { $paths } der Anwendung „{ $job }“ planen
+    }
+
+## Its machine
+
+compose-control-node = Auf dem Steuerrechner kann sie
+compose-exposes = { $kind ->
+        [privileged] jede Festplatte und jedes Gerät lesen und beschreiben, und den Kernel ändern (privileged)
+        [network] jeden Port öffnen, den Netzverkehr mitlesen und Musters Dienste auf Loopback erreichen (Host-Netz)
+        [devices] die genannten Geräte direkt benutzen; eine Festplatte gibt alle ihre Dateien preis
+        [dbus] Systemdienste starten und stoppen, und Bluetooth und das Netz steuern (D-Bus)
+        [docker] beliebige Container als Root starten (Dockers Socket)
+        [clock] die Uhr stellen, von der Zertifikate und Zeitpläne abhängen
+       *[muster] Musters Schlüssel nehmen, wenn sie bösartig oder gehackt ist, und damit JEDE Maschine und alle Backups
+    }
+compose-lacks = { $kind ->
+        [device] { $machine } hat kein Gerät { $name }. Schließe es an, wähle eine andere Maschine, oder entferne es aus der Datei.
+        [network] { $machine } hat kein Docker-Netz { $name }. Deklariere es ohne `external`, dann legt Muster es an.
+        [volume] { $machine } hat kein Docker-Volume { $name }. Deklariere es ohne `external`, dann legt Muster es an.
+        [interface] { $machine } hat keine Netzwerkschnittstelle { $name }. Korrigiere `parent` des Netzes.
+        [gpu] Auf { $machine } fehlt das NVIDIA Container Toolkit. Installiere es, oder entferne die GPU aus der Datei.
+        [runtime] Docker auf { $machine } hat keine Runtime { $name }. Installiere sie, oder entferne `runtime` aus der Datei.
+        [disk] { $machine } hat keine Datenplatte für { $name }. Richte eine ein, oder wähle eine andere Maschine oder einen anderen Pfad.
+        [direct] { $name } auf { $machine } führt durch einen symbolischen Link. Binde stattdessen sein Ziel ein.
+        [folder] { $name } auf { $machine } ist kein Ordner und kann deshalb nicht ins Backup.
+        [path] { $name } gibt es auf { $machine } nicht. Lege es an, oder nimm einen relativen Pfad wie ./data.
+       *[other] { $name } gibt es auf { $machine } nicht; es beginnt als leerer Ordner.
+    }

@@ -36,8 +36,8 @@ compose-will-deploy = { $index ->
 compose-warning = Warning: { $text }
 compose-own-containers = Muster does not back up, move or stop containers that the application itself starts through Docker's socket.
 compose-ignored = Debian 13's Compose 2.26.1 runs the application without these keys: { $names }.
-compose-secret-replaced = The edited value in .env replaces the stored secret: { $names }. An existing database may still expect the old one.
-compose-secret-kept = The value in .env is NOT used, because a secret is already stored: { $names }. To replace the secret, enter it in the form or with --set. To keep it, remove the value from .env.
+compose-secret-replaced = The edited value in the env file replaces the stored secret: { $names }. An existing database may still expect the old one.
+compose-secret-kept = The value in the env file is NOT used, because a secret is already stored: { $names }. To replace the secret, enter it in the form or with --set. To keep it, remove the value from the file.
 compose-external = { $name } is external, so it must already exist on the machine. Without `external`, Muster makes it.
 compose-empty = These variables have no value, and stay empty: { $names }. Write a literal $ as $$.
 compose-not-copied = { $path } is not copied to the machine: an application's files are limited to { $count } and { $size } KiB.
@@ -77,3 +77,56 @@ compose-unknown-variable = The Compose file has no variable { $name }.
 compose-unknown-variable-remedy = It has: { $known }
 compose-no-port = { $port } is not a port number.
 compose-port-unknown = The Compose file publishes no port { $port }.
+compose-file-empty = { $file } is empty.
+compose-file-empty-remedy = Copy the application's Compose file into it, and save it.
+compose-not-attached = No file { $file } was deployed with this application.
+compose-cannot-join = { $path } cannot join the backup. Only mounted absolute paths outside the system's folders can.
+compose-cannot-join-remedy = This file has: { $known }
+compose-joins-other-data = { $path } cannot join the backup, because a restore would replace { $owner }.
+
+## Placeholders and attached files
+
+compose-field = { $kind ->
+        [provided] Muster fills this in.
+        [path] Replaces an example path. One that begins with ./ is backed up.
+        [user] The numbers of the user and the group that it runs as.
+        [url] The file has an example. $MUSTER_URL is the application's own address.
+       *[other] The file has an example; enter your own.
+    }
+compose-placeholder = { $kind ->
+        [empty] { $what } is empty.
+        [secret] { $what } is an example that anyone can guess.
+       *[other] “{ $what }” looks like a placeholder.
+    } { $way }
+compose-placeholder-set = Fill in the field { $name }, or pass { $option }
+compose-placeholder-edit = Change it in its file.
+compose-audit = { $verb ->
+        [read] Read
+       *[edit] Plan a change to
+    } { $paths } of the application “{ $job }”
+
+## Its machine
+
+compose-control-node = On the control node, it can
+compose-exposes = { $kind ->
+        [privileged] read and write every disk and device, and change the kernel (privileged)
+        [network] open any port, read the network's traffic, and reach Muster's services on loopback (host network)
+        [devices] use the listed devices directly; a disk gives away all its files
+        [dbus] start and stop system services, and control Bluetooth and the network (D-Bus)
+        [docker] start any container, as root (Docker's socket)
+        [clock] set the clock, on which certificates and schedules depend
+       *[muster] take Muster's keys if it is malicious or hacked, and with them EVERY machine and all backups
+    }
+compose-lacks = { $kind ->
+        [device] { $machine } has no device { $name }. Connect it, choose another machine, or remove it from the file.
+        [network] { $machine } has no Docker network { $name }. Declare it without `external`, and Muster makes it.
+        [volume] { $machine } has no Docker volume { $name }. Declare it without `external`, and Muster makes it.
+        [interface] { $machine } has no network interface { $name }. Correct the network's `parent`.
+        [gpu] { $machine } lacks the NVIDIA Container Toolkit. Install it, or remove the GPU from the file.
+        [runtime] Docker on { $machine } has no runtime { $name }. Install it, or remove `runtime` from the file.
+        [disk] { $machine } has no data disk for { $name }. Set one up, or choose another machine or path.
+        [direct] { $name } on { $machine } leads through a symbolic link. Mount the link's target instead.
+        [folder] { $name } on { $machine } is not a folder, so it cannot join the backup.
+        [path] { $name } does not exist on { $machine }. Make it, or use a relative path such as ./data.
+       *[other] { $name } does not exist on { $machine }, so it starts as an empty folder.
+    }

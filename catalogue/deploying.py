@@ -3,13 +3,16 @@
 from collections.abc import Mapping, Sequence
 
 from catalogue import application_placing as placing
-from catalogue.operation import Cluster
+from catalogue.operation import Cluster, refusal
 from clients.cluster.nomad_jobs import Jobs
-from clients.cluster.workload import on_jobs
+from clients.cluster.workload import control_node, on_jobs
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
+from fleet.cluster import servers
 from fleet.cluster.deployments import Plan
 from fleet.compose import changes, records
+from fleet.compose.application import Application
+from fleet.compose.privileges import joined
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from fleet.messages import LANGUAGES, Text
@@ -31,6 +34,9 @@ def review(
     """Resolve a job, and plan it with a diff that shows no secret. Raises InvalidRequest."""
     cluster = Cluster(settings, list(known))
     if application := file.application:
+        _require_joined_apart(settings, application)
+        if application.is_root and _is_for_control_node(cluster, application):
+            application = application.model_copy(update={"on_control_node": True})
         place = placing.choose(cluster, application)
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
@@ -48,6 +54,22 @@ def review(
         return resolved, plan
 
     return on_jobs(settings, known, work)
+
+
+def _is_for_control_node(cluster: Cluster, application: Application) -> bool:
+    """Whether it has no other machine. It never goes there just because the others are busy."""
+    volume = placing.volume_of(cluster, application.name)
+    wanted = volume.machine if volume else application.machine
+    machines = [cluster.machine(wanted)] if wanted else servers.members(cluster.fleet)
+    return [each.name for each in machines or cluster.fleet] == [control_node(cluster.fleet)]
+
+
+def _require_joined_apart(settings: Settings, application: Application) -> None:
+    """Restoring the application must replace neither another volume nor the backups."""
+    for path in joined(application.config):
+        if reached := placing.summary(settings, application).reaches.get(path):
+            owner = Text("compose-owner", **dict(reached[0]))
+            raise refusal("compose-joins-other-data", path=path, owner=owner)
 
 
 def _with_changes(

@@ -5,7 +5,7 @@ import json
 import re
 import shlex
 import tempfile
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
@@ -19,6 +19,7 @@ from fleet.compose.application import Application
 from fleet.compose.changes import Comparison
 from fleet.compose.fit import Host, Listener, Route
 from fleet.compose.job import RUNNER
+from fleet.compose.needs import PROBE, Need
 from fleet.compose.release import pinned, release_of
 from fleet.errors import ConfigurationFailed, InvalidRequest
 from fleet.failure_output import cause_in
@@ -85,6 +86,12 @@ class Runner:
             can_compose="no-compose" not in text.split(),
             used_folder=new_folder * ("folder-used" in text.split()),
         )
+
+    def unmet(self, needs: Sequence[Need]) -> list[Need]:
+        """The needs that the machine lacks. This works before the role has run."""
+        words = [word for need in needs for word in need]
+        found = self.shell.output(["sh", "-c", PROBE, "sh", *words]).split() if needs else ()
+        return [need for number, need in enumerate(needs) if f"lacks-{number}" in found]
 
     def resolve(self, application: Application, kept: Mapping[str, str]) -> dict[str, str]:
         """Pin each image that `kept` lacks. Raises InvalidRequest for an image for another CPU."""

@@ -43,6 +43,7 @@ class Application(Frozen):
     `files` were given with the Compose file, by their paths in that folder. `machine` and `memory`
     (MiB) are the owner's choices, if any. `config` already has the `moved_ports`. `entries`
     describe what is mounted from the folder. The owner's files win the conflicts in `overwrite`.
+    With `on_control_node`, its approval covers root's privileges on the control node.
     """
 
     model_config = ConfigDict(ser_json_bytes="base64", val_json_bytes="base64")
@@ -56,6 +57,7 @@ class Application(Frozen):
     # Left out while empty, so that the digests of earlier approvals still match.
     entries: Mapping[str, Entry] = Field(default={}, exclude_if=not_)
     overwrite: tuple[str, ...] = Field(default=(), exclude_if=not_)
+    on_control_node: bool = Field(default=False, exclude_if=not_)
 
     @property
     def services(self) -> Mapping[str, Mapping[str, Any]]:
@@ -83,6 +85,10 @@ class Application(Frozen):
     def is_root(self) -> bool:
         """Whether a container could take over its machine."""
         return any(each.is_root for each in privileges(self.config))
+
+    @property
+    def avoids_control_node(self) -> bool:
+        return self.is_root and not self.on_control_node
 
 
 def is_loopback(address: str) -> bool:

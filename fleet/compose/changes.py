@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from fleet.compose.application import Application
+from fleet.compose.privileges import joined
 from fleet.compose.records import Version
 from fleet.configuration import job_variables
 from fleet.messages import Text
@@ -58,6 +59,8 @@ def differences(old: Application, new: Application) -> Iterator[Text]:
         path for path, x in new.entries.items() if old.entries.get(path, x) != x and not x.link
     ]:
         yield Text("change-modes", paths=_listed([f"./{path}" for path in paths]))
+    if (was := joined(old.config)) != (now := joined(new.config)):
+        yield Text("change-joined", old=_listed(was), new=_listed(now))
     if old.memory_mb != new.memory_mb:
         yield Text("change-memory", old=str(old.memory_mb), new=str(new.memory_mb))
 
@@ -73,6 +76,7 @@ def dropped_options(old: Version, new: Version) -> Iterator[Text]:
     was, now = old.application, new.application
     options += [f"--port {a}={b}" for a, b in was.moved_ports.items() if a not in now.moved_ports]
     options += [f"--memory {was.memory}"] if was.memory and not now.memory else []
+    options += [f"--back-up {x}" for x in joined(was.config) if x not in joined(now.config)]
     return (Text("change-drops-option", option=sanitize(each)) for each in options)
 
 

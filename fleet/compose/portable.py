@@ -10,6 +10,8 @@ from pydantic import Field
 
 from fleet.cluster.deployments import is_musters
 from fleet.compose.application import Application, Entry, is_loopback
+from fleet.compose.privileges import JOINED, joinable
+from fleet.compose.release import labelled
 from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
 from fleet.messages import Text, fold
 from fleet.models import Frozen
@@ -26,13 +28,17 @@ Config = dict[str, Any]
 
 
 class ComposeChoices(Frozen):
-    """What the owner chooses besides variables. `ports` maps the file's ports to others."""
+    """What the owner chooses besides variables. `ports` maps the file's ports to others.
+
+    `back_up` has the mounted paths of the machine that join the backup.
+    """
 
     name: str = Field(default="", max_length=200)
     machine: str = Field(default="", max_length=253)
     memory: int = Field(default=0, ge=0)
     ports: dict[int, int] = Field(default_factory=dict)
     overwrite: tuple[str, ...] = Field(default=(), max_length=MAX_FILES)
+    back_up: tuple[str, ...] = Field(default=(), max_length=MAX_FILES)
 
 
 def label_of(text: str) -> str:
@@ -113,13 +119,23 @@ def application(
             warnings.append(Text("compose-own-containers"))
     _move_ports(config, choices.ports)
     made = Application(
-        **choices.model_dump(exclude={"ports"}),
-        config={kind: config[kind] for kind in ("services", *kinds) if kind in config},
+        **choices.model_dump(exclude={"ports", "back_up"}),
+        config={kind: config[kind] for kind in ("services", *kinds) if kind in config}
+        | _joined(config, choices.back_up),
         files=dict(sorted(files.items())),
         entries=dict(sorted(entries.items())),
         moved_ports=choices.ports,
     )
-    return made, warnings
+    is_allowed = "true" in dict(labelled(made, "control_node")).values() and made.is_root
+    return made.model_copy(update={"on_control_node": is_allowed}), warnings
+
+
+def _joined(config: Config, wanted: Collection[str]) -> Config:
+    paths, known = sorted(set(map(posixpath.normpath, wanted))), joinable(config)
+    if wrong := [each for each in paths if each not in known]:
+        raise refusal("compose-cannot-join", path=wrong[0], known=", ".join(known) or "-")
+    folders = tuple(f"{each}/" for each in paths)
+    return {JOINED: [each for each in paths if not each.startswith(folders)]} if paths else {}
 
 
 def _variable_files(config: Config) -> Iterator[tuple[str, str, Entry]]:

@@ -12,6 +12,9 @@ from fleet import data_disk
 
 Config = Mapping[str, Any]
 
+JOINED = "x-muster-backup"
+"""The key of an application's config that lists the machine's paths in its backup."""
+
 _HARMLESS = {
     # Docker's defaults, and those that stay inside the container's own namespaces.
     "cap_add": r"(?i)(CAP_)?(AUDIT_WRITE|CHOWN|DAC_OVERRIDE|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD"
@@ -54,6 +57,14 @@ _NO_DATA = re.compile(
     r"/|/(dev|proc|sys|tmp|(var/)?run|var/(log|lib/docker)/?$)(/.*)?|/.*\.sock"
     r"|/etc/(group|hostname|hosts|machine-id|os-release|passwd|resolv\.conf)"
 )
+_EXPOSURES = {
+    "privileged": "privileged",
+    "network": "network_mode: host",
+    "devices": "(devices|device_cgroup_rules): .*|volumes: /dev(/.*)?",
+    "dbus": "volumes: (/var)?/run/dbus(/.*)?",
+    "docker": r"volumes: .*/docker\.sock",
+    "clock": "(?i)cap_add: (CAP_)?SYS_TIME",
+}
 _REMOVABLE = "/run/media/"
 _NOT_ON_DISK = {"cifs", "nfs", "nfs4", "smb3", "tmpfs"}
 
@@ -71,6 +82,16 @@ class Mount(NamedTuple):
     source: str
     is_writable: bool
     is_foreign: bool = False
+    is_joined: bool = False
+
+    @property
+    def is_shared(self) -> bool:
+        """Whether it is one of the owner's folders on the data disk."""
+        return bool(_OWNERS_ON_DATA_DISK.fullmatch(posixpath.normpath(self.source)))
+
+    @property
+    def is_system(self) -> bool:
+        return bool(_SYSTEM.fullmatch(self.source)) and not self.is_shared
 
     @property
     def is_owners_path(self) -> bool:
@@ -87,10 +108,25 @@ class Mount(NamedTuple):
 
     @property
     def is_backed_up(self) -> bool:
-        return not (self.is_foreign or self.source.startswith("/"))
+        return self.is_joined or not (self.is_foreign or self.source.startswith("/"))
+
+
+def joined(config: Config) -> tuple[str, ...]:
+    return tuple(config.get(JOINED, ()))
+
+
+def joinable(config: Config) -> list[str]:
+    """The mounted paths that can join the backup. A restore must not replace a system's files."""
+    paths = {x.source for x in mounts(config) if x.holds_data and not x.is_system}
+    return sorted(x for x in paths if x.startswith("/") and x.isprintable() and "$" not in x)
 
 
 def mounts(config: Config) -> Iterator[Mount]:
+    folders = tuple(f"{each}/" for each in joined(config))
+    return (x._replace(is_joined=f"{x.source}/".startswith(folders)) for x in _mounts(config))
+
+
+def _mounts(config: Config) -> Iterator[Mount]:
     for name, service in config["services"].items():
         for each in service.get("volumes", ()):
             source = each.get("source") or f"{name}:{each['target']}"
@@ -126,15 +162,21 @@ def privileges(config: Config) -> Iterator[Privilege]:
         yield from (Privilege(name, *each) for each in _of_service(service, config))
     found = list(mounts(config))
     writable = tuple({f"{each.source}/" for each in found if each.is_writable})
-    for name, source, is_writable, is_foreign in found:
-        is_public = _PUBLIC.fullmatch(source) and not is_writable
-        is_owners = _OWNERS_ON_DATA_DISK.fullmatch(posixpath.normpath(source))
-        if is_foreign or (_SYSTEM.fullmatch(source) and not (is_public or is_owners)):
+    for mount in found:
+        name, source = mount.service, mount.source
+        is_public = _PUBLIC.fullmatch(source) and not mount.is_writable
+        if mount.is_foreign or (mount.is_system and not is_public):
             yield Privilege(name, f"volumes: {source}", True)
         # A container could replace the inner folder by a link to any folder of the machine.
         elif source.startswith(writable):
             outer = min(each for each in writable if source.startswith(each))
             yield Privilege(name, f"volumes: {source} in {outer}", True)
+
+
+def exposures(config: Config) -> list[str]:
+    """The kinds of access that the privileges give, for the words of an approval."""
+    given = [each.what for each in privileges(config)]
+    return [kind for kind, what in _EXPOSURES.items() if any(re.fullmatch(what, x) for x in given)]
 
 
 def _of_service(service: Config, config: Config) -> Iterator[tuple[str, bool]]:

@@ -10,6 +10,7 @@ from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import normpath
 from typing import Any
+from urllib.parse import quote
 
 from fleet.compose import dialect, privileges
 from fleet.compose.application import Application
@@ -46,7 +47,8 @@ def labelled(application: Application, key: str) -> Iterator[tuple[str, str]]:
 
 def outside_paths(application: Application) -> list[str]:
     """The machine's paths that it may use without root's privileges, if they are what they seem."""
-    found = () if application.is_root else privileges.mounts(application.config)
+    is_root = application.is_root
+    found = (x for x in privileges.mounts(application.config) if x.is_joined or not is_root)
     return sorted({normpath(f"/.{x.source}").replace("$$", "$") for x in found if x.is_owners_path})
 
 
@@ -85,9 +87,21 @@ def release_of(
         "servers": servers,
         "restart": {name: _restart_limit(name, application.services) for name in services},
         "web": web_port(application),
-        "is_root": application.is_root,
+        # The runner refuses to start such a release on the control node.
+        "is_root": application.avoids_control_node,
     }
-    return json.dumps(release, indent=1, sort_keys=True)
+    return json.dumps(release | _outside_folders(application), indent=1, sort_keys=True)
+
+
+def _outside_folders(application: Application) -> dict[str, Any]:
+    """For the runner's outside.py. Empty keys are left out, since any change means a restart."""
+    shared = {x.source for x in privileges.mounts(application.config) if x.is_shared}
+    places = {
+        path: "outside/" + quote(path[1:]).replace("-", "%2D").replace("/", "-")
+        for path in privileges.joined(application.config)
+    }
+    found = {"joined": places, "shared": sorted(each.replace("$$", "$") for each in shared)}
+    return {key: each for key, each in found.items() if each}
 
 
 def repinned(text: str, pins: Mapping[str, str], declared: Mapping[str, Sequence[str]]) -> str:

@@ -2,11 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
+from operator import not_
 from typing import Literal
+
+from pydantic import Field
 
 from fleet.cluster.volumes import overlap
 from fleet.compose.application import Application, Port
-from fleet.compose.privileges import mounts, privileges
+from fleet.compose.privileges import exposures, mounts, privileges
 from fleet.compose.release import url_of, web_port
 from fleet.messages import Text, translate
 from fleet.models import Frozen
@@ -52,6 +55,8 @@ class Summary(Frozen):
     writable: Sequence[str] = ()
     reaches: Mapping[str, list[KnownFolder]] = {}
     """Whose data the mounted paths hold."""
+    exposes: Sequence[str] = Field(default=(), exclude_if=not_)
+    """What its root privileges expose on the control node."""
 
     def rows(self, language: str) -> list[tuple[str, list[str]]]:
         """Labels and their lines. The privileges come first, since a long preview is cut off."""
@@ -59,6 +64,9 @@ class Summary(Frozen):
         declared = [translate("compose-image-volumes", language)] * self.is_application
         unmounted = [translate("compose-unmounted", language)] * self.is_application
         rows = {
+            "compose-control-node": [
+                translate("compose-exposes", language, kind=x) for x in self.exposes
+            ],
             "compose-root": self.root,
             "compose-privileges": self.privileges or ([] if self.root else none),
             "compose-writable": [self._with_owners(each, language) for each in self.writable],
@@ -75,10 +83,10 @@ class Summary(Frozen):
         }
         return [(translate(k, language), _printable(lines)) for k, lines in rows.items() if lines]
 
-    def text(self, language: str) -> str:
+    def text(self, language: str, rows: int | None = None) -> str:
         return "\n".join(
             ("\n  " if lines[1:] else " ").join([f"{label}:", *lines])
-            for label, lines in self.rows(language)
+            for label, lines in self.rows(language)[:rows]
         )
 
     def _with_owners(self, path: str, language: str) -> str:
@@ -110,7 +118,10 @@ def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> S
         outside_backup=sorted({each.source for each in mounted if not each.is_backed_up}),
         files=list(application.files),
         web=web_of(application),
-        writable=sorted({x.source for x in mounted if x.is_writable and not x.is_backed_up}),
+        writable=sorted(
+            {x.source for x in mounted if x.is_writable and (x.is_joined or not x.is_backed_up)}
+        ),
+        exposes=("muster", *exposures(application.config)) * application.on_control_node,
         reaches={p: hit for p in paths if (hit := [x for x in known if overlap(p, x.path)])},
     )
 

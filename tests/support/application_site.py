@@ -176,6 +176,7 @@ class ApplicationSite:
                 memory=lambda *_, **__: Counter(),
             ),
             patch.multiple(Runner, survey=survey, compare=lambda *_: changes.Comparison()),
+            patch.object(Runner, "unmet", return_value=[]),
             patch.object(JobDetails, "source", source),
             patch.object(LogReader, "read", log),
             patch("clients.cluster.volume_jobs.mounts", return_value=[]),

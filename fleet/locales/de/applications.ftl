@@ -34,7 +34,7 @@ result-application-deleted = { $machine } ist entfernt, und die Daten sind gelö
 
 ## Why a machine does not fit
 
-application-root-on-control-node = { $machine } ist der Steuerrechner; dort darf keine Anwendung Root-Rechte haben. Wähle einen anderen Rechner, oder entferne die Rechte aus der Datei.
+application-root-on-control-node = { $machine } ist der Steuerrechner, und die Freigabe dieser Anwendung umfasst dort keine Root-Rechte. Um sie zu erlauben, wähle ihn als Maschine (--on { $machine }); stelle sie vor einem Umzug mit dem Label muster.control_node=true bereit.
 application-no-compose = Für { $machine } gibt es kein Paket mit Compose 2. Aktualisiere auf Debian 13, installiere dort Dockers eigene Pakete, oder wähle einen anderen Rechner.
 application-folder-used = { $path } auf { $machine } gibt es schon. Verschiebe den Ordner, oder wähle einen anderen Namen (--name).
 application-mounts-volume = Auf { $machine } überschneidet sich der eingebundene Pfad { $path } mit dem Ordner einer Anwendung. Nimm einen relativen Pfad wie ./data oder einen anderen Ordner.

@@ -6,6 +6,7 @@ change-removed = Entfernt: { $key }
 change-changed = Geändert: { $key }
 change-value = Geändert: { $key }: { $old } → { $new }
 change-memory = Reservierter Arbeitsspeicher: { $old } → { $new } MiB
+change-joined = Äußere Pfade im Backup: { $old } → { $new }
 change-writes = Diese Dateien werden geschrieben: { $paths }
 change-deletes = Diese Dateien werden entfernt: { $paths }
 change-drops-option = Beim letzten Mal war { $option } angegeben, diesmal nicht. Gib es wieder an, um es zu behalten.

@@ -34,7 +34,7 @@ result-application-deleted = { $machine } is removed, and its data is deleted.
 
 ## Why a machine does not fit
 
-application-root-on-control-node = { $machine } is the control node, where no application may have root's privileges. Choose another machine, or remove them from the file.
+application-root-on-control-node = { $machine } is the control node, and this application's approval does not cover root's privileges there. To allow them, choose it as the machine (--on { $machine }); before a move, deploy with the label muster.control_node=true.
 application-no-compose = { $machine } has no package for Compose 2. Upgrade it to Debian 13, install Docker's own packages there, or choose another machine.
 application-folder-used = { $path } on { $machine } exists already. Move it away, or choose another name (--name).
 application-mounts-volume = On { $machine }, the mounted path { $path } overlaps with an application's own folder. Use a relative path such as ./data, or another folder.

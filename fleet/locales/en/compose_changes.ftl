@@ -6,6 +6,7 @@ change-removed = Removed: { $key }
 change-changed = Changed: { $key }
 change-value = Changed: { $key }: { $old } → { $new }
 change-memory = Reserved memory: { $old } → { $new } MiB
+change-joined = Outside paths in the backup: { $old } → { $new }
 change-writes = Files to write: { $paths }
 change-deletes = Files to remove: { $paths }
 change-drops-option = The last deployment had { $option }, and this one does not. Give it again to keep it.

@@ -17,6 +17,7 @@ from posixpath import dirname
 from tempfile import mkdtemp
 from typing import Any
 
+import outside
 from engine import Failed
 from merge import Changes, Content, Mount, is_inside, merge
 from mounts import FOREIGN, uses
@@ -70,6 +71,7 @@ class Layout:
     def apply(self, user_of: Callable[[str], User]) -> None:
         """Call this while no container runs. `user_of` takes a service's name. Raises Failed."""
         self._refuse_links()
+        outside.prepare(self._folder, self._release, user_of, store)
         given = [self._sent, self._entries, self._release.get("overwrite", [])]
         given.append({n: x.get("user") for n, x in self._release["compose"]["services"].items()})
         deployment = hashlib.sha256(json.dumps(given, sort_keys=True).encode()).hexdigest()

@@ -15,10 +15,10 @@ from fleet.cluster import job_secrets
 from fleet.cluster.deployments import is_musters
 from fleet.cluster.job_details import Source
 from fleet.cluster.job_secrets import Secrets
-from fleet.compose import portable, records
+from fleet.compose import portable, privileges, records
 from fleet.compose import source as compose
 from fleet.compose.application import Application
-from fleet.configuration import job_files, job_variables
+from fleet.configuration import job_files, job_variables, written
 from fleet.configuration.job_files import JobFile
 from fleet.configuration.job_variables import Variable
 from fleet.errors import InvalidRequest
@@ -42,10 +42,14 @@ class Definition(Frozen):
 
 
 class Attachment(BaseModel, extra="forbid"):
-    """A file beside a Compose file. Without `data`, it is the deployed one."""
+    """A file beside a Compose file. Without `data` or `text`, it is the deployed one.
+
+    A `text` gets the secrets that were masked in the deployed one.
+    """
 
     path: str = Field(max_length=500)
     data: Base64Bytes | None = None
+    text: str | None = Field(default=None, max_length=compose.MAX_BYTES)
 
 
 class Wish(BaseModel, extra="forbid"):
@@ -85,6 +89,8 @@ class Planned(Frozen):
     is_root: bool
     ports: list[int]
     conflicts: list[str]
+    outside: list[str]
+    """The machine's paths that can join the backup."""
 
 
 @dataclass(frozen=True)
@@ -101,8 +107,8 @@ class Deployed:
 
 def deployed(home: Path, source: Source, redact: AgentRedactor) -> Deployed:
     if file := records.deployed(home, source.job):
-        written = {"text": file.text, "variables": file.variables, "is_original": True}
-        source = source.model_copy(update=written)
+        original = {"text": file.text, "variables": file.variables, "is_original": True}
+        source = source.model_copy(update=original)
     # A job that Nomad's own tools have deployed has its secrets among its variables.
     own = (file or JobFile(text=source.text, variables=source.variables)).secrets()
     secrets = own.then(job_secrets.read(home, source.job))
@@ -117,7 +123,12 @@ def unchanged(base: Deployed) -> Wish:
     """The deployed text, files and choices."""
     if not (app := base.application):
         return Wish(text=base.shown)
-    chosen = portable.ComposeChoices(name=app.name, memory=app.memory, ports=dict(app.moved_ports))
+    chosen = portable.ComposeChoices(
+        name=app.name,
+        memory=app.memory,
+        ports=dict(app.moved_ports),
+        back_up=privileges.joined(app.config),
+    )
     return Wish(text=base.shown, files=[Attachment(path=p) for p in app.files], choices=chosen)
 
 
@@ -131,6 +142,29 @@ def definition(base: Deployed) -> Definition:
         files=[each.path for each in wish.files],
         choices=wish.choices,
     )
+
+
+def attached(base: Deployed, path: str) -> str:
+    """A file that was deployed with a Compose file, without its secrets. Raises InvalidRequest."""
+    if not (base.application and path in base.application.files):
+        raise compose.refusal("compose-not-attached", file=path)
+    return base.mask(_decoded(path, base.application.files[path]))
+
+
+def _decoded(path: str, data: bytes) -> str:
+    try:
+        return written.decoded(data)
+    except written.UndecodableText as error:
+        raise compose.refusal("compose-unreadable", file=path, cause=error) from None
+
+
+def _content(file: Attachment, kept: bytes, mask: job_secrets.Hide) -> bytes:
+    if file.text is None:
+        return kept if file.data is None else file.data
+    before = _decoded(file.path, kept) if file.data is None else ""
+    text = job_secrets.unmasked(file.text, mask(before), before, mask)
+    # A browser's text box has only \n.
+    return (text.replace("\n", "\r\n") if b"\r\n" in kept else text).encode(errors="replace")
 
 
 def plan(
@@ -173,6 +207,7 @@ def plan(
         is_root=bool(app and app.is_root),
         ports=sorted(published - {0, *wish.choices.ports.values()})[:_PORT_FIELDS],
         conflicts=list(found.conflicts),
+        outside=privileges.joinable(app.config) if app else [],
     )
 
 
@@ -200,10 +235,13 @@ def _unmasked(wish: Wish, base: Deployed | None) -> str:
 
 def _compose(wish: Wish, base: Deployed | None) -> compose.Source:
     kept = base.application.files if base and base.application else {}
-    files = {e.path: kept.get(e.path, b"") if e.data is None else e.data for e in wish.files}
+    mask = base.mask if base else str
+    files = {each.path: _content(each, kept.get(each.path, b""), mask) for each in wish.files}
     entries = base.application.entries if base and base.application else {}
     known = {path: each for path, each in entries.items() if path in files or path not in kept}
-    return compose.Source(_unmasked(wish, base), compose.uploaded(files, known))
+    return compose.Source(
+        _unmasked(wish, base), compose.uploaded(files, known), language=wish.language
+    )
 
 
 def _uploaded(wish: Wish, base: Deployed | None) -> JobFile:

@@ -1,13 +1,14 @@
 // What a Compose file needs besides its variables: the files beside it, and the owner's choices.
 
+import { api, path } from "../api/http.js";
 import { useCapacity } from "../api/queries.js";
-import { control, div, h } from "../lib/dom.js";
+import { control, div, h, useState } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 import { button, checkbox, field, fileInput, pickFile } from "./controls.js";
 import { card } from "./layout.js";
 
-/** @typedef {{path: string, data?: string}} Attachment in base64; without data, it is the deployed file */
-/** @typedef {{name?: string, machine?: string, memory?: number, ports?: Record<string, number>, overwrite?: string[]}} Choices */
+/** @typedef {{path: string, data?: string, text?: string}} Attachment an edited text, else data in base64, else the deployed file */
+/** @typedef {{name?: string, machine?: string, memory?: number, ports?: Record<string, number>, overwrite?: string[], back_up?: string[]}} Choices */
 
 // The server refuses a longer file by its name, so more need not be sent.
 const READ_BYTES = 1 << 20;
@@ -16,42 +17,74 @@ const READ_BYTES = 1 << 20;
 export const isCompose = text =>
   /^[ \t\xa0{]*["']?(services|include)["']?\s*:/m.test(text) && !/^[ \t]*job\s+"|"(job|taskgroups)"\s*:/im.test(text);
 
-/** @param {Attachment[]} files @param {(files: Attachment[]) => void} onChange */
-export function attachments(files, onChange) {
+/** @param {{job: string, files: Attachment[], onChange: (files: Attachment[]) => void}} props */
+export function Attachments({ job, files, onChange }) {
+  // A file that is only read keeps its bytes.
+  const [opened, setOpened] = useState(/** @type {Map<Attachment, string>} */ (new Map()));
   /** @param {File} file */
   async function add(file) {
     const bytes = new Uint8Array(await file.slice(0, READ_BYTES).arrayBuffer());
     const data = btoa(Array.from(bytes, each => String.fromCharCode(each)).join(""));
     // Projects publish .env as an example, and browsers drop the leading dot of a download.
-    const path = /^((example|sample)\.env|\.?env(\.(example|sample|txt))?)$/i.test(file.name) ? ".env" : file.name;
-    onChange([...files.filter(each => each.path !== path), { path, data }]);
+    const name = /^((example|sample)\.env|\.?env(\.(example|sample|txt))?)$/i.test(file.name) ? ".env" : file.name;
+    onChange([...files.filter(each => each.path !== name), { path: name, data }]);
+  }
+  /** @param {Attachment} file @param {Partial<Attachment>} changes */
+  const change = (file, changes) => onChange(files.map(each => (each === file ? { ...file, ...changes } : each)));
+  /** @param {Attachment} file */
+  async function open(file) {
+    const bytes = Uint8Array.from(atob(file.data ?? ""), each => each.charCodeAt(0));
+    const { text } = await (file.data === undefined
+      ? api("GET", path`api/job-files/attachment?name=${job}&path=${file.path}`)
+      : api("POST", "api/job-files/text", new File([bytes], file.path)));
+    setOpened(before => new Map(before).set(file, text));
+  }
+  function create() {
+    onChange([...files, { path: files.some(each => each.path === ".env") ? "" : ".env", data: "", text: "" }]);
   }
   /** @param {Attachment} file */
-  const row = file =>
-    div(
-      "row",
-      h("input", {
-        class: "grow",
-        "aria-label": t("compose-path"),
-        value: file.path,
-        readOnly: file.data === undefined,
-        onInput: event => onChange(files.map(each => (each === file ? { ...file, path: control(event).value } : each))),
-      }),
-      button(t("compose-remove-file"), () => onChange(files.filter(each => each !== file))),
-    );
+  function row(file) {
+    const text = file.text ?? opened.get(file);
+    return [
+      div(
+        "row",
+        h("input", {
+          class: "grow",
+          "aria-label": t("compose-path"),
+          value: file.path,
+          required: true,
+          readOnly: file.data === undefined,
+          onInput: event => change(file, { path: control(event).value }),
+        }),
+        text === undefined && button(t("compose-edit-file"), () => open(file)),
+        button(t("compose-remove-file"), () => onChange(files.filter(each => each !== file))),
+      ),
+      text !== undefined &&
+        h("textarea", {
+          class: "source",
+          "aria-label": t("compose-file-text", { path: file.path }),
+          rows: 8,
+          wrap: "off",
+          spellcheck: false,
+          autocapitalize: "off",
+          value: text,
+          onInput: event => change(file, { text: control(event).value }),
+        }),
+    ];
+  }
   return card(
     t("compose-files"),
     div("padded stack", h("p", { class: "dim" }, t("compose-files-help")), files.map(row)),
+    button(t("compose-new-file"), create),
     button(t("compose-add-file"), () => pickFile("compose-file")),
     fileInput("compose-file", add),
   );
 }
 
-/** The last `plan` has the file's own ports, and the conflicts.
+/** The last `plan` has the file's own ports, the conflicts, and the outside paths.
  * @param {{choices: Choices, plan?: Api["Planned"], onChange: (choices: Choices) => void}} props */
 export function ComposeChoices({ choices, plan, onChange }) {
-  const { ports = [], conflicts = [] } = plan ?? {};
-  const { overwrite = [] } = choices;
+  const { ports = [], conflicts = [], outside = [] } = plan ?? {};
   const machines = useCapacity().data?.map(each => each.machine) ?? [];
   /** @param {string | number | undefined} value @param {(text: string) => Choices} changes */
   const bound = (value, changes) => ({
@@ -66,11 +99,15 @@ export function ComposeChoices({ choices, plan, onChange }) {
     const own = bound(moved, text => ({ ports: text ? { ...others, [port]: Number(text) } : others }));
     return field(t("compose-port", { port }), port, { type: "number", min: 1, max: 65535, placeholder: port, ...own });
   }
-  /** @param {string} path */
-  const conflictField = path =>
-    checkbox(t("compose-overwrite", { path }), overwrite.includes(path), isOn =>
-      onChange({ ...choices, overwrite: isOn ? [...overwrite, path] : overwrite.filter(each => each !== path) }),
+  /** @param {"overwrite" | "back_up"} key @param {string[]} offered @param {(path: string) => string} label */
+  function boxes(key, offered, label) {
+    const chosen = choices[key] ?? [];
+    return [...new Set([...offered, ...chosen])].map(one =>
+      checkbox(label(one), chosen.includes(one), isOn =>
+        onChange({ ...choices, [key]: isOn ? [...chosen, one] : chosen.filter(each => each !== one) }),
+      ),
     );
+  }
   const memory = bound(choices.memory, text => ({ memory: Number(text) }));
   const machine = /** @type {object} */ (bound(choices.machine, text => ({ machine: text })));
   const options = ["", ...machines].map(value => h("option", { value }, value || t("compose-automatic")));
@@ -82,7 +119,8 @@ export function ComposeChoices({ choices, plan, onChange }) {
       h("label", { class: "field" }, t("machine"), h("select", machine, options)),
       field(t("compose-memory"), "memory", { type: "number", min: 1, ...automatic, ...memory }),
       [...new Set([...ports.map(String), ...Object.keys(choices.ports ?? {})])].map(portField),
-      [...new Set([...conflicts, ...overwrite])].map(conflictField),
+      boxes("overwrite", conflicts, one => t("compose-overwrite", { path: one })),
+      boxes("back_up", outside, one => t("compose-back-up", { path: one })),
     ),
   );
 }

@@ -3,7 +3,7 @@
 import { api, messageOf, path } from "../api/http.js";
 import { useJobFiles } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
+import { Attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
 import { button, fileInput, pickFile } from "../components/controls.js";
 import { JobPlan } from "../components/job_plan.js";
 import { valuesOf, variableFields } from "../components/job_variables.js";
@@ -164,7 +164,8 @@ function Editor({ first, chosen }) {
         button(t("deploy-upload"), () => pickFile("job-file")),
         fileInput("job-file", upload),
       ),
-      isApplication && attachments(source.files ?? [], files => change({ files })),
+      isApplication &&
+        h(Attachments, { job: source.job, files: source.files ?? [], onChange: files => change({ files }) }),
       variables.list.length > 0 &&
         card(
           t("deploy-variables"),

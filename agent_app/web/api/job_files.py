@@ -6,6 +6,7 @@ Nothing here changes the cluster. A plan leaves a draft, which the tool `flow_de
 import asyncio
 import io
 import re
+from contextlib import AbstractContextManager, nullcontext
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request
@@ -13,8 +14,9 @@ from fastapi import APIRouter, Query, Request
 from agent_app.errors import translated
 from agent_app.tools.cluster import drafts
 from agent_app.tools.cluster.drafts import Definition, Deployed, Planned, Wish
+from agent_app.web.api.audit import audited
 from agent_app.web.api.cluster import JobName, history
-from agent_app.web.context import Use, UseWeb, Web
+from agent_app.web.context import Requester, Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
 from fleet.cluster import job_secrets
 from fleet.cluster.job_details import Version
@@ -22,7 +24,9 @@ from fleet.configuration import job_files, job_templates
 from fleet.configuration.job_variables import Variable
 from fleet.configuration.product import PRODUCT
 from fleet.errors import MusterError
+from fleet.messages import LANGUAGES, translate
 from fleet.models import Frozen
+from fleet.remote_text import sanitize
 
 router = APIRouter(tags=["cluster"])
 _POSITION = re.compile(r":(\d+),\d+-\d+(,\d+)?:")
@@ -67,18 +71,41 @@ async def variables(wish: Wish, web: UseWeb) -> list[Variable]:
 
 
 @router.post("/api/job-files/plan")
-async def plan(wish: Wish, web: UseWeb) -> Planned:
+async def plan(wish: Wish, web: UseWeb, requester: Requester, request: Request) -> Planned:
     """Ask Nomad what the job file would change, and keep it as a draft for a day."""
     settings, redact = web.services.settings, web.services.gate.redact
     base = await _deployed(web, wish.job, wish.version) if wish.job else None
     known = await web.services.on_main(web.services.api.machines())
+    edited = ", ".join(x.path for x in wish.files if base and (x.text, x.data) != (None, None))
+    with _audited(request, requester, "edit", wish.job, edited) if edited else nullcontext():
+        try:
+            return await asyncio.to_thread(drafts.plan, settings, known, wish, base, redact)
+        except MusterError as failure:
+            error = translated(failure, wish.language)
+            error.detail = _POSITION.sub(r", line \1:", error.detail)
+            raise web.services.gate.clean(error) from None
 
-    try:
-        return await asyncio.to_thread(drafts.plan, settings, known, wish, base, redact)
-    except MusterError as failure:
-        error = translated(failure, wish.language)
-        error.detail = _POSITION.sub(r", line \1:", error.detail)
-        raise web.services.gate.clean(error) from None
+
+@router.get("/api/job-files/attachment")
+async def attachment(
+    name: JobName,
+    path: Annotated[str, Query(max_length=500)],
+    web: UseWeb,
+    requester: Requester,
+    request: Request,
+) -> Text:
+    """A text file that was deployed beside a Compose file, with its secrets masked. Audited."""
+    base = await _deployed(web, name, None)
+    with _audited(request, requester, "read", name, path):
+        return Text(text=await asyncio.to_thread(drafts.attached, base, path))
+
+
+def _audited(
+    request: Request, who: str, verb: str, job: str, paths: str
+) -> AbstractContextManager[None]:
+    words = {"verb": verb, "job": sanitize(job, 50), "paths": sanitize(paths, 100)}
+    titles = {code: translate("compose-audit", code, **words) for code in LANGUAGES}
+    return audited(request, who, f"{verb}_attachment", titles)
 
 
 @router.get("/api/job-files/definition")

@@ -14,6 +14,7 @@ from fleet.cluster import servers
 from fleet.compose import records
 from fleet.compose.portable import ComposeChoices
 from fleet.compose.source import Source, uploaded
+from fleet.configuration import job_files
 from fleet.registry.tables import MachineRow
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import post, press, row, serious_violations, visit
@@ -30,7 +31,7 @@ services:
       DB_PASSWORD: ${DB_PASSWORD:?for the database}
       API_TOKEN: typed-into-this-file
     ports: ["80:8096"]
-    volumes: [./config:/config, /run/docker.sock:/run/docker.sock]
+    volumes: [./config:/config, /path/to/films:/films, /run/docker.sock:/run/docker.sock]
 """
 
 
@@ -48,7 +49,7 @@ def member(site: Site) -> Iterator[None]:
 @pytest.fixture
 def deployed(site: Site) -> Iterator[None]:
     """Record the job wiki as an application."""
-    source = Source(COMPOSE, uploaded({"web.env": b"A=1"}))
+    source = Source(COMPOSE, uploaded({"web.env": b"A=1\nMAIL_PASSWORD=in-the-env-file"}))
     values = {"DB_PASSWORD": "entered-once", "TAG": "3"}
     choices = ComposeChoices(name="wiki", ports={80: 81})
     with ThreadPoolExecutor() as pool:  # Playwright's event loop runs in this thread
@@ -84,7 +85,15 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
     expect(page.locator("main")).to_contain_text("needs the file env/web.env")
     add_file(page, "web.env", b"A=1")
     expect(page.get_by_label("Path of the file")).to_have_value("web.env")
+    press(page, "Edit file")
+    expect(page.get_by_label("Text of web.env")).to_have_value("A=1")
+    press(page, "New file")
+    page.get_by_label("Text of .env").fill("ZONE=UTC")
+    expect(page.get_by_label("ZONE")).to_have_value("UTC")
+    expect(page.get_by_label("FILMS_PATH")).to_have_value("./films")
+    page.get_by_label("FILMS_PATH").fill("/mnt/films")
     press(page, "Show plan")
+    page.get_by_label("Back up /mnt/films too").check()
     page.get_by_label("Publish port 80 as").fill("8081")
     take_screenshot(page, "views/application-form")
     with page.expect_response("**/api/job-files/plan") as answer:
@@ -93,6 +102,7 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
         expect(page.locator("#job-plan")).to_contain_text(text)
     for text in "Can write on the machine", "jellyfin.local → web:8096, open to your network":
         expect(page.locator("#job-plan")).to_contain_text(text)
+    assert "/mnt/films" in answer.value.json()["summary"]["In the backup"]
     assert secret not in answer.value.text()
     assert [] == serious_violations(page)
 
@@ -131,3 +141,22 @@ def test_an_application_shows_its_containers_and_its_own_file(page: Page) -> Non
         expect(page.get_by_label(label)).to_have_value(value)
     expect(page.get_by_label("DB_PASSWORD")).to_have_attribute("placeholder", re.compile("keep"))
     assert not re.search("entered-once|typed-into-this-file", answer.value.text())
+
+
+@pytest.mark.usefixtures("deployed", "member")
+def test_an_edited_attachment_keeps_its_secret_and_is_audited(page: Page, site: Site) -> None:
+    visit(page, "cluster/wiki")
+    press(page, "Definition")
+    press(page, "Edit and deploy again")
+    press(page, "Edit file")
+    editor = page.get_by_label("Text of env/web.env")
+    expect(editor).to_have_value(shown := "A=1\nMAIL_PASSWORD=[redacted:2]")
+    editor.fill(f"B=2\n{shown}")
+    with page.expect_response("**/api/job-files/plan") as answer:
+        press(page, "Show plan")
+    planned = job_files.draft(site.settings.home, answer.value.json()["draft"]).application
+    assert planned
+    assert b"B=2\nA=1\nMAIL_PASSWORD=in-the-env-file" == planned.files["env/web.env"]
+    log = page.evaluate("fetch('api/audit').then(answer => answer.text())")
+    assert "Read env/web.env of the application" in log
+    assert "Plan a change to env/web.env" in log

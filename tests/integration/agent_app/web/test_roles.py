@@ -57,6 +57,7 @@ ROUTES = {
         GET /api/keys | POST /api/keys | DELETE /api/keys/{} | GET /api/notifications
         PATCH /api/keys/{} | GET /api/facts | GET /api/facts/{}/{}
         GET /api/job-files | GET /api/job-files/definition | GET /api/job-files/versions
+        GET /api/job-files/attachment
         POST /api/job-files/text | POST /api/job-files/variables | POST /api/job-files/plan
         GET /api/first-steps | GET /api/app-address | GET /api/audit
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files

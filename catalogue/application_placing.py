@@ -18,6 +18,7 @@ from fleet.cluster.deployments import JobState, Plan, is_musters
 from fleet.compose import fit, records
 from fleet.compose.addresses import host as host_of
 from fleet.compose.application import Application
+from fleet.compose.needs import Need, needs
 from fleet.compose.release import bridges
 from fleet.compose.summary import KnownFolder, Summary, summary_of, web_of
 from fleet.data_disk import holds, volume_folder
@@ -38,6 +39,11 @@ class Place(NamedTuple):
     machine: Machine
     obstacles: list[Text]
     is_prepared: bool = False
+    unmet: tuple[Need, ...] = ()
+
+    @property
+    def lacking_data(self) -> int:
+        return sum(each.kind == "data" for each in self.unmet)
 
 
 def volume_of(cluster: Cluster, name: str) -> volumes.Volume | None:
@@ -61,10 +67,11 @@ def choose(cluster: Cluster, application: Application) -> Place:
     return _best(cluster, application, machines, is_new=not volume)
 
 
-def require_fit(cluster: Cluster, volume: str, machine: Machine) -> None:
+def require_fit(cluster: Cluster, volume: str, machine: Machine, *, is_move: bool = False) -> None:
     """Raise InvalidRequest if this is an application's volume, and it cannot run on `machine`."""
     if record := records.read(cluster.settings.home, volume):
-        place = _best(cluster, record.present.application, [machine], is_new=False)
+        # No device holds up a restore: only after it can the owner deploy a changed file.
+        place = _best(cluster, record.present.application, [machine], is_new=False, probes=is_move)
         require_no_obstacles(place)
 
 
@@ -103,12 +110,13 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
         "application-no-backups": not has_backups,
         "application-backups-beside": held and all(held) and not place.obstacles,
     }
+    empty = (x.text(machine.name).to(language) for x in place.unmet)
     return Plan(
         job=name,
         index=int(bool(volume)),
         changes=lines,
         diff=lines,
-        warnings=tuple(say(key).to(language) for key, applies in warnings.items() if applies),
+        warnings=(*empty, *(say(key).to(language) for key, applies in warnings.items() if applies)),
         obstacles=tuple(each.to(language) for each in place.obstacles),
     )
 
@@ -153,7 +161,12 @@ def _is_taken(cluster: Cluster, name: str) -> bool:
 
 
 def _best(
-    cluster: Cluster, application: Application, machines: list[Machine], *, is_new: bool
+    cluster: Cluster,
+    application: Application,
+    machines: list[Machine],
+    *,
+    is_new: bool,
+    probes: bool = True,
 ) -> Place:
     """The machine with the most free memory that fits; the control node comes last."""
     name, own = application.name, control_node(cluster.fleet)
@@ -165,6 +178,7 @@ def _best(
 
     record = records.read(cluster.settings.home, name)
     replaced = bridges(record.present.application) if record else {}
+    wanted = needs(application, record.present.application if record else None) * probes
     backups = tuple(filter(holds, _backup_folders(cluster.settings)))
 
     def judge(machine: Machine) -> Place:
@@ -173,6 +187,7 @@ def _best(
         runner = Runner(Shell(cluster.settings, machine, is_preview=True))
         try:
             host = runner.survey(volume_folder(machine, name) * is_new)
+            unmet = tuple(runner.unmet(wanted))
         except MusterError as error:
             failed = Text("application-failed", machine=machine.name, reason=Detail(error))
             return Place(machine, [failed])
@@ -185,16 +200,19 @@ def _best(
             backups=backups if host.name == own else (),
             routes=tuple(each for each in host.routes if each.device not in replaced),
         )
-        return Place(machine, list(fit.obstacles(application, host)), host.is_prepared)
+        lacks = (each.text(host.name) for each in unmet if each.is_required)
+        return Place(machine, [*fit.obstacles(application, host), *lacks], host.is_prepared, unmet)
 
     ranked = sorted(machines, key=lambda m: (m.name == own, -free.get(m.name, -1), m.name))
     unfit = list[Place]()
     with ThreadPoolExecutor(_AT_ONCE) as pool:
         for place in pool.map(judge, ranked):
-            if not place.obstacles:
+            if not (place.obstacles or place.lacking_data):
                 pool.shutdown(cancel_futures=True)
                 return place
             unfit.append(place)
+    if fitting := [each for each in unfit if not each.obstacles]:
+        return min(fitting, key=lambda each: each.lacking_data)
     return Place(ranked[0], [text for place in unfit[:3] for text in place.obstacles[:5]])
 
 

@@ -60,6 +60,10 @@ class Given:
     memory: Annotated[
         int | None, typer.Option(min=1, metavar="MIB", help="Compose: memory to reserve.")
     ] = None
+    back_up: Annotated[
+        list[str] | None,
+        typer.Option(metavar="PATH", help="Compose: add a mounted absolute path to the backup."),
+    ] = None
 
 
 def _takes_file(command: Callable[..., None]) -> Callable[..., None]:
@@ -145,6 +149,7 @@ def deploy(
                     remedy="Run this in a terminal without --yes. In a script: --yes --force",
                 )
         file, planned = review(loaded, known_machines(loaded), found)
+        _say_exposure(loaded, file, err=as_json)
         result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
         is_refused = planned.obstacles and (file.application or not (detach or may_wake))
@@ -182,6 +187,14 @@ def deploy(
             print_json(result)
 
 
+def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
+    """The summary was printed before the machine was known."""
+    from catalogue.application_placing import summary
+
+    if file.application and file.application.on_control_node:
+        typer.echo(summary(loaded, file.application).text("en", rows=1), err=err)
+
+
 def _warn(request: "Request") -> None:
     for warning in request.warnings():
         typer.echo(warning, err=True)
@@ -193,6 +206,7 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
     name, files, generate = given.name, given.files or (), given.generate or ()
     values, ports, cwd = dict(_pairs(given.values, "--set")), _ports(given.ports), Path.cwd()
     chosen = {"name": given.called, "memory": given.memory, "ports": ports} | placing
+    chosen["back_up"] = given.back_up
     chosen = {key: value for key, value in chosen.items() if value}
     if name == _STDIN:
         job = job_files.from_stream(sys.stdin.buffer, (cwd, loaded.site / "nomad"))
@@ -203,10 +217,11 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
         job = job_files.load(
             machines, loaded.site, name, values, files=files, environment=os.environ, cwd=cwd
         )
-    if not job_files.is_compose(job.text, job.source):
+    if not job_files.is_compose(job.text, job.source) and job.text.strip():
         if chosen or generate:
             raise typer.BadParameter(
-                "--generate, --name, --port, --memory, --overwrite and --on are for Compose."
+                "--generate, --name, --port, --memory, --back-up, --overwrite and --on "
+                "are for Compose."
             )
         return job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
     if files:

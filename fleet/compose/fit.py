@@ -55,7 +55,7 @@ class Host(NamedTuple):
 def obstacles(application: Application, host: Host) -> Iterator[Text]:
     """Why the application cannot run on this machine, each with a way on."""
     machine, needed = host.name, application.memory_mb + RUNNER_MB
-    if application.is_root and host.is_control_node:
+    if application.avoids_control_node and host.is_control_node:
         yield Text("application-root-on-control-node", machine=machine)
     if not host.can_compose:
         yield Text("application-no-compose", machine=machine)

@@ -25,6 +25,7 @@ from fleet.settings import Settings
 from tasks.volumes.member.link import Message, receive, send
 
 SCRIPT = Path(__file__).with_name("folder.sh")
+JOINED = SCRIPT.with_name("joined.sh")
 _EXIT_SECONDS = 2.0
 _MAX_OUTPUT = 1000
 _UNMOUNTED = 32
@@ -111,7 +112,8 @@ class RemoteFolder:
         write_known_hosts(self.settings, self.machine)
         is_root = login(self.settings, self.machine).user == "root"
         sudo = [] if is_root else ["sudo", "--non-interactive"]
-        remote = [*sudo, "sh", "-c", SCRIPT.read_text("utf-8"), "sh", action, self.path]
+        remote = [*sudo, "sh", "-c", JOINED.read_text("utf-8"), "sh", self.path]
+        remote += ["sh", "-c", SCRIPT.read_text("utf-8"), "sh", action, self.path]
         return [*ssh_command(self.settings, self.machine), shlex.join([*remote, *arguments])]
 
     def _ask(self, action: str) -> str:

@@ -74,7 +74,7 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
         return Plan(before=before, after=after, is_there=True)
     if after != before:
         _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
-        require_fit(Cluster(settings, list(fleet)), before.name, target)
+        require_fit(Cluster(settings, list(fleet)), before.name, target, is_move=request.is_move)
     repository = source_of(settings, before, request.backup)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
     is_beside = is_only_on(repository_of(settings), last.copied_to, target)

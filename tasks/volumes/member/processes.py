@@ -27,11 +27,13 @@ def cgroups_to_pause(
     """The cgroups of these allocations, and of other tasks and containers that use the entries."""
     found, own = set[Path](), _cgroup(Path("/proc/self"))
     allocations, spared = _with_containers(allocations), _with_containers(spared)
+    # joined.sh may have given this process a namespace of its own.
+    machines = set(_identities(f"/proc/{each}/ns/mnt" for each in ("self", os.getppid())))
     for process in _processes():
         if (cgroup := _cgroup(process)) is None or cgroup == own or cgroup in found:
             continue
         with suppress(OSError):
-            is_isolated = not (process / "ns/mnt").samefile("/proc/self/ns/mnt")
+            is_isolated = identity((process / "ns/mnt").stat()) not in machines
             mounts = _mounts(process) if is_isolated else []
             # Docker's cgroups lack the allocation's id, but Nomad mounts its folder in each task.
             names = " ".join([str(cgroup), *(root for root, at, _ in mounts if at == "/alloc")])

@@ -15,6 +15,7 @@ from typing import Any
 import engine
 import layout
 import mounts
+import outside
 import proxy
 import task
 
@@ -60,6 +61,8 @@ def pins(folder: str) -> Any:
 def compare(folder: str, release: str) -> Any:
     """What deploying this release would do to the files, and which data it would not mount."""
     old, new = layout.load(Path(folder, "release.json")), json.loads(release)
+    for each in (old, new):
+        outside.redirect(Path(folder).resolve(), each)
     files = layout.Layout(Path(folder).resolve(), new)
     changes = files.changes()._asdict()
     found = {kind: [x.replace("files", ".", 1) for x in paths] for kind, paths in changes.items()}

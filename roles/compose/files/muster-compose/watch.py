@@ -12,6 +12,7 @@ from typing import Any
 
 import engine
 import front
+import outside
 from container import WORKING, Container, backoff
 from engine import Failed
 from layout import Layout
@@ -33,6 +34,7 @@ class Watch:
     def __init__(self, project: Project, folder: Path, shared: Path, *, has_booted: bool) -> None:
         self._project, self._folder, self._shared = project, folder, shared
         self.release = json.loads(text := (folder / "release.json").read_bytes())
+        outside.redirect(folder, self.release)
         self.problems, self._digest = ["it is starting"], hashlib.sha256(text).hexdigest()
         self._has_booted, self._began, self._since = has_booted, time.monotonic(), time.time()
         self._containers: dict[str, Container] = {}

@@ -92,6 +92,10 @@ class Observed:
             url=url if url == f"https://{self.listed['ID']}.local" else "",
         )
 
+    @property
+    def has_just_started(self) -> bool:
+        return any(self.now - time_of(x["CreateTime"]) < _RECOVERED_AFTER for x in self.current())
+
     def check_dispatch(self, meta: Collection[str], payload: str) -> None:
         """Raise InvalidRequest unless a run can start now, with these meta keys and payload."""
         state = self.state()
@@ -151,7 +155,8 @@ class Observed:
         is_live = allocation["ClientStatus"] in ALIVE and allocation["DesiredStatus"] == "run"
         if not (is_new and is_live) or self._is_failing(allocation):
             return None
-        tasks = (allocation.get("TaskStates") or {}).values()
+        states, later = allocation.get("TaskStates") or {}, self._poststop_tasks(allocation)
+        tasks = [task for name, task in states.items() if name not in later]
         crashes = len(list(failures_of(allocation)))
         has_lasted = tasks and all(t["State"] == "dead" or self._has_lasted(t) for t in tasks)
         was_restarted_on_purpose = not crashes and any(task.get("Restarts") for task in tasks)
@@ -166,6 +171,16 @@ class Observed:
         failed = list(takewhile(lambda each: each["ClientStatus"] == "failed", earlier))
         crashes += sum(len(list(failures_of(each))) for each in failed)
         return failed[0] if failed and crashes >= _CRASHES else None
+
+    def _poststop_tasks(self, allocation: Raw) -> set[str]:
+        """They are pending for as long as the allocation works."""
+        return {
+            task["Name"]
+            for group in self.spec["TaskGroups"]
+            if group["Name"] == allocation["TaskGroup"]
+            for task in group.get("Tasks") or ()
+            if (task.get("Lifecycle") or {}).get("Hook") == "poststop"
+        }
 
     def _has_lasted(self, task: Raw) -> bool:
         if task["State"] != "running":

@@ -139,3 +139,12 @@ def test_a_service_that_keeps_exiting_with_0_fails_unless_it_was_asked_to(before
         for kind in (before, "Terminated", "Restarting")
     ]
     assert why == judged({}, [exiting], {}).why
+
+
+def test_a_poststop_task_does_not_keep_a_recovered_job_failed():
+    crashed = [allocation(age, status="failed", crashes=[age - 1]) for age in (300, 280)]
+    working = allocation(240)
+    working["TaskStates"]["clean"] = {"State": "pending"}
+    for hook, why in ("poststop", ""), ("poststart", "failing"):
+        group = {"Tasks": [{"Name": "clean", "Lifecycle": {"Hook": hook}}]}
+        assert why == judged(group, [*crashed, working], {}).why

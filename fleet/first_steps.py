@@ -6,7 +6,9 @@ from typing import Literal
 from fleet.cluster.servers import LABEL
 from fleet.models import Frozen
 
-StepName = Literal["pc", "cluster", "model", "notifications", "control-node", "backup"]
+StepName = Literal[
+    "pc", "cluster", "application", "model", "notifications", "control-node", "backup"
+]
 
 
 class Progress(Frozen):
@@ -16,6 +18,7 @@ class Progress(Frozen):
     has_cluster: bool
     has_notifications: bool
     has_backup: bool
+    has_application: bool = False
     can_move: bool = False
     """Whether Muster runs under `up`, and has a real PC that could be its control node."""
 
@@ -33,6 +36,7 @@ def progress_of(
     *,
     has_notifications: bool,
     has_backup: bool,
+    has_application: bool = False,
     can_move: bool = False,
 ) -> Progress:
     """Judge the machines that have been ready, each given as name, address and labels.
@@ -45,6 +49,7 @@ def progress_of(
         has_cluster=any(LABEL in labels for _, _, labels in ready),
         has_notifications=has_notifications,
         has_backup=has_backup,
+        has_application=has_application,
         can_move=can_move,
     )
 
@@ -54,6 +59,7 @@ def checklist(progress: Progress | None, *, has_model: bool) -> list[Step]:
     known: dict[StepName, bool | None] = {
         "pc": progress.has_pc if progress else None,
         "cluster": progress.has_cluster if progress else None,
+        "application": progress.has_application if progress else None,
         "model": has_model or (None if progress is None else False),
         "notifications": progress.has_notifications if progress else None,
         # Before the backup, which belongs on another machine than the control node.

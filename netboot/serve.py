@@ -28,6 +28,7 @@ from fleet.own_names import serves_lan
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings, load_settings
 from monitor.address_watch import AddressWatch
+from monitor.application_watch import ApplicationWatch
 from monitor.cluster_watch import ClusterWatch
 from monitor.collector import Collector
 from monitor.heartbeat import Heartbeat
@@ -106,7 +107,7 @@ def run(settings: Settings) -> None:
         threads: list[WorkerThread] = [*monitor, outbox, reconciler, power, installer_log]
         threads += [offers.Offers(settings, registry), SettingsWatch(settings, orchestrator)]
         threads += [TermAnnouncer(settings), KeepAwake(settings, registry)]
-        threads.append(RunnerWatch(settings, registry))
+        threads += [each(settings, registry) for each in (RunnerWatch, ApplicationWatch)]
         threads += [each(settings, registry, orchestrator) for each in (MissedBackup, AddressWatch)]
         restart = partial(setattr, server, "should_exit", True)
         if serves_lan(settings):

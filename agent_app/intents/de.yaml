@@ -200,6 +200,7 @@ intents:
     sentences:
       - "was (läuft|ist gestartet) (auf|im|in) [meinem|unserem] cluster"
       - "[<show>] [alle] (jobs|aufgaben) [auf|im|vom] [meinem|unserem] (cluster|clusters)"
+      - "<show> [alle] [meine|unsere] anwendungen"
 
   cluster_job:
     help: Warum etwas auf dem Cluster nicht läuft
@@ -209,6 +210,9 @@ intents:
       - "wie (läuft|geht es) [job] {program} (auf|im) [meinem|unserem] cluster"
       - "wo läuft [job] {program}"
       - "welche adresse hat [job] {program}"
+      - "ist [anwendung|job] {program} gesichert"
+      - "wann wurde [anwendung|job] {program} [zuletzt] gesichert"
+      - "gibt es neueres image (von|für) [anwendung|job] {program}"
 
   cluster_jobs_on:
     help: Welche Jobs des Clusters auf einer Maschine laufen

@@ -206,6 +206,7 @@ intents:
       - "what (runs|is running|is deployed) (on|in) [my|our] cluster"
       - "[<show>] [all] [of] [my|our] jobs (on|of|in) [my|our] cluster"
       - "[<show>] [my|our] cluster [s] jobs"
+      - "<show> [all] [my|our] applications"
 
   cluster_job:
     help: Why something does not run on the cluster
@@ -217,6 +218,9 @@ intents:
       - "how is job {program} [doing]"
       - "where (does [job] {program} run|is [job] {program} running)"
       - "<what> (address|url) of [job] {program}"
+      - "is [application|job] {program} backed up"
+      - "when was [application|job] {program} [last] backed up"
+      - "is there newer image (of|for) [application|job] {program}"
 
   cluster_jobs_on:
     help: Which jobs of the cluster run on a machine

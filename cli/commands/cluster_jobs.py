@@ -28,15 +28,19 @@ def jobs(
     as_json: AsJson = False,
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
+    from fleet.compose import overview
+
     loaded = settings_for_machines()
+    fleet = known_machines(loaded)
     if name:
-        report = on_jobs(loaded, lambda jobs: jobs.report(name))
+        report = overview.reported(loaded, fleet, on_jobs(loaded, lambda jobs: jobs.report(name)))
         if as_json:
             print_json(report)
         else:
             typer.echo("\n".join(report.sentences))
         return
-    found = on_jobs(loaded, lambda jobs: jobs.listing(stopped=stopped))
+    found = on_jobs(loaded, lambda jobs: jobs.listing(stopped=stopped, containers=True))
+    found = overview.listed(loaded, fleet, found)
     if as_json:
         print_json(found)
     else:
@@ -45,6 +49,8 @@ def jobs(
             (j.name, j.type, j.health, j.running, j.waiting, "\n".join(j.places)) for j in found
         ]
         print_table(columns, rows)
+        for each in (each for each in found if each.application):
+            typer.echo(each.sentence)
         if job := next((j for j in found if j.is_failing or j.health == "pending"), None):
             typer.echo(f"To see why a job does not run: muster job status {job.name}", err=True)
 

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any
@@ -34,6 +35,7 @@ from fleet.cluster.deployments import (
 )
 from fleet.cluster.job_details import Usage
 from fleet.cluster.job_history import History, Record
+from fleet.compose.state import judged
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
 from fleet.names import near_names
@@ -44,6 +46,7 @@ _EVERYWHERE = {"namespace": "*"}
 _OUTPUT_CHARACTERS = 400
 # Read more than is shown, so that a secret is not cut in two before it is redacted.
 _OUTPUT_BYTES = 8192
+_AT_ONCE = 10  # the size of requests' connection pool
 
 
 class JobQueries:
@@ -57,12 +60,18 @@ class JobQueries:
         self._api = nomad.api
         self._history = history
 
-    def listing(self, *, stopped: bool = False) -> list[JobState]:
+    def listing(self, *, stopped: bool = False, containers: bool = False) -> list[JobState]:
         """The jobs by name, and on request the stopped ones after them.
 
-        Runs are part of their periodic job.
+        Runs are part of their periodic job. A list that shows states needs `containers`, which
+        asks each application's machine as `report` does.
         """
-        found = [self.state(job) for job in self.observe_all() if stopped or not job.spec["Stop"]]
+        jobs = [job for job in self.observe_all() if stopped or not job.spec["Stop"]]
+        if containers:
+            with ThreadPoolExecutor(_AT_ONCE) as pool:
+                found = [state for state, _ in pool.map(self._with_containers, jobs)]
+        else:
+            found = list(map(self.state, jobs))
         known = {each.name for each in found}
         kept = [job for job in self._kept() if name_of(job) not in known] if stopped else []
         found += [_observed(job, job, (), ()).state() for job in kept]
@@ -150,12 +159,8 @@ class JobQueries:
             kept = [each for each in self._record(state.name).ended if each.has_failed]
             troubles = list(kept[-1].troubles) if kept else []
         causes = self._causes(job, state)
-        containers = tuple(self.containers(job)) if state.is_application else ()
+        state, containers = self._with_containers(job)
         troubles += [each.trouble for each in containers if each.trouble]
-        if failed_on := tuple({each.machine for each in containers if each.has_failed}):
-            state = state.model_copy(
-                update={"health": "failed", "running": 0, "failed_on": failed_on}
-            )
         return JobReport(
             state=state,
             obstacles=placement_failures.sentences(causes),
@@ -164,6 +169,13 @@ class JobQueries:
             troubles=tuple(troubles),
             containers=containers,
         )
+
+    def _with_containers(self, job: Observed) -> tuple[JobState, tuple[Usage, ...]]:
+        if not (state := self.state(job)).is_application:
+            return state, ()
+        found = tuple(self.containers(job))
+        is_paused = bool(self._history and self._history.is_paused(state.name))
+        return judged(state, found, is_new=job.has_just_started, is_paused=is_paused), found
 
     def containers(self, job: Observed) -> Iterator[Usage]:
         """An application's containers, as its task last reported them."""
@@ -182,6 +194,8 @@ class JobQueries:
                         health=row["health"],
                         trouble=self._trouble_in(row),
                         has_failed=row.get("has_failed", False),
+                        # A task keeps the runner that it was started with.
+                        is_down=row.get("is_down", row["health"] in {"dead", "unhealthy"}),
                         cpu_mhz=None,
                         cpu_reserved_mhz=0,
                         memory_bytes=row.get("memory_bytes"),

@@ -10,12 +10,24 @@ from pydantic import Field
 
 from fleet.cluster.job_details import Usage
 from fleet.cluster.placement_failures import Cause
+from fleet.compose.facts import ApplicationFacts
 from fleet.errors import InvalidRequest
 from fleet.messages import localized, translate
 from fleet.models import Frozen
 
 Health = Literal[
-    "running", "degraded", "failed", "pending", "complete", "scheduled", "parameterized", "dead"
+    "running",
+    "degraded",
+    "failed",
+    "pending",
+    "complete",
+    "scheduled",
+    "parameterized",
+    "dead",
+    # Only for applications:
+    "starting",
+    "paused",
+    "unknown",
 ]
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
@@ -30,6 +42,22 @@ _MUSTERS_JOBS = re.compile(
 def is_musters(job: str) -> bool:
     """Whether a job is one of Muster's own."""
     return bool(_MUSTERS_JOBS.fullmatch(job))
+
+
+class SetUp(Frozen):
+    """What is made before a first application: the cluster, and backups on these machines."""
+
+    create_cluster: bool = False
+    backup_on: str = ""
+    copy_on: str = ""
+
+    @property
+    def arguments(self) -> dict[str, bool | str]:
+        """As the deployment's tool and flow take it."""
+        return self.model_dump(exclude_defaults=True)
+
+
+NO_SET_UP = SetUp()
 
 
 class Plan(Frozen):
@@ -49,6 +77,7 @@ class Plan(Frozen):
     causes: tuple[Cause, ...] = ()
     unmounted: tuple[str, ...] = ()
     conflicts: tuple[str, ...] = ()
+    set_up: SetUp = Field(default=NO_SET_UP, exclude=True)
     diff: tuple[str, ...] = Field(default=(), exclude=True)
     updates: Mapping[str, int] = Field(default={}, exclude=True)
     volumes: tuple[str, ...] = Field(default=(), exclude=True)
@@ -166,6 +195,8 @@ class JobState(Frozen):
     """The count of each task group."""
     is_application: bool = False
     url: str = ""
+    application: ApplicationFacts | None = None
+    """Added by fleet/compose/overview.py."""
 
     @property
     def sentence(self) -> str:
@@ -213,6 +244,10 @@ class JobState(Frozen):
         """Describe whether the job is running, and on which machines."""
         counts = {"running": self.running, "waiting": self.waiting, "wanted": self.wanted}
         texts = [translate(f"nomad-job-{self._wording()}", language, job=self.name, **counts)]
+        if self.application:
+            places = ", ".join(self.places) or self.application.machine
+            texts.append(translate("nomad-job-on", language, places=places))
+            return " ".join([*texts, *(each.to(language) for each in self.application.texts())])
         if self.places:
             texts.append(translate("nomad-job-on", language, places=", ".join(self.places)))
         if self.places and self.url:
@@ -227,6 +262,8 @@ class JobState(Frozen):
         return " ".join(texts)
 
     def _wording(self) -> str:
+        if self.is_application and self.health in {"failed", "starting", "paused", "unknown"}:
+            return self.health
         if self.waiting:
             return "waiting"
         if self.running:

@@ -42,7 +42,8 @@ class Usage(Frozen):
     """What a running task uses and has reserved. The use is None if its machine does not say.
 
     An application has a row for each container, with `health`. They share one reservation. If
-    one `has_failed`, it is not worth waiting for.
+    one `has_failed`, it is not worth waiting for. One `is_down` if it does not work although the
+    application's start is over.
     """
 
     machine: str
@@ -55,3 +56,4 @@ class Usage(Frozen):
     health: Literal["", "starting", "healthy", "unhealthy", "dead", "done"] = ""
     trouble: str = Field(default="", exclude=True)
     has_failed: bool = Field(default=False, exclude=True)
+    is_down: bool = Field(default=False, exclude=True)

@@ -12,6 +12,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any, Literal
 
+from fleet.backup.pauses import paused_in
 from fleet.cluster import job_secrets
 from fleet.cluster.deployments import TaskLog
 from fleet.configuration.secrets import forms_of, read_secrets
@@ -67,6 +68,10 @@ class History:
     def secrets(self, job: str) -> job_secrets.Secrets:
         """The secrets of a job's deployed versions."""
         return job_secrets.read(self._home, job)
+
+    def is_paused(self, job: str) -> bool:
+        """Whether a backup has paused the job, now or a moment ago."""
+        return job in paused_in(self._home)
 
     def read(self, job: str) -> Record:
         """A job's record; an empty one if there is none, or if it is damaged."""

@@ -6,6 +6,7 @@ from fastapi import APIRouter
 
 from fleet.backup import overview
 from fleet.backup.problems import is_real
+from fleet.cluster import job_names
 from fleet.first_steps import Progress, progress_of
 from fleet.host import control_node
 from fleet.host.addresses import own_addresses
@@ -32,5 +33,6 @@ def show_first_steps(services: Use) -> Progress:
         own_addresses() | name,
         has_notifications=bool(settings.notify_urls),
         has_backup=bool(backups.backup.succeeded_at and backups.kit_downloaded_at),
+        has_application=bool(job_names.applications(settings.home)),
         can_move=not name and is_real(others, settings.lab_subnet),
     )

@@ -87,7 +87,8 @@ def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:
     state = jobs.state(jobs.observe(name))
     if state.is_application:
         report = jobs.report(name)
-        return report.state.is_failing and not report.containers_work
+        has_failed = state.is_failing or any(each.has_failed for each in report.containers)
+        return has_failed and not report.containers_work
     if latest is None or state.type != "service":
         return state.is_failing and not state.has_runs
     # Rescheduling replaces only allocations that have ended, not one that keeps crashing.

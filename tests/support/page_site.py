@@ -57,6 +57,7 @@ VIEWS = (
     f"machines/{NEW_PC}",
     "new-pcs",
     "add-pc",
+    "applications",
     "cluster",
     *(f"cluster/wiki{tab}" for tab in ("", "/definition", "/versions", "/events", "/usage")),
     "deploy?job=wiki",

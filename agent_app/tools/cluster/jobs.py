@@ -14,6 +14,7 @@ from clients.cluster.nomad_logs import LogReader
 from clients.muster_api import MusterApi
 from fleet.cluster.deployments import Capacity
 from fleet.cluster.job_history import History
+from fleet.compose import overview
 from fleet.compose.portable import label_of
 from fleet.messages import Text, translate
 from fleet.settings import Settings
@@ -43,11 +44,14 @@ class JobTools(ToolSet):
         does not run.
         """
         language, history = caller.language, await self._history()
+        known = self._settings, await self._api.machines()
         if name := given.get("job"):
             report = await self._on_nomad(lambda nomad: Jobs(nomad, history).report(name))
+            report = await asyncio.to_thread(overview.reported, *known, report)
             lines, data = report.describe(language), report.model_dump(mode="json")
         else:
-            jobs = await self._on_nomad(lambda nomad: Jobs(nomad, history).listing())
+            jobs = await self._on_nomad(lambda n: Jobs(n, history).listing(containers=True))
+            jobs = await asyncio.to_thread(overview.listed, *known, jobs)
             nothing = translate("nomad-jobs-none", language)
             if "machine" in given:
                 machine = (await self._api.machine(given["machine"])).name

@@ -140,7 +140,9 @@ class _Investigation:
 
     async def _jobs(self) -> list[JobState]:
         with suppress(InvalidRequest):  # there is no cluster
-            return await on_nomad(self.settings, self.known, lambda nomad: Jobs(nomad).listing())
+            return await on_nomad(
+                self.settings, self.known, lambda nomad: Jobs(nomad).listing(containers=True)
+            )
         return []
 
     async def _job(self, name: str) -> tuple[Report, set[str]]:

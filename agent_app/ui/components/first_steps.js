@@ -17,6 +17,7 @@ const finished = new Store(false);
 const STEPS = {
   pc: ["machines", "add-pc"],
   cluster: ["cluster", "cluster"],
+  application: ["applications", "deploy"],
   model: ["models", "models"],
   notifications: ["send", "settings", "notifications"],
   "control-node": ["machines"],

@@ -15,7 +15,11 @@ export const jobBadge = ({ health, waiting }) =>
   badge(health, health === "running" ? "good" : waiting && health !== "failed" ? "warn" : undefined);
 
 /** @param {ClusterJob} job */
+export const jobPath = job => [job.is_application ? "applications" : "cluster", job.name];
+
+/** An application has only its state. @param {ClusterJob} job */
 export const jobCounts = job =>
+  !job.is_application &&
   dotted(t("running-count", { count: job.running }), job.waiting && t("waiting-count", { count: job.waiting }));
 
 const NOT_HTTP = /^(db|database|postgres.*|mysql|mariadb|redis|mongo.*|ssh|dns|smtp|imap|mqtt|g?rpc|tcp|udp)$/i;
@@ -29,7 +33,10 @@ export const addresses = allocation =>
   });
 
 /** @param {ClusterJob} job */
-export const applicationLink = ({ url }) => url && externalLink(url, h("code", null, url));
+export const applicationLink = job => urlLink(job.application?.url ?? job.url);
+
+/** @param {Maybe<string>} url */
+export const urlLink = url => url && (externalLink(url, h("code", null, url)) ?? h("code", null, url));
 
 /** @param {ClusterJob[]} rows @param {string} empty */
 const jobTable = (rows, empty) =>
@@ -38,19 +45,22 @@ const jobTable = (rows, empty) =>
     rowKey: job => job.name,
     empty,
     columns: [
-      { title: t("name"), cell: job => twoLines(link(["cluster", job.name], job.name), jobCounts(job)) },
+      { title: t("name"), cell: job => twoLines(link(jobPath(job), job.name), jobCounts(job)) },
       { title: t("status"), class: "gauge", cell: jobBadge },
       {
         title: t("machine"),
         class: "optional gauge",
-        cell: job => machineNames([...new Set(active(job).map(each => each.machine))]),
+        cell: job =>
+          machineNames(
+            job.application ? [job.application.machine] : [...new Set(active(job).map(each => each.machine))],
+          ),
       },
       {
         title: t("address"),
         class: "optional address",
         cell: job => applicationLink(job) || active(job).flatMap(addresses).slice(0, 3),
       },
-      { title: "", class: "fit", cell: job => link(["cluster", job.name], t("log"), "button") },
+      { title: "", class: "fit", cell: job => link(jobPath(job), t("log"), "button") },
     ],
   });
 

@@ -21,7 +21,7 @@ import { Progress } from "./progress.js";
 const SECTION_OF = {
   "connect-app": "models",
   runs: "activity",
-  deploy: "cluster",
+  deploy: "applications",
   "new-pcs": "machines",
   "add-pc": "machines",
 };
@@ -30,6 +30,7 @@ const SECTION_OF = {
 
 const SECTIONS = /** @type {const} */ ([
   "overview",
+  "applications",
   "machines",
   "cluster",
   "models",

@@ -2,13 +2,14 @@
 
 import { useJob, useJobLogs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
+import { applicationFacts } from "../components/application_facts.js";
 import { button, link, select } from "../components/controls.js";
-import { addresses, applicationLink, jobBadge, jobCounts } from "../components/jobs.js";
+import { addresses, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
 import { jobActions } from "../components/operations.js";
 import { table } from "../components/table.js";
-import { h, span } from "../lib/dom.js";
+import { div, h, span } from "../lib/dom.js";
 import { bytes, dotted } from "../lib/format.js";
 import { setQuery } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
@@ -64,25 +65,29 @@ const containers = rows =>
 /** @param {{name: string, source?: string}} props */
 function Instances({ name, source }) {
   const report = useJob(name);
+  const job = report.data?.state;
   return [
-    card(
-      t("instances"),
-      table({
-        rows: report.data?.state.allocations ?? [],
-        rowKey: row => row.id,
-        empty: t("none"),
-        pageSize: 5,
-        columns: [
-          {
-            title: t("machine"),
-            cell: row => twoLines(link(["machines", row.machine], row.machine), dotted(row.group, row.id.slice(0, 8))),
-          },
-          { title: t("status"), cell: row => badge(row.status, row.status === "running" ? "good" : undefined) },
-          { title: t("address"), cell: row => [report.data && applicationLink(report.data.state), addresses(row)] },
-        ],
-      }),
-      updated(report),
-    ),
+    job?.is_application
+      ? div("card", applicationFacts(job))
+      : card(
+          t("instances"),
+          table({
+            rows: job?.allocations ?? [],
+            rowKey: row => row.id,
+            empty: t("none"),
+            pageSize: 5,
+            columns: [
+              {
+                title: t("machine"),
+                cell: row =>
+                  twoLines(link(["machines", row.machine], row.machine), dotted(row.group, row.id.slice(0, 8))),
+              },
+              { title: t("status"), cell: row => badge(row.status, row.status === "running" ? "good" : undefined) },
+              { title: t("address"), cell: addresses },
+            ],
+          }),
+          updated(report),
+        ),
     !!report.data?.containers.length && containers(report.data.containers),
     h(JobLog, { name, source }),
   ];
@@ -97,9 +102,9 @@ export function Job({ path: [name, tab], query }) {
   const views = { instances: Instances, ...sources, events: Events, usage: Usage };
   return [
     heading([name, job && jobBadge(job)], job && jobCounts(job), job && jobActions(job)),
-    loaded(report, ({ obstacles, failed, troubles }) => [
+    loaded(report, ({ state, obstacles, failed, troubles }) => [
       [...obstacles, failed?.note, ...troubles].map(errorNote),
-      tabs(["cluster", name], tab, views, { name, source: query.source }),
+      tabs(jobPath(state), tab, views, { name, source: query.source }),
     ]),
   ];
 }

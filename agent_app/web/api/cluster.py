@@ -13,6 +13,7 @@ from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog, is
 from fleet.cluster.job_details import TaskEvent, Usage
 from fleet.cluster.job_history import History
 from fleet.cluster.status import Member
+from fleet.compose import overview
 from fleet.configuration import job_files
 from fleet.models import Frozen
 
@@ -58,8 +59,10 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 async def jobs(web: UseWeb, stopped: bool = False) -> list[ListedJob]:
     """List the Nomad jobs with their machines and addresses; with `stopped`, those too."""
     found = await web.cluster.on_nomad(
-        lambda nomad: Jobs(nomad, history(web)).listing(stopped=stopped), without_cluster=[]
+        lambda nomad: Jobs(nomad, history(web)).listing(stopped=stopped, containers=True),
+        without_cluster=[],
     )
+    found = await _with_facts(web, found)
     return [ListedJob(**dict(job), is_musters=is_musters(job.name)) for job in found]
 
 
@@ -68,7 +71,15 @@ async def job(name: JobName, web: UseWeb) -> JobReport:
     """Return one Nomad job, with the reason if it is not running."""
     report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad, history(web)).report(name))
     troubles = tuple(map(history(web).redact, report.troubles))
-    return report.model_copy(update={"troubles": troubles})
+    [state] = await _with_facts(web, [report.state])
+    return report.model_copy(update={"troubles": troubles, "state": state})
+
+
+async def _with_facts(web: Web, found: list[JobState]) -> list[JobState]:
+    if not any(each.is_application for each in found):
+        return found
+    fleet = await web.services.on_main(web.services.api.machines())
+    return await asyncio.to_thread(overview.listed, web.services.settings, fleet, found)
 
 
 @router.get("/api/cluster/job/events")

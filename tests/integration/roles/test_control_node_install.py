@@ -155,7 +155,7 @@ def test_without_an_answer_nothing_changes(node: Node) -> None:
 def test_the_owner_takes_the_first_steps_on_the_page(node: Node) -> None:
     def work(page: Page) -> None:
         steps = page.locator("#first-steps")
-        expect(steps).to_contain_text("0 of 5")  # the control node is not the first PC
+        expect(steps).to_contain_text("0 of 6")  # the control node is not the first PC
         save_setting(page, "general", "Time zone", "Europe/Berlin")
         visit(page, "settings/notifications")
         press(page, "Add a target")
@@ -168,7 +168,7 @@ def test_the_owner_takes_the_first_steps_on_the_page(node: Node) -> None:
             press(page, "Download recovery kit")
             approve(page)
         visit(page, "")
-        expect(steps).to_contain_text("2 of 5")
+        expect(steps).to_contain_text("2 of 6")
 
     node.on_page(work)
 
@@ -188,7 +188,7 @@ def test_the_pages_settings_survive_the_playbook(node: Node) -> None:
     """It needs the two tests before it."""
 
     def work(page: Page) -> None:
-        expect(page.locator("#first-steps")).to_contain_text("2 of 5")
+        expect(page.locator("#first-steps")).to_contain_text("2 of 6")
         visit(page, "settings/general")
         expect(page.get_by_label("Time zone", exact=True)).to_have_value("Europe/Berlin")
         expect(page.get_by_label("Power per machine", exact=True)).to_contain_text("55")

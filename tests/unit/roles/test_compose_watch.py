@@ -218,3 +218,19 @@ def test_health_needs_an_answer_from_the_name(
         docker.now += 60
         found = site.check(front.Route("127.0.0.1", "127.0.0.1", port, b"", ""))
     assert (health, problem) == (found[0], found[1].partition(";")[0])
+
+
+def test_a_crash_counts_as_down_only_once_the_start_is_over(docker):
+    def down_after(seconds):
+        docker.after(seconds)
+        rows = json.loads((docker.folder / "containers.json").read_text())
+        return [row["task"] for row in rows if row["is_down"]]
+
+    docker.exits["web"] = 1
+    docker.run_task(db={}, web={"restart": "always"})
+    assert [] == down_after(6)
+    docker.exits.clear()
+    assert ([], []) == (down_after(60), docker.watch.problems)
+    docker.exits["db"] = 1
+    docker.start("db")
+    assert (["db"], False) == (down_after(2), docker.watch.has_failed)

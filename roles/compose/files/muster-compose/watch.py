@@ -23,6 +23,7 @@ _MOST_CRASHES = 5
 _MOST_ATTEMPTS = 3
 # How long a container may fail because it waits for another, such as a recovering database.
 _GRACE_SECONDS = 180
+_START_SECONDS = 1200  # as in fleet/compose/job.py
 _EAGER_SECONDS = 30
 _REPORT_SECONDS = 20
 
@@ -42,7 +43,7 @@ class Watch:
         self._starter, self._is_up, self._error = Thread(), False, ""
         self._failures, self._due = 0, 0.0
         self._reported: object = None
-        self.has_failed = False
+        self.has_failed, self._is_starting = False, True
 
     @property
     def interval(self) -> float:
@@ -183,6 +184,10 @@ class Watch:
                 {"task": _OWN, "problem": self._error and f"cannot start it: {error}"} | own
             )
         self.has_failed = any(row["has_failed"] for row in rows)
+        if self.has_failed or not self.problems or time.monotonic() - self._began > _START_SECONDS:
+            self._is_starting = False
+        for row in rows:
+            row["is_down"] = not self._is_starting and row["health"] not in WORKING
         if self._reported != (state := (json.dumps(rows), time.monotonic() // _REPORT_SECONDS)):
             for row, container in zip(rows, containers, strict=False):
                 with suppress(Failed):

@@ -33,12 +33,16 @@ matches:
       - what runs on the cluster
       - What is running on my cluster?
       - show me the jobs of the cluster
+      - show my applications
       - was läuft auf dem Cluster
       - zeig mir alle Jobs des Clusters
   - intent: cluster_job
     arguments: {job: blog}
     sentences:
       - why is blog not running
+      - is blog backed up?
+      - is there a newer image for blog
+      - wann wurde blog zuletzt gesichert
       - Why isn't blog running?
       - why does the job blog not start on the cluster
       - how is blog doing on the cluster

@@ -1,0 +1,38 @@
+import { div, h, span } from "../lib/dom.js";
+import { bytes } from "../lib/format.js";
+import { t } from "../lib/texts.js";
+import { link } from "./controls.js";
+import { applicationLink, urlLink } from "./jobs.js";
+import { Age, facts } from "./layout.js";
+
+/** @param {Api["ApplicationFacts"]} known */
+const backup = ({ backup: state, backed_up_at: at }) => [
+  at && div("", link(["backups"], h(Age, { at }))),
+  state !== "saved" && link(["backups"], t(`apps.backup-${state}`), `badge ${state === "failed" ? "bad" : "warn"}`),
+];
+
+/** @param {Api["ApplicationFacts"]} known */
+const images = ({ images: state, newer_images, images_error, images_checked_at: at }) => [
+  span(state === "newer" ? "badge info" : state === "failed" ? "badge warn" : "", t(`apps.images-${state}`)),
+  div("dim", newer_images.join(", ") || images_error),
+  at && h("small", null, h(Age, { at, text: "apps.checked" })),
+];
+
+/** Without a record in Muster's home, only the address is known. @param {ClusterJob} job */
+export function applicationFacts(job) {
+  const known = job.application;
+  const ports = (job.allocations ?? []).flatMap(each => Object.values(each.addresses ?? {}));
+  const others = [...new Set(ports)].filter(each => !known?.plain_url.endsWith(each));
+  const shown = `${others.slice(0, 6).join(", ")}${others.length > 6 ? " …" : ""}`;
+  return div(
+    "application",
+    facts([
+      [t("address"), applicationLink(job)],
+      [t("apps.for-tvs"), urlLink(known?.plain_url)],
+      [t("machine"), [known && link(["machines", known.machine], known.machine), div("dim", shown)]],
+      [t("size"), bytes(known?.size_bytes)],
+      [t("apps.backup"), known && backup(known)],
+      [t("apps.images"), known && images(known)],
+    ]),
+  );
+}

@@ -1,0 +1,38 @@
+"""What is shown beside an application's state. Pure."""
+
+from collections.abc import Iterator
+from datetime import datetime
+from typing import Literal
+
+from fleet.messages import Text
+from fleet.models import Frozen
+
+
+class ApplicationFacts(Frozen):
+    """`machine` has its data, also while it is stopped. `plain_url` needs no name and no CA."""
+
+    machine: str
+    url: str
+    plain_url: str
+    size_bytes: int | None
+    backup: Literal["unset", "excluded", "failed", "waiting", "saved"]
+    backed_up_at: datetime | None
+    images: Literal["off", "waiting", "failed", "newer", "current"]
+    newer_images: tuple[str, ...]
+    images_error: str
+    images_checked_at: datetime | None
+
+    def texts(self) -> Iterator[Text]:
+        if self.size_bytes is not None:
+            yield Text("application-size", size=-(-self.size_bytes // 10**6))
+        if self.backed_up_at:
+            yield Text("application-backed-up", at=f"{self.backed_up_at:%F %H:%M}")
+        if self.backup != "saved":
+            yield Text("application-backup", state=self.backup)
+        if at := self.images_checked_at:
+            words = {"newer": ", ".join(self.newer_images), "reason": self.images_error}
+            yield Text("application-images", state=self.images, at=f"{at:%F}", **words)
+        if self.url:
+            yield Text("application-will-answer", url=self.url)
+        if self.plain_url:
+            yield Text("application-for-tvs", url=self.plain_url)

@@ -1,0 +1,30 @@
+"""An application's one state. Nomad only knows that its runner is alive. Pure."""
+
+from collections.abc import Sequence
+
+from fleet.cluster.deployments import Health, JobState
+from fleet.cluster.job_details import Usage
+
+
+def judged(
+    job: JobState, containers: Sequence[Usage], *, is_new: bool, is_paused: bool
+) -> JobState:
+    """It has `failed` in the cases that raise the condition `job_down`."""
+    if not job.is_application or job.health in {"dead", "failed"}:
+        return job
+    troubled = [each for each in containers if each.health not in {"healthy", "done"}]
+    health: Health
+    if not job.running:
+        health = "failed" if job.waiting and not job.allocations else "starting"
+    elif not containers:
+        health = "starting" if is_new else "unknown"
+    elif not troubled:
+        health = "running"
+    elif is_paused and all(each.health == "unhealthy" for each in troubled):
+        health = "paused"
+    else:
+        health = "failed" if any(each.is_down for each in troubled) else "starting"
+    if health != "failed":
+        return job.model_copy(update={"health": health})
+    failed_on = tuple({each.machine for each in troubled})
+    return job.model_copy(update={"health": health, "running": 0, "failed_on": failed_on})

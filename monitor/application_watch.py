@@ -1,0 +1,81 @@
+"""Measure applications that no backup measures and, if the owner wants, look for newer images."""
+
+import logging
+from collections.abc import Sequence
+from datetime import UTC, datetime
+
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
+from fleet.backup import volume_status
+from fleet.cluster import job_names, volumes
+from fleet.compose import checks, records
+from fleet.compose.checks import Checks, ImageCheck
+from fleet.errors import MusterError
+from fleet.host.worker_thread import WorkerThread
+from fleet.models import Machine
+from fleet.registry import machines
+from fleet.registry.database import Registry
+from fleet.settings import Settings
+
+logger = logging.getLogger(__name__)
+
+_POLL_SECONDS = 30.0
+_MEASURE_SECONDS = 120.0
+
+
+class ApplicationWatch(WorkerThread):
+    def __init__(self, settings: Settings, registry: Registry) -> None:
+        super().__init__("applications", stop_timeout=2.0)
+        self._settings, self._registry = settings, registry
+
+    def _run(self) -> None:
+        while not self._stopping.wait(_POLL_SECONDS):
+            try:
+                if job_names.applications(self._settings.home):
+                    with self._registry.read() as session:
+                        fleet = machines.listing(session)
+                    check_next(self._settings, fleet, datetime.now(UTC))
+            except MusterError as error:  # a damaged file has a condition of its own
+                logger.debug("the applications cannot be checked: %s", error)
+            except Exception:
+                logger.exception("the check of the applications failed and will be retried")
+
+
+def check_next(settings: Settings, fleet: Sequence[Machine], now: datetime) -> None:
+    """Make one check that is due, so that a round stays short. No machine is woken."""
+    home, placement, saved = settings.home, volumes.read(settings), volume_status.read(settings)
+    known = {name: x for name, x in checks.read(home).items() if name in placement.applications}
+    online = {each.name: each for each in fleet if each.health.status == "online"}
+    for volume in (each for each in placement.volumes if each.machine in online):
+        if not ((record := records.read(home, volume.name)) and record.present.revision):
+            continue
+        shell, last = Shell(settings, online[volume.machine]), known.get(volume.name, Checks())
+        found: dict[str, object]
+        if settings.check_images and last.needs_images(record.present.images, now):
+            found = {"images": _images(Runner(shell), record.present, volume.path, now)}
+        elif last.needs_size(saved.get(volume.id, volume_status.Latest()).saved_at, now):
+            found = {"size": _size(shell, volume.path), "measured_at": now}
+        else:
+            continue
+        checks.write(home, known | {volume.name: last.model_copy(update=found)})
+        return
+
+
+def _images(runner: Runner, present: records.Version, folder: str, now: datetime) -> ImageCheck:
+    """Compares what `job update` does."""
+    hide = present.file.secrets().hider()
+    try:
+        old, new = runner.pins(folder), runner.resolve(present.application, {})
+    except MusterError as error:
+        return ImageCheck(at=now, deployed=present.images, error=hide(error.detail))
+    newer = tuple(hide(image) for image, pin in new.items() if pin != old.get(image))
+    return ImageCheck(at=now, deployed=present.images, newer=newer)
+
+
+def _size(shell: Shell, folder: str) -> int | None:
+    """du also fails for a file that vanishes meanwhile, but still prints the sum."""
+    command = ["du", "--summarize", "--bytes", "--", f"{folder}/"]
+    try:
+        return int(shell.run(command, seconds=_MEASURE_SECONDS).stdout.partition("\t")[0])
+    except (MusterError, ValueError):
+        return None

@@ -1,0 +1,81 @@
+"""An application's state, its facts, and the weekly check. SSH is a fake."""
+
+from datetime import UTC, datetime, timedelta
+from unittest.mock import Mock
+
+import pytest
+
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
+from fleet.backup import volume_status
+from fleet.cluster.deployments import JobState
+from fleet.compose import overview
+from fleet.compose.state import judged
+from fleet.errors import ConfigurationFailed
+from fleet.settings import Settings
+from monitor.application_watch import check_next
+from tests.support.applications import online, record
+
+NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
+JOB = JobState(name="films", status="running", running=1, waiting=0, is_application=True)
+FLEET = [online("nas", "192.0.2.7")]
+
+
+@pytest.mark.parametrize(
+    ("job", "containers", "flags", "expected"),
+    [
+        ({}, "healthy done", "paused", "running"),
+        ({}, "healthy dead", "", "starting"),
+        ({}, "healthy dead", "down paused", "failed"),
+        ({}, "starting", "down", "failed"),
+        ({}, "unhealthy", "down paused", "paused"),
+        ({}, "", "new", "starting"),
+        ({}, "", "", "unknown"),
+        ({"running": 0, "waiting": 1, "health": "pending"}, "", "", "failed"),
+        ({"running": 0, "health": "dead"}, "", "", "dead"),
+    ],
+)
+def test_the_containers_decide_the_state(job, containers, flags, expected):
+    rows = [Mock(health=x, is_down="down" in flags, machine="nas") for x in containers.split()]
+    given = {"is_new": "new" in flags, "is_paused": "paused" in flags}
+    state = judged(JOB.model_copy(update=job), rows, **given)
+    assert (expected, expected == "running") == (state.health, "films runs." in state.sentence)
+
+
+@pytest.fixture
+def registry(monkeypatch):
+    monkeypatch.setattr(Shell, "run", Mock(return_value=Mock(stdout="5000000\t/srv/films/\n")))
+    monkeypatch.setattr(Runner, "pins", Mock(return_value={"films:1": "old"}))
+    monkeypatch.setattr(Runner, "resolve", asked := Mock(return_value={"films:1": "new"}))
+    return asked
+
+
+def after(settings, days):
+    check_next(settings, FLEET, NOW + timedelta(days=days))
+    return overview.listed(settings, FLEET, [JOB])[0].sentence
+
+
+def test_the_facts_need_no_registry(tmp_path, registry):
+    volume = record(settings := Settings(home=tmp_path, time_zone="UTC"), "films", "nas")
+    assert (
+        "films runs. On nas. Its data takes 5 MB. Backups are not set up. "
+        "Its address is https://films.local – for TVs and apps: http://192.0.2.7:8096"
+    ) == after(settings, 0)
+    volume_status.update(settings, volume.id, saved_at=NOW + timedelta(days=2), size=9 * 10**6)
+    assert "9 MB. Last backup: 2026-12-03 12:00." in after(settings, 2.5)
+    registry.assert_not_called()
+
+
+def test_images_are_checked_weekly_and_a_failure_daily(tmp_path, registry):
+    record(settings := Settings(home=tmp_path, check_images=True), "films", "nas")
+    assert "Newer images exist: films:1." in after(settings, 0)
+    registry.side_effect = ConfigurationFailed("Too many requests.")
+    assert "Newer" in after(settings, 6)
+    assert "Too many requests." in after(settings, 7)
+    registry.side_effect = None
+    assert "Too many requests." in after(settings, 7.5)
+    assert "Newer" in after(settings, 8)
+    record(settings, "films", "nas", pin="new")
+    Runner.pins.return_value = registry.return_value
+    assert "Newer" not in overview.listed(settings, FLEET, [JOB])[0].sentence
+    assert "were the newest" in after(settings, 8)

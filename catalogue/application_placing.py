@@ -2,19 +2,20 @@
 
 import re
 import socket
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import NamedTuple
 
+from catalogue import first_application
 from catalogue.operation import Cluster, refusal
-from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from fleet.backup.losses import repositories
 from fleet.backup.repository import is_configured, is_on, repository_of
-from fleet.cluster import job_names, volumes
-from fleet.cluster.deployments import JobState, Plan, is_musters
+from fleet.cluster import job_names, servers, volumes
+from fleet.cluster.deployments import NO_SET_UP, JobState, Plan, SetUp, is_musters
 from fleet.compose import fit, records
 from fleet.compose.application import Application
 from fleet.compose.release import bridges
@@ -39,31 +40,44 @@ class Place(NamedTuple):
     is_prepared: bool = False
 
 
+class _Load(NamedTuple):
+    """The MiB that are `free` on each machine that accepts jobs."""
+
+    free: dict[str, int]
+    jobs: list[JobState]
+
+
 def volume_of(cluster: Cluster, name: str) -> volumes.Volume | None:
     return next(
         (each for each in volumes.read(cluster.settings).volumes if each.name == name), None
     )
 
 
-def choose(cluster: Cluster, application: Application) -> Place:
+def choose(cluster: Cluster, application: Application, set_up: SetUp = NO_SET_UP) -> Place:
     """The machine with its data, else the owner's choice, else the best. Raises InvalidRequest."""
-    name, machines = application.name, cluster.require_members()
-    volume = volume_of(cluster, name)
-    is_known = records.read(cluster.settings.home, name) or (volume and _is_deployed(cluster, name))
-    if not is_known and (volume or _is_taken(cluster, name)):
+    name, volume = application.name, volume_of(cluster, application.name)
+    if set_up.create_cluster:
+        machines = [each.machine for each in servers.choose(servers.candidates(cluster.fleet))]
+        load = _Load({each.name: _memory_mb(each) for each in machines}, [])
+    else:
+        machines, load = cluster.require_members(), _load(cluster, name)
+    is_deployed = any(each.name == name and each.is_application for each in load.jobs)
+    is_known = records.read(cluster.settings.home, name) or (volume and is_deployed)
+    if not is_known and (volume or _is_taken(cluster, name, load.jobs)):
         raise refusal("application-name-taken", job=name)
     if volume and application.machine not in {"", volume.machine}:
         words = {"machine": volume.machine, "wanted": application.machine}
         raise refusal("application-is-elsewhere", job=name, **words)
     if wanted := volume.machine if volume else application.machine:
-        machines = [cluster.machine(wanted, member=True)]
-    return _best(cluster, application, machines, is_new=not volume)
+        machines = [cluster.machine(wanted, member=not set_up.create_cluster)]
+    return _best(cluster, application, machines, load, is_new=not volume)
 
 
 def require_fit(cluster: Cluster, volume: str, machine: Machine) -> None:
     """Raise InvalidRequest if this is an application's volume, and it cannot run on `machine`."""
     if record := records.read(cluster.settings.home, volume):
-        place = _best(cluster, record.present.application, [machine], is_new=False)
+        load = _load(cluster, volume)
+        place = _best(cluster, record.present.application, [machine], load, is_new=False)
         require_no_obstacles(place)
 
 
@@ -78,10 +92,17 @@ def require_apart(cluster: Cluster, plan: Plan) -> None:
         raise refusal("application-owns-name", job=min(used))
 
 
-def plan(cluster: Cluster, application: Application, place: Place, language: str = "en") -> Plan:
+def plan(
+    cluster: Cluster,
+    application: Application,
+    place: Place,
+    language: str = "en",
+    set_up: SetUp = NO_SET_UP,
+) -> Plan:
     name, machine = application.name, place.machine
     url = web.text if (web := web_of(application)) else ""
-    volume, has_backups = volume_of(cluster, name), is_configured(cluster.settings)
+    volume = volume_of(cluster, name)
+    has_backups = is_configured(cluster.settings) or set_up.backup_on
     path = volume.path if volume else volume_folder(machine, name)
     steps = {
         "run": True,
@@ -95,7 +116,9 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
     say = partial(Text, job=name, machine=machine.name, path=path, url=url)
     keys = [key for key, applies in steps.items() if applies and not place.obstacles]
     lines = tuple(say(f"application-will-{key}").to(language) for key in keys)
+    lines = (*(each.to(language) for each in first_application.lines(cluster, set_up)), *lines)
     held = [is_on(each, machine) for each in repositories(cluster.settings)]
+    held += [each == machine.name for each in (set_up.backup_on, set_up.copy_on) if each]
     warnings = {
         "application-no-backups": not has_backups,
         "application-backups-beside": held and all(held) and not place.obstacles,
@@ -105,6 +128,7 @@ def plan(cluster: Cluster, application: Application, place: Place, language: str
         index=int(bool(volume)),
         changes=lines,
         diff=lines,
+        set_up=set_up,
         warnings=tuple(say(key).to(language) for key, applies in warnings.items() if applies),
         obstacles=tuple(each.to(language) for each in place.obstacles),
     )
@@ -133,11 +157,19 @@ def _backup_folders(settings: Settings) -> list[str]:
     return [str(each.folder) for each in (first, first.second) if each and each.folder]
 
 
-def _is_deployed(cluster: Cluster, name: str) -> bool:
-    return any(each.name == name and each.is_application for each in cluster.jobs(Jobs.listing))
+def _load(cluster: Cluster, name: str) -> _Load:
+    capacity, used, jobs = cluster.jobs(
+        lambda jobs: (jobs.capacity(), jobs.memory(besides=[name]), jobs.listing())
+    )
+    return _Load({x.machine: (x.memory_bytes - used[x.machine]) >> 20 for x in capacity}, jobs)
 
 
-def _is_taken(cluster: Cluster, name: str) -> bool:
+def _memory_mb(machine: Machine) -> int:
+    """Unknown memory is no obstacle yet: the flow asks Nomad once there is a cluster."""
+    return ((machine.hardware and machine.hardware.memory_bytes) or sys.maxsize) >> 20
+
+
+def _is_taken(cluster: Cluster, name: str, jobs: list[JobState]) -> bool:
     """It gets a certificate for NAME.local, which must not be that of Muster or of a machine."""
     hosts = (
         *mdns_choices(cluster.settings),
@@ -145,21 +177,21 @@ def _is_taken(cluster: Cluster, name: str) -> bool:
         *(m.name for m in cluster.fleet),
     )
     taken = {each.lower().partition(".")[0] for each in hosts}
-    taken |= {each.name for each in cluster.jobs(Jobs.listing)}
+    taken |= {each.name for each in jobs}
     return name in taken or is_musters(name) or bool(_RESERVED.fullmatch(name))
 
 
 def _best(
-    cluster: Cluster, application: Application, machines: list[Machine], *, is_new: bool
+    cluster: Cluster,
+    application: Application,
+    machines: list[Machine],
+    load: _Load,
+    *,
+    is_new: bool,
 ) -> Place:
     """The machine with the most free memory that fits; the control node comes last."""
     name, own = application.name, control_node(cluster.fleet)
-    placement = volumes.read(cluster.settings)
-    capacity, used, jobs = cluster.jobs(
-        lambda jobs: (jobs.capacity(), jobs.memory(besides=[name]), jobs.listing())
-    )
-    free = {each.machine: (each.memory_bytes - used[each.machine]) >> 20 for each in capacity}
-
+    placement, (free, jobs) = volumes.read(cluster.settings), load
     record = records.read(cluster.settings.home, name)
     replaced = bridges(record.present.application) if record else {}
     backups = tuple(filter(holds, _backup_folders(cluster.settings)))

@@ -3,12 +3,13 @@
 from collections.abc import Mapping, Sequence
 
 from catalogue import application_placing as placing
+from catalogue import first_application
 from catalogue.operation import Cluster
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import on_jobs
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.cluster.deployments import Plan
+from fleet.cluster.deployments import NO_SET_UP, Plan, SetUp
 from fleet.compose import changes, records
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
@@ -26,15 +27,20 @@ def job_file(cluster: Cluster, name: str, variables: Mapping[str, object], draft
 
 
 def review(
-    settings: Settings, known: Sequence[Machine], file: JobFile, language: str = "en"
+    settings: Settings,
+    known: Sequence[Machine],
+    file: JobFile,
+    language: str = "en",
+    set_up: SetUp = NO_SET_UP,
 ) -> tuple[JobFile, Plan]:
     """Resolve a job, and plan it with a diff that shows no secret. Raises InvalidRequest."""
     cluster = Cluster(settings, list(known))
     if application := file.application:
-        place = placing.choose(cluster, application)
+        set_up = first_application.missing(cluster, set_up)
+        place = placing.choose(cluster, application, set_up)
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
-        plans = {code: placing.plan(cluster, application, place, code) for code in LANGUAGES}
+        plans = {x: placing.plan(cluster, application, place, x, set_up) for x in LANGUAGES}
         if not place.obstacles:
             plans = _with_changes(cluster, records.Version(file=file), place, plans)
         plan = plans.get(language, plans["en"])

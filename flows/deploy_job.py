@@ -12,9 +12,11 @@ from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
+from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
 from flows.runtime.step import run_step, step
+from flows.steps import first_application
 from flows.steps.cluster_actor import ClusterActor
 from flows.steps.cluster_jobs import JobName, on_jobs, redactor, report_job
 from flows.steps.perform import check
@@ -29,6 +31,10 @@ def deploy_job(
     digest: str | None = None,
     detach: bool = False,
     accept: list[str] | None = None,
+    *,
+    create_cluster: bool = False,
+    backup_on: MachineName | None = None,
+    copy_on: MachineName | None = None,
 ) -> str:
     """Deploy or update a Nomad job from the site folder.
 
@@ -40,10 +46,17 @@ def deploy_job(
         digest: Leave this out. Muster sets it to the SHA-256 of the job file that was approved.
         detach: Only register the job, also if it cannot be placed yet.
         accept: Leave this out. Muster sets it to the kinds of loss that were approved.
+        create_cluster: For an application: first make the cluster, if there is none.
+        backup_on: For an application: first set up backups on this machine, if there are none.
+        copy_on: The machine that gets a copy of those backups.
     """
     run, log = current_run(), get_run_logger()
     file = _read(run, name, variables, digest)
     if file.application:
+        if create_cluster:
+            first_application.create_cluster(run)
+        if backup_on:
+            first_application.set_up_backups(run, backup_on, copy_on)
         lifecycle = ClusterActor(run, log).application(file.application.name)
         lifecycle.deploy(file, detach=detach, guard=lambda found: check(run, found, accept or ()))
         return report_job(run, log, file.application.name).state.sentence

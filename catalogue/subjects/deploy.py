@@ -4,7 +4,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
 
 from catalogue.flow_entries import FromCommand, PinnedFlag, flow_entry
-from catalogue.operation import Change, Cluster, Disturbance, Risk, Values
+from catalogue.operation import Change, Cluster, Disturbance, Risk, Values, refusal
 from catalogue.parameters import FILLED_IN, Arg, Pinned
 from fleet.errors import MusterError
 from fleet.messages import Text, Worded, paragraphs
@@ -37,6 +37,7 @@ def _stage(settings: "Settings", values: Values) -> None:
 @flow_entry(
     "deploy",
     *("name", "variables", "digest", "detach", "accept"),
+    *("create_cluster", "backup_on", "copy_on"),
     asks=True,
     stage=_stage,
     risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("as_root") else Risk.WRITE,
@@ -49,28 +50,38 @@ def deploy_expert(
     variables: Annotated[dict[str, Any] | None, _VARIABLES] = None,
     detach: Annotated[bool, Arg("Only register the job, also if it cannot be placed yet.")] = False,
     draft: Annotated[str, Arg(FILLED_IN, pattern="[0-9a-f]{32}")] = "",
+    create_cluster: Annotated[bool | None, Arg(FILLED_IN)] = None,
+    backup_on: Annotated[str, Arg(FILLED_IN)] = "",
+    copy_on: Annotated[str, Arg(FILLED_IN)] = "",
     digest: Pinned = "",
     as_root: PinnedFlag = False,
     planned: FromCommand = None,
 ) -> Change:
     """Run a draft or a job of the site folder on the cluster, or its new version."""
     from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
+    from fleet.cluster.deployments import SetUp  # noqa: PLC0415
 
     del detach, as_root, digest  # a caller's digest could select a job that was approved earlier
-    if not (planned or cluster.settings.nomad_url):
+    set_up = SetUp(create_cluster=bool(create_cluster), backup_on=backup_on, copy_on=copy_on)
+    if not (planned or create_cluster or cluster.settings.nomad_url):
         cluster.require_members()
     pins: dict[str, Any] = {}
     try:
         file = planned()[0] if planned else job_file(cluster, name, variables or {}, draft)
         pins["digest"] = file.digest
-        file, plan = planned() if planned else review(cluster.settings, cluster.fleet, file)
+        file, plan = (
+            planned() if planned else review(cluster.settings, cluster.fleet, file, set_up=set_up)
+        )
     except MusterError as error:
-        if planned or draft:
+        if planned or draft or set_up.arguments:
             raise
         # An agent on the cluster has no site folder. The flow asks the guard again.
         return Change(Text("approval-preview-failed", reason=error), pins=pins)
     if planned or draft:  # the title and the policy go by the name
         pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
+    if set_up.arguments.keys() - plan.set_up.arguments.keys():  # the preview would not show it
+        raise refusal("application-set-up-outdated")
+    pins |= plan.set_up.arguments
     if file.application and file.application.is_root:
         pins["as_root"] = True
     preview = Worded(partial(_preview, cluster, file, plan))

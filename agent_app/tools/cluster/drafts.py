@@ -11,8 +11,10 @@ from agent_app.sandbox.compose import read_compose
 from agent_app.storage.secrets import AgentRedactor
 from catalogue.application_placing import summary
 from catalogue.deploying import review
+from catalogue.first_application import offer
+from catalogue.operation import Cluster
 from fleet.cluster import job_secrets
-from fleet.cluster.deployments import is_musters
+from fleet.cluster.deployments import SetUp, is_musters
 from fleet.cluster.job_details import Source
 from fleet.cluster.job_secrets import Secrets
 from fleet.compose import portable, records
@@ -64,6 +66,7 @@ class Wish(BaseModel, extra="forbid"):
     files: list[Attachment] = Field(default_factory=list, max_length=compose.MAX_FILES)
     choices: portable.ComposeChoices = Field(default_factory=portable.ComposeChoices)
     language: str = "en"
+    declines_backup: bool = False
 
 
 class Planned(Frozen):
@@ -81,6 +84,7 @@ class Planned(Frozen):
     warnings: list[str]
     obstacles: list[str]
     lacks_volume: bool
+    set_up: SetUp
     summary: dict[str, list[str]]
     is_root: bool
     ports: list[int]
@@ -154,7 +158,8 @@ def plan(
         file = _uploaded(wish, base)
     app = file.application
     file = file if app else file.with_secrets(wish.values, wish.secrets)
-    file, found = review(settings, known, file, wish.language)
+    set_up = offer(Cluster(settings, list(known)), backup=False if wish.declines_backup else None)
+    file, found = review(settings, known, file, wish.language, set_up)
     published = {each.published for each in app.ports} if app else set()
     if not wish.file:
         _refuse_musters(found.job, found.volumes)
@@ -168,6 +173,7 @@ def plan(
         volumes=[] if app else list(found.volumes),
         warnings=redact.value(found.warnings),
         obstacles=redact.value(found.obstacles),
+        set_up=found.set_up,
         lacks_volume=bool(found.causes) and not others,
         summary=dict(summary(settings, app).rows(wish.language)) if app else {},
         is_root=bool(app and app.is_root),

@@ -1,0 +1,99 @@
+"""One approval for the cluster, the backups and an application. SSH and restic are fakes."""
+
+import inspect
+from unittest.mock import Mock
+
+import pytest
+from typer.testing import CliRunner
+
+from catalogue.first_application import offer
+from catalogue.operation import Cluster
+from catalogue.requests import examine, flow_parameters
+from catalogue.subjects.deploy import deploy_expert
+from cli.commands import deploy as command
+from cli.main import make_app
+from clients.ssh.compose import Runner
+from fleet.backup.repository import repository_of
+from fleet.compose.fit import Host
+from fleet.configuration import job_files
+from fleet.errors import InvalidRequest, Unreachable
+from fleet.settings import Settings
+from flows.deploy_job import deploy_job
+from flows.steps import first_application as steps
+from tests.support.applications import file_of, online, record
+
+FLEET = [online("a", "192.0.2.1"), online("b", "192.0.2.2")]
+ALL = {"create_cluster": True, "backup_on": "a", "copy_on": "b"}
+
+
+@pytest.fixture
+def settings(tmp_path, monkeypatch):
+    monkeypatch.setattr(Runner, "survey", lambda self, *_, **__: Host(self.shell.machine.name))
+    return Settings(home=tmp_path / "home", site=tmp_path)
+
+
+def request(settings, **given):
+    draft = job_files.keep_draft(settings.home, file_of("films"))
+    return examine(settings, FLEET, deploy_expert, {"name": "films", "draft": draft} | given)
+
+
+def test_the_approval_shows_all_that_the_flow_gets(settings):
+    assert ALL == offer(Cluster(settings, FLEET)).arguments
+    asked = request(settings, **ALL)
+    for text in "makes a cluster", "sets up backups on a", "b gets such an account":
+        assert text in asked.preview()
+    assert "Warning" not in asked.preview()
+    assert asked.exact == examine(settings, FLEET, deploy_expert, asked.exact).exact
+    parameters = flow_parameters(deploy_expert, asked.exact, "anna")
+    assert ALL.items() <= inspect.signature(deploy_job.fn).bind(**parameters).arguments.items()
+    assert "only be on a itself" in request(settings, create_cluster=True, backup_on="a").preview()
+    with pytest.raises(InvalidRequest, match="does not need"):
+        request(settings, create_cluster=True, copy_on="b")
+    record(settings, "other", "a")
+    assert "" == offer(Cluster(settings, FLEET)).backup_on
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ("", ALL),
+        ("--no-backup", {"create_cluster": True}),
+        ("--yes", None),
+        ("--yes --create-cluster", {"create_cluster": True}),
+        ("--yes --create-cluster --backup", ALL),
+    ],
+)
+def test_only_a_person_gets_them_without_a_flag(settings, monkeypatch, options, expected):
+    exact = {}
+    terminal = Mock(isatty=lambda: True)
+    monkeypatch.setattr(command, "sys", Mock(stdin=terminal, stderr=terminal))
+    monkeypatch.setattr(command, "settings_for_machines", lambda: settings)
+    monkeypatch.setattr(command, "known_machines", lambda _: FLEET)
+    monkeypatch.setattr(command, "_read", lambda *_, **__: file_of("films"))
+    monkeypatch.setattr(
+        "cli.operation_run.submit",
+        lambda *given, **_: exact.update(examine(settings, FLEET, *given).exact),
+    )
+    done = CliRunner().invoke(make_app(), ["job", "deploy", "compose.yaml", *options.split()])
+    said = f"{done.output} {done.exception}"
+    assert (expected or {}) == {key: exact[key] for key in ALL.keys() & exact.keys()}, said
+    assert (expected is None) == ("needs a cluster" in said)
+
+
+def test_a_retry_adds_the_copy_that_failed(settings, monkeypatch):
+    settings.home.mkdir()
+    for name in "standing_schedules", "backup_home", "get_run_logger":
+        monkeypatch.setattr(steps, name, Mock())
+    for name in "Restic", "wake_keepers", "check_source":
+        monkeypatch.setattr(steps.setup, name, Mock())
+    monkeypatch.setattr(steps, "run_step", lambda _, work: work())
+    monkeypatch.setattr(steps, "play_again", Mock(side_effect=[None, Unreachable("off"), None]))
+    run = Mock(settings=settings, records=Mock(fleet=lambda: FLEET))
+    with pytest.raises(Unreachable):
+        steps.set_up_backups(run, "a", "b")
+    steps.set_up_backups(run, "a", "b")
+    steps.set_up_backups(run, "b", None)  # the owner's repository stays
+    first, second = repository_of(settings).both
+    assert ("sftp:a", "sftp:b") == (first.address[:6], second.address[:6])
+    assert first.password == second.password
+    steps.backup_home.fn.assert_called_once()

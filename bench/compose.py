@@ -34,7 +34,7 @@ def compare(lab: ComposeLab) -> list[Figure]:
         figures += [
             Figure("Compose file: approval → healthy", muster, "s", "–", 1, link),
             Figure("`docker compose up --wait`", peer, "s", "–", 1, link),
-            Figure("Muster / Compose", tuple(a / b for a, b in pairs), "×", "≤ 1.5 ×", 2, link),
+            Figure("Muster / Compose", tuple(a / b for a, b in pairs), "×", "≤ 1.3 ×", 2, link),
         ]
     lab.shell("tc qdisc delete dev eth0 root", lab.server)
     return figures

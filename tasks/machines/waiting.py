@@ -16,7 +16,7 @@ def wait_until(check: Callable[[], T | None], seconds: float, problem: str, reme
 
     Errors count as "not yet": machines and servers that are starting fail in many ways.
     """
-    deadline = time.monotonic() + seconds
+    deadline, pause = time.monotonic() + seconds, _POLL_SECONDS / 8
     while True:
         cause = ""
         try:
@@ -26,4 +26,5 @@ def wait_until(check: Callable[[], T | None], seconds: float, problem: str, reme
             cause = f" {error.detail}"
         if time.monotonic() > deadline:
             raise DeadlineExceeded(f"{problem} after {seconds:.0f} s.{cause}", remedy=remedy)
-        time.sleep(_POLL_SECONDS)
+        time.sleep(pause)
+        pause = min(2 * pause, _POLL_SECONDS)

@@ -166,7 +166,7 @@ def await_application(
         if is_nowhere:
             jobs.evaluate(job)
         progress.report()
-        time.sleep(min(0.5 + waited / 20, 3))
+        time.sleep(min(max(0.3, waited / 50), 3))
 
 
 def wait_until_stable(

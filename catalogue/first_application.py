@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 
 from catalogue.operation import Cluster, refusal
-from fleet.backup.proposal import propose, propose_second
+from fleet.backup.defaults import propose, propose_second
 from fleet.backup.repository import is_configured
 from fleet.cluster import job_names, servers
 from fleet.cluster.deployments import SetUp

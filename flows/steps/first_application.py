@@ -1,17 +1,13 @@
-"""Make what a first application needs. A retry skips what exists."""
+"""Make what a first application needs."""
 
 from prefect.logging import get_run_logger
 
 from catalogue.operation import Cluster
 from fleet.backup.repository import is_configured, is_on, own_kit, repository_of
 from fleet.cluster import credentials, servers
-from flows.backup_home import backup_home
 from flows.build_cluster import build_cluster
 from flows.runtime.runs import Run
-from flows.runtime.step import run_step
-from flows.steps import standing_schedules
-from flows.steps.join_cluster import play_again
-from tasks.backup import setup
+from flows.setup_backup import setup_backup
 
 
 def create_cluster(run: Run) -> None:
@@ -21,17 +17,8 @@ def create_cluster(run: Run) -> None:
 
 def set_up_backups(run: Run, backup_on: str, copy_on: str | None) -> None:
     """A repository that the owner has chosen since the approval stays."""
-    settings, named = run.settings, Cluster(run.settings, run.records.fleet()).machine
-    if not is_configured(settings):
-        first = setup.on_machine(settings, named(backup_on))
-        play_again(setup.PLAYBOOK, [named(backup_on)])
-        run_step("create the repository", lambda: setup.adopt(settings, first))
-    elif not is_on(repository_of(settings), named(backup_on)):
+    settings, keeper = run.settings, Cluster(run.settings, run.records.fleet()).machine(backup_on)
+    if is_configured(settings) and not is_on(repository_of(settings), keeper):
         return
-    run_step("start the schedules", lambda: standing_schedules.update(settings))
-    if copy_on and not repository_of(settings).second:
-        second = setup.on_machine(settings, named(copy_on))  # with the first one's password
-        play_again(setup.PLAYBOOK, [named(copy_on)])
-        run_step("create the second repository", lambda: setup.adopt_second(settings, second))
-    backup_home.fn()
+    setup_backup.fn(machine=backup_on, copy_on=copy_on)
     get_run_logger().warning("Copy the recovery kit to another computer: %s", own_kit(settings))

@@ -1,7 +1,7 @@
-"""One approval for the cluster, the backups and an application. SSH and restic are fakes."""
+"""One approval for the cluster, the backups and an application. SSH is a fake."""
 
 import inspect
-from unittest.mock import Mock
+from unittest.mock import Mock, create_autospec
 
 import pytest
 from typer.testing import CliRunner
@@ -13,10 +13,9 @@ from catalogue.subjects.deploy import deploy_expert
 from cli.commands import deploy as command
 from cli.main import make_app
 from clients.ssh.compose import Runner
-from fleet.backup.repository import repository_of
 from fleet.compose.fit import Host
 from fleet.configuration import job_files
-from fleet.errors import InvalidRequest, Unreachable
+from fleet.errors import InvalidRequest
 from fleet.settings import Settings
 from flows.deploy_job import deploy_job
 from flows.steps import first_application as steps
@@ -80,20 +79,10 @@ def test_only_a_person_gets_them_without_a_flag(settings, monkeypatch, options, 
     assert (expected is None) == ("needs a cluster" in said)
 
 
-def test_a_retry_adds_the_copy_that_failed(settings, monkeypatch):
-    settings.home.mkdir()
-    for name in "standing_schedules", "backup_home", "get_run_logger":
-        monkeypatch.setattr(steps, name, Mock())
-    for name in "Restic", "wake_keepers", "check_source":
-        monkeypatch.setattr(steps.setup, name, Mock())
-    monkeypatch.setattr(steps, "run_step", lambda _, work: work())
-    monkeypatch.setattr(steps, "play_again", Mock(side_effect=[None, Unreachable("off"), None]))
-    run = Mock(settings=settings, records=Mock(fleet=lambda: FLEET))
-    with pytest.raises(Unreachable):
-        steps.set_up_backups(run, "a", "b")
-    steps.set_up_backups(run, "a", "b")
-    steps.set_up_backups(run, "b", None)  # the owner's repository stays
-    first, second = repository_of(settings).both
-    assert ("sftp:a", "sftp:b") == (first.address[:6], second.address[:6])
-    assert first.password == second.password
-    steps.backup_home.fn.assert_called_once()
+@pytest.mark.parametrize(("address", "runs"), [(None, 1), ("sftp:a:/x", 1), ("sftp:b:/x", 0)])
+def test_a_retry_goes_on_unless_the_owner_chose_another_place(tmp_path, monkeypatch, address, runs):
+    settings = Settings(home=tmp_path, backup_repository=address, backup_password="x" * 20)
+    monkeypatch.setattr(steps.setup_backup, "fn", flow := create_autospec(steps.setup_backup.fn))
+    monkeypatch.setattr(steps, "get_run_logger", Mock())
+    steps.set_up_backups(Mock(settings=settings, records=Mock(fleet=lambda: FLEET)), "a", "b")
+    assert runs == flow.call_count

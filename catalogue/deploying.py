@@ -3,13 +3,14 @@
 from collections.abc import Mapping, Sequence
 
 from catalogue import application_placing as placing
+from catalogue import first_application
 from catalogue.operation import Cluster, refusal
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.workload import control_node, on_jobs
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from fleet.cluster import servers
-from fleet.cluster.deployments import Plan
+from fleet.cluster.deployments import NO_SET_UP, Plan, SetUp
 from fleet.compose import changes, records
 from fleet.compose.application import Application
 from fleet.compose.privileges import joined
@@ -29,7 +30,11 @@ def job_file(cluster: Cluster, name: str, variables: Mapping[str, object], draft
 
 
 def review(
-    settings: Settings, known: Sequence[Machine], file: JobFile, language: str = "en"
+    settings: Settings,
+    known: Sequence[Machine],
+    file: JobFile,
+    language: str = "en",
+    set_up: SetUp = NO_SET_UP,
 ) -> tuple[JobFile, Plan]:
     """Resolve a job, and plan it with a diff that shows no secret. Raises InvalidRequest."""
     cluster = Cluster(settings, list(known))
@@ -37,10 +42,11 @@ def review(
         _require_joined_apart(settings, application)
         if application.is_root and _is_for_control_node(cluster, application):
             application = application.model_copy(update={"on_control_node": True})
-        place = placing.choose(cluster, application)
+        set_up = first_application.missing(cluster, set_up)
+        place = placing.choose(cluster, application, set_up)
         if not place.obstacles:
             application = application.model_copy(update={"machine": place.machine.name})
-        plans = {code: placing.plan(cluster, application, place, code) for code in LANGUAGES}
+        plans = {x: placing.plan(cluster, application, place, x, set_up) for x in LANGUAGES}
         if not place.obstacles:
             plans = _with_changes(cluster, records.Version(file=file), place, plans)
         plan = plans.get(language, plans["en"])

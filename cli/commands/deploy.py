@@ -108,6 +108,14 @@ def deploy(
         list[str] | None,
         typer.Option(metavar="PATH", help="Compose: resolve this conflict with your version."),
     ] = None,
+    create_cluster: Annotated[
+        bool,
+        typer.Option("--create-cluster", help="Compose: first make the cluster, if there is none."),
+    ] = False,
+    backup: Annotated[
+        bool | None,
+        typer.Option(help="Compose: first set up backups, if there are none.", show_default=False),
+    ] = None,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -122,12 +130,15 @@ def deploy(
 
     Shows first what would change, and follows the job until it is healthy. A new version of a
     Nomad service that does not become healthy is rolled back. The exit code is 1 if the job cannot
-    be placed, also with --plan.
+    be placed, also with --plan. In a terminal without --yes, the plan of a first application
+    includes the cluster and the backups.
     """
-    from catalogue import application_placing
+    from catalogue import application_placing, first_application
     from catalogue.deploying import review
+    from catalogue.operation import Cluster
     from catalogue.subjects.deploy import deploy_expert
     from cli.operation_run import follow_log, submit
+    from fleet.cluster.deployments import NO_SET_UP
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
@@ -138,6 +149,7 @@ def deploy(
     @cache
     def look() -> tuple[object, object]:
         found = _read(loaded, given, machine=machine, overwrite=overwrite)
+        fleet, set_up = known_machines(loaded), NO_SET_UP
         if found.application:
             summary = application_placing.summary(loaded, found.application)
             result["summary"] = summary.model_dump(mode="json")
@@ -148,7 +160,12 @@ def deploy(
                     f"{summary.job} would be root on its machine, which needs a typed approval.",
                     remedy="Run this in a terminal without --yes. In a script: --yes --force",
                 )
-        file, planned = review(loaded, known_machines(loaded), found)
+            set_up = first_application.offer(
+                Cluster(loaded, list(fleet)),
+                create_cluster=create_cluster or is_asked,
+                backup=backup if is_asked else bool(backup),
+            )
+        file, planned = review(loaded, fleet, found, set_up=set_up)
         _say_exposure(loaded, file, err=as_json)
         result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
@@ -198,6 +215,8 @@ def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
 def _warn(request: "Request") -> None:
     for warning in request.warnings():
         typer.echo(warning, err=True)
+    if "backup_on" in request.exact:
+        typer.echo("To deploy without backups: --no-backup", err=True)
 
 
 def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":

@@ -20,21 +20,25 @@ class _Pauses(Frozen):
 
 def announce(settings: Settings, jobs: Collection[str], seconds: float) -> None:
     """Record that the jobs' pause ends within `seconds`. The caller holds the backup lock."""
-    until = _current(settings) | dict.fromkeys(jobs, time.time() + seconds + _RECOVERY_SECONDS)
+    until = _current(settings.home) | dict.fromkeys(jobs, time.time() + seconds + _RECOVERY_SECONDS)
     with suppress(OSError):  # a needless alert is better than no backup
-        _path(settings).parent.mkdir(mode=0o700, exist_ok=True)
-        atomic_write(_path(settings), _Pauses(until=until).model_dump_json())
+        _path(settings.home).parent.mkdir(mode=0o700, exist_ok=True)
+        atomic_write(_path(settings.home), _Pauses(until=until).model_dump_json())
 
 
 def paused_jobs(settings: Settings) -> set[str]:
     """The names of the jobs that are paused, or were a moment ago."""
-    return set(_current(settings))
+    return paused_in(settings.home)
 
 
-def _current(settings: Settings) -> dict[str, float]:
-    stored = read_or_warn(settings.home, _path(settings), _Pauses) or _Pauses()
+def paused_in(home: Path) -> set[str]:
+    return set(_current(home))
+
+
+def _current(home: Path) -> dict[str, float]:
+    stored = read_or_warn(home, _path(home), _Pauses) or _Pauses()
     return {job: until for job, until in stored.until.items() if until > time.time()}
 
 
-def _path(settings: Settings) -> Path:
-    return settings.home / "run" / "paused-jobs.json"
+def _path(home: Path) -> Path:
+    return home / "run" / "paused-jobs.json"

@@ -401,6 +401,7 @@ FILES = (
         "the versions that a member can install",
         remedy="repeat",
     ),
+    StoredFile("jobs/checks.json", Kind.CACHE, OBJECT, "applications' sizes and newer images"),
     StoredFile("cluster/failed-repairs.json", Kind.CACHE, OBJECTS, "repairs that failed"),
     StoredFile(
         "prefect/paused.json",

@@ -50,7 +50,7 @@ from fleet.cluster import (
     volumes,
 )
 from fleet.cluster.job_history import history_of
-from fleet.compose import records
+from fleet.compose import checks, records
 from fleet.configuration import job_files
 from fleet.configuration.secrets import read_secrets
 from fleet.editable import store
@@ -165,6 +165,7 @@ WARN: dict[str, Reader] = {
 REBUILD: dict[str, Reader] = {
     f"cluster/{MEMBER.id}/node.crt": prepare,
     f"cluster/{MEMBER.id}/node.key": prepare,
+    "jobs/checks.json": lambda s: checks.write(s.home, checks.read(s.home)),
     "cluster/failed-repairs.json": lambda s: failed_repairs.write(s, failed_repairs.read(s)),
     "ca/applications/notes.crt": certify,
     "ca/applications/notes.key": certify,
@@ -238,6 +239,7 @@ def whole(tmp_path_factory: pytest.TempPathFactory) -> Path:
         "owed-handlers/pc.json": "{}\n",
         "expert-model": "smollm2-135m\n",
         "stick.version": "13.1-abcdef\n",
+        "jobs/checks.json": "{}\n",
         "prefect/prefect.db.version": version("prefect"),
         **dict.fromkeys(
             ("agent/servers.json", "assets/pins.json", "cluster/failed-repairs.json"), "[]\n"

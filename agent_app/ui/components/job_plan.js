@@ -69,14 +69,15 @@ function Volumes({ names, onChange }) {
   );
 }
 
-/** @param {{plan: Api["Planned"], onOutdated: () => void}} props */
-export function JobPlan({ plan, onOutdated }) {
+/** @param {{plan: Api["Planned"], onOutdated: () => void, children?: Children}} props */
+export function JobPlan({ plan, onOutdated, children }) {
   const { job, draft, updates, volumes, warnings, obstacles } = plan;
   const exists = useJobs().data?.some(({ name }) => name === job);
   const known = useHostVolumes().data ?? {};
   const element = useRef(/** @type {HTMLDivElement | null} */ (null));
   useEffect(() => element.current?.scrollIntoView({ block: "nearest" }), []);
   const summary = Object.entries(plan.summary);
+  const setUp = Object.fromEntries(Object.entries(plan.set_up).filter(([, value]) => value));
   const isBlocked = obstacles.length > 0;
   const lacksVolume = plan.lacks_volume && volumes.some(name => !Object.hasOwn(known, name));
   const counts = Object.entries(updates).map(([kind, count]) => `${count} ${label("deploy-update", kind)}`);
@@ -97,13 +98,14 @@ export function JobPlan({ plan, onOutdated }) {
         warnings.map(each => h("p", { class: "note warn" }, each)),
         plan.diff.length > 0 && counts.length > 0 && h("p", null, `${t("instances")}: ${dotted(...counts)}`),
         plan.diff.length ? diff(plan.diff.join("\n")) : !summary.length && h("p", null, t("deploy-no-changes")),
+        children,
         div(
           "row end",
-          exists && link(["cluster", job], t("deploy-open-job"), "button"),
+          exists && link([summary.length ? "applications" : "cluster", job], t("deploy-open-job"), "button"),
           isBlocked
             ? !summary.length &&
                 action("flow_deploy_expert", { name: job, draft, detach: true }, "", t("deploy-anyway"))
-            : action("flow_deploy_expert", { name: job, draft }, "primary", t("deploy-now")),
+            : action("flow_deploy_expert", { name: job, draft, ...setUp }, "primary", t("deploy-now")),
         ),
       ),
     ),

@@ -4,7 +4,7 @@ import { api, messageOf, path } from "../api/http.js";
 import { useJobFiles } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { Attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
-import { button, fileInput, pickFile } from "../components/controls.js";
+import { button, checkbox, fileInput, pickFile } from "../components/controls.js";
 import { JobPlan } from "../components/job_plan.js";
 import { valuesOf, variableFields } from "../components/job_variables.js";
 import { card, errorNote, heading, loaded } from "../components/layout.js";
@@ -99,6 +99,7 @@ function Editor({ first, chosen }) {
   const editor = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
   // A plan that arrives after another edit is not the plan of what the form shows.
   const edits = useRef(0);
+  const declinesBackup = useRef(false);
   function forget() {
     edits.current++;
     setOutcome({});
@@ -125,7 +126,7 @@ function Editor({ first, chosen }) {
     try {
       const list = variables.current ? variables.list : await api("POST", "api/job-files/variables", source);
       const wish = { ...source, ...valuesOf(list, entered), choices, language: language.value };
-      const made = await api("POST", "api/job-files/plan", wish);
+      const made = await api("POST", "api/job-files/plan", { ...wish, declines_backup: declinesBackup.current });
       setLast(made);
       if (edit === edits.current) setOutcome({ plan: made });
     } catch (error) {
@@ -137,6 +138,13 @@ function Editor({ first, chosen }) {
     forget();
     setChoices(next);
   }
+  const backupChoice =
+    (declinesBackup.current || outcome.plan?.set_up.backup_on) &&
+    checkbox(t("apps.with-backup"), !declinesBackup.current, isOn => {
+      declinesBackup.current = !isOn;
+      forget();
+      return plan();
+    });
   const isApplication = !source.file && isCompose(source.text);
   const file = source.file
     ? h("p", { class: "dim" }, t("deploy-site-help"))
@@ -181,7 +189,7 @@ function Editor({ first, chosen }) {
         h("button", { class: outcome.plan ? "" : "primary", "aria-busy": !!outcome.busy }, t("deploy-plan")),
       ),
     ),
-    outcome.plan && h(JobPlan, { plan: outcome.plan, onOutdated: plan }),
+    outcome.plan && h(JobPlan, { plan: outcome.plan, onOutdated: plan }, backupChoice),
   ];
 }
 

@@ -33,6 +33,7 @@ class HealthSettings(BaseModel, defer_build=True):
     machine_watts: Annotated[float, Editable("general")] = Field(
         default=40.0, gt=0, allow_inf_nan=False
     )
+    check_images: Annotated[bool, Editable("general", "flag")] = False
 
     # These two lists are stored as one secret with a line per entry, so that they are redacted.
     @field_validator("notify_urls", mode="before")

@@ -85,7 +85,9 @@ def require_fit(cluster: Cluster, volume: str, machine: Machine, *, is_move: boo
     if record := records.read(cluster.settings.home, volume):
         load = _load(cluster, volume)
         # No device holds up a restore: only after it can the owner deploy a changed file.
-        place = _best(cluster, record.present.application, [machine], load, is_new=False, probes=is_move)
+        place = _best(
+            cluster, record.present.application, [machine], load, is_new=False, probes=is_move
+        )
         require_no_obstacles(place)
 
 

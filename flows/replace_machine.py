@@ -129,14 +129,16 @@ def _rebuild(run: Run, dead: Machine, rebuild: Rebuild, log: Log) -> None:
 
 
 def _update_jobs(run: Run, rebuild: Rebuild, log: Log, jobs: Jobs) -> None:
-    """Repeat the deployments and stops that came after the snapshot."""
+    """Repeat the deployments, stops and removals that came after the snapshot."""
     for name in rebuild.stopped:
         with suppress(NotFound):
             jobs.stop(name, keep=True)
     revisions = {each.name: jobs.observe(each.name).revision for each in jobs.listing()}
     for name in sorted({*volumes.read(run.settings).applications} - {*rebuild.stopped}):
         record = records.read(run.settings.home, name)
-        if record and record.present.revision not in {0, revisions.get(name)}:
+        if record and record.is_removed:
+            jobs.purge(name)
+        elif record and record.present.revision not in {0, revisions.get(name)}:
             job = jobs.parse(job_of(record.present.application, record.present.revision))
             jobs.register(job, jobs.plan(job))
             log.info("%s is registered from Muster's record.", name)

@@ -90,7 +90,8 @@ def read_compose(
     found = {key: value.replace("$$", "$") for key, value in config.get(_VALUES, {}).items()}
     found |= {n: value for n, value in (source.env | given).items() if source.fields[n].file != ENV}
     choices = choices.model_copy(update={"name": name})
-    application, warnings = portable.application(config, source, found, choices)
+    present = before.application if before else None
+    application, warnings = portable.application(config, source, found, choices, present)
     warnings += [Text("compose-empty", names=unset)] if unset else []
     warnings += placeholders.warnings(application.config, source.fields)
     hidden = _to_mask(application, _secrets(source, found, marked))

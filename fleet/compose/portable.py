@@ -89,7 +89,11 @@ def require_images(config: Config) -> None:
 
 
 def application(
-    config: Config, source: Source, values: Mapping[str, str], choices: ComposeChoices
+    config: Config,
+    source: Source,
+    values: Mapping[str, str],
+    choices: ComposeChoices,
+    deployed: Application | None = None,
 ) -> tuple[Application, list[Text]]:
     """The application and its warnings. It uses up `config`. Raises InvalidRequest."""
     files = {name: text.encode() for name, text in source.texts.items()}
@@ -118,7 +122,7 @@ def application(
             warnings += _take(source, path, files, entries, holder)
         elif path.endswith("/docker.sock"):
             warnings.append(Text("compose-own-containers"))
-    warnings += _leave_web_ports(config, choices)
+    warnings += _leave_web_ports(config, choices, deployed)
     _move_ports(config, choices.ports)
     made = Application(
         **choices.model_dump(exclude={"ports", "back_up"}),
@@ -216,11 +220,14 @@ def _take(
     return [Text("compose-starts-empty", path=path)] if needs_content else []
 
 
-def _leave_web_ports(config: Config, choices: ComposeChoices) -> list[Text]:
-    """Move ports 80 and 443 out of nginx's way, unless the owner has chosen."""
+def _leave_web_ports(
+    config: Config, choices: ComposeChoices, deployed: Application | None
+) -> list[Text]:
+    """Move ports 80 and 443 out of nginx's way, unless the owner has chosen or already uses them."""
+    kept = {*choices.ports, *(remapped_ports(deployed) if deployed else ())}
     _move_ports(config, {})  # refuses malformed ports
     found = remapped_ports(Application(name=choices.name, config=config))
-    _move_ports(config, moved := {a: b for a, b in found.items() if a not in choices.ports})
+    _move_ports(config, moved := {a: b for a, b in found.items() if a not in kept})
     final = {old: choices.ports.get(new, new) for old, new in moved.items()}
     return [Text("application-port-remapped", port=str(a), new=str(b)) for a, b in final.items()]
 

@@ -38,6 +38,8 @@ class WayBack(Frozen):
 class Record(Frozen):
     present: Version
     way_back: WayBack | None = None
+    is_removed: bool = False
+    """Its job was removed, and its data kept."""
 
     @property
     def images(self) -> set[str]:

@@ -153,6 +153,8 @@ class Lifecycle:
                     refuse_mounts_in(Shell(self.run.settings, holder), volume.path)
             self._stop()
             run_step("remove the job", lambda: on_jobs(self.run, lambda j: j.purge(self.name)))
+            if not delete_data and (record := records.read(self.run.settings.home, self.name)):
+                self._keep(record.model_copy(update={"is_removed": True}))
             if volume := placing.volume_of(self._cluster(), self.name):
                 self._remove_containers(volume)
             if delete_data:

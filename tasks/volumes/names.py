@@ -85,5 +85,5 @@ def shadowing(settings: Settings, name: str) -> list[str]:
     free = addresses.remapped_ports(application).get(addresses.HTTP)
     if not free or addresses.HTTP in application.moved_ports.values():
         return []
-    remedy = f"Deploy it again to move it to port {free}, or with --port 80=80 to leave it."
+    remedy = f"Deploy it again with --port 80={free} to move it, or with --port 80=80 to leave it."
     return [f"{name} has port 80, so it answers for its neighbours' http:// names. {remedy}"]

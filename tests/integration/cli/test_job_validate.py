@@ -12,6 +12,7 @@ from agent_app.sandbox.compose import read_compose
 from cli.main import make_app
 from fleet.cluster import job_secrets
 from fleet.compose import records
+from fleet.compose import records
 from fleet.compose.portable import ComposeChoices
 from fleet.compose.release import release_of
 from fleet.compose.source import Source, uploaded
@@ -204,6 +205,14 @@ def test_port_80_is_remapped_unless_the_owner_keeps_it() -> None:
     text = "services:\n  web: {image: wiki, ports: ['80:80']}\n"
     assert "Ports: 17080 → web:80" in job("validate", "-", "--name=wiki", text=text)
     assert "Ports: 80 → web:80" in job("validate", "-", "--port=80=80", text=text)
+
+
+def test_an_application_that_has_port_80_keeps_it() -> None:
+    text = "services:\n  web: {image: wiki, ports: ['80:80']}\n"
+    settings, choices = load_settings(), ComposeChoices(name="wiki", ports={80: 80})
+    file = read_compose(settings, Source(text, uploaded({})), {}, choices)
+    records.write(settings.home, records.Record(present=records.Version(file=file)))
+    assert "Ports: 80 → web:80" in job("validate", "-", "--name=wiki", text=text)
 
 
 def test_a_nomad_job_gets_the_same_summary() -> None:

@@ -203,3 +203,11 @@ def test_a_dead_client_without_volumes_hands_over_the_first_repository(house, se
     assert "Backups go on in the other" in house.look().preview()
     write_kit(own_kit(settings), repository_of(settings).swapped())
     assert "The cluster works without a" in house.look().preview()
+
+
+def test_a_rebuild_does_not_bring_back_a_removed_application(parts, settings):
+    removed = records.read(settings.home, "photos").model_copy(update={"is_removed": True})
+    records.write(settings.home, removed)
+    parts.run()
+    parts.jobs.purge.assert_called_once_with("photos")
+    assert ["notes"] == [x.args[0].application.name for x in parts.jobs.parse.mock_calls]

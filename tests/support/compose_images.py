@@ -48,11 +48,20 @@ def output(*command: str) -> str:
     return subprocess.run(command, capture_output=True, text=True, check=False).stdout
 
 
+def libraries(*programs: str) -> list[str]:
+    return re.findall(r"(/\S+) \(0x", output("ldd", *programs))
+
+
+def undated(entry: tarfile.TarInfo) -> tarfile.TarInfo:
+    entry.mtime = 0
+    return entry
+
+
 def layer(paths: list[str]) -> bytes:
-    libraries = re.findall(r"(/\S+) \(0x", output("ldd", *paths))
+    paths = ["/bin/busybox", *paths]
     with tarfile.open(fileobj=(packed := io.BytesIO()), mode="w", dereference=True) as archive:
-        for path in sorted({"/bin/busybox", "/etc/passwd", "/etc/group", *paths, *libraries}):
-            archive.add(path, filter=lambda each: each.replace(mtime=0, deep=False))
+        for path in sorted({"/etc/passwd", "/etc/group", *paths, *libraries(*paths)}):
+            archive.add(path, filter=undated)
         for name in sorted(set(output("busybox", "--list").split()) - {"busybox"}):
             link = tarfile.TarInfo(f"bin/{name}")
             link.type, link.linkname = tarfile.SYMTYPE, "busybox"
@@ -61,7 +70,7 @@ def layer(paths: list[str]) -> bytes:
             folder = tarfile.TarInfo(name)
             folder.type, folder.mode, folder.uid = tarfile.DIRTYPE, 0o755, 33
             archive.addfile(folder)
-    return packed.getvalue()
+    return gzip.compress(packed.getvalue(), 1, mtime=0)
 
 
 def digest(data: bytes) -> str:
@@ -74,9 +83,10 @@ def send(method: str, url: str, data: bytes, kind: str = "application/octet-stre
         return answer.headers["Location"]
 
 
-def main(recipe: str, image: str, release: str = "1", cpu: str = "") -> None:
-    (paths, config), (name, tag) = RECIPES[recipe], image.split(":")
-    base, files = f"http://127.0.0.1:5000/v2/{name}", layer(paths)
+def push(host: str, image: str, config: object, layers: list[bytes], cpu: str = "") -> None:
+    """The layers are compressed with gzip."""
+    name, tag = image.split(":")
+    base = f"http://{host}:5000/v2/{name}"
 
     def blob(kind: str, data: bytes) -> dict[str, object]:
         send("PUT", f"{send('POST', f'{base}/blobs/uploads/', b'')}&digest={digest(data)}", data)
@@ -85,16 +95,22 @@ def main(recipe: str, image: str, release: str = "1", cpu: str = "") -> None:
     described = {
         "architecture": cpu or output("dpkg", "--print-architecture").strip(),
         "os": "linux",
-        "config": {"User": "www-data", **config, "Env": [*config["Env"], f"RELEASE={release}"]},
-        "rootfs": {"type": "layers", "diff_ids": [digest(files)]},
+        "config": config,
+        "rootfs": {"type": "layers", "diff_ids": [digest(gzip.decompress(x)) for x in layers]},
     }
     manifest = {
         "schemaVersion": 2,
         "mediaType": (kind := f"{TYPE}distribution.manifest.v2+json"),
         "config": blob("container.image.v1+json", json.dumps(described).encode()),
-        "layers": [blob("image.rootfs.diff.tar.gzip", gzip.compress(files, 1, mtime=0))],
+        "layers": [blob("image.rootfs.diff.tar.gzip", each) for each in layers],
     }
     send("PUT", f"{base}/manifests/{tag}", json.dumps(manifest).encode(), kind)
+
+
+def main(recipe: str, image: str, release: str = "1", cpu: str = "") -> None:
+    paths, config = RECIPES[recipe]
+    config = {"User": "www-data", **config, "Env": [*config["Env"], f"RELEASE={release}"]}
+    push("127.0.0.1", image, config, [layer(paths)], cpu)
 
 
 if __name__ == "__main__":

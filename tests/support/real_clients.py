@@ -31,8 +31,8 @@ _OLLAMA = "0.24.0"
 _NOT_FOR_OPEN_WEBUI = ("accelerate", "sentence-transformers", "transformers", "faster-whisper")
 
 
-def home_assistant_python() -> Path:
-    return _installed("3.14", _HOME_ASSISTANT.split()) / "python"
+def home_assistant_python(*also: str) -> Path:
+    return _installed("3.14", [*_HOME_ASSISTANT.split(), *also]) / "python"
 
 
 def open_webui_program() -> Path:

@@ -38,11 +38,11 @@ class FakeDocker(project.Project):
         self.starts = []
         self.watch = watch.Watch(self, self.folder, self.folder, has_booted=has_booted)
 
-    def after(self, seconds):
+    def after(self, seconds, address="127.0.0.1"):
         """The reported health of each container."""
         for _ in range(seconds // 2):
             self.now += 2
-            self.watch.look("127.0.0.1")
+            self.watch.look(address)
         rows = json.loads((self.folder / "containers.json").read_text())
         return {row["task"]: row["health"] for row in rows}
 
@@ -234,3 +234,12 @@ def test_a_crash_counts_as_down_only_once_the_start_is_over(docker):
     docker.exits["db"] = 1
     docker.start("db")
     assert (["db"], False) == (down_after(2), docker.watch.has_failed)
+
+
+@pytest.mark.parametrize(("claims", "starts"), [({"dns"}, 2), (set(), 1)])
+def test_only_a_dns_server_is_restarted_for_a_new_address(docker, monkeypatch, claims, starts):
+    monkeypatch.setattr("ports.claimed", lambda _: claims)
+    docker.run_task(web={})
+    docker.after(10)
+    assert {"web": "healthy"} == docker.after(10, "127.0.0.2")
+    assert starts == len(docker.starts)

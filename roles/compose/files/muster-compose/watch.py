@@ -13,6 +13,7 @@ from typing import Any
 import engine
 import front
 import outside
+import ports
 from container import WORKING, Container, backoff
 from engine import Failed
 from layout import Layout
@@ -39,7 +40,7 @@ class Watch:
         self.problems, self._digest = ["it is starting"], hashlib.sha256(text).hexdigest()
         self._has_booted, self._began, self._since = has_booted, time.monotonic(), time.time()
         self._containers: dict[str, Container] = {}
-        self._site = front.Site(project.name)
+        self._site, self._address = front.Site(project.name), ""
         # When each container of an earlier task was started, by id; None before `_prepare`.
         self._stopped: dict[str, str] | None = None
         self._starter, self._is_up, self._error = Thread(), False, ""
@@ -52,6 +53,11 @@ class Watch:
         return 0.25 if self.problems and time.monotonic() - self._began < _EAGER_SECONDS else 3
 
     def look(self, address: str) -> None:
+        if self._is_up and address != self._address:
+            if self._address and ports.DNS in ports.claimed(self._project.name):
+                # Port 53 is published on the old address, so the containers are recreated.
+                self._stopped, self._is_up, self._has_booted = None, False, False
+            self._address = address
         is_up = self._is_up  # read first: the containers must be observed after Compose has ended
         try:
             front.announce(self._project.name, address)

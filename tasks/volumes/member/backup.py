@@ -3,6 +3,8 @@
 restic passes over the folder while its jobs run. If nothing changed meanwhile, that is an instant.
 Otherwise it passes again with the jobs frozen, and reads only the files that have changed.
 If that takes too long, the earlier pass is kept, with the tag `inconsistent`.
+
+A folder that is as it was in the last pause needs no other: its snapshot repeats that content.
 """
 
 import json
@@ -58,6 +60,13 @@ class Backup:
 
     def _passes(self) -> Message:
         scan = self._scan()
+        if self._saved and (fingerprint := scan.fingerprint()) in self._saved:
+            # Otherwise restic would read the mapped files, which may be written at any moment.
+            options = [*self._options(scan), "--ignore-ctime"]
+            changed, _ = self._pass(scan, options, self._show_progress, fingerprint)
+            if not changed:
+                return {}
+            scan = self._scan()
         is_busy = time.time() - scan.last_change < _BUSY_SECONDS
         is_nearly_saved = self._parent and scan.unsaved_bytes <= _FEW_BYTES
         failure, predicted = None, 0.0
@@ -131,15 +140,20 @@ class Backup:
         self._relay.is_holding = True
         cgroups, began = self._cgroups(scan), time.monotonic()
         with frozen(cgroups, limit):
-            changed, _ = self._pass(self._scan(), options, watch)
+            still = self._scan()
+            changed, _ = self._pass(still, options, watch, still.fingerprint())
             watch({})
         return {"changed": changed, "pause_seconds": time.monotonic() - began}
 
     def _pass(
-        self, scan: Scan, options: Collection[str], watch: Callable[[Message], None]
+        self,
+        scan: Scan,
+        options: Collection[str],
+        watch: Callable[[Message], None],
+        fingerprint: int | None = None,
     ) -> tuple[str | None, bool]:
         """Run restic; return a path that changed meanwhile, and whether any file was mapped."""
-        mapped = scan.versions.keys() & processes.mapped_files()
+        mapped = scan.mapped.keys() | (scan.versions.keys() & processes.mapped_files())
         parent = f"--parent={self._parent}" if self._parent else "--force"
         excluded = [f"--exclude={literal(each)}" for each in self._tree.excluded]
         arguments = ["backup", "--json", parent, *excluded, *options, self._tree.root]
@@ -152,6 +166,8 @@ class Backup:
         if code:
             raise Failed(" ".join(errors[-3:]) or f"restic exited with {code}")
         self._parent, self._saved = self._relay.snapshot, set(scan.versions.values())
+        if fingerprint and not changed:
+            self._saved.add(fingerprint)
         return changed, bool(mapped)
 
     def _scan(self) -> Scan:

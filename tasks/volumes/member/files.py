@@ -1,18 +1,21 @@
-"""Find out which files of a volume change, without reading them.
+"""Find out which files of a volume change.
 
 restic skips a file whose size, inode and times are as in the last snapshot. But a write through
 mmap sets the times only when it makes a clean page dirty. So each file that is mapped, or changed
-while restic read it, gets a new ctime: restic then reads it again.
+while restic read it, gets a new ctime: restic then reads it again. Only its content tells
+whether a mapped file has changed.
 """
 
+import hashlib
 import os
 import stat
 import zlib
 from collections.abc import Collection, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 
 GONE = (FileNotFoundError, NotADirectoryError)
+_MOST_HASHED_BYTES = 256 * 2**20  # they are read in the pause
 
 
 def identity(facts: os.stat_result) -> int:
@@ -29,6 +32,25 @@ class Scan:
     size: int = 0
     unsaved_bytes: int = 0
     last_change: float = 0.0
+    mapped: dict[int, tuple[str, os.stat_result]] = field(default_factory=dict)
+
+    def fingerprint(self) -> int | None:
+        """The version of the whole tree, with the mapped files' content. None if it is unknown."""
+        if sum(facts.st_size for _, facts in self.mapped.values()) > _MOST_HASHED_BYTES:
+            return None
+        others = sum(version for key, version in self.versions.items() if key not in self.mapped)
+        digest = hashlib.blake2b(str(others).encode(), digest_size=16)
+        try:
+            for path, facts in sorted(self.mapped.values()):
+                digest.update(
+                    ascii((path, facts.st_ino, facts.st_size, facts.st_mtime_ns)).encode()
+                )
+                with _pinned(path, facts) as same, open(same, "rb") as file:
+                    for _ in range(0, facts.st_size, 2**20):
+                        digest.update(file.read(2**20))
+        except OSError:
+            return None
+        return int(digest.hexdigest(), 16)
 
 
 @dataclass(frozen=True)
@@ -46,6 +68,8 @@ class Tree:
             found.versions[key] = version = _version(path, facts)
             found.last_change = max(found.last_change, facts.st_ctime)
             if stat.S_ISREG(facts.st_mode):
+                if key in mapped:
+                    found.mapped[key] = path, facts
                 found.files += 1
                 found.size += facts.st_size
                 found.unsaved_bytes += 0 if version in saved else facts.st_size
@@ -85,14 +109,21 @@ def _version(path: str, facts: os.stat_result) -> int:
 
 
 def _touch(path: str, facts: os.stat_result) -> os.stat_result:
-    """Change only a file's ctime. It may have become a link meanwhile, which is not followed."""
-    with suppress(OSError):
-        descriptor = os.open(path, os.O_PATH | os.O_NOFOLLOW)
-        try:
-            now = os.fstat(descriptor)
-            if stat.S_ISREG(now.st_mode) and identity(now) == identity(facts):
-                os.chmod(f"/proc/self/fd/{descriptor}", stat.S_IMODE(now.st_mode))
-                return os.fstat(descriptor)
-        finally:
-            os.close(descriptor)
+    """Change only a file's ctime."""
+    with suppress(OSError), _pinned(path, facts) as same:
+        os.chmod(same, stat.S_IMODE(os.stat(same).st_mode))
+        return os.stat(same)
     return facts
+
+
+@contextmanager
+def _pinned(path: str, facts: os.stat_result) -> Iterator[str]:
+    """A path to just this regular file. Raises OSError if it has become a link or another file."""
+    descriptor = os.open(path, os.O_PATH | os.O_NOFOLLOW)
+    try:
+        now = os.fstat(descriptor)
+        if not stat.S_ISREG(now.st_mode) or identity(now) != identity(facts):
+            raise FileNotFoundError(path)
+        yield f"/proc/self/fd/{descriptor}"
+    finally:
+        os.close(descriptor)

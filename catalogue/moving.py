@@ -7,7 +7,7 @@ from contextlib import suppress
 from catalogue.operation import Cluster, refusal
 from catalogue.subjects.network import parse_ports
 from clients.ssh.shell import Shell
-from fleet.backup import repository
+from fleet.backup import losses, repository
 from fleet.backup.problems import is_real
 from fleet.cluster import servers
 from fleet.configuration.product import PRODUCT
@@ -115,6 +115,7 @@ def preview(settings: Settings, machine: Machine, fleet: Sequence[Machine] = ())
     keys += ["move-restarts-nomad"] if servers.LABEL in machine.labels else []
     if [each.name for each in servers.members(fleet) if servers.is_server(each)] == [machine.name]:
         keys.append("move-only-server")
+    keys += [] if settings.notify_from_member else ["move-offers-watcher"]
     lines = [Text(key, machine=machine.name, url=page_url(machine)) for key in keys]
     source = upstream_of(source_of())
     key = "move-source" if source.is_remote else "move-leaves-source"
@@ -124,10 +125,12 @@ def preview(settings: Settings, machine: Machine, fleet: Sequence[Machine] = ())
 
 def backup_advice(settings: Settings, machine: Machine) -> list[Text]:
     """Warnings about repositories that are of no use to the new control node."""
-    found = []
-    if repository.keepers(settings, [machine]):
-        found.append(Text("move-keeps-backups", machine=machine.name))
-    with suppress(BackupFailed):
-        folders = (each.name for each in repository.repository_of(settings).both if each.folder)
-        found += [Text("move-leaves-backups", folder=folder) for folder in folders]
+    try:
+        both = repository.repository_of(settings).both
+    except BackupFailed:
+        return []
+    found = [Text("move-leaves-backups", folder=each.name) for each in both if each.folder]
+    usable = [each for each in losses.repositories(settings) if not each.folder]
+    if usable and all(repository.is_on(each, machine) for each in usable):
+        found.insert(0, Text("move-keeps-backups", machine=machine.name))
     return found

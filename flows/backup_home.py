@@ -1,8 +1,14 @@
-"""Back up Muster's home, its databases, the site folder and jobs' volumes every night."""
+"""Back up Muster's home, its databases, the site folder and jobs' volumes."""
+
+from datetime import UTC, datetime
+from functools import partial
 
 from prefect.logging import get_run_logger
+from prefect.runtime import flow_run
 
+from fleet.backup import contents, schedule, status
 from fleet.backup.repository import is_configured
+from fleet.host import locks
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
@@ -17,17 +23,27 @@ def backup_home() -> str:
     run, log = current_run(), get_run_logger()
     if not is_configured(run.settings):
         return "No backup repository is set."
-    saved = run_step("back up", lambda: save(run.settings))
+    is_scheduled = bool({"auto-scheduled", schedule.MISSED_TAG} & {*flow_run.tags})
+    adapts = is_scheduled and run.settings.backup_adaptive
+    if adapts and locks.is_held(contents.lock_path(run.settings)):
+        return "Another backup or a restore is running. This backup is made up afterwards."
+    last, now = status.read(run.settings.home).saved_at, datetime.now(UTC)
+    prunes = not adapts or schedule.is_due(run.settings, last, now, schedule.DAILY)
+    copy = partial(second.copy, run.settings, prunes=prunes)
+    saved = run_step("back up", lambda: save(run.settings, prunes=prunes))
     for warning in saved.warnings:
         log.warning("%s", warning)
     log.info("%s", saved.sentence())
     # A failed volume or copy has its own entry in TODO.md.
-    with second.also_on_failure(lambda: second.copy(run.settings)):
-        outcomes = run_step("back up the volumes", lambda: save_volumes(run.settings))
+    with second.also_on_failure(copy):
+        outcomes = run_step(
+            "back up the volumes",
+            lambda: save_volumes(run.settings, only_due=adapts, prunes=prunes),
+        )
     for outcome in outcomes:
         (log.info if outcome.backup else log.warning)("%s", outcome.sentence())
     sentences = [each.sentence() for each in (saved, *outcomes)]
-    if copied := run_step("copy to a second repository", lambda: second.copy(run.settings)):
+    if copied := run_step("copy to a second repository", copy):
         (log.info if copied.succeeded else log.warning)("%s", copied.text)
         sentences.append(copied.text)
     return " ".join(sentences)

@@ -5,7 +5,7 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from fleet.backup.repository import Repository
+from fleet.backup.repository import Repository, repository_of
 from fleet.editable import editing
 from fleet.errors import InvalidRequest
 from flows.backup_home import backup_home
@@ -16,22 +16,32 @@ from flows.runtime.step import run_step
 from flows.steps import standing_schedules
 from tasks import ssh
 from tasks.backup import setup
+from tasks.backup.second import also_on_failure
 
 DraftId = Annotated[str, Field(pattern=r"^[0-9a-f-]{36}$")]
 
 
 @lifecycle_flow(name="setup-backup")
-def setup_backup(machine: MachineName | None = None, draft: DraftId | None = None) -> str:
+def setup_backup(
+    machine: MachineName | None = None,
+    draft: DraftId | None = None,
+    copy_on: MachineName | None = None,
+) -> str:
     """Keep Muster's backups on a machine, or at an address, and make the first backup there.
 
     Args:
         machine: The machine that is to keep the backups.
         draft: The id under which the page has stored a folder or an address.
+        copy_on: The machine that is to get a copy of every backup, unless another place does.
     """
     run = current_run()
     repository = run_step("prepare the repository", lambda: _prepared(run, machine, draft))
     run_step("open or create the repository", lambda: setup.adopt(run.settings, repository))
     run_step("start the schedules", lambda: standing_schedules.update(run.settings))
+    if copy_on and not repository_of(run.settings).second:
+        with also_on_failure(backup_home.fn):  # the first repository still gets its backup
+            copy = run_step("prepare the second repository", lambda: _prepared(run, copy_on, None))
+            run_step("create the second repository", lambda: setup.adopt_second(run.settings, copy))
     return backup_home.fn()
 
 

@@ -1,15 +1,23 @@
 """Make up a scheduled backup that was missed while this computer was off, asleep or away.
 
 Prefect starts its late run the moment a laptop wakes, often before the network is back.
+A volume's first backup is made up too, if the deployment of its job has made none.
 """
 
+import asyncio
 import logging
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
+from clients.cluster import volume_jobs, workload
+from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
-from fleet.backup import contents, repository, status
-from fleet.backup.choice import is_future
-from fleet.backup.schedule import last_due
+from fleet.backup import contents, repository, status, volume_status
+from fleet.backup.schedule import MISSED_TAG, is_due, last_due
+from fleet.cluster import volumes
+from fleet.cluster.volumes import Volume
 from fleet.errors import MusterError
 from fleet.host import locks
 from fleet.host.worker_thread import WorkerThread
@@ -24,8 +32,6 @@ _FLOW = status.FLOWS["backup"]
 _EVERY_SECONDS = 30.0
 # Time for the network, the health checks and Prefect's own run. A longer gap was a suspend.
 _SETTLE = timedelta(minutes=2)
-# Prefect's worker takes a run some seconds before its time.
-_EARLY = timedelta(minutes=1)
 
 
 class MissedBackup(WorkerThread):
@@ -45,9 +51,8 @@ class MissedBackup(WorkerThread):
         saved_at = status.read(self._settings.home).saved_at
         if saved_at is None or not repository.is_configured(self._settings):
             return
-        if saved_at >= (due := last_due(self._settings, now)) - _EARLY and not is_future(
-            saved_at, now
-        ):
+        due = last_due(self._settings, now)
+        if not is_due(self._settings, saved_at, max(due, now - _SETTLE)):
             return
         since = max(due, self._awake_since)
         key = f"missed-backup-{since.timestamp():.0f}"
@@ -55,8 +60,30 @@ class MissedBackup(WorkerThread):
             return
         if self._is_in_reach() and self._is_scheduled() and not self._is_under_way():
             deployment, name = f"{_FLOW}/{_FLOW}", "make up a missed backup"
-            self._prefect.create_run(deployment, {}, idempotency_key=key, name=name)
+            self._prefect.create_run(
+                deployment, {}, idempotency_key=key, name=name, tags=[MISSED_TAG]
+            )
             self._started = key
+
+    def start_first_backup(self) -> None:
+        """One try for each volume, once a healthy job uses it. Raises MusterError."""
+        settings = self._settings
+        failed = {key for key, last in volume_status.read(settings).items() if last.failure}
+        known = (each for each in volumes.read(settings).volumes if each.id not in failed)
+        new = [each for each in known if volume_status.lacks_first(settings, each)]
+        if not (new and self._is_in_reach() and self._is_scheduled()):
+            return
+        with self._registry.read() as session:
+            fleet = machines.listing(session)
+        for volume, allocation in asyncio.run(on_nomad(settings, fleet, partial(_in_use, new))):
+            if self._is_under_way("backup-volume", "setup-backup", "deploy-expert"):
+                return
+            self._prefect.create_run(
+                "backup-volume/backup-volume",
+                {"name": volume.name, "source": volume.machine},
+                idempotency_key=f"first-backup-{volume.id}-{allocation}",
+                name=volume.name,
+            )
 
     def _is_in_reach(self) -> bool:
         """Whether the repository's disk is plugged in, or its machine is on or can be woken."""
@@ -73,16 +100,27 @@ class MissedBackup(WorkerThread):
         found = [e for e in self._prefect.deployments() if e.name == _FLOW and not e.paused]
         return any(schedule.active for each in found for schedule in each.schedules)
 
-    def _is_under_way(self) -> bool:
+    def _is_under_way(self, *others: str) -> bool:
         if locks.is_held(contents.lock_path(self._settings)):
             return True
-        return not all(run.has_ended for run in self._prefect.recent_runs(flows=[_FLOW]))
+        return not all(run.has_ended for run in self._prefect.recent_runs(flows=[_FLOW, *others]))
 
     def _run(self) -> None:
         while not self._stopping.wait(_EVERY_SECONDS):
             try:
                 self.poll(datetime.now(UTC))
+                self.start_first_backup()
             except MusterError as error:
                 logger.info("making up a backup postponed: %s", error.detail)
             except Exception:
                 logger.exception("making up a backup failed and will be retried")
+
+
+def _in_use(known: Sequence[Volume], nomad: Nomad) -> list[tuple[Volume, str]]:
+    """The volumes that a healthy allocation uses, each with its id."""
+    healthy, found = {each.id for each in workload.allocations(nomad) if each.is_healthy}, []
+    for volume in known:
+        users = {each.allocation for each in volume_jobs.mounts(nomad, volume.machine, volume.name)}
+        if users & healthy:
+            found.append((volume, min(users & healthy)))
+    return found

@@ -1,10 +1,13 @@
 """Make, check and prune backups. Their commands work without Prefect."""
+# ruff: noqa: PLC0415 - the settings are slow to import
 
+from contextlib import suppress
 from typing import Annotated
 
 from catalogue.flow_entries import FromCommand, PinnedFlag, flow_entry
 from catalogue.operation import Change, Cluster, refusal
 from catalogue.parameters import Arg, Pinned
+from fleet.errors import InvalidRequest
 from fleet.messages import Text, paragraphs
 
 _DRAFT = Arg(
@@ -12,7 +15,9 @@ _DRAFT = Arg(
 )
 
 
-@flow_entry("backup setup", "machine", "draft", asks=lambda exact: "is_proposed" in exact)
+@flow_entry(
+    "backup setup", "machine", "draft", "copy_on", asks=lambda exact: "is_proposed" in exact
+)
 def setup_backup(
     cluster: Cluster,
     machine: Annotated[str, Arg("The machine that is to keep the backups.")] = "",
@@ -24,7 +29,9 @@ def setup_backup(
     chosen: FromCommand = None,
 ) -> Change:
     """Choose the machine that keeps Muster's backups, and make the first backup."""
-    del second, is_proposed, copy_on  # only the command has them, in `chosen`
+    from fleet.backup import defaults
+
+    del second, is_proposed  # only the command has them, in `chosen`
     if chosen is None and bool(machine) == bool(draft):
         raise refusal("backup-setup-needs-target")
     pins = {name: value for name, value in (chosen or {}).items() if value}
@@ -33,9 +40,26 @@ def setup_backup(
     if machine:
         pins["machine"] = cluster.named(machine).name
         lines.insert(0, Text("setting-repository-account", **pins))
+    first = _machine_with_folder(cluster, draft) if draft else pins.get("machine")
+    if chosen is None and first:
+        copy = copy_on or defaults.proposed_copy(cluster.settings, cluster.fleet, first)
+        pins |= {"copy_on": cluster.named(copy).name} if copy else {}
     if "copy_on" in pins:
-        lines.insert(1, Text("preview-backup-copy", **pins))
+        lines.insert(-1, Text("preview-backup-copy", machine=first, copy_on=pins["copy_on"]))
+    if defaults.becomes_hourly(cluster.settings):
+        lines.append(Text("preview-backup-hourly"))
     return Change(paragraphs(lines), pins=pins)
+
+
+def _machine_with_folder(cluster: Cluster, draft: str) -> str | None:
+    """This computer, if it is in the fleet and the draft names a folder."""
+    from fleet.backup.repository import is_this_computer
+    from fleet.editable.editing import repository_in
+
+    own = next((each.name for each in cluster.fleet if is_this_computer(each)), None)
+    with suppress(InvalidRequest):  # the agent may lack the home
+        return own if own and repository_in(cluster.settings, draft).startswith("/") else None
+    return None
 
 
 @flow_entry("backup now", is_harmless=True)

@@ -76,13 +76,14 @@ def setup(
     """Choose where backups go, write the recovery kit, and make the first backup.
 
     Without an argument, it proposes another machine of the fleet, and a second for a copy. From
-    then on, Muster makes a backup every night and checks the newest one every week.
+    then on, Muster makes a backup every hour and checks the newest one every week.
 
     For s3:https://HOST/BUCKET it asks for the keys, or takes AWS_ACCESS_KEY_ID and
     AWS_SECRET_ACCESS_KEY. They go into the kit.
     """
     from catalogue.subjects.backup_runs import setup_backup
     from cli.flow_commands import run_here
+    from fleet.backup.defaults import proposed_copy
     from fleet.configuration.values import restic_address
     from fleet.host import privileges
 
@@ -98,7 +99,9 @@ def setup(
     is_proposed = repository is None and machine is None and second is not False and not is_set
     machine = _proposed(loaded, is_second=bool(second)) if is_proposed else machine
     chosen = {"second": {True: "on", False: "off", None: ""}[second], "is_proposed": is_proposed}
-    copy_on = _proposed_copy(loaded, machine) if machine and is_proposed and not second else None
+    copy_on = None
+    if machine and is_proposed and not second:
+        copy_on = proposed_copy(loaded, known_machines(loaded), machine)
     run_here(
         setup_backup,
         {"machine": machine or "", "chosen": chosen | {"copy_on": copy_on}},
@@ -345,7 +348,7 @@ def _at_address(settings: "Settings", address: str) -> "Repository":
 
 
 def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
-    """On a control node, this command could write where the nightly run cannot."""
+    """On a control node, this command could write where the scheduled run cannot."""
     from fleet.backup.repository import is_read_only
 
     if is_read_only(settings, repository):
@@ -356,29 +359,15 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
 
 
 def _proposed(settings: "Settings", *, is_second: bool) -> str:
+    from fleet.backup.defaults import propose
     from fleet.backup.repository import keepers, repository_of
     from fleet.host.addresses import own_addresses
-    from tasks.backup.setup import propose
 
     if is_second:
         repository_of(settings)  # there must be a first
     fleet = known_machines(settings)
     taken = keepers(settings, fleet) if is_second else []
     return propose([each for each in fleet if each not in taken], own_addresses()).name
-
-
-def _proposed_copy(settings: "Settings", first: str) -> str | None:
-    """An existing set-up keeps its second repository, or none, unless that becomes the first."""
-    from fleet.backup.repository import is_configured, repository_of
-    from fleet.host.addresses import own_addresses
-    from tasks.backup.setup import propose_second
-
-    if is_configured(settings):
-        second = repository_of(settings).second
-        if not (second and second.sftp and second.address.startswith(f"sftp:{first}:")):
-            return None
-    found = propose_second(known_machines(settings), first, own_addresses())
-    return found.name if found else None
 
 
 def _on_machine(settings: "Settings", name: str) -> "Repository":
@@ -396,7 +385,7 @@ def _on_machine(settings: "Settings", name: str) -> "Repository":
 
 
 def _start_schedules(settings: "Settings") -> None:
-    """Resume the nightly backup. If Muster is not running, its next start does that."""
+    """Resume the scheduled backup. If Muster is not running, its next start does that."""
     from cli.up.claim import holder
     from clients.http_check import answers
     from clients.prefect.environment import prefect_environment

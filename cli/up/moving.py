@@ -88,7 +88,7 @@ def show_end(settings: Settings, record: Move, tell: Callable[[str], None]) -> l
             if "QR codes" not in line
         ),
         f"Its command line: {ssh} sudo muster status",
-        *(f"! {text}" for text in backup_advice(settings, machine)),
+        *(f"! {text.to('en')}" for text in backup_advice(settings, machine)),
     ):
         tell(line)
     return links

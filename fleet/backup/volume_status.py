@@ -8,6 +8,7 @@ from typing import Any, Literal
 from pydantic import TypeAdapter
 
 from fleet.backup.choice import is_future
+from fleet.backup.repository import is_configured
 from fleet.cluster.volumes import Volume
 from fleet.conditions.finding import Finding
 from fleet.host.atomic_files import atomic_write
@@ -32,6 +33,9 @@ class Latest(Frozen):
     saved_in: str | None = None
     pause_seconds: float | None = None
     pause_limit: float | None = None
+    interval_hours: int = 1
+    interval_from: datetime | None = None
+    """With `backup_adaptive`, the interval that the attempt at this time has called for."""
     inconsistent_backup: str | None = None
     """What the last attempt stored, if its pause failed. It does not count for `saved_at`."""
     changed_meanwhile: str | None = None
@@ -57,6 +61,14 @@ _BY_VOLUME = TypeAdapter(dict[str, Latest])
 def is_wanted(settings: Settings, volume: Volume) -> bool:
     """Whether backups include the volume: both the inventory and a setting can exclude it."""
     return volume.backup and volume.id not in settings.backup_skipped_volumes
+
+
+def lacks_first(settings: Settings, volume: Volume) -> bool:
+    """Not in a deleted volume's place: the owner may be about to restore its newest backup."""
+    if not (is_configured(settings) and is_wanted(settings, volume)):
+        return False
+    last = read(settings).get(volume.id, Latest())
+    return last.saved_at is None and last.size is None
 
 
 def read(settings: Settings) -> dict[str, Latest]:

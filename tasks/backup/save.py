@@ -52,7 +52,7 @@ class Saved(Frozen):
         return f"Backup {self.id} is in {self.repository}: {sizes}."
 
 
-def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
+def save(settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = True) -> Saved:
     """Make a backup, and delete those past their retention. Raises MusterError or OSError."""
     restic = Restic(settings, repository_of(settings))
     repository, began = restic.repository, datetime.now(UTC)
@@ -75,9 +75,10 @@ def save(settings: Settings, step: work.Steps = work.quietly) -> Saved:
             is_on_second_disk=is_apart,
             checked_at=latest.checked_at if latest.repository == repository.name else None,
         )
-        with step("delete old backups"):
-            prune.with_room(settings, repository, partial(restic.prune, latest.home_id))
-            prune.set_reserve(settings, repository, is_wanted=True)
+        if prunes:
+            with step("delete old backups"):
+                prune.with_room(settings, repository, partial(restic.prune, latest.home_id))
+                prune.set_reserve(settings, repository, is_wanted=True)
         work.succeeded(settings, "backup", began)
     warnings += [
         str(damage(settings.home, settings.home / x)) for x in damaged_files(settings.home)

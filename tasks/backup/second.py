@@ -28,9 +28,11 @@ class Outcome(Frozen):
     text: str
 
 
-def copy(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None:
+def copy(
+    settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = True
+) -> Outcome | None:
     """Copy the backups that it lacks, and prune it. None without a second repository."""
-    return _recorded(settings, "copy", _copy, step, "copy the backups to")
+    return _recorded(settings, "copy", partial(_copy, prunes=prunes), step, "copy the backups to")
 
 
 def copy_volume(
@@ -98,12 +100,13 @@ def _transfer(
     return list(_copy_volumes(settings, source, target, ids or volume_ids(settings)))
 
 
-def _copy(settings: Settings, second: Repository) -> str:
+def _copy(settings: Settings, second: Repository, *, prunes: bool) -> str:
     began, target = datetime.now(UTC), VolumeRepository(settings, second)
     errors = _transfer(settings, second)
-    target.prune(target.home_id)
-    target.prune_volumes()
-    prune.set_reserve(settings, second, is_wanted=True)
+    if prunes:
+        target.prune(target.home_id)
+        target.prune_volumes()
+        prune.set_reserve(settings, second, is_wanted=True)
     if errors:
         raise errors[0]
     status.update(settings.home, copied_at=began)

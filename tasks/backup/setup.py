@@ -1,12 +1,10 @@
 """Choose and create a backup repository, and write its recovery kit."""
 
 import secrets
-from collections.abc import Collection, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Mapping
 
 from clients.restic import NoRepository, Restic
-from fleet import data_disk
-from fleet.backup import status, volume_status
+from fleet.backup import defaults, status, volume_status
 from fleet.backup.credentials import credentials_for
 from fleet.backup.repository import (
     Repository,
@@ -16,11 +14,12 @@ from fleet.backup.repository import (
     repository_of,
     write_kit,
 )
+from fleet.editable import editing
+from fleet.editable.models import Change
 from fleet.errors import InvalidRequest
 from fleet.host.ssh_logins import login
 from fleet.models import Machine
 from fleet.settings import Settings
-from fleet.states import MachineState
 from tasks.backup import work
 from tasks.backup.save import check_source
 from tasks.backup.waking import wake_keepers
@@ -29,39 +28,7 @@ from tasks.ssh import ensure_key
 PLAYBOOK = "backup_target.yaml"
 # As in the role backup_target.
 _USER, _FOLDER = "muster-backup", "/repositories"
-
-
-def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine:
-    """The healthy machine with the most free space. Pure. Raises InvalidRequest."""
-
-    def free_space(machine: Machine) -> int:
-        mounts = {each.mount: each.free_bytes for each in machine.health.readings.filesystems or ()}
-        if machine.data_disk:
-            return mounts.get(data_disk.MOUNT, 0)
-        return mounts.get("/var", mounts.get("/", 0))
-
-    able = [
-        each
-        for each in fleet
-        if each.state is MachineState.READY and each.health.status == "online"
-        if each.address not in own_addresses and not each.has_failing_disk
-    ]
-    if not able:
-        raise InvalidRequest(
-            "No other machine is ready, online and healthy enough to keep the backups.",
-            remedy="Name a second disk or a restic address: muster backup setup FOLDER",
-        )
-    return max(able, key=free_space)
-
-
-def propose_second(
-    fleet: Sequence[Machine], first: str, own_addresses: Collection[str]
-) -> Machine | None:
-    """Where the first machine's own volumes survive it; Muster's computer comes last. Pure."""
-    for avoided in (own_addresses, ()):
-        with suppress(InvalidRequest):
-            return propose([each for each in fleet if each.name != first], avoided)
-    return None
+propose = defaults.propose  # a released name
 
 
 def at_address(
@@ -112,6 +79,8 @@ def adopt(settings: Settings, repository: Repository) -> None:
         restic.snapshots()
     except NoRepository:
         restic.create()
+    if defaults.becomes_hourly(settings):
+        editing.apply(settings, Change(changes=defaults.HOURLY))
     _write(settings, repository, second)
 
 

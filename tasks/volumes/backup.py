@@ -3,11 +3,12 @@
 import re
 from collections.abc import Sequence
 from contextlib import closing, suppress
+from datetime import UTC, datetime
 from functools import partial
 
 from clients.cluster.volume_jobs import Mount
 from clients.restic_fencing import Fence
-from fleet.backup import volume_status
+from fleet.backup import schedule, volume_status
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, size_text
 from fleet.backup.volume_status import Latest
 from fleet.cluster import volumes
@@ -56,13 +57,20 @@ class Outcome(Frozen):
         return f"{text}."
 
 
-def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Outcome]:
+def save_volumes(
+    settings: Settings,
+    step: work.Steps = work.quietly,
+    *,
+    only_due: bool = False,
+    prunes: bool = True,
+) -> list[Outcome]:
     """Back up each volume, whatever becomes of the others, and record the outcomes."""
     fleet = _fleet(settings)
     names = {each.name for each in fleet}
     with work.locked(settings):
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
         wanted = [each for each in known if volume_status.is_wanted(settings, each)]
+        wanted = [each for each in wanted if not only_due or _is_due(settings, each)]
         if not wanted:
             return []
         repository = VolumeRepository(settings)
@@ -71,7 +79,7 @@ def save_volumes(settings: Settings, step: work.Steps = work.quietly) -> list[Ou
         with step("delete old backups of volumes"):
             if any(" is full." in (each.failure or "") for each in outcomes):
                 prune.make_room(settings, repository.repository)
-            else:
+            elif prunes:
                 repository.prune_volumes(keep_unfinished=True)
     return outcomes
 
@@ -115,6 +123,13 @@ def _seconds(duration: str) -> int:
             remedy="Use a duration such as 30s or 10m.",
         )
     return int(found[1]) * _SECONDS[found[2]]
+
+
+def _is_due(settings: Settings, volume: Volume) -> bool:
+    last = volume_status.read(settings).get(volume.id, Latest())
+    return last.interval_hours <= settings.backup_interval_hours or schedule.is_due(
+        settings, last.interval_from, datetime.now(UTC), last.interval_hours
+    )
 
 
 def _fleet(settings: Settings) -> Sequence[Machine]:
@@ -176,7 +191,11 @@ def _save(
             f"{machine.name} accepts no jobs, so {', '.join(stopping)} could not start again there."
         )
     with jobs.stopped(only_if_asked=True):
-        backup = save()
+        try:
+            backup = save()
+        finally:
+            daily = {"interval_hours": schedule.DAILY, "interval_from": datetime.now(UTC)}
+            volume_status.update(jobs.settings, jobs.volume.id, **daily)
     jobs.wait_until_started(stopping)
     return backup
 

@@ -1,7 +1,7 @@
-"""The backup that follows an application's first deployment."""
+"""The backup that follows a job's first deployment."""
 
-from fleet.backup import contents, volume_status
-from fleet.backup.repository import is_configured
+from fleet.backup import contents
+from fleet.backup.volume_status import lacks_first as is_due
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.host import locks
@@ -11,18 +11,12 @@ from tasks.backup.save import save
 from tasks.retry import Log
 from tasks.volumes.backup import save_volume
 
-_LOCK_SECONDS = 120.0  # a nightly backup may hold the lock for hours
+__all__ = ["is_due", "make"]
+
+_LOCK_SECONDS = 120.0  # a scheduled backup may hold the lock for hours
 
 
-def is_due(settings: Settings, volume: Volume) -> bool:
-    """Not in a deleted volume's place: the owner may be about to restore its newest backup."""
-    if not (is_configured(settings) and volume_status.is_wanted(settings, volume)):
-        return False
-    last = volume_status.read(settings).get(volume.id, volume_status.Latest())
-    return last.saved_at is None and last.size is None
-
-
-def make(settings: Settings, volume: Volume, log: Log) -> None:
+def make(settings: Settings, volume: Volume, log: Log) -> str:
     """The home is saved too: a restore needs its record of the application, and the job."""
     lock = contents.lock_path(settings)
     with locks.hold(lock, what="The backup lock", timeout=_LOCK_SECONDS, waiting=log.info):
@@ -36,3 +30,4 @@ def make(settings: Settings, volume: Volume, log: Log) -> None:
         finally:
             if copied := second.copy_volume(settings, volume.name, volume.machine):
                 (log.info if copied.succeeded else log.warning)("%s", copied.text)
+    return f"{outcome.sentence()} {copied.text}" if copied else outcome.sentence()

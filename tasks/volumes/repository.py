@@ -10,7 +10,7 @@ from functools import partial
 from clients.repository_files.files import Files
 from clients.restic import NoRepository
 from clients.volume_backups import VolumeBackups, VolumeRestic
-from fleet.backup import pauses, volume_status
+from fleet.backup import pauses, schedule, volume_status
 from fleet.backup.choice import best_first
 from fleet.backup.volume_backups import (
     Survey,
@@ -121,10 +121,11 @@ class VolumeRepository(VolumeBackups):
             saved_in=self.repository.name,
             suspicion=None,
             is_interrupted=False,
+            interval_from=backup.time,
         )
         if backup.is_inconsistent:
             error = OnlyInconsistent(backup, sanitize(result.pause_failure, 400))
-            record(inconsistent_backup=backup.id, failure=str(error))
+            record(inconsistent_backup=backup.id, failure=str(error), interval_hours=schedule.DAILY)
             raise error
         record(
             saved_at=backup.time,
@@ -132,6 +133,7 @@ class VolumeRepository(VolumeBackups):
             inconsistent_backup=None,
             pause_limit=pause and pause.seconds,
             pause_seconds=result.pause_seconds,
+            interval_hours=schedule.interval_after(result.pause_seconds or 0),
             changed_meanwhile=sanitize(result.changed)
             if result.changed and pause and not pause.spared
             else None,

@@ -25,6 +25,7 @@ from fleet.settings import Settings
 from lab import machine as laboratory
 from lab.addresses import lab_names
 from tasks.volumes.restore import restore_missing
+from tests.support.backups import await_first_backup
 from tests.support.cluster_up import Muster, muster_up, settings_of
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for
@@ -85,17 +86,19 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
             client, server = (m.name for m in sorted(known_machines(settings), key=is_server))
             made = Lab(laboratory_settings(settings), run, server, client)
             made.muster("backup", "setup", str(folder / "repository"))
+            made.muster("settings", "unset", "backup_interval_hours")  # the tests count backups
             variables = settings.site / "inventory" / "host_vars"
             variables.mkdir(exist_ok=True)
             (variables / f"{client}.yaml").write_text("nomad_host_volumes: {data: /srv/data}\n")
             made.muster("cluster", "create", "--yes")
             made.shell(client, "echo first >/srv/data/note")
+            assert "has no backup" in made.muster("volume", "restore", "data", "--yes", code=1)
             made.muster("deploy", "notes", "--yes")
+            await_first_backup(made.settings, f"{client}/data", SECONDS)
             yield made
 
 
 def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None:
-    assert "has no backup" in lab.muster("volume", "restore", "data", "--yes", code=1)
     starts = lab.await_served(lab.client, "starts")
     assert f"data on {lab.client} is in backup" in lab.muster("backup", "now")
     assert f"{starts}\nstarted" == lab.await_served(lab.client, "starts")
@@ -116,7 +119,7 @@ def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
     lab.shell(lab.client, "rm /usr/local/bin/restic")
     assert "" == served
     assert "first" == lab.await_served(lab.client)
-    assert 1 == len(lab.json("volume", "list", "data"))
+    assert 2 == len(lab.json("volume", "list", "data"))
 
 
 def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data(lab: Lab) -> None:

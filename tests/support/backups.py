@@ -16,7 +16,8 @@ from sqlalchemy import create_engine, text
 
 from agent_app.storage.store import Store
 from clients.restic_keys import quick_key
-from fleet.backup import contents
+from fleet.backup import contents, volume_status
+from fleet.host import locks
 from fleet.registry import machines
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
@@ -24,6 +25,7 @@ from tasks.backup import restore, setup  # noqa: F401 - imported once, not by ea
 from tasks.volumes.folder import SCRIPT, RemoteFolder
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
+from tests.support.waiting import wait_for
 
 _OF_BACKUPS = ("kit-download.json", "home-id.json", "backup.json", "volume-backups.json")
 PASSWORD = "made-up-password-4711"
@@ -139,3 +141,13 @@ def small_disk(folder: Path, size: str) -> Iterator[Path]:
         yield folder
     finally:
         subprocess.run(["umount", folder], check=True)
+
+
+def await_first_backup(settings: Settings, volume_id: str, seconds: float) -> None:
+    """A running Muster makes it once a healthy job uses the volume."""
+
+    def is_made() -> bool:
+        last = volume_status.read(settings).get(volume_id)
+        return bool(last and last.saved_at) and not locks.is_held(contents.lock_path(settings))
+
+    wait_for(f"the first backup of {volume_id}", is_made, seconds)

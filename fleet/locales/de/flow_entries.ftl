@@ -46,7 +46,8 @@ preview-second-backup =
         [off] Frühere Kopien bleiben, wo sie sind.
        *[on] Das zweite Sicherungsziel erhält eine Kopie jeder Sicherung.
     }
-preview-backup-copy = { $copy_on } bekommt auch ein solches Konto und eine Kopie jeder Sicherung, damit die Volumes von { $machine } einen Ausfall überstehen. Soll die Kopie stattdessen außer Haus liegen, führe danach aus: muster backup setup --second ADRESSE
+preview-backup-hourly = Danach wird stündlich gesichert. Hat sich ein Volume geändert, pausieren seine Jobs dabei; dauert das lange, wird es seltener gesichert.
+preview-backup-copy = { $copy_on } bekommt ein Konto ohne Shell und eine Kopie jeder Sicherung, damit die Volumes von { $machine } einen Ausfall überstehen. Soll die Kopie stattdessen außer Haus liegen, führe danach aus: muster backup setup --second ADRESSE
 backup-setup-needs-target = Nenne entweder einen Computer oder einen Ordner für die Sicherungen.
 restore-volume-is-there = { $volume } ist schon auf { $machine } und behält seine Dateien.
 restore-volume-present-files = Die jetzigen Dateien des Volumes werden nach { $path } auf { $machine } kopiert. Die in { $old_path } auf { $source } bleiben ungenutzt liegen.

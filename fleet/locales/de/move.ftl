@@ -10,6 +10,7 @@ move-not-found = Der Steuerrechner { $machine } wurde unter { $address } nicht g
 move-not-found-remedy = Schalte ihn ein. Falls er eine neue Adresse hat: muster control-node move { $machine } --address ADDRESS
 move-address-unused = --address erwartet die neue IP-Adresse des Rechners, auf den Muster bereits umgezogen ist.
 move-address-unused-remedy = Vor einem Umzug: muster machine address { $machine } ADDRESS
+move-offers-watcher = Um von einem Ausfall von { $machine } zu erfahren, schalte unter Einstellungen → Benachrichtigungen „Ausfall des Steuerrechners melden“ ein.
 move-keeps-backups = { $machine } bewahrt auch Musters Sicherungen auf; beides könnte zugleich verloren gehen. Wähle nach dem Umzug unter Einstellungen → Sicherung einen anderen Ort.
 move-leaves-backups = Die Sicherungen in { $folder } bleiben auf diesem Computer, wo der Steuerrechner sie nicht erreicht. Wähle nach dem Umzug unter Einstellungen → Sicherung einen anderen Ort.
 move-from-control-node = Muster läuft schon auf einem Steuerrechner.

@@ -20,6 +20,9 @@ setting-notify-language-value = { $value ->
         [de] Deutsch
        *[other] { $value }
     }
+setting-notify-from-member = Ausfall des Steuerrechners melden
+setting-notify-from-member-help = Ein Mitglied benachrichtigt dich, wenn der Steuerrechner 10 Minuten nicht antwortet. Dafür muss es deine Ziele speichern.
+setting-notify-from-member-effect = Solange dies an ist, speichert ein Mitglied alle Benachrichtigungs-URLs samt Passwörtern, lesbar für sein root. Es bekommt das Paket apprise und einen Timer, und schläft nicht. Das Ausschalten löscht dort die URLs und den Timer. Es wirkt nur auf einem Steuerrechner.
 setting-heartbeat-url = Heartbeat-URL
 setting-heartbeat-url-help = Muster ruft sie jede Minute auf, damit ein Dienst wie Uptime Kuma merkt, wenn Muster ausfällt.
 setting-time-zone = Zeitzone
@@ -46,6 +49,8 @@ setting-backup-interval-hours-value = { $value ->
         [24] einmal am Tag
        *[other] alle { $value } Stunden
     }
+setting-backup-adaptive = Seltener nach langen Pausen
+setting-backup-adaptive-help = Ein Volume, dessen Jobs länger als 10 Sekunden pausieren, wird seltener gesichert, aber mindestens täglich.
 setting-backup-keep-daily = Tägliche Sicherungen behalten
 setting-backup-keep-daily-help = Alle Sicherungen der letzten zwei Tage bleiben zusätzlich erhalten.
 setting-backup-keep-daily-effect = Die nächste Sicherung löscht ältere Sicherungen, die über diese Anzahl hinausgehen.

@@ -46,7 +46,8 @@ preview-second-backup =
         [off] Earlier copies stay where they are.
        *[on] The second repository gets a copy of every backup.
     }
-preview-backup-copy = { $copy_on } gets such an account too, and a copy of every backup, so that the volumes of { $machine } survive it. To keep the copy outside the house instead, run afterwards: muster backup setup --second ADDRESS
+preview-backup-hourly = Backups then run every hour. A volume that has changed pauses its jobs meanwhile; if that takes long, it is backed up less often.
+preview-backup-copy = { $copy_on } gets an account without a shell, and a copy of every backup, so that the volumes of { $machine } survive it. To keep the copy outside the house instead, run afterwards: muster backup setup --second ADDRESS
 backup-setup-needs-target = Name either a machine or a folder for the backups.
 restore-volume-is-there = { $volume } is already on { $machine }, and keeps its files.
 restore-volume-present-files = The volume's present files are copied to { $path } on { $machine }. Those in { $old_path } on { $source } stay there, unused.

@@ -10,6 +10,7 @@ move-not-found = The control node { $machine } was not found at { $address }. { 
 move-not-found-remedy = Switch it on. If it has a new address: muster control-node move { $machine } --address ADDRESS
 move-address-unused = --address takes the new IP address of the machine that Muster has already moved to.
 move-address-unused-remedy = Before a move, use: muster machine address { $machine } ADDRESS
+move-offers-watcher = To be told if { $machine } dies, turn on “Report a dead control node” under Settings → Notifications.
 move-keeps-backups = { $machine } also keeps Muster's backups, so both could be lost together. After the move, choose another place under Settings → Backup.
 move-leaves-backups = The backups in { $folder } stay on this computer, out of the control node's reach. After the move, choose another place under Settings → Backup.
 move-from-control-node = Muster runs on a control node already.

@@ -23,6 +23,9 @@ setting-notify-language-value = { $value ->
         [de] Deutsch
        *[other] { $value }
     }
+setting-notify-from-member = Report a dead control node
+setting-notify-from-member-help = One member notifies you when the control node has not answered for 10 minutes. It must store your targets for that.
+setting-notify-from-member-effect = While this is on, one member stores all notification URLs, with their passwords, where its root can read them. It gets the package apprise and a timer, and does not sleep. Turning this off deletes the URLs and the timer there. It takes effect only on a control node.
 setting-heartbeat-url = Heartbeat URL
 setting-heartbeat-url-help = Muster calls it every minute, so that a service such as Uptime Kuma notices when Muster is down.
 setting-time-zone = Time zone
@@ -49,6 +52,8 @@ setting-backup-interval-hours-value = { $value ->
         [24] once a day
        *[other] every { $value } hours
     }
+setting-backup-adaptive = Less often after long pauses
+setting-backup-adaptive-help = A volume whose jobs pause for more than 10 seconds is backed up less often, but at least daily.
 setting-backup-keep-daily = Daily backups to keep
 setting-backup-keep-daily-help = All backups of the last two days are kept too.
 setting-backup-keep-daily-effect = The next backup deletes older backups that exceed these numbers.

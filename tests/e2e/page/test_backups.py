@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from fleet.backup.repository import is_configured, read_kit
+from tests.support.backups import await_first_backup
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import approve, press, row, visit
 from tests.support.muster_up import UP_SECONDS, Stand, wait_until
@@ -25,6 +26,7 @@ def machine(stand: Stand, cluster: None) -> str:
         stand.muster("volume", "add", "data", name, "--yes", "--force", seconds=2 * UP_SECONDS)
     stand.on_machine(name, "sh", "-c", "echo first >/srv/data/note")
     stand.muster("deploy", "notes", "--yes", seconds=UP_SECONDS)
+    await_first_backup(stand.settings, f"{name}/data", UP_SECONDS)
     return name
 
 

@@ -3,21 +3,27 @@
 import json
 import shutil
 from contextlib import closing
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from types import SimpleNamespace as Fake
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from catalogue import application_placing as placing
+from catalogue import requests
+from catalogue.moving import backup_advice
 from catalogue.operation import Cluster
-from fleet.backup import status, volume_status
+from catalogue.subjects import backup_runs
+from fleet.backup import defaults, schedule, status, volume_status
 from fleet.backup.repository import Repository, own_kit, repository_of, write_kit
 from fleet.cluster import volumes
 from fleet.compose.application import Application
 from fleet.errors import Unreachable
 from fleet.registry.database import open_registry
+from flows import backup_home, backup_volume, setup_backup
 from flows.steps.applications import Lifecycle
+from monitor import missed_backup
 from tasks.backup import setup
 from tasks.volumes import first_backup
 from tasks.volumes.repository import VolumeRepository
@@ -75,17 +81,18 @@ def new_volume(home, folder: Path):
 
 def test_the_control_node_gets_the_copy_only_in_a_fleet_of_two():
     for fleet, expected in ([PC], None), ([NODE, PC], NODE), ([NODE, PC, OTHER], OTHER):
-        assert expected == setup.propose_second(fleet, "pc", {NODE.address})
+        assert expected == defaults.propose_second(fleet, "pc", {NODE.address})
 
 
 @pytest.mark.root
 def test_by_default_each_backup_of_a_volume_has_a_copy(home, tmp_path):
     def promises_copy(*more):
-        return "node gets such" in muster_json(home, "backup", "setup", "--plan", *more)["preview"]
+        return "node gets an" in muster_json(home, "backup", "setup", "--plan", *more)["preview"]
 
     assert (True, False) == (promises_copy(), promises_copy("--machine=pc"))
     assert muster_json(home, "backup", "setup", "--yes")["second"]["succeeded"]
     assert not promises_copy()
+    assert (1, True) == (home.backup_interval_hours, home.backup_adaptive)
     volume = new_volume(home, tmp_path / "data")
     Lifecycle(Fake(settings=home), Mock(), Fake(), "notes")._back_up_first(volume)
     assert not first_backup.is_due(home, volume)
@@ -114,10 +121,78 @@ def test_a_failed_first_backup_is_a_warning(home, tmp_path):
     assert first_backup.is_due(home, volume)
 
 
-@pytest.mark.parametrize(("second", "warns"), [("", True), ("sftp:pc:/b", True), ("/b", False)])
+@pytest.mark.parametrize(
+    ("second", "warns"), [("", True), ("sftp:pc:/b", True), ("/b", False), ("sftp:b:/b", False)]
+)
 def test_a_plan_warns_if_all_backups_are_on_its_machine(home, second, warns):
     copy = Repository(address=second, password="p") if second else None
     write_kit(own_kit(home), Repository(address="sftp:pc:/a", password="p", second=copy))
     application = Application(name="notes", config={"services": {}})
     plan = placing.plan(Cluster(home, [PC]), application, placing.Place(PC, []))
     assert warns == ("only be on pc itself" in str(plan.warnings))
+    advice = " ".join(each.to("en") for each in backup_advice(home, PC))
+    assert (second != "sftp:b:/b") == ("also keeps" in advice)
+
+
+def test_an_existing_set_up_and_a_chosen_interval_stay(home, tmp_path):
+    assert defaults.becomes_hourly(home)
+    assert not defaults.becomes_hourly(settings_below(tmp_path, backup_interval_hours=6))
+    create_cheap_repository(tmp_path / "old")
+    write_kit(own_kit(home), old := setup.at_address(home, str(tmp_path / "old")))
+    setup.adopt(home, old)
+    assert (24, False) == (home.backup_interval_hours, home.backup_adaptive)
+
+
+@pytest.mark.parametrize(
+    ("pause", "hours"), [(0, range(1, 25)), (45, [6, 12, 18, 24]), (200, [24])]
+)
+def test_a_long_pause_is_rare_and_falls_on_the_backup_time(home, pause, hours):
+    start, made = datetime(2027, 1, 1, 2, 46, 50, tzinfo=UTC), [0]  # the worker is early
+    for hour in range(1, 25):
+        last, now = (start + timedelta(hours=n) for n in (made[-1], hour))
+        made += [hour] * schedule.is_due(home, last, now, schedule.interval_after(pause))
+    assert [0, *hours] == made
+
+
+@pytest.mark.root
+def test_from_the_pages_set_up_to_a_plain_jobs_hourly_backups(home, tmp_path, monkeypatch):
+    """The flows run without Prefect, and Nomad is a fake."""
+    for module in backup_home, backup_volume, setup_backup:
+        monkeypatch.setattr(module, "current_run", lambda: Fake(settings=home))
+        flow = getattr(module, module.__name__.removeprefix("flows."))
+        monkeypatch.setattr(flow, "fn", flow.fn.__wrapped__)
+        monkeypatch.setattr(module, "get_run_logger", Mock)
+        monkeypatch.setattr(module, "run_step", lambda _, call: call())
+    for name in "pc", "node":
+        create_cheap_repository(tmp_path / name)
+    monkeypatch.setattr(setup_backup, "standing_schedules", Mock())
+    monkeypatch.setattr(
+        setup_backup, "_prepared", lambda _, name, __: setup.at_address(home, str(tmp_path / name))
+    )
+    exact = requests.examine(home, [NODE, PC], backup_runs.setup_backup, {"machine": "pc"}).exact
+    setup_backup.setup_backup.fn(**requests.flow_parameters(backup_runs.setup_backup, exact, ""))
+    volume, job = (
+        new_volume(home, tmp_path / "data"),
+        Fake(id="a", allocation="a", is_healthy=False),
+    )
+    monkeypatch.setattr(missed_backup, "on_nomad", AsyncMock(side_effect=lambda *a: a[2](None)))
+    monkeypatch.setattr(missed_backup.workload, "allocations", lambda _: [job])
+    monkeypatch.setattr(missed_backup.volume_jobs, "mounts", lambda *_: [job])
+    prefect = Mock(recent_runs=lambda flows: [])
+    prefect.deployments = lambda: [Fake(name="backup-home", paused=False, schedules=[Mock()])]
+    prefect.create_run.side_effect = lambda _, given, **__: backup_volume.backup_volume.fn(**given)
+    with closing(open_registry(home.registry_url)) as registry:
+        for job.is_healthy, runs in (False, 0), (True, 1), (True, 1):
+            missed_backup.MissedBackup(home, registry, prefect).start_first_backup()
+            assert runs == prefect.create_run.call_count
+    first = volume_status.read(home)[volume.id]
+    assert first.saved_at == first.copy_saved_at < status.read(home.home).copy_saved_at
+    for tags, hours, is_saved in (
+        (["auto-scheduled"], 24, False),
+        (["auto-scheduled"], 1, True),
+        ([], 24, True),
+    ):
+        soon = datetime.now(UTC) + timedelta(minutes=5)  # the backup time may pass meanwhile
+        volume_status.update(home, volume.id, interval_hours=hours, interval_from=soon)
+        monkeypatch.setattr(backup_home, "flow_run", Fake(tags=tags))
+        assert is_saved == ("The volume notes" in backup_home.backup_home.fn())

@@ -1,5 +1,6 @@
 """The pause, with the kernel's freezer and real restic, on a process in a cgroup like a task's."""
 
+import mmap
 import os
 import signal
 import subprocess
@@ -108,6 +109,40 @@ def test_writes_through_mmap_are_saved_at_one_instant(task: Task, tmp_path: Path
     assert {"counter"} == pauses.paused_jobs(task.settings)
 
 
+def test_only_a_change_of_a_mapped_file_causes_a_pause(task: Task, tmp_path: Path) -> None:
+    (data := tmp_path / "data").mkdir()
+    (file := data / "db").write_bytes(b"0")
+    task = Task(settings_below(tmp_path), data, task.cgroup)
+    task.settings.home.mkdir()
+    status.update(task.settings.home)
+    create_cheap_repository(tmp_path / "repository")
+    volume = task.volume
+    repository, pause = (
+        VolumeRepository(task.settings),
+        Pause(seconds=200, allocations=(task.cgroup.name,)),
+    )
+
+    def saved() -> tuple[bool, bytes]:
+        made = repository.save(volume, task.folder(data), pause=pause)
+        last = volume_status.read(task.settings)[volume.id]
+        assert made.time == last.saved_at, "the losses count from this"
+        repository.restore(made, task.folder(tmp_path / made.id))
+        return last.pause_seconds is not None, (tmp_path / made.id / "db").read_bytes()
+
+    def write(content: bytes) -> None:
+        memory[:] = content
+        if file.stat().st_mtime:  # the page had been written back
+            os.utime(file, (0, 0))
+
+    with file.open("r+b") as stream, mmap.mmap(stream.fileno(), 1) as memory:
+        write(b"1")
+        assert [(True, b"1"), (False, b"1"), (False, b"1")] == [saved() for _ in range(3)]
+        write(b"2")
+        assert [(True, b"2"), (False, b"2")] == [saved(), saved()]
+        write(b"3")
+    assert b"3" == saved()[1]
+
+
 def test_no_data_is_sent_during_the_pause(task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     states, add = set[bool](), FolderFiles.add
     monkeypatch.setattr(FolderFiles, "add", lambda *a: states.add(task.is_frozen()) or add(*a))
@@ -167,6 +202,7 @@ def test_too_short_a_pause_leaves_a_backup_that_is_marked_inconsistent(task, tmp
     torn = repository.choose(task.volume, raised.value.backup.id)
     assert (True, good) == (torn.is_inconsistent, repository.choose(task.volume))
     assert (good.time, torn.id) == (task.last.saved_at, task.last.inconsistent_backup)
+    assert 24 == task.last.interval_hours
     repository.restore(torn, task.folder(tmp_path / "new"))
     assert "new" == (tmp_path / "new" / "photo").read_text()
     assert task.save() == repository.choose(task.volume)

@@ -1,0 +1,67 @@
+"""What a set-up of backups chooses unless the owner does: the machines, and the interval."""
+
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+
+from fleet import data_disk
+from fleet.backup import status
+from fleet.backup.repository import is_configured, own_kit, repository_of
+from fleet.editable import store
+from fleet.errors import InvalidRequest
+from fleet.host import addresses
+from fleet.models import Machine
+from fleet.settings import Settings
+from fleet.states import MachineState
+
+HOURLY = {"backup_interval_hours": "1", "backup_adaptive": "true"}
+
+
+def becomes_hourly(settings: Settings) -> bool:
+    """Whether this is a home's first set-up, and its owner has chosen no interval."""
+    if own_kit(settings).exists() or status.read(settings.home).saved_at:
+        return False
+    is_stored = "backup_interval_hours" in store.read(settings.home)
+    return not (is_stored or any(map(settings.is_overridden, HOURLY)))
+
+
+def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine:
+    """The healthy machine with the most free space. Pure. Raises InvalidRequest."""
+
+    def free_space(machine: Machine) -> int:
+        mounts = {each.mount: each.free_bytes for each in machine.health.readings.filesystems or ()}
+        if machine.data_disk:
+            return mounts.get(data_disk.MOUNT, 0)
+        return mounts.get("/var", mounts.get("/", 0))
+
+    able = [
+        each
+        for each in fleet
+        if each.state is MachineState.READY and each.health.status == "online"
+        if each.address not in own_addresses and not each.has_failing_disk
+    ]
+    if not able:
+        raise InvalidRequest(
+            "No other machine is ready, online and healthy enough to keep the backups.",
+            remedy="Name a second disk or a restic address: muster backup setup FOLDER",
+        )
+    return max(able, key=free_space)
+
+
+def propose_second(
+    fleet: Sequence[Machine], first: str, own_addresses: Collection[str]
+) -> Machine | None:
+    """Where the first machine's own volumes survive it; Muster's computer comes last. Pure."""
+    for avoided in (own_addresses, ()):
+        with suppress(InvalidRequest):
+            return propose([each for each in fleet if each.name != first], avoided)
+    return None
+
+
+def proposed_copy(settings: Settings, fleet: Sequence[Machine], first: str) -> str | None:
+    """An existing set-up keeps its second repository, or none, unless that becomes the first."""
+    if is_configured(settings):
+        second = repository_of(settings).second
+        if not (second and second.sftp and second.address.startswith(f"sftp:{first}:")):
+            return None
+    found = propose_second(fleet, first, addresses.own_addresses())
+    return found.name if found else None

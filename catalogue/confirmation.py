@@ -65,7 +65,9 @@ def harm_of(operation: Operation, exact: Values, losses: Sequence[Loss] = ()) ->
         risk = Risk.DESTRUCTIVE
     is_plain = risk is not Risk.DESTRUCTIVE and not (consents(exact) or "when" in exact)
     asks = operation.selects if operation.asks is None else operation.asks
-    asks = asks(exact) if callable(asks) else asks
+    if callable(asks):  # it names the exceptions of a harmless operation too
+        asks = asks(exact)
+        is_plain = is_plain and not asks
     return Harm(risk, operation.is_harmless and is_plain, asks, losses)
 
 

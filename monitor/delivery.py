@@ -79,6 +79,15 @@ def targets(settings: Settings) -> list[Target]:
     return list(found.values())
 
 
+def urls_by_recipient(settings: Settings) -> list[str]:
+    """Like `targets`, for another computer's Apprise. Invalid URLs are left out."""
+    found = list[str]()
+    for url in _urls(settings):
+        parts = [each for each in _by_recipient(url) if each is not None]
+        found += [each.url() if parts[1:] else url for each in parts]
+    return list(dict.fromkeys(found))
+
+
 def services(settings: Settings) -> tuple[str, ...]:
     """The name of each URL's service, such as ntfy."""
     return tuple(_service(plugin_of(url)) for url in _urls(settings))

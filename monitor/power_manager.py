@@ -30,6 +30,7 @@ from fleet.operations.power import SleepPlanner, due_reboots, is_asleep, may_sle
 from fleet.registry import machines, watches
 from fleet.registry.database import Registry
 from fleet.settings import Settings
+from monitor import watcher
 
 logger = logging.getLogger(__name__)
 
@@ -122,6 +123,8 @@ class PowerManager(WorkerThread):
         busy, waiting = asyncio.run(on_nomad(self._settings, fleet, _demand))
         own, now = workload.control_node(fleet), datetime.now().astimezone()
         busy |= {each.name for each in fleet if each.name == own or self._is_locked(each)}
+        watching = watcher.recorded(self._settings)
+        busy |= {each.name for each in fleet if each.id in watching}
         if locks.is_held(contents.lock_path(self._settings)):
             busy |= {each.name for each in keepers(self._settings, fleet)}
         if sleeper := self._planner.to_wake(fleet, waiting, now):

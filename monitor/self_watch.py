@@ -26,6 +26,7 @@ from monitor import own_files
 from monitor.heartbeat import Heartbeat
 from monitor.progress import Progress
 from monitor.sender import Sender
+from monitor.watcher import Watcher
 
 logger = logging.getLogger(__name__)
 
@@ -56,10 +57,12 @@ class SelfWatch(WorkerThread):
         threads: Sequence[WorkerThread],
         senders: Sequence[Sender],
         heartbeat: Heartbeat,
+        watcher: Watcher | None = None,
     ) -> None:
         super().__init__("self-watch", stop_timeout=2.0)
         self._settings, self._registry = settings, registry
         self._threads, self._senders, self._heartbeat = threads, senders, heartbeat
+        self._watcher = watcher
         self._prefect = Progress(settings, "prefect server")
         self._worker = Progress(settings, "worker start", "flows.runtime.register")
         self._agent = Progress(settings, "agent_app.app")
@@ -87,6 +90,7 @@ class SelfWatch(WorkerThread):
             stopped_threads=tuple(e.name for e in threads if e.has_stopped(_HANG_SECONDS)),
             routes=tuple(each.route for each in self._senders),
             heartbeat_error=self._heartbeat.error,
+            watcher_error=self._watcher.error if self._watcher else "",
             registry_error=self._registry_error,
             files=self._look_at_files(now),
             is_pool_paused=self._is_pool_paused,

@@ -39,6 +39,7 @@ from monitor.runner_watch import RunnerWatch
 from monitor.self_watch import SelfWatch
 from monitor.settings_watch import SettingsWatch
 from monitor.term_watch import StandingWatch, TermAnnouncer
+from monitor.watcher import Watcher
 from netboot.app import create_app
 from netboot.boot import offers, syslog
 from netboot.dispatch.outbox import Outbox
@@ -141,11 +142,17 @@ def _reporters(
     """The notifier, the heartbeat, and the watch of Muster itself, which looks at all threads."""
     notifier = Notifier(settings, registry)
     heartbeat = Heartbeat(settings, notifier.is_monitoring)
-    threads = [*others, notifier, heartbeat]
+    watcher = Watcher(settings, registry)
+    threads = [*others, notifier, heartbeat, watcher]
     watch = SelfWatch(
-        settings, registry, threads=threads, senders=notifier.senders, heartbeat=heartbeat
+        settings,
+        registry,
+        threads=threads,
+        senders=notifier.senders,
+        heartbeat=heartbeat,
+        watcher=watcher,
     )
-    return [notifier, heartbeat, watch]
+    return [notifier, heartbeat, watcher, watch]
 
 
 def _config(app: object, **options: Any) -> uvicorn.Config:

@@ -154,7 +154,7 @@ def _buttons(
             view("manual", "manual", "volume-backups", section="damage"),
             check,
         ],
-        "notification_failing heartbeat_failing": [
+        "notification_failing heartbeat_failing watcher_failing": [
             view("notifications", "settings", "notifications")
         ],
         "volume_backup_same_machine": [view("move-backups", "settings", "backup")],

@@ -26,6 +26,7 @@ def _title_words(given: Values) -> Values:
 @adapted(
     "settings set",
     is_harmless=True,
+    asks=lambda exact: "notify_from_member" in (exact.get("settings") or ()),
     needs_registry=False,
     challenge=lambda _: "backups",
     title_words=_title_words,

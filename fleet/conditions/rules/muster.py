@@ -12,7 +12,11 @@ from fleet.conditions.rules.own_files import (
     public_certificate_failed,
     registry_failing,
 )
-from fleet.conditions.rules.own_notifications import heartbeat_failing, notification_failing
+from fleet.conditions.rules.own_notifications import (
+    heartbeat_failing,
+    notification_failing,
+    watcher_failing,
+)
 from fleet.conditions.rules.own_programs import (
     page_down,
     pool_paused,
@@ -62,6 +66,7 @@ RULES = (
     public_certificate_failed,
     notification_failing,
     heartbeat_failing,
+    watcher_failing,
 )
 
 

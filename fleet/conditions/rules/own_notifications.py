@@ -21,3 +21,10 @@ def heartbeat_failing(own: Own, _: Before) -> Iterator[Finding]:
     """Two calls of `heartbeat_url` in a row have failed; ends when one succeeds."""
     if error := known(own.heartbeat_error):
         yield Finding(values={"reason": error})
+
+
+@rule("warning", hold=300)
+def watcher_failing(own: Own, _: Before) -> Iterator[Finding]:
+    """`notify_from_member` is on, but no member is ready to report; ends when one is."""
+    if error := known(own.watcher_error):
+        yield Finding(evidence=error)

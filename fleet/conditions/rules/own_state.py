@@ -66,6 +66,7 @@ class Own:
     is_pool_paused: bool | None = None
     runs: Mapping[str, LiveRun | None] = field(default_factory=dict)
     clock: float = 0.0
+    watcher_error: str | None = ""
 
 
 def host_values(own: Own) -> dict[str, str]:

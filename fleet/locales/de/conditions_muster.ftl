@@ -64,6 +64,10 @@ condition-notification-failing = Benachrichtigungen an { $recipient ->
        *[other] Empfänger { $recipient } der URL
     } { $number } ({ $service }) lassen sich nicht zustellen
 condition-notification-failing-remedy = Prüfe diesen Eintrag in notify_urls, und führe dann aus: muster alert test
+condition-watcher-failing = Kein Mitglied ist bereit, einen Ausfall des Steuerrechners zu melden
+condition-watcher-failing-remedy = Behebe die Ursache. Soll das Mitglied aus bleiben, schalte die Einstellung notify_from_member für eine Minute aus: Muster wählt dann neu.
+watcher-title = Muster: Der Steuerrechner { $host } antwortet nicht
+watcher-body = { $member } hat seit etwa { $minutes } Minuten nichts von { $host } gehört. Bis er zurück ist, gibt es keine Sicherungen und keine weiteren Benachrichtigungen. Prüfe Strom und Netzwerk. Ist er defekt, stelle ihn mit deinem Notfallpaket auf einem anderen PC wieder her.
 condition-heartbeat-failing = Die Heartbeat-URL lässt sich nicht aufrufen ({ $reason })
 condition-heartbeat-failing-remedy = Prüfe die Einstellung heartbeat_url und ihren Dienst.
 

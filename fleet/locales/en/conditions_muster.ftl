@@ -64,6 +64,10 @@ condition-notification-failing = Notifications cannot be delivered to { $recipie
        *[other] recipient { $recipient } of URL
     } { $number } ({ $service })
 condition-notification-failing-remedy = Check that entry of notify_urls, then run: muster alert test
+condition-watcher-failing = No member is ready to report a dead control node
+condition-watcher-failing-remedy = Remove the cause. If the member is to stay off, turn the setting notify_from_member off for a minute: Muster then chooses again.
+watcher-title = Muster: the control node { $host } does not answer
+watcher-body = { $member } has not heard from { $host } for about { $minutes } minutes. Until it is back, there are no backups and no further notifications. Check its power and network. If it is dead, restore it on another PC with your recovery kit.
 condition-heartbeat-failing = The heartbeat URL cannot be called ({ $reason })
 condition-heartbeat-failing-remedy = Check the setting heartbeat_url and its service.
 

@@ -139,6 +139,15 @@ def test_a_shorter_retention_is_destructive(page: Page, site: Site, tmp_path: Pa
     editing.apply(site.settings, Change(changes={"backup_keep_weekly": ""}))
 
 
+def test_a_member_gets_the_targets_only_after_an_approval(page: Page, site: Site) -> None:
+    visit(page, "settings/notifications")
+    page.get_by_label("Report a dead control node").check()
+    press(page, "Save")
+    approve(page, "off → on", "stores all notification URLs")
+    wait_for("the new value", lambda: site.settings.notify_from_member, 60)
+    editing.apply(site.settings, Change(changes={"notify_from_member": ""}))
+
+
 def test_a_limit_is_added_changed_and_removed(page: Page) -> None:
     visit(page, "settings/limits")
     press(page, "Add a limit")

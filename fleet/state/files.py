@@ -215,6 +215,7 @@ FILES = (
     _marker("cluster/*/given-up", "a server that `recover` gave up"),
     _marker("drained", "drained machines"),
     _marker("stale-addresses", "machines that still have old addresses"),
+    _marker("watchers", "the member that reports a dead control node, and former ones"),
     _marker("jobs/names", "the names of deployed jobs"),
     StoredFile(
         "jobs/applications/*.json",

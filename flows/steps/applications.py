@@ -41,7 +41,7 @@ from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play_again
-from tasks.backup import work
+from tasks.backup import second, work
 from tasks.nomad.deployment import deploy
 from tasks.retry import Log
 from tasks.volumes import first_backup
@@ -184,6 +184,8 @@ class Lifecycle:
         if not outcome.backup:
             raise BackupFailed(outcome.sentence())
         self.log.info("%s", outcome.sentence())
+        if copied := second.copy_volume(self.run.settings, outcome.volume, outcome.machine):
+            (self.log.info if copied.succeeded else self.log.warning)("%s", copied.text)
         return outcome.backup
 
     def _back_up_first(self, volume: volumes.Volume) -> None:

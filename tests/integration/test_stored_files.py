@@ -71,6 +71,7 @@ from flows.place_experts import last_order
 from flows.steps import bootstrap_model, standing_schedules
 from lab import pc_store
 from lab import store as lab_store
+from monitor import watcher
 from netboot.boot import log_files, offers
 from netboot.dispatch.reconciler import Reconciler
 from tasks import steps
@@ -184,6 +185,7 @@ MARKERS: dict[str, Reader] = {
     f"cluster/{MEMBER.id}/pinned": lambda s: credentials.is_up_to_date(s, MEMBER),
     f"drained/{MEMBER.id}": lambda s: drains.is_marked(s, MEMBER),
     f"stale-addresses/{MEMBER.id}.awaited": lambda s: stale_addresses.awaits_server(s, [MEMBER]),
+    f"watchers/{MEMBER.id}.chosen": lambda s: MEMBER.id in watcher.recorded(s),
     "jobs/names/web": lambda s: "web" in job_names.deployed(s.home),
     "hub-downloads": lambda s: not download_policy._is_legacy(s),
 }

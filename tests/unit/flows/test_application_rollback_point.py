@@ -17,10 +17,13 @@ def test_a_detached_version_counts_if_it_works_now(tmp_path, monkeypatch, works,
     monkeypatch.setattr(applications, "on_jobs", lambda _, work: work(jobs))
     monkeypatch.setattr(applications, "run_step", lambda _, work: work())
     monkeypatch.setattr(applications, "is_configured", lambda _: True)
-    monkeypatch.setattr(applications, "save_volume", lambda *_: Fake(backup="june", sentence=str))
+    saved, copied = Fake(backup="june", sentence=str, volume="notes", machine="pc"), []
+    monkeypatch.setattr(applications, "save_volume", lambda *_: saved)
+    monkeypatch.setattr(applications.second, "copy_volume", lambda _, *which: copied.append(which))
     first, detached = (Version(file=JobFile(text=each), revision=1) for each in ("v1", "v2"))
     record = Record(present=detached, way_back=WayBack(version=first, backup="may", time=""))
     run = Fake(settings=Settings(home=tmp_path))
     way = applications.Lifecycle(run, logging.getLogger(), Fake(), "notes")._way_back(record)
+    assert [("notes", "pc")] == copied
     assert way
     assert expected == (way.version.file.text, way.backup)

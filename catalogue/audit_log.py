@@ -1,4 +1,10 @@
-"""Write and read the audit log, and complete it with the ends of flow runs."""
+"""Write and read the audit log, and complete it with the ends of flow runs.
+
+Writing must be quick, so the catalogue and Prefect's client are imported only for flow runs.
+"""
+
+# ruff: noqa: PLC0415
+from __future__ import annotations
 
 import logging
 import os
@@ -6,16 +12,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from catalogue.deployments import PREFECT_USER
-from catalogue.entries import all_operations
-from catalogue.requests import arguments_of, titles
-from clients.prefect.client import Prefect
-from clients.prefect.failures import PREVIEW, reason_of
-from clients.prefect.models import FlowRun
 from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
 from fleet.audit_spool import DEFERRED, AuditSpool
 from fleet.configuration.secrets import forms_of, read_secrets
@@ -25,6 +25,10 @@ from fleet.redaction import Redactor
 from fleet.registry import audit
 from fleet.registry.database import Registry
 from fleet.settings import Settings
+
+if TYPE_CHECKING:
+    from clients.prefect.client import Prefect
+    from clients.prefect.models import FlowRun
 
 log = logging.getLogger(__name__)
 
@@ -72,6 +76,10 @@ class AuditLog:
 
     def add_runs(self, ended: Sequence[FlowRun]) -> None:
         """Record the runs that a schedule or Prefect's own page has started, or retried."""
+        from catalogue.deployments import PREFECT_USER
+        from catalogue.entries import all_operations
+        from catalogue.requests import arguments_of, titles
+
         with self.registry.read() as session:
             known = audit.outcomes(session, [run.id for run in ended])
         for run in filter(_is_requested_change, ended):
@@ -105,11 +113,16 @@ def _redactor(settings: Settings) -> Redactor:
 
 def _is_requested_change(run: FlowRun) -> bool:
     """Previews, and Muster's own hourly and nightly runs, are not."""
+    from catalogue.entries import all_operations
+    from clients.prefect.failures import PREVIEW
+
     is_routine = PREVIEW in run.tags or "auto-scheduled" in run.tags
     return run.is_operation or (run.deployment in all_operations() and not is_routine)
 
 
 def _end_of(run: FlowRun) -> tuple[Outcome, str]:
+    from clients.prefect.failures import reason_of
+
     if run.state_type == "COMPLETED":
         return "ok", ""
     reason = reason_of(run.state.message if run.state else None, "")

@@ -1,5 +1,7 @@
 """Audit the commands that are no entry of the catalogue. They may have no usable registry."""
 
+import getpass
+import os
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -8,12 +10,15 @@ import typer
 
 from catalogue.audit_log import defer
 from cli.control_node import handover
-from cli.operation_run import requester
-from fleet.audit import AuditReport
+from fleet.audit import AuditReport, Requester
 from fleet.configuration.product import COMMAND
 from fleet.settings import Settings
 
 _SECONDS = 120
+
+
+def requester() -> Requester:
+    return Requester(who=os.environ.get("SUDO_USER") or getpass.getuser(), entrance="cli")
 
 
 @contextmanager

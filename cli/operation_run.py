@@ -1,7 +1,5 @@
 """Preview an operation, confirm it once, and run or schedule it."""
 
-import getpass
-import os
 import sys
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
@@ -16,12 +14,12 @@ from catalogue.confirmation import Need, Source, name_to_type
 from catalogue.operation import Operation
 from catalogue.requests import Request, flow_parameters, title
 from catalogue.submission import Submission, Submitted
+from cli.auditing import requester
 from cli.flow_run import RunFailed, artifacts, follow
 from cli.output.render import print_json
 from cli.registry import registry, settings_for_machines
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun
-from fleet import audit
 from fleet.errors import MusterError
 from fleet.operations.models import MachineResult, read_results
 from fleet.settings import Settings
@@ -29,10 +27,6 @@ from fleet.settings import Settings
 
 class Declined(typer.Abort):
     """The answer to the question was no."""
-
-
-def requester() -> audit.Requester:
-    return audit.Requester(who=os.environ.get("SUDO_USER") or getpass.getuser(), entrance="cli")
 
 
 def submit(

@@ -11,6 +11,8 @@ from cli.grammar import DECLINED_WITH_ZERO, SUPERSEDED
 from cli.output import usage
 from fleet.errors import MusterError
 
+AFTER_DASHES = "muster.after_dashes"
+"""In a context's `meta`: how many words follow `--`, which the parser drops."""
 _ON = "--on"
 _HAS_ON = "muster.has_on"
 
@@ -35,6 +37,8 @@ class Command(TyperCommand):
             each.shell_complete = complete_machines
 
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        if "--" in args:
+            ctx.meta[AFTER_DASHES] = len(args) - args.index("--") - 1
         if self._params_with_on:
             options = takewhile(lambda word: word != "--", args)
             count = ctx.meta[_HAS_ON] = sum(word.partition("=")[0] == _ON for word in options)

@@ -80,7 +80,7 @@ def validate(given: Given, *, as_json: AsJson = False) -> None:
     """Check a Compose file or a Nomad job file, and summarise it. Needs no cluster."""
     from catalogue import application_placing
 
-    file = _read(loaded := settings(), given)
+    file, _ = _read(loaded := settings(), given)
     if file.application:
         summary = application_placing.summary(loaded, file.application)
     else:
@@ -104,6 +104,9 @@ def deploy(
         list[str] | None,
         typer.Option(metavar="PATH", help="Compose: resolve this conflict with your version."),
     ] = None,
+    no_copy: Annotated[
+        bool, typer.Option("--no-copy", help="Compose: do not copy large folders beside the file.")
+    ] = False,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -122,18 +125,19 @@ def deploy(
     """
     from catalogue import application_placing
     from catalogue.deploying import review
-    from catalogue.subjects.deploy import deploy_expert
-    from cli.operation_run import follow_log, submit
+    from cli.existing_data import ExistingData
+    from cli.operation_run import follow_log
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
+    data = ExistingData(loaded, is_wanted=not no_copy, only_plans=only_plans)
     if given.name == _STDIN and not (yes or only_plans):
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
 
     @cache
-    def look() -> tuple[object, object]:
-        found = _read(loaded, given, machine=machine, overwrite=overwrite)
+    def look() -> tuple["JobFile", object]:
+        found, folder = _read(loaded, given, machine=machine, overwrite=overwrite)
         if found.application:
             summary = application_placing.summary(loaded, found.application)
             result["summary"] = summary.model_dump(mode="json")
@@ -144,6 +148,7 @@ def deploy(
                     f"{summary.job} would be root on its machine, which needs a typed approval.",
                     remedy="Run this in a terminal without --yes. In a script: --yes --force",
                 )
+            found = data.offer(found, folder, asks=is_asked and not only_plans)
         file, planned = review(loaded, known_machines(loaded), found)
         result.update(planned.model_dump(mode="json"))
         may_wake = not only_plans and sleepers(known_machines(loaded))
@@ -161,10 +166,10 @@ def deploy(
         return file, planned
 
     try:
-        done = submit(
-            deploy_expert,
-            {"name": given.name[-200:], "detach": detach, "planned": look},
-            plan=only_plans,
+        done = data.deploy(
+            {"name": given.name[-200:], "detach": detach},
+            look,
+            as_json=as_json,
             yes=yes,
             force=force,
             show=_warn,
@@ -187,7 +192,8 @@ def _warn(request: "Request") -> None:
         typer.echo(warning, err=True)
 
 
-def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
+def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile", Path]:
+    """The job, and the folder in which a Compose file's relative paths begin."""
     from fleet.configuration import job_files
 
     name, files, generate = given.name, given.files or (), given.generate or ()
@@ -208,7 +214,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
             raise typer.BadParameter(
                 "--generate, --name, --port, --memory, --overwrite and --on are for Compose."
             )
-        return job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
+        job = job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
+        return job, cwd
     if files:
         raise typer.BadParameter("--var-file is for HCL. Compose reads .env beside its file.")
 
@@ -220,7 +227,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
     source = Source(job.text, on_disk(folder), job.source)
     # As in Compose, but a file of another name rarely has a folder of its own.
     fallback = folder.name if source.has_usual_name else ""
-    return read_compose(loaded, source, values, choices, generate=generate, fallback_name=fallback)
+    job = read_compose(loaded, source, values, choices, generate=generate, fallback_name=fallback)
+    return job, folder
 
 
 def _ports(texts: Sequence[str] | None) -> dict[int, int]:

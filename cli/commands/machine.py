@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 import typer
 
-from cli.commands import machine_install
+from cli.commands import access, machine_install
 from cli.groups import Group
 from cli.options import AsJson, Plan, Reference, Yes
 from cli.output.render import print_json, print_result, print_table, since
@@ -30,6 +30,7 @@ app = typer.Typer(
     no_args_is_help=True,
 )
 app.add_typer(machine_install.app)
+app.command()(access.ssh)
 
 
 @app.command("list")

@@ -41,6 +41,7 @@ _ALL_PACKAGES = (
     "postgresql",
     "rclone",
     "restic",
+    "rsync",
     "wget",
 )
 

@@ -11,7 +11,7 @@ Every day
 Machines (M is all, or names and groups with commas; --except M leaves some out)
   machine   list | add USER@HOST | show, drain, retire NAME | rename NAME NEW
             update, reboot, power-off, wake, clean --on M | timezone ZONE --on M
-            label NAME KEY=VALUE | approve PC --smallest-disk --wipe
+            label NAME KEY=VALUE | approve PC --smallest-disk --wipe | ssh NAME
   look      space, journal, processes, services, updates, ports, logins --on M
   exec      --on M -- COMMAND
   package   install, remove PACKAGE --on M
@@ -20,7 +20,7 @@ Machines (M is all, or names and groups with commas; --except M leaves some out)
   group     add, remove GROUP --on M
   ssh-key   add, remove FILE --on all
 Cluster
-  job       status [JOB] | deploy, validate FILE | logs JOB [-f]
+  job       status [JOB] | deploy, validate FILE | logs JOB [-f] | exec JOB | cp
             start, stop, restart, rollback, open JOB | scale JOB COUNT
   model     list | add URL | use MODEL | start MODEL --on M | stop --on M
   volume    list | add NAME --on M | backup, restore NAME | move NAME --to M
@@ -69,6 +69,8 @@ EXAMPLES = (
     "ssh-key add ~/.ssh/id_ed25519.pub --on all",
     "job deploy web.nomad.hcl --plan",
     "job logs web -f",
+    "job exec nextcloud app --user www-data -- php occ status",
+    "job cp Films/ jellyfin:/media",
     "job scale web 3",
     "job stop web",
     "model start auto --on lab-1",

@@ -10,6 +10,7 @@ from functools import cache
 from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parents[2] / "roles/compose/files/muster-compose"
+INSTALLED = "/usr/local/lib/muster-compose"
 _PROGRAM = """\
 # Muster packs this file from roles/compose/files/muster-compose. Changes are lost.
 import runpy
@@ -34,7 +35,8 @@ class Loader(SourceFileLoader):
 
 
 sys.meta_path.insert(0, Loader)
-runpy.run_module("_main", run_name="__main__")
+if __name__ == "__main__":  # otherwise it only makes its modules importable
+    runpy.run_module("_main", run_name="__main__")
 """
 
 

@@ -9,7 +9,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Protocol
 
-from fleet.compose.application import Entry
+from fleet.compose.application import Application, Entry
 from fleet.configuration import written
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
@@ -50,6 +50,20 @@ class OnDisk:
                 found = each.stat(follow_symlinks=not link)
                 mode = found.st_mode & (0o3777 if stat.S_ISDIR(found.st_mode) else 0o777)
                 yield name, Entry(mode=mode, uid=found.st_uid, gid=found.st_gid, link=link)
+
+    def unsent(self, application: Application) -> list[str]:
+        """The mounted paths with content that `application` lacks: too large, or unreadable."""
+        mounts = (x for each in application.services.values() for x in each.get("volumes", ()))
+        volumes = application.config.get("volumes", {}).values()
+        sources = [each["source"] for each in mounts if each["type"] == "bind"]
+        sources += [(each or {}).get("driver_opts", {}).get("device", "") for each in volumes]
+        paths = {posixpath.normpath(x).replace("$$", "$") for x in sources if x.startswith(".")}
+        return [
+            path
+            for path in sorted(paths)
+            if os.path.isdir(found := self.root / path) or os.path.isfile(found)
+            if path not in application.entries or not os.access(found, os.R_OK)
+        ]
 
     def _walk(self, path: str) -> Iterator[tuple[str, Path, str]]:
         """Each name, its file, and its target if it stays a link."""

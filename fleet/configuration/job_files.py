@@ -7,8 +7,11 @@ import time
 import uuid
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
+from operator import not_
 from pathlib import Path
 from typing import Any, BinaryIO
+
+from pydantic import Field
 
 from fleet.cluster.job_secrets import Secrets
 from fleet.cluster.plan_digest import digest_of
@@ -43,7 +46,7 @@ class JobFile(Frozen):
 
     Its file functions look in `folders`, and with `root` only below that folder. `marked` names
     variables that are secrets, whatever they are called. `hidden` has the secrets of a template.
-    With `application`, the text is a Compose file.
+    With `application`, the text is a Compose file. With `awaits_data`, it is not started.
     """
 
     text: str
@@ -56,12 +59,13 @@ class JobFile(Frozen):
     hidden: tuple[str, ...] = ()
     has_included: bool = False
     application: Application | None = None
+    awaits_data: bool = Field(default=False, exclude_if=not_)
 
     @property
     def content(self) -> str:
         """What an approval covers; that includes other files once they are resolved."""
         parsed = self.application.model_dump_json() if self.application else ""
-        return self.text + self.variables + parsed
+        return self.text + self.variables + parsed + "awaits data" * self.awaits_data
 
     @property
     def digest(self) -> str:

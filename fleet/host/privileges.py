@@ -67,6 +67,23 @@ def as_caller() -> Iterator[None]:
             os.setgroups(groups)
 
 
+def switching_commands() -> tuple[list[str], list[str]]:
+    """After `drop`, two prefixes of commands; else empty ones.
+
+    With the first, root starts a program that reads any file, but writes as the user who ran sudo.
+    With the second, that program starts another as Muster's user.
+    """
+    if not is_dropped():
+        return [], []
+
+    def become(uid: int, capabilities: str) -> list[str]:
+        ids = [f"--reuid={uid}", f"--regid={pwd.getpwuid(uid).pw_gid}", "--init-groups"]
+        return ["setpriv", *ids, f"--inh-caps={capabilities}", f"--ambient-caps={capabilities}"]
+
+    caller, kept = int(os.environ.get("SUDO_UID") or 0), "+setuid,+setgid,+dac_read_search"
+    return become(caller, kept), become(os.geteuid(), kept.replace("+", "-"))
+
+
 @contextmanager
 def readable(file: Path) -> Iterator[Path]:
     """The file, or after `drop` a copy that this user can read. Raises OSError."""

@@ -16,6 +16,7 @@ __provisioning_api_packages:
   - python3-venv
   - rclone
   - restic
+  - rsync
   - xorriso
 # Debian has this one only for x86.
 __provisioning_api_x86_packages: [grub-pc-bin]

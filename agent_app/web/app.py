@@ -12,6 +12,7 @@ from agent_app.web import page, problems, socket, voice_socket
 from agent_app.web.api import (
     adding,
     app_address,
+    application_access,
     approvals,
     audit,
     backups,
@@ -81,6 +82,7 @@ ROUTE_MODULES = (
     tools,
     adding,
     app_address,
+    application_access,
     recovery_kit,
     self_update,
     operations,

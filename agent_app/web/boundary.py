@@ -17,8 +17,8 @@ LARGER_BODIES: Mapping[str, int] = {
     **{f"/api/job-files/{name}": 9 * 1024 * 1024 for name in ("text", "variables", "plan")},
     "/api/upload": 33 * 1024 * 1024,
 }
-# Its route reads the body in pieces and limits it itself.
-STREAMED = frozenset({"/api/state/import"})
+# Their routes read the body in pieces and limit it themselves.
+STREAMED = frozenset({"/api/state/import", "/api/application-file"})
 
 SAFE_HEADERS: Mapping[str, str] = {
     "X-Content-Type-Options": "nosniff",

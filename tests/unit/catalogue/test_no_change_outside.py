@@ -26,6 +26,8 @@ EXCEPTIONS = {
     "They create, start or replace the registry, which entries need.": """
         muster init, muster up, muster restore, muster control-node install""",
     "Ansible by hand is the owner's way around Muster. Audited.": "muster ansible",
+    "They stream the caller's terminal or files, which no flow can. Audited.": """
+        muster job exec, muster job cp, muster machine ssh, PUT /api/application-file""",
     "For development, on machines of its own.": "muster lab *, muster test, muster bench",
     "They only write a cache, or the file or stick that the caller names.": """
         muster expert fetch, muster memory embeddings, muster assets export, muster stick""",

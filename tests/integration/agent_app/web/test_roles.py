@@ -61,6 +61,8 @@ ROUTES = {
         GET /api/first-steps | GET /api/app-address | GET /api/audit
         POST /api/backups/refresh | POST /api/recovery-kit/{} | GET /api/backups/{}/files
         POST /api/model-servers | POST /api/model-servers/test | DELETE /api/model-servers/{}
+        GET /api/application-command | GET /api/application-files
+        GET /api/application-file | PUT /api/application-file
         GET /api/update | POST /api/update/check
         GET /api/stick | GET /api/support-bundle | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits

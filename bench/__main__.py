@@ -72,6 +72,7 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "backup": _module("backup"),
     "volume-backup": _module("volume_backup"),
     "compose": _module("compose"),
+    "job-cp": _module("job_cp"),
     "boot": _boot,
     "playbook": _playbook,
     "install": _module("package_install"),

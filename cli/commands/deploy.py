@@ -84,7 +84,7 @@ def validate(given: Given, *, as_json: AsJson = False) -> None:
     """Check a Compose file or a Nomad job file, and summarise it. Needs no cluster."""
     from catalogue import application_placing
 
-    file = _read(loaded := settings(), given)
+    file, _ = _read(loaded := settings(), given)
     if file.application:
         summary = application_placing.summary(loaded, file.application)
     else:
@@ -116,6 +116,9 @@ def deploy(
         bool | None,
         typer.Option(help="Compose: first set up backups, if there are none.", show_default=False),
     ] = None,
+    no_copy: Annotated[
+        bool, typer.Option("--no-copy", help="Compose: do not copy large folders beside the file.")
+    ] = False,
     yes: Yes = False,
     force: Force = False,
     plan: Plan = False,
@@ -136,19 +139,20 @@ def deploy(
     from catalogue import application_placing, first_application
     from catalogue.deploying import review
     from catalogue.operation import Cluster
-    from catalogue.subjects.deploy import deploy_expert
-    from cli.operation_run import follow_log, submit
+    from cli.existing_data import ExistingData
+    from cli.operation_run import follow_log
     from fleet.cluster.deployments import NO_SET_UP
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
+    data = ExistingData(loaded, is_wanted=not no_copy, only_plans=only_plans)
     if given.name == _STDIN and not (yes or only_plans):
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
 
     @cache
-    def look() -> tuple[object, object]:
-        found = _read(loaded, given, machine=machine, overwrite=overwrite)
+    def look() -> tuple["JobFile", object]:
+        found, folder = _read(loaded, given, machine=machine, overwrite=overwrite)
         fleet, set_up = known_machines(loaded), NO_SET_UP
         if found.application:
             summary = application_placing.summary(loaded, found.application)
@@ -160,6 +164,7 @@ def deploy(
                     f"{summary.job} would be root on its machine, which needs a typed approval.",
                     remedy="Run this in a terminal without --yes. In a script: --yes --force",
                 )
+            found = data.offer(found, folder, asks=is_asked and not only_plans)
             set_up = first_application.offer(
                 Cluster(loaded, list(fleet)),
                 create_cluster=create_cluster or is_asked,
@@ -183,10 +188,10 @@ def deploy(
         return file, planned
 
     try:
-        done = submit(
-            deploy_expert,
-            {"name": given.name[-200:], "detach": detach, "planned": look},
-            plan=only_plans,
+        done = data.deploy(
+            {"name": given.name[-200:], "detach": detach},
+            look,
+            as_json=as_json,
             yes=yes,
             force=force,
             show=_warn,
@@ -219,7 +224,8 @@ def _warn(request: "Request") -> None:
         typer.echo("To deploy without backups: --no-backup", err=True)
 
 
-def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
+def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile", Path]:
+    """The job, and the folder in which a Compose file's relative paths begin."""
     from fleet.configuration import job_files
 
     name, files, generate = given.name, given.files or (), given.generate or ()
@@ -242,7 +248,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
                 "--generate, --name, --port, --memory, --back-up, --overwrite and --on "
                 "are for Compose."
             )
-        return job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
+        job = job_files.with_variables(job, values, files, os.environ) if name == _STDIN else job
+        return job, cwd
     if files:
         raise typer.BadParameter("--var-file is for HCL. Compose reads .env beside its file.")
 
@@ -254,7 +261,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> "JobFile":
     source = Source(job.text, on_disk(folder), job.source)
     # As in Compose, but a file of another name rarely has a folder of its own.
     fallback = folder.name if source.has_usual_name else ""
-    return read_compose(loaded, source, values, choices, generate=generate, fallback_name=fallback)
+    job = read_compose(loaded, source, values, choices, generate=generate, fallback_name=fallback)
+    return job, folder
 
 
 def _ports(texts: Sequence[str] | None) -> dict[int, int]:

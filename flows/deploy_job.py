@@ -59,6 +59,8 @@ def deploy_job(
             first_application.set_up_backups(run, backup_on, copy_on)
         lifecycle = ClusterActor(run, log).application(file.application.name)
         lifecycle.deploy(file, detach=detach, guard=lambda found: check(run, found, accept or ()))
+        if file.awaits_data:
+            return f"{file.application.name} is ready for its data."
         return report_job(run, log, file.application.name).state.sentence
     plan = _plan(run, file)
     job = plan.job  # need not be its file's name

@@ -11,6 +11,7 @@ from pydantic import Field
 from fleet.cluster.deployments import is_musters
 from fleet.compose.addresses import remapped_ports
 from fleet.compose.application import Application, Entry, is_loopback
+from fleet.compose.folders import OnDisk
 from fleet.compose.privileges import JOINED, joinable
 from fleet.compose.release import labelled
 from fleet.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
@@ -204,7 +205,8 @@ def _take(
     for name, data in source.folder(wanted):
         found.setdefault(name, data)
         if len(found) > MAX_FILES or sum(map(len, found.values())) > MAX_BYTES:
-            if name == wanted:
+            is_data = "source" in holder and isinstance(source.folder, OnDisk)
+            if name == wanted and not is_data:  # `job deploy` offers to copy data
                 raise refusal("compose-too-large", file=name, size=MAX_BYTES >> 10)
             return too_much
     if len(described := dict(islice(source.folder.entries(wanted), _MAX_ENTRIES))) == _MAX_ENTRIES:

@@ -106,6 +106,8 @@ class Lifecycle:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before)))
             revision = runner.write(volume.path, "release.json", release)
+            if file.awaits_data:
+                return
             version = version.model_copy(update={"revision": revision})
             copy = Record(present=version, way_back=self._record().way_back)
             runner.write(volume.path, RECORD, copy.model_dump_json())

@@ -2,7 +2,9 @@
 
 import { useJob, useJobLogs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
+import { ApplicationCommand } from "../components/application_command.js";
 import { applicationFacts } from "../components/application_facts.js";
+import { ApplicationFiles } from "../components/application_files.js";
 import { button, link, select } from "../components/controls.js";
 import { addresses, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
@@ -99,7 +101,8 @@ export function Job({ path: [name, tab], query }) {
   const job = report.data?.state;
   // A definition and its diffs can hold what only operators may read.
   const sources = isOperator() ? { definition: Definition, versions: Versions } : null;
-  const views = { instances: Instances, ...sources, events: Events, usage: Usage };
+  const access = isOperator() && job?.is_application ? { files: ApplicationFiles, command: ApplicationCommand } : null;
+  const views = { instances: Instances, ...access, ...sources, events: Events, usage: Usage };
   return [
     heading([name, job && jobBadge(job)], job && jobCounts(job), job && jobActions(job)),
     loaded(report, ({ state, obstacles, failed, troubles }) => [

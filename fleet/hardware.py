@@ -136,7 +136,8 @@ class Hardware(_Part):
 
     `x86_64_level` is 1 to 4 for x86-64-v1 to v4; some level 2 CPUs have AVX. `memory_bandwidth` is
     the combined read rate of all cores, per second. `clock` is the machine's Unix time when it
-    reported.
+    reported. `raid_controller` is the PCI id of a disk controller in RAID mode, and `remapped_nvme`
+    the number of NVMe disks that Intel RST hides behind it.
     """
 
     cpu_model: _Text = None
@@ -155,6 +156,8 @@ class Hardware(_Part):
     bios_version: _Text = None
     bios_date: _Text = None
     clock: Annotated[int | None, _whole(2**40)] = None
+    raid_controller: _Text = None
+    remapped_nvme: _Small = None
     disks: Annotated[tuple[Disk, ...], BeforeValidator(_mappings)] = ()
     nics: Annotated[tuple[Nic, ...], BeforeValidator(_mappings)] = ()
     gpus: Annotated[tuple[Gpu, ...], BeforeValidator(_mappings)] = ()

@@ -227,11 +227,13 @@ class InstallStatus(Frozen):
     needs_owner: bool = False
     can_approve: bool = False
     words: dict[str, Wording] = {}
+    warnings: dict[str, tuple[str, ...]] = {}
+    """Signs of trouble in the PC's firmware, in each language."""
 
     def said(self, language: str = "en") -> str:
-        """The title and the detail as sentences."""
+        """The title, the detail and any warnings as sentences."""
         words = self.words.get(language) or Wording(title=self.text, detail=self.remedy)
-        return f"{words.title}. {words.detail}"
+        return " ".join((f"{words.title}. {words.detail}", *self.warnings.get(language, ())))
 
 
 class Job(Frozen):

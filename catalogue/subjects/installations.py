@@ -155,6 +155,30 @@ def revoke_grants(state: State, machine: Reference, machine_id: Pinned = "") -> 
     )
 
 
+# Local, because an option such as init= runs any program as root.
+@adapted("machine kernel-options", is_local=True, needs_fleet=True)
+def set_kernel_options(
+    state: State,
+    machine: Reference,
+    options: Annotated[list[str], Arg("All its options, or none.", schema=LINES)],
+    machine_id: Pinned = "",
+) -> StateSteps:
+    """Replace a PC's kernel options, for the installer and the installed system."""
+    from fleet.boot import kernel_options
+    from fleet.registry import variables
+
+    new, found = list(kernel_options.checked(options)), machine_of(state, machine, machine_id)
+    if found.booted_at is None or found.careful:
+        raise refusal("kernel-options-not-ours", machine=found.name)
+    old = kernel_options.of(found)
+    return written(
+        state,
+        Change(Text("kernel-options-plan", old=" ".join(old) or "-", new=" ".join(new) or "-")),
+        lambda session, _: variables.remember(session, found.id, kernel_options.VARIABLE, new),
+        found,
+    )
+
+
 def _valid(model: Any, given: object) -> Any:
     try:
         return model.model_validate(given)

@@ -144,9 +144,46 @@ def revoke_grants(
         typer.echo(f"To go on with the system it has: muster machine token {machine.name}")
 
 
+@app.command("kernel-options")
+def set_kernel_options(
+    reference: Reference,
+    options: Annotated[
+        list[str] | None, typer.Argument(help="All its options, such as pcie_aspm=off.")
+    ] = None,
+    as_json: AsJson = False,
+    *,
+    clear: Annotated[bool, typer.Option("--clear", help="Remove all its options.")] = False,
+    plan: Plan = False,
+    yes: Yes = False,
+) -> None:
+    """Show or replace a PC's kernel options, for the installer and the installed system."""
+    from catalogue.subjects import installations
+    from fleet.boot import kernel_options
+    from fleet.registry import machines
+
+    if clear and options:
+        raise InvalidRequest("--clear takes no options.", remedy="Give one or the other.")
+    if clear or options:
+        given = {"machine": reference, "options": " ".join(options or ()).split()}
+        change(installations.set_kernel_options, given, plan, yes, as_json)
+    with registry() as opened, opened.read() as session:
+        machine = machines.find(session, reference)
+    name, stored = machine.name, kernel_options.of(machine)
+    if as_json:
+        print_json(stored)
+        return
+    typer.echo(f"Kernel options of {name}: {' '.join(stored) or 'none'}")
+    if (clear or options) and machine.can_be_managed:
+        typer.echo(
+            f"To apply them: muster ansible playbook playbook.yaml --limit {name}\n"
+            f"Then: muster machine reboot --on {name}"
+        )
+
+
 @app.command("disks")
 def show_disks(reference: Reference, as_json: AsJson = False) -> None:
     """Show a PC's disks, from its last inspection or else from its own report."""
+    from fleet import firmware_setup
     from fleet.registry import grants, installs, machines
 
     with registry() as opened, opened.read() as session:
@@ -171,6 +208,8 @@ def show_disks(reference: Reference, as_json: AsJson = False) -> None:
             ],
             title=f"Disks of {machine.name}, seen at {when}",
         )
+    for warning in firmware_setup.warnings(facts, machine.inspected_at):
+        typer.echo(warning.to("en"))
     typer.echo(next_step(machine, waiting, is_inspected=facts is not None))
 
 

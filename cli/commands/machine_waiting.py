@@ -64,6 +64,9 @@ def _print_offers(pcs: Sequence[NewPc]) -> None:
         for number, choice in enumerate(pc.choices, 1)
     ]
     print_table(("PC", "disk", *_DISK_COLUMNS), rows)
+    for pc in pcs:
+        for warning in pc.status.warnings.get("en", ()):
+            typer.echo(f"{pc.machine.name}: {warning}")
     typer.echo()
 
 

@@ -22,6 +22,7 @@ def stick(
     from cli.output.progress import Reporter
     from cli.packages import ensure_packages
     from cli.registry import settings as current_settings
+    from fleet.firmware_setup import checklist
     from fleet.host import privileges
     from netboot.stick import PACKAGES, check_reachable, make_stick
 
@@ -41,9 +42,12 @@ def stick(
     if as_json:
         print_json({"file": str(target), "size_bytes": size, "url": settings.api_url})
         return
+    firmware = checklist().replace("\n", "\n   ")
     typer.echo(
         f"Wrote {file} ({size / 1e6:.0f} MB), for Muster at {settings.api_url}.\n"
-        "1. Write it to a USB stick, with GNOME Disks, balenaEtcher or dd. That erases the stick.\n"
-        "2. Start a PC from it, by its boot menu (often F12, F11, F8 or Esc).\n"
-        "3. Approve the PC in Mission Control. Until then, nothing is written to its disks."
+        "1. Write it to a USB stick, which erases the stick. Use GNOME Disks, balenaEtcher, dd,\n"
+        "   or Rufus in DD mode.\n"
+        f"2. {firmware}\n"
+        "3. Start the PC from the stick, by its boot menu (often F12, F11, F8 or Esc).\n"
+        "4. Approve the PC in Mission Control. Until then, nothing is written to its disks."
     )

@@ -5,11 +5,12 @@ from datetime import UTC, datetime
 
 from sqlalchemy.orm import Session
 
+from fleet import firmware_setup
 from fleet.disk_choice import DiskChoice, InstallRequest, NewPc, fingerprint, new_pc
 from fleet.errors import IllegalTransition, InvalidRequest
-from fleet.messages import localized
+from fleet.messages import Text, localized
 from fleet.models import DiskSelector, Grant, GrantKind, InstallStatus, Machine
-from fleet.registry import grants, install_status, installs, machines, tokens
+from fleet.registry import events, grants, install_status, installs, machines, tokens
 from fleet.registry.database import Registry
 from fleet.registry.waiting import is_waiting
 from fleet.settings import Settings
@@ -199,4 +200,17 @@ def status_of(
         now=now,
         after=settings.install_stale_after,
         is_waiting=is_waiting(machine, now),
+        warnings=_warnings(session, machine),
     )
+
+
+def _warnings(session: Session, machine: Machine) -> list[Text]:
+    found = []
+    # Once it runs its own system, the inspection is out of date and the monitor takes over.
+    if not machine.can_be_managed:
+        facts = installs.inspection_of(session, machine.id)
+        found += firmware_setup.warnings(facts, machine.inspected_at)
+    last = events.latest(session, f"installer-{installs.Phase.FINISHED}", machine.id)
+    if last and last.message == firmware_setup.BOOT_MENU_FAILED:
+        found.append(Text("firmware-boot-menu"))
+    return found

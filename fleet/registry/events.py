@@ -40,8 +40,10 @@ def timeline(
     return [Event.model_validate(row) for row in reversed(rows.all())]
 
 
-def latest(session: Session, kind: str) -> Event | None:
-    """Return the newest event of this kind, of any machine."""
+def latest(session: Session, kind: str, machine_id: str | None = None) -> Event | None:
+    """Return the newest event of this kind, of one machine or of any."""
     query = select(EventRow).where(EventRow.kind == kind).order_by(EventRow.id.desc())
+    if machine_id is not None:
+        query = query.where(EventRow.machine_id == machine_id)
     row = session.scalar(query.limit(1))
     return Event.model_validate(row) if row else None

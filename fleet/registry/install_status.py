@@ -1,9 +1,10 @@
 """Where a PC is on its way to `ready`, in the words that page, chat and commands share. Pure."""
 
 import math
+from collections.abc import Sequence
 from datetime import datetime
 
-from fleet.messages import LANGUAGES, translate
+from fleet.messages import LANGUAGES, Text, translate
 from fleet.models import (
     Grant,
     GrantKind,
@@ -47,7 +48,13 @@ _NEEDS_OWNER = {*_APPROVABLE, Stage.UNSEEN, Stage.INSPECT_RESTART, Stage.RESTART
 
 
 def status(
-    machine: Machine, grant: Grant | None, *, now: datetime, after: float, is_waiting: bool = False
+    machine: Machine,
+    grant: Grant | None,
+    *,
+    now: datetime,
+    after: float,
+    is_waiting: bool = False,
+    warnings: Sequence[Text] = (),
 ) -> InstallStatus:
     """The status of a machine, given its newest boot grant.
 
@@ -77,16 +84,19 @@ def status(
         for language in LANGUAGES
     }
     command = _COMMANDS.get(stage, "").format(name=machine.name)
+    remedy = f"{words['en'].detail} Run: {command}" if command else words["en"].detail
+    warned = {code: tuple(each.to(code) for each in warnings) for code in LANGUAGES}
     return InstallStatus(
         word=word,
         text=words["en"].title,
-        remedy=f"{words['en'].detail} Run: {command}" if command else words["en"].detail,
+        remedy="\n".join((remedy, *warned["en"])),
         stage=stage,
         step=_STEP_OF_PHASE.get(phase, 1) if stage in _IN_INSTALLER else _STEPS.get(stage, 0),
         is_waiting=is_waiting,
         needs_owner=stage in _NEEDS_OWNER,
         can_approve=stage in _APPROVABLE,
         words=words,
+        warnings=warned,
     )
 
 

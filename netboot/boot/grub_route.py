@@ -12,7 +12,7 @@ from typing import Literal
 from fastapi import APIRouter, Request
 from starlette.responses import Response
 
-from fleet.boot import assets
+from fleet.boot import assets, kernel_options
 from fleet.registry import loaders
 from netboot.boot import offers, script_route, seeding
 from netboot.boot.asking import System, grub_report_of
@@ -88,7 +88,7 @@ async def _decide(services: Services, query: bytes, now: datetime) -> Boot:
         await asyncio.to_thread(offers.write, offers.hosts_dir(settings), mac, "ipxe")
         return Boot(render_grub("reboot"), "reboot")
     if step == "wait" and (version := assets.live_id(settings)):
-        arguments = seeding.waiting_arguments(settings, mac)
+        arguments = seeding.waiting_arguments(settings, mac, kernel_options.of(machine))
         text = render_grub("waiting", name=machine.name, version=version, arguments=arguments)
         return Boot(text, "waiting")
     return _LOCAL

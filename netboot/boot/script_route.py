@@ -20,7 +20,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 from starlette.responses import Response
 
-from fleet.boot import assets
+from fleet.boot import assets, kernel_options
 from fleet.errors import MusterError
 from fleet.models import Grant, GrantKind, Machine
 from fleet.registry import events, grants, loaders
@@ -138,7 +138,8 @@ def _wait_if_empty(services: Services, machine: Machine) -> Boot:
     is_member = loaders.is_member(machine.state, has_called_home=bool(machine.address))
     if is_member or (version := assets.live_id(settings)) is None:
         return Boot(LOCAL_BOOT, "local")
-    base, arguments = boot_base(settings), seeding.waiting_arguments(settings, machine.mac)
+    base = boot_base(settings)
+    arguments = seeding.waiting_arguments(settings, machine.mac, kernel_options.of(machine))
     files = f"{base}/assets/{version}/boot"
     text = render("waiting", name=machine.name, base=base, files=files, arguments=arguments)
     return Boot(text, "local")

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from fleet.boot import assets
+from fleet.boot import assets, kernel_options
 from fleet.boot.assets import AssetsUnusable, Manifest
 from fleet.errors import SetupFailed
 from fleet.host.apt_sources import debian_sources, find_mirrors
@@ -74,9 +74,11 @@ def waiting_archive(settings: Settings) -> bytes:
     return write_cpio(waiting_files(values), {HOME: 0o700})
 
 
-def waiting_arguments(settings: Settings, mac: str | None = None) -> str:
+def waiting_arguments(
+    settings: Settings, mac: str | None = None, options: Iterable[str] = ()
+) -> str:
     """The waiting system's kernel arguments, without `initrd=`. It tries the card `mac` first."""
-    return f"loglevel=3 {_arguments(settings, mac or '')}"
+    return f"loglevel=3 {_arguments(settings, mac or '', options)}"
 
 
 def preseed_of(
@@ -136,10 +138,11 @@ def _version_for(settings: Settings, kernel: str | None) -> Manifest:
 
 def arguments(settings: Settings, machine: Machine) -> str:
     """The kernel's command line, the same for installer and inspection."""
-    return f"initrd=initrd.magic {_arguments(settings, machine.mac or '')}"
+    options = kernel_options.of(machine)
+    return f"initrd=initrd.magic {_arguments(settings, machine.mac or '', options)}"
 
 
-def _arguments(settings: Settings, mac: str) -> str:
+def _arguments(settings: Settings, mac: str, options: Iterable[str] = ()) -> str:
     host = urlsplit(boot_base(settings)).hostname or ""
     words = kernel_arguments(
         log_host=host,
@@ -147,7 +150,8 @@ def _arguments(settings: Settings, mac: str) -> str:
         mac=mac,
         serial_console=settings.install_serial_console,
     )
-    return " ".join((*words, "---"))
+    # The installer would copy options after the --- to /etc/default/grub, out of Muster's reach.
+    return " ".join((*words, *options, "---"))
 
 
 def seed_values(
@@ -183,6 +187,7 @@ def seed_values(
         serial_console=settings.install_serial_console,
         base_system=base.sha256 if base else None,
         hashicorp_mirror=_hashicorp_mirror(settings),
+        kernel_options=kernel_options.of(machine),
     )
 
 

@@ -13,6 +13,7 @@ from pydantic import ValidationError
 from sqlalchemy.orm import Session
 from starlette.responses import PlainTextResponse, Response
 
+from fleet import firmware_setup
 from fleet.errors import InvalidRequest, MusterError
 from fleet.hardware import Hardware
 from fleet.models import Grant, GrantKind, Machine
@@ -65,7 +66,9 @@ async def ask(body: Inspection, mac: Mac, kernel: Kernel, request: Request, serv
         return f"wait\n{waiting_screen.NO_ROOM}\n"
     machine, grant = seen
     if grant is None:
-        return f"wait\n{waiting_screen.waits(machine)}\n"
+        # A PC repeats one report for as long as it waits. That of an enrolled one is not stored.
+        since = now if machine.ssh_host_keys else machine.inspected_at
+        return f"wait\n{waiting_screen.waits(machine, firmware_setup.warnings(found, since))}\n"
     if grant.kind is GrantKind.INSPECT:
         await services.writer.run(lambda session: _inspect(session, machine, found, peer, now))
         return "restart\nThe inspection is done. This PC restarts.\n"

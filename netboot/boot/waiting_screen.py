@@ -1,14 +1,21 @@
 """What a waiting PC shows on its screen. Pure."""
 
+import textwrap
+from collections.abc import Sequence
+
+from fleet import firmware_setup
+from fleet.messages import Text
 from fleet.models import Machine
 from fleet.states import MachineState
 
 _APPROVE = (
     "To install Debian on it, approve it in Mission Control, or run:\n"
     "    muster machine approve --waiting\n"
-    "It then goes on by itself."
+    "It then goes on by itself. Nothing is written to its disks without approval."
 )
-_UNTOUCHED = "Nothing is written to its disks without that approval."
+# What the script's heading leaves of the smallest screen.
+_COLUMNS, _LINES = 79, 20
+_GAVE_UP = "the installer gave up: "
 _WHY = {
     MachineState.INSTALLING: "Its last installation did not finish.",
     MachineState.FAILED: "Something went wrong last time; Mission Control says what.",
@@ -16,12 +23,21 @@ _WHY = {
 NO_ROOM = "Too many PCs are waiting for an approval. This one goes on asking."
 
 
-def waits(machine: Machine) -> str:
-    """The screen of a PC without an approval."""
+def waits(machine: Machine, warnings: Sequence[Text] = ()) -> str:
+    """The screen of a PC without an approval. The checklist gives way to its problems."""
     why = _WHY.get(machine.state, "")
     if machine.state is MachineState.INSTALLED or machine.can_be_managed:
         why = "It already has a system. To start that, remove the stick and restart the PC."
-    return "\n\n".join(filter(None, (f"This PC is {machine.name}.", why, _APPROVE, _UNTOUCHED)))
+    # Anybody may ask for this screen, so it has no other reason than the PC's own.
+    if machine.state is MachineState.FAILED and (reason := machine.reason or "").startswith(
+        _GAVE_UP
+    ):
+        why = f"Its last installation failed: {reason.removeprefix(_GAVE_UP)}"
+    notes = filter(None, (why, *(each.to("en") for each in warnings)))
+    wrapped = (textwrap.fill(note, _COLUMNS, max_lines=6) for note in notes)
+    text = "\n\n".join((f"This PC is {machine.name}.", *wrapped, _APPROVE))
+    whole = f"{text}\n\n{firmware_setup.checklist()}"
+    return whole if whole.count("\n") < _LINES else text
 
 
 def cannot_start(machine: Machine, why: str) -> str:

@@ -6,8 +6,10 @@ tests.
 """
 
 import json
+from posixpath import dirname
 
-from fleet.boot import firmware
+from fleet.boot import firmware, kernel_options
+from fleet.firmware_setup import BOOT_MENU_FAILED
 from fleet.host.apt_sources import AptSource
 from fleet.models import SMALLEST_DISK, TOO_SMALL
 from netboot.first_boot.installer import UNIT_NAME, RenderedFile, first_boot_files
@@ -71,6 +73,7 @@ def install_files(values: SeedValues, root: str = "") -> list[CpioFile]:
     """The files for an installation."""
     target = target_files(values, root)
     folders = [*_TARGET_FOLDERS, *(_FACTS_FOLDERS if values.hashicorp_mirror else ())]
+    folders += [dirname(file.path) for file in _kernel_options(values)]
     return [
         CpioFile("/preseed.cfg", render_preseed(values).encode(), 0o600),
         CpioFile(ARCHIVE_KEYRING, values.archive_key),
@@ -94,6 +97,8 @@ def install_files(values: SeedValues, root: str = "") -> list[CpioFile]:
             units=(UNIT_NAME, _CARD_UNIT),
             keyring=ARCHIVE_KEY,
             mark=INSTALLED_MARK,
+            boot_menu_failed=BOOT_MENU_FAILED,
+            has_kernel_options=bool(values.kernel_options),
             signature=bytes.fromhex(values.disk_signature) if values.firmware == "bios" else b"",
         ),
         _script("boot_entry.sh", root),
@@ -121,7 +126,14 @@ def target_files(values: SeedValues, root: str = "") -> list[RenderedFile]:
         RenderedFile(f"/etc/systemd/system/{_CARD_UNIT}", unit.encode(), 0o644),
         _LID,
         *_package_facts(values),
+        *_kernel_options(values),
     ]
+
+
+def _kernel_options(values: SeedValues) -> list[RenderedFile]:
+    text = kernel_options.grub_settings(values.kernel_options)
+    file = RenderedFile(kernel_options.GRUB_FILE, text.encode(), 0o644)
+    return [file] if values.kernel_options else []
 
 
 def _package_facts(values: SeedValues) -> list[RenderedFile]:

@@ -13,6 +13,7 @@ from pathlib import PurePosixPath
 from typing import Literal
 from urllib.parse import urlsplit
 
+from fleet.boot import kernel_options
 from fleet.boot.assets import BASE_SYSTEM
 from fleet.errors import InvalidRequest
 from fleet.names import check_name
@@ -157,6 +158,7 @@ class SeedValues:
     base_system: str | None = None
     disk_signature: str = ""
     hashicorp_mirror: str = ""
+    kernel_options: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
         check_name(self.hostname)
@@ -182,6 +184,7 @@ class SeedValues:
         if self.base_system is not None:
             _check_word("base_system", self.base_system, _SHA256)
         _check_word("disk_signature", self.disk_signature, _SIGNATURE)
+        kernel_options.checked(self.kernel_options)
 
     @property
     def disk_label(self) -> Label:

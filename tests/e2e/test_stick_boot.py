@@ -84,13 +84,14 @@ def test_the_stick_finds_muster_reports_and_waits(stand: LanStand, stick: Path) 
     before = stand.disk_hash(NAME)
     with stranger_at(stand, stand.subnet.address(OLD)) as stranger:
         pc.power_on(stand.settings, NAME, clock=datetime(2008, 1, 1, tzinfo=UTC))
-        stand.wait(lambda: "This PC is" in stand.serial(NAME), "its name", BOOT_SECONDS, NAME)
+        stand.wait(lambda: "the plug" in stand.serial(NAME), "its checklist", BOOT_SECONDS, NAME)
     machine, found = stand.machine(NAME), stand.inspection(NAME)
     pc.cut_power(stand.settings, NAME)
 
     assert machine is not None
     assert found is not None
     assert f"This PC is {machine.name}." in stand.serial(NAME)
+    assert "CMOS battery" in stand.serial(NAME)
     assert ("discovered", "uefi") == (machine.state, machine.firmware)
     assert is_waiting(machine, datetime.now(UTC))
     assert [SERIAL] == [disk["serial"] for disk in found["disks"] if not disk["unfit"]]

@@ -89,6 +89,7 @@ class FakeMachine:
             "sbin/blkid",
             "usr/sbin/hwclock",
             "usr/bin/apt-install",
+            "usr/bin/sleep",
         ):
             self.program(program)
         (self.root / "usr/lib/chroot-setup.sh").touch()

@@ -86,3 +86,19 @@ installs-pc-renamed = { $machine } ({ $pc }), heißt dann { $name }
 installs-erased = Gelöscht wird: { $disk }
 install-begins-now = Er wartet schon, also beginnt es sofort.
 pc-part-failing = WARNUNG: Sie rechnet mit ihrem baldigen Ausfall (SMART)
+
+## Signs of trouble in a PC's firmware
+
+firmware-hides-nvme = Intel RST verbirgt eine NVMe-Platte dieses PCs. Um sie zu nutzen, wähle im Firmware-Setup AHCI als SATA-Modus. Ein Windows, das du behältst, startet dann womöglich nicht mehr.
+firmware-raid = Sein Platten-Controller ({ $id }) läuft im RAID-Modus, der Platten verbergen kann. Wähle AHCI im Firmware-Setup, oder lege im Setup einer RAID-Karte ein Laufwerk an.
+firmware-clock = Seine Uhr ging um { $days } Tage falsch; vielleicht ist die CMOS-Batterie leer. Tausche sie (oft eine CR2032), sonst kann ein Stromausfall die Firmware-Einstellungen löschen, und der PC bleibt aus.
+firmware-boot-menu = Das Bootmenü seiner Firmware ließ sich nicht ändern; den Grund nennt das Protokoll des Installers. Startet Debian nicht von selbst, trage im Firmware-Setup EFI/debian/shimx64.efi als Booteintrag ein, oder lass Musters Stick stecken, als Erstes in der Bootreihenfolge.
+
+## Kernel options
+
+operation-set-kernel-options = Die Kernel-Optionen von { $machine } ändern
+kernel-options-plan = Bisher: { $old }. Künftig: { $new }. Sie gelten für seine Netzwerkstarts und Installationen, und für sein installiertes System nach dem nächsten Playbook-Lauf und einem Neustart. Verhindert eine falsche den Start, brauchst du dort eine Tastatur.
+kernel-option-invalid = „{ $option }“ lässt sich nicht als Kernel-Option verwenden.
+kernel-option-invalid-remedy = Gib bis zu { $most } Optionen wie nomodeset oder pcie_aspm=off an, jede mit bis zu { $longest } Zeichen, ohne Anführungs- und Leerzeichen.
+kernel-options-not-ours = Muster hat { $machine } nicht installiert und lässt seinen Bootloader deshalb in Ruhe.
+kernel-options-not-ours-remedy = Bearbeite dort /etc/default/grub und führe update-grub aus.

@@ -86,3 +86,19 @@ installs-pc-renamed = { $machine } ({ $pc }), named { $name } from then on
 installs-erased = Erased: { $disk }
 install-begins-now = It is waiting, so it begins at once.
 pc-part-failing = WARNING: it expects to fail soon (SMART)
+
+## Signs of trouble in a PC's firmware. Its screen shows the first three: ASCII only.
+
+firmware-hides-nvme = Intel RST hides an NVMe disk of this PC. To use it, choose AHCI as the SATA mode in the firmware setup. A Windows that you keep may then fail to start.
+firmware-raid = Its disk controller ({ $id }) is in RAID mode, which can hide disks. Choose AHCI in the firmware setup, or create a volume in a RAID card's own setup.
+firmware-clock = Its clock was wrong by { $days } days, so its CMOS battery may be empty. Replace it (often a CR2032), or a power cut can reset the firmware's settings and leave the PC off.
+firmware-boot-menu = Its firmware's boot menu could not be changed; the installer's log says why. If Debian does not start by itself, add EFI/debian/shimx64.efi as a boot entry in the firmware setup, or leave Muster's stick in, first in the boot order.
+
+## Kernel options
+
+operation-set-kernel-options = Change the kernel options of { $machine }
+kernel-options-plan = So far: { $old }. From now on: { $new }. They apply to its network boots and installations, and to its installed system after the next playbook run and a reboot. If a wrong one stops it from starting, you need a keyboard there.
+kernel-option-invalid = “{ $option }” cannot be used as a kernel option.
+kernel-option-invalid-remedy = Give up to { $most } options such as nomodeset or pcie_aspm=off, each of up to { $longest } characters, without quotes or spaces.
+kernel-options-not-ours = Muster did not install { $machine }, so it leaves its boot loader alone.
+kernel-options-not-ours-remedy = Edit /etc/default/grub there, and run update-grub.

@@ -20,6 +20,7 @@ ACTIONS = {
     "machine rename node-3 node-4": "rename_machine",
     "machine address pc-1 192.0.2.9": "set_address",
     "machine downtime pc-1": "plan_downtime",
+    "machine kernel-options new-1 nomodeset": "set_kernel_options",
     "machine inspect new-1": "inspect_machine",
     "machine approve new-1 --smallest-disk --wipe --name new-2": "approve_install",
     "machine revoke new-2": "revoke_grants",
@@ -59,6 +60,22 @@ def test_each_has_a_plan_and_an_audit_entry_and_asks_a_script_nothing(settings):
         run(f"{line} --json")
         entry = stored()[0][0]
         assert (action, "ok", {"en", "de"}) == (entry.action, entry.outcome, {*entry.titles})
+
+
+def test_kernel_options_are_replaced_shown_and_cleared(settings):
+    def run(line):
+        env = settings.to_environment()
+        return CliRunner().invoke(app, f"machine kernel-options {line}", env=env)
+
+    with registry(settings) as opened, opened.write() as session:
+        add_new_pc(session, "new-1")
+        add_new_pc(session, "in-use", variables={"muster_careful": True})
+    run("new-1 noapic")
+    run("new-1 'nomodeset pcie_aspm=off'")
+    for refused in ("new-1 a;b", "new-1 noapic --clear", "in-use noapic"):
+        assert 0 != run(refused).exit_code
+    assert ["nomodeset", "pcie_aspm=off"] == json.loads(run("new-1 --json").stdout)
+    assert "Kernel options of new-1: none" in run("new-1 --clear").stdout
 
 
 def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monkeypatch):

@@ -89,6 +89,8 @@ def test_a_pc_tells_what_it_is_made_of(machine: FakeMachine) -> None:
         "uuid": None,
         "bios_version": None,
         "bios_date": None,
+        "raid_controller": None,
+        "remapped_nvme": None,
         "nics": [
             {
                 "name": "enp0s25",
@@ -238,7 +240,7 @@ def test_facts_that_are_not_taken_are_told_and_the_pc_leaves(machine: FakeMachin
 def test_an_inspection_without_a_network_leaves(machine: FakeMachine) -> None:
     """Three rounds over all cards, then the local disk."""
     machine.program("sbin/udhcpc", "exit 1")
-    machine.run(SCRIPT)
+    assert "no DHCP server" in machine.run(SCRIPT).stdout
     assert 6 == sum(call.startswith("udhcpc") for call in machine.calls)
     assert "reboot -f" == machine.calls[-1]
     assert not any(call.startswith("wget") for call in machine.calls)

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from fleet.firmware_setup import BOOT_MENU_FAILED
 from netboot.seed.overlay import install_files
 from netboot.seed.values import ReportValues
 from tests.support.seed import ARMOUR, CERTIFICATE, OPERATOR_KEY, REPORT, FakeMachine, seed_values
@@ -101,7 +102,7 @@ def test_the_token_stands_on_no_command_line(machine: FakeMachine) -> None:
     assert REPORT.report_token not in machine.read("calls")
 
 
-def test_an_abort_tells_why_and_reboots_at_once(machine: FakeMachine) -> None:
+def test_an_abort_tells_why_and_reboots(machine: FakeMachine) -> None:
     """Nobody has to press a key."""
     command = ["busybox", "sh", str(machine.root / "muster/abort.sh"), "the reason"]
     subprocess.run(command, timeout=30, check=True, capture_output=True)
@@ -332,16 +333,19 @@ Boot0003* UEFI PXEv4 (MAC:525400123456)	PciRoot(0x0)
 
 
 @pytest.mark.parametrize(
-    ("refuses", "loader", "by_stick"),
+    ("firmware", "loader", "by_stick"),
     [
-        (False, "grubx64.efi", False),
-        (False, "shimx64.efi", False),
-        (False, "shimx64.efi", True),
-        (True, "grubx64.efi", False),
+        ("good", "grubx64.efi", False),
+        ("good", "shimx64.efi", False),
+        ("good", "shimx64.efi", True),
+        ("no BootCurrent", "shimx64.efi", True),
+        ("no BootCurrent", "shimx64.efi", False),
+        ("forgets", "shimx64.efi", True),
+        ("refuses", "grubx64.efi", False),
     ],
 )
 def test_the_firmware_boots_the_new_system_after_the_network(
-    machine: FakeMachine, refuses: bool, loader: str, by_stick: bool
+    machine: FakeMachine, firmware: str, loader: str, by_stick: bool
 ) -> None:
     """An entry of an earlier installation goes; a firmware that refuses stops no installation.
 
@@ -358,7 +362,9 @@ def test_the_firmware_boots_the_new_system_after_the_network(
     (machine.root / "boot/efi/EFI/debian" / loader).touch()
     for program in ("usr/bin/mount", "usr/bin/umount"):
         machine.program(program)
-    answer = "exit 5" if refuses else f"[ $# != 0 ] || printf '{MENU}'"
+    lacks = {"no BootCurrent": "BootCurrent", "forgets": "Muster"}.get(firmware, "Timeout")
+    menu = f"[ $# != 0 ] || printf '{MENU}' | grep -av {lacks}"
+    answer = "exit 5" if firmware == "refuses" else menu
     machine.program("usr/bin/efibootmgr", answer)
     run = f'[ "$1" != sh ] || exec busybox sh "{machine.root}/target$2" "$3" $4'
     machine.program("bin/in-target", run)
@@ -367,7 +373,10 @@ def test_the_firmware_boots_the_new_system_after_the_network(
     changed = [call.partition(" --quiet ")[2] for call in machine.calls if "--quiet" in call]
     new = f"--create --disk /dev/sda --part 1 --label Muster --loader \\EFI\\debian\\{loader}"
     wanted = ["--bootnum 0001 --delete-bootnum", new, "--bootorder 0003,0007,0001,0000"]
-    assert ([] if refuses else wanted[: 2 if by_stick else 3]) == changed
+    fails, stays_first = firmware in {"forgets", "refuses"}, by_stick or firmware != "good"
+    assert ([new] if fails else wanted[: 2 if stays_first else 3]) == changed
+    machine.run("usr/lib/finish-install.d/96muster")
+    assert [{"phase": "finished", "message": BOOT_MENU_FAILED if fails else ""}] == told(machine)
     assert not (machine.root / "target/root/boot_entry.sh").exists()
 
 
@@ -420,6 +429,16 @@ def test_an_installed_pc_gets_the_owners_hashicorp_mirror(machine: FakeMachine) 
     assert 0 == machine.run("muster/late_command.sh").returncode
     fact = json.loads(machine.read("target/etc/ansible/facts.d/packages.fact"))
     assert {"hashicorp": "http://192.0.2.1/hashicorp"} == fact
+
+
+def test_an_installed_pc_gets_its_kernel_options(machine: FakeMachine) -> None:
+    """update-grub reads them after Debian's own."""
+    values = seed_values(kernel_options=("nomodeset", "pcie_aspm=off"))
+    machine.install(install_files(values, str(machine.root)))
+    (machine.root / "target/etc/apt/sources.list.d").mkdir(parents=True)
+    read = f"GRUB_CMDLINE_LINUX=own; . {machine.root}/target/etc/default/grub.d/*.cfg"
+    machine.program("bin/in-target", f'{read}; [ "$1" != update-grub ] || echo $GRUB_CMDLINE_LINUX')
+    assert "own nomodeset pcie_aspm=off\n" == machine.run("muster/late_command.sh").stdout
 
 
 def test_first_boot_files_that_cannot_be_put_end_the_installation(machine: FakeMachine) -> None:

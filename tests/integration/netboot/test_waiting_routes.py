@@ -8,9 +8,10 @@ from typing import Any
 
 import pytest
 
-from fleet.boot import assets
+from fleet.boot import assets, kernel_options
+from fleet.firmware_setup import BOOT_MENU_FAILED
 from fleet.models import Machine
-from fleet.registry import installs, machines
+from fleet.registry import installs, machines, variables
 from fleet.registry.database import Registry
 from fleet.registry.waiting import is_waiting
 from fleet.settings import Settings
@@ -129,3 +130,57 @@ def test_the_waiting_system_cannot_answer_the_installers_questions(api: Any) -> 
     files = cpio_files(api.http.get("/boot/waiting.cpio").content)
     assert any(name.endswith("S05muster") for name in files)
     assert not any("preseed" in name or "wipe" in name for name in files)
+
+
+def begin(api: Any, wait: Any) -> str:
+    """Approve the PC and fetch its seed; returns the token for its reports."""
+    wait()
+    approve(api)
+    seed = api.http.get(f"/boot/seed/{wait()[0][1]}?format=tar")
+    return seed.content.split(b"Authorization: Bearer ")[1].split()[0].decode()
+
+
+def warnings(api: Any) -> str:
+    (pc,) = api.http.get("/api/v1/new-pcs", headers=api.as_operator).json()
+    return " ".join(pc["status"]["warnings"]["en"])
+
+
+def fits(screen: str) -> bool:
+    lines = screen.splitlines()
+    return screen.isascii() and len(lines) <= 20 and max(map(len, lines)) < 80
+
+
+def test_the_screen_has_the_checklist_and_the_pages_warnings(api: Any, wait: Any) -> None:
+    _, screen = wait(clock=1230768000)
+    assert "Restore on AC power loss" in screen
+    assert "CMOS battery" in screen
+    assert "CMOS battery" in warnings(api)
+    assert fits(screen)
+    assert "CMOS" not in wait(clock=int(datetime.now(UTC).timestamp()))[1]
+    assert "" == warnings(api)
+
+
+def test_after_an_abort_the_screen_keeps_its_cause(api: Any, wait: Any) -> None:
+    report(api, begin(api, wait), "aborted", "no disk at all; " * 40)
+    _, screen = wait(clock=0, remapped_nvme=1)
+    assert "Its last installation failed: no disk at all" in screen
+    assert "Intel RST" in screen
+    assert fits(screen)
+
+
+def test_the_owner_hears_of_a_missing_boot_entry(api: Any, wait: Any) -> None:
+    report(api, begin(api, wait), "finished", BOOT_MENU_FAILED)
+    assert "leave Muster's stick in" in warnings(api)
+
+
+def test_kernel_options_reach_each_network_boot_and_the_seed(api: Any) -> None:
+    ask(api)
+    with api.registry.write() as session:
+        variables.remember(session, NAME, kernel_options.VARIABLE, ["pcie_aspm=off"])
+    assert " pcie_aspm=off ---" in api.http.get(f"/boot/grub?{Pc().grub('none')}").text
+    assert " pcie_aspm=off ---" in ask(api)
+    approve(api)
+    script = ask(api)
+    assert " pcie_aspm=off ---" in script
+    seed = api.http.get(f"/boot/seed/{script.split('/boot/seed/')[1].split()[0]}")
+    assert b'$GRUB_CMDLINE_LINUX pcie_aspm=off"' in seed.content

@@ -16,7 +16,6 @@ numbers() {
 /usr/bin/mount -t efivarfs efivarfs "$VARIABLES" 2> /dev/null || true
 trap '/usr/bin/umount "$VARIABLES" 2> /dev/null || true' EXIT
 network=$(numbers BootCurrent)
-[ -n "$network" ]
 partition=$(awk '$2 == "/boot/efi" { print $1 }' /proc/mounts)
 number=$(cat /sys/class/block/"${partition##*/}"/partition)
 for old in $(menu | sed -n 's/^Boot\([0-9A-F]\{4\}\)[* ] Muster.*/\1/p'); do
@@ -26,6 +25,11 @@ done
 loader=shimx64.efi
 [ -e /boot/efi/EFI/debian/$loader ] || loader=grubx64.efi
 menu --quiet --create --disk "$1" --part "$number" --label Muster --loader "\\EFI\\debian\\$loader"
-[ "${2:-}" != first ] || exit 0
+if ! menu | grep -q '^Boot[0-9A-F]\{4\}\* Muster'; then
+    echo "the firmware has dropped the new boot entry" >&2
+    exit 1
+fi
+# The new entry is the first now. Some firmware does not say which one is the network's.
+[ "${2:-}" != first ] && [ -n "$network" ] || exit 0
 others=$(numbers BootOrder | tr , '\n' | grep -vx "$network" | paste -s -d , -)
 menu --quiet --bootorder "$network,$others"

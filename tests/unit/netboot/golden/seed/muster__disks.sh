@@ -120,5 +120,22 @@ described_all() {
     for name in $(disks); do
         text="$text${text:+, }$(described "$name")"
     done
-    echo "${text:-no disk at all}"
+    raid=$(raid_controller)
+    echo "${text:-no disk at all}${raid:+; if a disk is missing, switch the controller $raid from RAID or RST to AHCI}"
+}
+
+# pci_devices CLASS: the folders of the PCI devices whose class begins with these hexadecimal digits.
+pci_devices() {
+    grep -l "^0x$1" "$SYS"/bus/pci/devices/*/class 2>/dev/null | sed 's,/class$,,'
+}
+
+# pci_id FOLDER: such as 8086:2822.
+pci_id() {
+    echo "$(text_of "$1/vendor"):$(text_of "$1/device")" | sed 's/0x//g'
+}
+
+# raid_controller: the PCI ID of the first disk controller in RAID mode, which can hide disks.
+raid_controller() {
+    set -- $(pci_devices 0104)
+    [ $# -eq 0 ] || pci_id "$1"
 }

@@ -125,13 +125,10 @@ all_nics() {
 
 all_gpus() {
     comma=
-    for folder in "$SYS"/bus/pci/devices/*; do
-        case $(text_of "$folder/class") in 0x03*) ;; *) continue ;; esac
-        vendor=$(text_of "$folder/vendor")
-        device=$(text_of "$folder/device")
+    for folder in $(pci_devices 03); do
         driver=$(readlink "$folder/driver")
         printf '%s{"pci_id": %s, "driver": %s, "memory_bytes": %s}' "$comma" \
-            "$(json "${vendor#0x}:${device#0x}")" "$(json "${driver##*/}")" \
+            "$(json "$(pci_id "$folder")")" "$(json "${driver##*/}")" \
             "$(number "$(text_of "$folder/mem_info_vram_total")")"
         comma=', '
     done
@@ -148,4 +145,9 @@ printf '"firmware": "%s", "vendor": %s, "product": %s, "serial": %s, "uuid": %s,
     "$(json "$(text_of "$DMI/sys_vendor")")" "$(json "$(text_of "$DMI/product_name")")" \
     "$(json "$(text_of "$DMI/product_serial")")" "$(json "$(text_of "$DMI/product_uuid")")" \
     "$(json "$(text_of "$DMI/bios_version")")" "$(json "$(text_of "$DMI/bios_date")")"
-printf '"clock": %s, "nics": [%s], "disks": [%s], "gpus": [%s]}\n' "$(date +%s)" "$(all_nics)" "$(all_disks)" "$(all_gpus)"
+printf '"raid_controller": %s, "remapped_nvme": %s, ' "$(json "$(raid_controller)")" \
+    "$(number "$(cat "$SYS"/bus/pci/devices/*/remapped_nvme 2>/dev/null | sort -n | tail -n 1)")"
+# The battery's clock, because the waiting system corrects the kernel's.
+clock=$(text_of "$SYS/class/rtc/rtc0/since_epoch")
+printf '"clock": %s, "nics": [%s], "disks": [%s], "gpus": [%s]}\n' "$(number "${clock:-$(date +%s)}")" \
+    "$(all_nics)" "$(all_disks)" "$(all_gpus)"

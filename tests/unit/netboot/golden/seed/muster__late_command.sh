@@ -29,7 +29,7 @@ install_files() {
 }
 
 # boot_entry: add the new system to the UEFI boot menu. If that fails, go on: most firmware finds the
-# system by itself.
+# system by itself. The last report tells the owner.
 boot_entry() {
     [ -d /sys/firmware/efi ] || return 0
     /usr/bin/apt-install efibootmgr
@@ -38,7 +38,7 @@ boot_entry() {
     place=
     [ ! -e "$HERE/stick" ] || place=first
     /bin/in-target sh /root/boot_entry.sh "$(cat "$HERE/chosen")" $place ||
-        logger -t muster "the firmware's boot menu could not be changed"
+        echo 'the firmware'"'"'s boot menu could not be changed' > "$HERE/warning"
     rm "$TARGET/root/boot_entry.sh"
 }
 

@@ -18,6 +18,10 @@ const STEPS = ["approval", "installer", "system", "packages", "first-start", "co
 /** @param {Api["InstallStatus"]} status */
 export const wordsOf = ({ words, text, remedy }) => words[language.value] ?? { title: text, detail: remedy };
 
+/** @param {Api["InstallStatus"]} status */
+export const warningsOf = ({ warnings }) =>
+  (warnings[language.value] ?? []).map(text => h("p", { class: "note warn" }, text));
+
 /** @param {Api["InstallStatus"]} status @returns {Tone} */
 export function toneOf({ stage, needs_owner: needsOwner }) {
   if (["silent", "not-back", "install-failed", "setup-failed"].includes(stage)) return "bad";
@@ -125,6 +129,7 @@ export function ApprovalForm({ pcs, alone }) {
           link(["machines", machine.name], t("details")),
         ),
       !alone && !["waiting", "away"].includes(status.stage) && h("p", { class: "note warn" }, wordsOf(status).title),
+      !alone && warningsOf(status),
       disks(pc, disk, value => update([pc], { included: true, disk: value })),
       canChoose &&
         included &&

@@ -10,6 +10,7 @@ import { div, h, submitted, useEffect, useState } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 
 const LOOPBACK = /:\/\/(127\.|localhost\b|\[::1\])/;
+const CHECKLIST = ["power", "keyboard", "disks", "wake", "test"];
 
 function Stick() {
   const [{ note, error }, setState] = useState({ note: /** @type {MessageKey | ""} */ (""), error: "" });
@@ -22,6 +23,7 @@ function Stick() {
       setState({ note: "", error: messageOf(failure) });
     }
   }
+  const checklist = CHECKLIST.map(name => h("li", null, t(`checklist.${name}`)));
   return card(
     t("add.erase"),
     div(
@@ -33,6 +35,7 @@ function Stick() {
         "ol",
         { class: "how-to" },
         h("li", null, t("add.write")),
+        h("li", null, t("checklist.title"), h("ul", null, checklist)),
         h("li", null, t("add.boot")),
         h("li", null, t("add.approve"), " ", link(["new-pcs"], t("new-pcs"))),
       ),

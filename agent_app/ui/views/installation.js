@@ -7,7 +7,7 @@ import { icon } from "../components/icon.js";
 import { KeepOpen } from "../components/laptop.js";
 import { Age, card, Item, loaded } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
-import { ApprovalForm, iconOf, steps, toneOf, wordsOf } from "../components/new_pcs.js";
+import { ApprovalForm, iconOf, steps, toneOf, warningsOf, wordsOf } from "../components/new_pcs.js";
 import { div, h, span } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 
@@ -33,6 +33,7 @@ function progress(machine, { status, grant }) {
       status.stage === "setup-failed" && action("provision", { machine }, "primary"),
     ),
     status.stage !== "none" && steps(status),
+    warningsOf(status),
   );
 }
 

@@ -139,7 +139,9 @@ def test_several_waiting_pcs_are_approved_together(page: Page, site: Site) -> No
     old = Disk(name="sda", model=HOSTILE, by_id=("ata-old",), size_bytes=size, health="failing")
     with site.registry.write() as session:
         now = datetime.now(UTC)
-        add_new_pc(session, "pc-one", HARDWARE.model_copy(update={"disks": (old, stick)}))
+        add_new_pc(
+            session, "pc-one", HARDWARE.model_copy(update={"disks": (old, stick), "clock": 0})
+        )
         add_new_pc(session, "pc-two", waiting_at=now)
     visit(page, "new-pcs")
     section = page.get_by_role("group", name="pc-one")
@@ -147,6 +149,7 @@ def test_several_waiting_pcs_are_approved_together(page: Page, site: Site) -> No
     expect(section.get_by_role("radio")).to_have_count(1)
     expect(section).to_contain_text(HOSTILE)
     expect(section).to_contain_text("expects to fail soon")
+    expect(section).to_contain_text("CMOS battery")
     assert [] == serious_violations(page)
     take_screenshot(page, "views/several")
     pcs = ["pc-one", "pc-two"]
@@ -164,6 +167,7 @@ def test_adding_a_pc_explains_a_missing_stick_and_shows_the_line(page: Page, sit
     """This site has no boot files. The line is only for a machine that Muster does not know yet."""
     visit(page, "machines")
     press(page, "Add a PC")
+    expect(page.locator("main")).to_contain_text("Restore on AC power loss")
     press(page, "Download the stick (about 80 MB)")
     expect(page.get_by_role("alert")).to_contain_text(re.compile("could not be made.*muster "))
     page.get_by_label("Its name").fill("desk-1")

@@ -49,6 +49,22 @@ common_drivers_enabled: true
 # With those, install NVIDIA's proprietary driver for a card that it supports, from contrib and non-free.
 common_nvidia_enabled: true
 
+# Recovery from faults, on PCs that Muster installed: docs/guides/self-recovery.md
+# Reset the PC when it has been frozen for two minutes.
+common_watchdog: true
+# Reboot 30 seconds after a kernel panic or oops.
+common_panic_reboot: true
+# Let fsck repair every error at boot without asking.
+common_fsck_repair: true
+# Switch off segmentation offload on e1000e cards, and reset one that hangs.
+common_e1000e_workaround: true
+# Open a root shell without a password in recovery and emergency mode.
+common_keyboard_login: true
+# Let an unused network card take over from one that is gone or has no link.
+common_network_failover: true
+# Boot a new kernel once, and keep it only if it reaches the network.
+common_kernel_fallback: true
+
 # Public keys of the operators, one OpenSSH line each, for the admin user and for root.
 common_authorized_keys: []
 # More of them; `muster ssh-key add` adds to this list.

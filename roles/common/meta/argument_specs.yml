@@ -90,6 +90,34 @@ argument_specs:
         description: Install microcode and the graphics cards' firmware or driver on PCs that Muster installed.
         type: bool
         default: true
+      common_watchdog:
+        description: Reset the PC when it has been frozen for two minutes.
+        type: bool
+        default: true
+      common_panic_reboot:
+        description: Reboot 30 seconds after a kernel panic or oops.
+        type: bool
+        default: true
+      common_fsck_repair:
+        description: Let fsck repair every error at boot without asking.
+        type: bool
+        default: true
+      common_e1000e_workaround:
+        description: Switch off segmentation offload on e1000e cards, and reset one that hangs.
+        type: bool
+        default: true
+      common_keyboard_login:
+        description: Open a root shell without a password in recovery and emergency mode.
+        type: bool
+        default: true
+      common_network_failover:
+        description: Let an unused network card take over from one that is gone or has no link.
+        type: bool
+        default: true
+      common_kernel_fallback:
+        description: Boot a new kernel once, and keep it only if it reaches the network.
+        type: bool
+        default: true
       common_nvidia_enabled:
         description: With those, install NVIDIA's proprietary driver for a card that it supports.
         type: bool

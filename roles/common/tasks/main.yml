@@ -63,6 +63,15 @@
     - "'mdns' not in __common_kept"
   tags: [mdns]
 
+# Before the drivers, which may bring a new kernel.
+- name: Let the PC recover from faults by itself
+  ansible.builtin.include_tasks:
+    file: rescue.yml
+    apply:
+      tags: [rescue]
+  when: __common_rescue_wanted
+  tags: [rescue]
+
 # Containers have their host's kernel. A machine in use keeps its sources and drivers.
 - name: Install microcode, firmware and drivers
   ansible.builtin.include_tasks:

@@ -58,12 +58,22 @@ __common_packages_wanted: >-
 __common_smart_wanted: "{{ common_health_enabled | bool and not __common_is_container }}"
 __common_wake_wanted: "{{ common_wake_on_lan | bool and not __common_is_container }}"
 
+__common_rescue_wanted: "{{ not __common_is_container and not __common_careful }}"
+__common_rescue:
+  watchdog: "{{ common_watchdog }}"
+  panic_reboot: "{{ common_panic_reboot }}"
+  fsck_repair: "{{ common_fsck_repair }}"
+  e1000e_workaround: "{{ common_e1000e_workaround }}"
+  keyboard_login: "{{ common_keyboard_login }}"
+  network_failover: "{{ common_network_failover }}"
+  kernel_fallback: "{{ common_kernel_fallback }}"
+
 # A machine that cannot get these packages is still configured.
 __common_optional_packages: >-
   {{ (['curl', 'prometheus-node-exporter', 'prometheus-node-exporter-collectors']
       if common_health_enabled | bool else [])
      + (['smartmontools'] if __common_smart_wanted else [])
-     + (['ethtool'] if __common_wake_wanted else []) }}
+     + (['ethtool'] if __common_wake_wanted or (__common_rescue_wanted and common_e1000e_workaround | bool) else []) }}
 
 __common_optional_missing: >-
   {{ __common_optional_packages

@@ -128,7 +128,7 @@ system() {
     graphics ""
     ports ""
     oom_kill
-    cat /run/muster-job-names/conflicts.prom
+    cat /run/muster-job-names/conflicts.prom /var/lib/muster-rescue/incidents.prom /run/muster-rescue/*.prom
     df --type tmpfs --output=target,pcent /tmp /run |
         sed -n 's#^\(/tmp\|/run\) *\([0-9]*\)%$#muster_tmpfs_percent{mountpoint="\1"} \2#p'
     dpkg_is_settled

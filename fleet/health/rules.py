@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 
 from fleet.conditions.finding import Finding
 from fleet.conditions.rule import apply
-from fleet.conditions.rules import disks, filesystems, machine, resources, units
+from fleet.conditions.rules import disks, filesystems, machine, recovery, resources, units
 from fleet.conditions.rules.machine import Seen
 from fleet.health.counters import rates
 from fleet.health.models import Downtime, Energy, Health, Refusal, Status
@@ -15,7 +15,14 @@ from fleet.health.smart import track_disks
 from fleet.health.trends import Trends
 from fleet.settings import Settings
 
-RULES = (*machine.RULES, *disks.RULES, *filesystems.RULES, *resources.RULES, *units.RULES)
+RULES = (
+    *machine.RULES,
+    *disks.RULES,
+    *filesystems.RULES,
+    *resources.RULES,
+    *recovery.RULES,
+    *units.RULES,
+)
 """The rules of one machine. A rule can name the findings of those before it as causes."""
 WATTS_LABEL = "watts"
 # A machine that boots refuses connections until its sshd has started.

@@ -23,6 +23,15 @@ class Link(NamedTuple):
     packets: int
 
 
+class Incident(BaseModel, frozen=True):
+    """Something that a PC has recovered from. `kind` is that of its condition."""
+
+    kind: str = ""
+    cause: str = ""
+    detail: str = ""
+    evidence: str = ""
+
+
 class System(BaseModel, frozen=True):
     """Ages are in seconds, by the machine's own clock. None is unknown."""
 
@@ -56,6 +65,13 @@ class System(BaseModel, frozen=True):
     graphics: Graphics | None = None
     name_conflicts: dict[str, str] = {}
     """By an application's name: the address of the other device that answers for it."""
+    incidents: dict[str, Incident] = {}
+    """The latest ones, however old, by id."""
+    failed_kernels: dict[str, str] = {}
+    """By release: whether its trial failed at "boot" or for lack of a "network"."""
+    boot_clock_lag: int | None = None
+    """How far the hardware clock was behind the control node's when the machine started."""
+    is_on_battery: bool = False
 
 
 def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System | None:
@@ -88,6 +104,19 @@ def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System |
             (labels.get("name", ""), clean(labels.get("address", "")))
             for labels, _ in metrics.samples("muster_name_conflict", NOT_ZERO)
         ),
+        incidents=_bounded(
+            (
+                labels.get("id", ""),
+                Incident.model_validate({k: clean(v) for k, v in labels.items()}),
+            )
+            for labels, _ in metrics.samples("muster_incident")
+        ),
+        failed_kernels=_bounded(
+            (labels.get("release", ""), clean(labels.get("cause", "")))
+            for labels, _ in metrics.samples("muster_failed_kernel")
+        ),
+        boot_clock_lag=_boot_clock_lag(metrics, asked[0]) if asked else None,
+        is_on_battery=_is_on_battery(metrics),
         links=_links(metrics),
         raid_missing=_raid(metrics),
         tables={
@@ -102,6 +131,18 @@ def read_system(metrics: Metrics, asked: tuple[float, float] | None) -> System |
 def _offset(time: int, sent: float, received: float) -> int:
     """A slow answer is no wrong clock: any time between request and answer is right."""
     return int(time - min(max(time, int(sent)), received))
+
+
+def _boot_clock_lag(metrics: Metrics, now: float) -> int | None:
+    clock, uptime = (whole(metrics, f"muster_{each}_seconds") for each in ("boot_clock", "uptime"))
+    return None if clock is None or uptime is None else int(now) - uptime - clock
+
+
+def _is_on_battery(metrics: Metrics) -> bool:
+    """A battery may also discharge on mains, down to its charge limit. A mouse's is a "Device"."""
+    draining = metrics.by_label("node_power_supply_info", "scope", 'status="Discharging"')
+    has_mains = any(metrics.values("node_power_supply_online"))
+    return bool(draining.keys() - {"Device"}) and not has_mains
 
 
 def _bounded(items: Iterable[tuple[str, T]]) -> dict[str, T]:

@@ -51,21 +51,25 @@ class Trends(BaseModel, frozen=True):
     usage: dict[str, tuple[Usage, ...]] = {}
     restarts: dict[str, Restarts] = {}
     links: dict[str, ErrorRate] = {}
+    incidents: dict[str, int] = {}
+    """When each of the machine's incidents was first seen."""
 
     def after(self, before: Readings, new: Readings, now: float) -> "Trends":
         system, restarts = new.system or System(), self.restarts
         if before.at and before.failed_units is not None and new.failed_units is not None:
             old = (before.system or System()).restarts
             restarts = _restarts(restarts, old, system.restarts, before.at.timestamp(), now)
+        seen = {name: self.incidents.get(name, int(now)) for name in system.incidents}
+        incidents = seen or self.incidents
         if new.filesystems is None:
-            return self.model_copy(update={"restarts": restarts})
+            return self.model_copy(update={"restarts": restarts, "incidents": incidents})
         usage = {mount: self.usage[mount] for mount in system.mount_errors if mount in self.usage}
         for each in new.filesystems:
             if each.mount in self.usage or not each.read_only:
                 sample = Usage(int(now), each.free_bytes >> 20)
                 usage[each.mount] = _sampled(self.usage.get(each.mount, ()), sample)
         links = {name: _rate(self.links.get(name), link) for name, link in system.links.items()}
-        return Trends(usage=usage, restarts=restarts, links=links)
+        return Trends(usage=usage, restarts=restarts, links=links, incidents=incidents)
 
     def days_left(self, mount: str, free_bytes: int) -> float | None:
         """When a filesystem is full, if it grew in most steps of the last day and in total."""

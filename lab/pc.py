@@ -273,6 +273,8 @@ def make_spec(settings: Settings, record: PcRecord, tap: str, clock: datetime | 
         clock=clock,
         secure_boot=record.secure_boot,
         stick=record.stick,
+        card=record.card,
+        card_slot=record.card_slot,
     )
 
 

@@ -22,7 +22,7 @@ from fleet.models import Frozen
 from fleet.settings import Settings
 from fleet.state.reading import read_existing, read_json
 from lab.addresses import allocate_number, lab_names, lab_subnet
-from lab.qemu import Bus, Firmware
+from lab.qemu import Bus, Card, Firmware
 from lab.store import find_record, lab_folder, machine_folder, taken_numbers
 
 GIB = 1024**3
@@ -63,6 +63,8 @@ class PcRecord(Frozen):
     disks: tuple[DiskRecord, ...]
     secure_boot: bool = False
     stick: Path | None = None
+    card: Card = "virtio-net-pci"
+    card_slot: int | None = None
 
 
 def list_pcs(settings: Settings) -> tuple[PcRecord, ...]:

@@ -24,6 +24,7 @@ _SPLIT_MIB, _LOW_MIB = 2816, 2048
 
 Accelerator = Literal["kvm", "tcg"]
 Bus = Literal["virtio", "sata"]
+Card = Literal["virtio-net-pci", "e1000e"]
 Firmware = Literal["bios", "uefi"]
 
 # Switched off, because UEFI would spend time on each before it boots the disk.
@@ -54,7 +55,8 @@ class PcSpec:
 
     `firmware_code` is UEFI's file; None for BIOS, which QEMU contains. `clock` is the time of the
     battery-backed clock when the PC is switched on, in UTC; None is the host's time. A PC
-    boots from its USB `stick` first, and then not from the network.
+    boots from its USB `stick` first, and then not from the network. `card_slot` is the network
+    card's PCI slot; None is the first free one.
     """
 
     title: str
@@ -72,6 +74,8 @@ class PcSpec:
     clock: datetime | None = None
     secure_boot: bool = False
     stick: Path | None = None
+    card: Card = "virtio-net-pci"
+    card_slot: int | None = None
 
     @property
     def firmware_variables(self) -> Path:
@@ -108,6 +112,8 @@ def qemu_command(spec: PcSpec) -> list[str]:
         f"type=1,manufacturer=Muster,product=Laboratory PC,serial={spec.serial_number}",
         "-rtc",
         f"base={_clock(spec.clock)}",
+        "-global",
+        "ICH9-LPC.noreboot=off",  # lets the chipset's watchdog reset the PC
         "-vga",
         "std",
         "-display",
@@ -176,14 +182,15 @@ def _clear_at_reset(spec: PcSpec) -> list[str]:
 
 
 def _network(spec: PcSpec) -> list[str]:
-    # Without a ROM, UEFI uses its own PXE, with TFTP, like a real PC.
+    # Without a ROM, UEFI uses its own PXE, with TFTP, like a real PC. It cannot boot from e1000e.
     rom = ",romfile=" if spec.firmware == "uefi" else ""
     order = "" if spec.stick else ",bootindex=1"
+    slot = "" if spec.card_slot is None else f",addr={spec.card_slot:#x}"
     return [
         "-netdev",
         f"tap,id=net0,ifname={spec.tap},script=no,downscript=no",
         "-device",
-        f"virtio-net-pci,netdev=net0,mac={spec.mac}{order}{rom}",
+        f"{spec.card},netdev=net0,mac={spec.mac}{order}{rom}{slot}",
     ]
 
 

@@ -40,7 +40,7 @@ class UpStand(PcStand):
         return muster(self._plain, *arguments)
 
 
-def muster(settings: Settings, *arguments: str) -> str:
+def muster(settings: Settings, *arguments: str, codes: tuple[int, ...] = (0,)) -> str:
     """Run `./muster` as an operator does beside `up`; fails unless it succeeds."""
     done = subprocess.run(
         [str(CHECKOUT / "muster"), *arguments],
@@ -51,7 +51,7 @@ def muster(settings: Settings, *arguments: str) -> str:
         timeout=120,
         check=False,
     )
-    assert 0 == done.returncode, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"
+    assert done.returncode in codes, f"muster {' '.join(arguments)}: {done.stdout}{done.stderr}"
     return done.stdout
 
 

@@ -133,7 +133,12 @@ def _buttons(
         "memory_full kernel_table_full": [tab("processes")],
         "overheating over_limit": [limits],
         "name_conflict": [tab("journal", unit="muster-job-names")],
-        "network_errors": [tab("health")],
+        "unplanned_restart": [command("journal", "journalctl", "-b", "-1", "-n", "50")],
+        "filesystem_repaired": [tab("disks"), backups],
+        "kernel_fallback cmos_battery_dead network_card_changed network_card_hung": [
+            view("manual", "manual", "self-recovery")
+        ],
+        "network_errors on_battery": [tab("health")],
         "unit_failed": [
             tab("journal", unit=subject),
             command("reset-unit", "systemctl", "reset-failed", "--", subject),

@@ -32,6 +32,11 @@
   changed_when: true
   when: not __common_packages_pending
 
+- name: Update GRUB
+  ansible.builtin.command:
+    argv: [/usr/sbin/update-grub]
+  changed_when: true
+
 - name: Restart journald
   ansible.builtin.systemd_service:
     name: systemd-journald.service

@@ -110,6 +110,14 @@
   when: __common_timezone | length > 0
   tags: [timezone]
 
+- name: Set the kernel options
+  ansible.builtin.include_tasks:
+    file: kernel_options.yml
+    apply:
+      tags: [kernel_options]
+  when: __common_set.common_kernel_options is defined and not __common_careful
+  tags: [kernel_options]
+
 - name: Mount the data disk
   ansible.builtin.include_tasks:
     file: data_disk.yml

@@ -73,7 +73,10 @@ class Files:
     def __init__(self, folder: str, runner: str, path: str, service: str) -> None:
         self._folder, self._runner, self._service = Path(folder).resolve(), runner, service
         self._path, self._slash = Path(path), "/" * path.endswith(("/", "/."))
-        self._compose = json.loads((self._folder / "release.json").read_bytes())["compose"]
+        release = json.loads((self._folder / "release.json").read_bytes())
+        if release.get("joined"):  # after a move, these paths are in the volume
+            self._module("outside").redirect(self._folder, release)
+        self._compose = release["compose"]
         self._mounts = list(mounts_of(self._compose, self._folder))
 
     def browse(self) -> None:
@@ -156,11 +159,15 @@ class Files:
             path.stat()  # fails for a link
         return path, _make_folder(path if self._slash or path.is_dir() else path.parent, user)
 
+    def _module(self, name: str) -> Any:
+        """A module of the machine's runner."""
+        exec(Path(self._runner, "__main__.py").read_bytes(), {"__name__": "runner"})  # noqa: S102
+        return import_module(name)
+
     def _user(self, source: Path) -> "User | None":
         """The user of a service that mounts this, unless it is root or the runner cannot tell."""
         with suppress(Exception):  # the runner may be older, or Docker may be down
-            exec(Path(self._runner, "__main__.py").read_bytes(), {"__name__": "runner"})  # noqa: S102
-            user_of = import_module("project").user_of
+            user_of = self._module("project").user_of
             uses = [each for each in self._mounts if each.source == source]
             for each in [x for x in uses if not x.is_read_only] or uses:
                 if (user := user_of(self._compose["services"][each.service]))[0]:

@@ -334,6 +334,9 @@ def share_folder(house: House) -> None:
     house.muster("volume", "restore", "archive", "--yes", "--force")
     assert b"paid" == _read(house, "archive", KEEPER, "bill")
     assert "paid" == scan("cat /scans/bill")
+    house.muster("volume", "move", "archive", "--to", NAME, "--yes", "--force")
+    house.on(house.control, "printf due >reminder; muster job cp reminder archive:/media/")
+    assert [b"paid", b"due"] == [_read(house, "archive", NAME, x) for x in ("bill", "reminder")]
     remove(house, "scanner", "archive")
     house.on(KEEPER, f"rm -r {_SHARED}; umount {disk}")
 

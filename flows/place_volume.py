@@ -11,7 +11,7 @@ from pydantic import Field
 from clients.cluster import connection, volume_jobs
 from clients.ssh.compose import RELEASE, Runner
 from clients.ssh.shell import Shell
-from fleet.cluster import servers, volumes
+from fleet.cluster import credentials, servers, volumes
 from fleet.compose import records
 from fleet.errors import BackupFailed, ConfigurationFailed, MusterError
 from fleet.models import Machine
@@ -195,17 +195,20 @@ def _offer(
     )
     placement = volumes.read(settings)
     nodes = jobs.ask(lambda nomad: nomad.nodes())
-    is_offered = any(
-        n.name == target.name and n.status == "ready" and name in n.volumes for n in nodes
-    )
-    if not (is_offered and placement.is_applied(target.name)):
-        play_again(PLAYBOOK, [target], "nomad", "rejoin")
+    ready = {each.name: each.volumes for each in nodes if each.status == "ready"}
+
+    def configure(machine: Machine, *tags: str) -> None:
+        is_current = machine.name in ready and credentials.is_up_to_date(settings, machine)
+        play_again(PLAYBOOK, [machine], "nomad_volumes" if is_current else "nomad", *tags)
+
+    if not (name in ready.get(target.name, ()) and placement.is_applied(target.name)):
+        configure(target, "rejoin")
     outdated = [each for each in former if not placement.is_applied(each.name)]
     here = asyncio.run(connection.present(settings, outdated))
     for machine in outdated:
         try:
             if machine in here:
-                play_again(PLAYBOOK, [machine], "nomad")
+                configure(machine)
                 continue
         except MusterError as error:
             log.warning("%s", error.detail)

@@ -48,6 +48,7 @@
   changed_when: true
   when: not nomad_is_formed | bool or 'rejoin' in ansible_run_tags
   notify: Restart nomad
+  tags: [nomad_volumes]
 
 - name: Restart what has changed
   ansible.builtin.meta: flush_handlers

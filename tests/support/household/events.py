@@ -1,5 +1,6 @@
 """What happens to a household. Muster is only given the commands of its manual."""
 
+import json
 import secrets
 import shlex
 import shutil
@@ -210,6 +211,7 @@ def replace_member(house: House, pc: str) -> None:
     lost = {name: each for name, each in house.applications.items() if each.machine == pc}
     for each in lost.values():
         each.accept_loss()
+    wait_for("the report", lambda: ("offline", pc) in _conditions(house), 420)
     began = time.monotonic()
     with no_downtime(house):
         said = house.muster("machine", "replace", pc, "--yes")
@@ -217,6 +219,11 @@ def replace_member(house: House, pc: str) -> None:
     for volume in house.muster("volume", "list", "--json"):
         house.applications[volume["name"]].machine = volume["machine"]
     assert lost.keys() <= house.living.keys()
+
+
+def _conditions(house: House) -> list[tuple[str, str]]:
+    shown = json.loads(house.attempt("status", "--json").stdout)["attention"]
+    return [(each["kind"], each["machine"]) for each in shown]
 
 
 def replaced_member_returns(house: House, pc: str) -> None:

@@ -61,5 +61,7 @@ def test_a_member_of_three_dies(house: House, pc: str) -> None:
 
 
 def test_the_control_node_of_three_dies(house: House) -> None:
-    events.lose_control_node(house)
+    with events.one_notification(house):
+        events.replace_control_node(house)
+    events.restore_muster(house)
     check(house)

@@ -1,6 +1,7 @@
 """What happens to a household. Muster is only given the commands of its manual."""
 
 import json
+import re
 import secrets
 import shlex
 import shutil
@@ -8,7 +9,10 @@ import subprocess
 import time
 from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
+from socketserver import TCPServer
+from threading import Thread
 
 import yaml
 
@@ -231,6 +235,40 @@ def replaced_member_returns(house: House, pc: str) -> None:
     with no_downtime(house):
         house.switch_on(pc)
         house.muster("cluster", "repair", "--yes")
+    named = re.findall(rf"{pc} is back\. (\S+) on it", house.attempt("status", "--json").stdout)
+    assert named, "its newer data is not named"
+    for folder in named:
+        house.on(pc, f"grep -rq --include=records . {folder}")
+
+
+@contextmanager
+def one_notification(house: House) -> Iterator[None]:
+    """The control node dies in this block, and a member tells the owner's server so."""
+    stand, received = house.laptop.stand, list[bytes]()
+
+    class Receiver(BaseHTTPRequestHandler):
+        def do_POST(self) -> None:
+            received.append(self.rfile.read(int(self.headers["Content-Length"])))
+            self.send_response_only(200)
+            self.end_headers()
+
+    def watchers() -> list[str]:
+        ask = "systemctl is-active muster-watcher.timer || :"
+        return [pc for pc in house.pcs if "active" == house.on(pc, ask)]
+
+    place = str(stand.subnet.gateway), 8199
+    server = run_in_namespace(stand.netns, lambda: TCPServer(place, Receiver))
+    Thread(target=stand.running.enter_context(server).serve_forever).start()
+    stand.running.callback(server.shutdown)
+    house.muster("settings", "add", "notify_urls", "json://{}:{}".format(*place))
+    house.muster("settings", "set", "notify_from_member", "true", "--yes")
+    (watcher,) = wait_for("a member to watch", watchers, SECONDS)
+    yield
+    received.clear()
+    # Each start counts as a minute.
+    house.on(watcher, "for _ in $(seq 14); do systemctl start muster-watcher.service; done")
+    log.info("%s has sent %s", watcher, received)
+    assert [True] == [NAME.encode() in each for each in received]
 
 
 def cut_power(house: House) -> None:

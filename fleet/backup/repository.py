@@ -142,7 +142,7 @@ def is_on(repository: Repository, machine: Machine) -> bool:
     """Whether the machine holds the repository: by host key, address, or name in any domain."""
     if repository.sftp and {*repository.sftp.host_keys} & {*(machine.ssh_host_keys or ())}:
         return True
-    host = _host(repository)
+    host = host_of(repository)
     if is_local(repository):
         return host == machine.address or is_this_computer(machine)
     return bool({host, host.partition(".")[0]} & {machine.name, machine.address})
@@ -150,10 +150,10 @@ def is_on(repository: Repository, machine: Machine) -> bool:
 
 def is_local(repository: Repository) -> bool:
     """Whether it is a folder of this computer, or has a loopback address."""
-    return bool(repository.folder) or _host(repository) in _LOOPBACK
+    return bool(repository.folder) or host_of(repository) in _LOOPBACK
 
 
-def _host(repository: Repository) -> str:
+def host_of(repository: Repository) -> str:
     return found[1].strip("[]").lower() if (found := _SERVER.match(repository.name)) else ""
 
 

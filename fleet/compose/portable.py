@@ -225,7 +225,7 @@ def _take(
 def _leave_web_ports(
     config: Config, choices: ComposeChoices, deployed: Application | None
 ) -> list[Text]:
-    """Move ports 80 and 443 out of nginx's way, unless the owner has chosen or already uses them."""
+    """Move ports 80 and 443 out of nginx's way, unless the owner has chosen or uses them."""
     kept = {*choices.ports, *(remapped_ports(deployed) if deployed else ())}
     _move_ports(config, {})  # refuses malformed ports
     found = remapped_ports(Application(name=choices.name, config=config))

@@ -2,6 +2,7 @@
 
 import shutil
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
@@ -12,7 +13,7 @@ from clients.restic import Restic, Snapshot
 from fleet.backup import contents, status
 from fleet.backup.choice import best_first
 from fleet.backup.contents import Manifest
-from fleet.backup.repository import Repository, read_kit, repository_of
+from fleet.backup.repository import Repository, host_of, read_kit, repository_of
 from fleet.errors import BackupFailed
 from fleet.messages import localized
 from fleet.models import Frozen
@@ -103,6 +104,9 @@ def opened(
     repository = read_kit(kit) if kit else repository_of(settings)
     chosen = repository.swapped() if second else repository
     wake_keepers(settings)
+    if repository.sftp and repository.second and not (second or address):
+        with suppress(BackupFailed):
+            return _first_or_its_copy(settings, repository)
     try:
         return locate(settings, chosen, address, ask)
     except BackupFailed as error:
@@ -110,6 +114,18 @@ def opened(
             raise
         remedy = f"{error.remedy}\nTo use the copy in {repository.second.name}, add --second."
         raise BackupFailed(error.detail, remedy=remedy) from None
+
+
+def _first_or_its_copy(settings: Settings, first: Repository) -> Restic:
+    """A repository on the control node dies with it. Any other may only be off, and be newer."""
+    try:
+        return locate(settings, first)
+    except BackupFailed:
+        copy = locate(settings, first.swapped())
+        made_by = choose(copy.snapshots(), None, first.home_id).host
+        if made_by.partition(".")[0].lower() != host_of(first):
+            raise
+        return copy
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:

@@ -12,7 +12,6 @@ from agent_app.sandbox.compose import read_compose
 from cli.main import make_app
 from fleet.cluster import job_secrets
 from fleet.compose import records
-from fleet.compose import records
 from fleet.compose.portable import ComposeChoices
 from fleet.compose.release import release_of
 from fleet.compose.source import Source, uploaded

@@ -69,7 +69,7 @@
     file: rescue.yml
     apply:
       tags: [rescue]
-  when: __common_rescue_wanted
+  when: not __common_is_container and not __common_careful
   tags: [rescue]
 
 # Containers have their host's kernel. A machine in use keeps its sources and drivers.

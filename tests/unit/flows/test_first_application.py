@@ -1,6 +1,7 @@
 """One approval for the cluster, the backups and an application. SSH is a fake."""
 
 import inspect
+from pathlib import Path
 from unittest.mock import Mock, create_autospec
 
 import pytest
@@ -39,7 +40,7 @@ def request(settings, **given):
 def test_the_approval_shows_all_that_the_flow_gets(settings):
     assert ALL == offer(Cluster(settings, FLEET)).arguments
     asked = request(settings, **ALL)
-    for text in "makes a cluster", "sets up backups on a", "b gets such an account":
+    for text in "makes a cluster", "sets up backups on a", "b gets an account":
         assert text in asked.preview()
     assert "Warning" not in asked.preview()
     assert asked.exact == examine(settings, FLEET, deploy_expert, asked.exact).exact
@@ -68,7 +69,7 @@ def test_only_a_person_gets_them_without_a_flag(settings, monkeypatch, options, 
     monkeypatch.setattr(command, "sys", Mock(stdin=terminal, stderr=terminal))
     monkeypatch.setattr(command, "settings_for_machines", lambda: settings)
     monkeypatch.setattr(command, "known_machines", lambda _: FLEET)
-    monkeypatch.setattr(command, "_read", lambda *_, **__: file_of("films"))
+    monkeypatch.setattr(command, "_read", lambda *_, **__: (file_of("films"), Path()))
     monkeypatch.setattr(
         "cli.operation_run.submit",
         lambda *given, **_: exact.update(examine(settings, FLEET, *given).exact),

@@ -71,7 +71,7 @@ def test_only_a_person_gets_them_without_a_flag(settings, monkeypatch, options, 
     monkeypatch.setattr(command, "known_machines", lambda _: FLEET)
     monkeypatch.setattr(command, "_read", lambda *_, **__: (file_of("films"), Path()))
     monkeypatch.setattr(
-        "cli.operation_run.submit",
+        "cli.existing_data.submit",
         lambda *given, **_: exact.update(examine(settings, FLEET, *given).exact),
     )
     done = CliRunner().invoke(make_app(), ["job", "deploy", "compose.yaml", *options.split()])

@@ -22,6 +22,9 @@ def job_of(application: Application, revision: int) -> JobFile:
     ports = sorted({each.published for each in application.ports} - {0})[:_RESERVED_PORTS]
     check = {"Name": CONTAINERS_CHECK, "Type": "http", "Path": "/", "PortLabel": HEALTH_PORT}
     run = _task("muster", "run", name, application.memory_mb + RUNNER_MB)
+    # The task's service has its machine's present address. The group's would have 127.0.0.1.
+    timing = {"Interval": _SECOND, "Timeout": 10 * _SECOND}
+    run["Services"] = [{"Name": name, "Checks": [check | timing]}]
     clean = _task("muster-cleanup", "clean", name, RUNNER_MB)
     health = {"MinHealthyTime": 0, "HealthyDeadline": START_SECONDS * _SECOND}
     group = {
@@ -35,9 +38,6 @@ def job_of(application: Application, revision: int) -> JobFile:
                 "ReservedPorts": [{"Label": f"port_{each}", "Value": each} for each in ports],
                 "DynamicPorts": [{"Label": HEALTH_PORT, "HostNetwork": "loopback"}],
             }
-        ],
-        "Services": [
-            {"Name": name, "Checks": [check | {"Interval": _SECOND, "Timeout": 10 * _SECOND}]}
         ],
         "Migrate": health,
         "RestartPolicy": {"Attempts": 0, "Mode": "fail"},

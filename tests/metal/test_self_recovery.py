@@ -30,7 +30,7 @@ pytestmark = [pytest.mark.root, pytest.mark.timeout(7200)]
 _RUNNING = os.environ.get("MUSTER_TEST_STAND")
 SECONDS = 1500.0
 CRASH = "sync; echo c > /proc/sysrq-trigger"
-RETRY = "grub-editenv - unset muster_tried"
+RETRY = "cp /root/initrd* /boot; grub-editenv - unset muster_tried"
 RESTART = "it restarted without a shutdown: it froze, crashed or lost power"
 MOVED = "its network card was moved or replaced"
 KINDS = ("unplanned_", "filesystem_", "network_card_", "kernel_", "cmos_", "unit_")
@@ -178,14 +178,20 @@ def test_a_card_that_hangs_is_reset(old: Pc) -> None:
 
 def test_the_keyboard_opens_emergency_mode(old: Pc) -> None:
     """Both reboots are orderly, so Muster says nothing."""
-    repair = "#!/bin/sh\\nsed -i /nowhere/d /etc/fstab; reboot\\n"
+    repair = "#!/bin/sh\\nsed -i /nowhere/d /etc/fstab; echo TYPED > /dev/ttyS0; reboot\\n"
     old.shell(f"printf '{repair}' > /bin/repair; chmod +x /bin/repair")
+    start = len(pc.serial_output(old.settings, old.name))
+
+    def has_typed() -> bool:
+        """Keys are lost until the shell has started."""
+        for key in (*"repair", "ret"):
+            old.monitor(f"sendkey {key} 20")
+        return "TYPED" in pc.serial_output(old.settings, old.name)[start:]
+
     with old.returning():
         with old.printing("Press Enter for"):
             old.detached("echo 'none /nowhere ext4 defaults' >> /etc/fstab; reboot")
-        old.monitor("sendkey ret")
-        for key in (*"repair", "ret"):
-            old.monitor(f"sendkey {key}")
+        old.wait(has_typed, "the command to run")
 
 
 def test_a_broken_new_initrd(old: Pc) -> None:
@@ -200,17 +206,15 @@ def test_a_broken_new_initrd(old: Pc) -> None:
 
 def test_a_new_kernel_without_a_driver_for_the_card(old: Pc) -> None:
     with old.returning("found no network, so it runs the last good one"):
-        old.detached(f"cp /root/initrd* /boot; {RETRY}; reboot")
+        old.detached(f"{RETRY}; reboot")
     assert "cloud" not in old.shell("uname -r")
 
 
 def test_a_new_kernel_that_works_is_kept_and_a_dead_battery_is_noticed(old: Pc) -> None:
     old.shell(RETRY)
-    with old.returning(MOVED):
-        old.refit(card="virtio-net-pci", card_slot=None)
+    with old.returning("its CMOS battery is probably dead", MOVED):
+        old.refit(DEAD_BATTERY, card="virtio-net-pci", card_slot=None)
     old.wait(lambda: "muster_tried" not in old.shell("grub-editenv - list"), "the trial's end")
-    with old.returning("its CMOS battery is probably dead"):
-        old.refit(DEAD_BATTERY)
-    options = old.shell("cat /proc/cmdline")
-    assert ("cloud" in options, "panic=" in options) == (True, False)
+    assert "cloud" in old.shell("grep --max-count 1 vmlinuz /boot/grub/grub.cfg")
+    assert "panic=" not in old.shell("cat /boot/grub/grub.cfg")
     assert not [name for name, _ in old.conditions() if name.startswith("kernel_fallback")]

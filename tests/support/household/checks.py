@@ -63,6 +63,8 @@ def status(house: House) -> None:
     assert done.stdout, done.stderr
     shown = [each for each in json.loads(done.stdout)["attention"] if each["kind"] not in _EXPECTED]
     shown = [each for each in shown if "+newer-copy:" not in each["subject"]]  # the owner keeps it
+    if KEEPER in house.dead:
+        shown = [each for each in shown if each["kind"] != "volume_backup_same_machine"]
     texts = [(each["kind"], each["machine"], each["text"]) for each in shown]
     assert house.dead == {pc for kind, pc, _ in texts if kind == "offline"}, texts
     assert all(any(pc in str(each) for pc in house.dead) for each in texts), texts

@@ -107,7 +107,7 @@ def upload_file(
     who: Requester,
     request: Request,
     *,
-    content_length: Annotated[int, Header(ge=0)],
+    content_length: Annotated[int, Header(ge=0, include_in_schema=False)],
     replace: bool = False,
 ) -> None:
     """Store the body, of any size, as a file. Missing folders are made."""

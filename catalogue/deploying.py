@@ -40,6 +40,7 @@ def review(
     cluster = Cluster(settings, list(known))
     if application := file.application:
         _require_joined_apart(settings, application)
+        _require_whole_data(settings, application.name, file)
         if application.is_root and _is_for_control_node(cluster, application):
             application = application.model_copy(update={"on_control_node": True})
         set_up = first_application.missing(cluster, set_up)
@@ -76,6 +77,13 @@ def _require_joined_apart(settings: Settings, application: Application) -> None:
         if reached := placing.summary(settings, application).reaches.get(path):
             owner = Text("compose-owner", **dict(reached[0]))
             raise refusal("compose-joins-other-data", path=path, owner=owner)
+
+
+def _require_whole_data(settings: Settings, name: str, file: JobFile) -> None:
+    """After an interrupted first copy, only a deployment that resumes it may go ahead."""
+    present = records.deployed(settings.home, name)
+    if present and present.awaits_data and not file.awaits_data:
+        raise refusal("access-incomplete", job=name)
 
 
 def _with_changes(

@@ -55,7 +55,7 @@ class ExistingData:
             warnings = tuple(each for each in warnings if each != settled)
         if self.sizes and not self.only_plans:
             access.ensure_rsync()
-        return file.model_copy(update={"warnings": warnings})
+        return file.model_copy(update={"warnings": warnings, "awaits_data": bool(self.sizes)})
 
     def deploy(
         self,

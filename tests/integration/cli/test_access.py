@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 
+from catalogue.deploying import review as real_review
 from catalogue.submission import Submitted
 from clients.ssh.application_files import RemotePath, volume_of
 from fleet.cluster.deployments import Plan
@@ -229,6 +230,9 @@ def test_existing_data_arrives_before_the_first_start_and_never_again(
     assert "will copy ./db (8.0 MB)" in said
     assert "not copied" not in said
     assert not is_started()
+    with monkeypatch.context() as patch:
+        patch.setattr("catalogue.deploying.review", real_review)
+        assert "has not finished" in job("deploy", file, "--yes", "--no-copy", code=1)
     stale = write((files := member.folder / "files") / "db/stale-log")
     job("deploy", file, "--yes")
     assert is_started()

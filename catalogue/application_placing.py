@@ -41,6 +41,7 @@ class Place(NamedTuple):
     obstacles: list[Text]
     is_prepared: bool = False
     unmet: tuple[Need, ...] = ()
+    drawbacks: tuple[Text, ...] = ()
 
     @property
     def lacking_data(self) -> int:
@@ -135,14 +136,15 @@ def plan(
         "application-no-backups": not has_backups,
         "application-backups-beside": held and all(held) and not place.obstacles,
     }
-    empty = (x.text(machine.name).to(language) for x in place.unmet)
+    notes = [*(each.text(machine.name) for each in place.unmet), *place.drawbacks]
+    notes += [say(key) for key, applies in warnings.items() if applies]
     return Plan(
         job=name,
         index=int(bool(volume)),
         changes=lines,
         diff=lines,
         set_up=set_up,
-        warnings=(*empty, *(say(key).to(language) for key, applies in warnings.items() if applies)),
+        warnings=tuple(each.to(language) for each in notes),
         obstacles=tuple(each.to(language) for each in place.obstacles),
     )
 
@@ -231,13 +233,15 @@ def _best(
             routes=tuple(each for each in host.routes if each.device not in replaced),
         )
         lacks = (each.text(host.name) for each in unmet if each.is_required)
-        return Place(machine, [*fit.obstacles(application, host), *lacks], host.is_prepared, unmet)
+        obstacles = [*fit.obstacles(application, host), *lacks]
+        drawbacks = tuple(fit.lost_redirects(application, host))
+        return Place(machine, obstacles, host.is_prepared, unmet, drawbacks)
 
     ranked = sorted(machines, key=lambda m: (m.name == own, -free.get(m.name, -1), m.name))
     unfit = list[Place]()
     with ThreadPoolExecutor(_AT_ONCE) as pool:
         for place in pool.map(judge, ranked):
-            if not (place.obstacles or place.lacking_data):
+            if not (place.obstacles or place.lacking_data or place.drawbacks):
                 pool.shutdown(cancel_futures=True)
                 return place
             unfit.append(place)

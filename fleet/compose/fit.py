@@ -73,6 +73,21 @@ def obstacles(application: Application, host: Host) -> Iterator[Text]:
     yield from _taken_ports(application, host)
 
 
+def lost_redirects(application: Application, host: Host) -> Iterator[Text]:
+    """Whoever has port 80 in nginx's place answers for every http:// name of the machine."""
+    web, open_http = web_port(application), ("tcp", HTTP, False)
+    owners = {
+        x.owner for x in host.listeners if (x.protocol, x.port, is_loopback(x.address)) == open_http
+    }
+    takes_it = any((x.protocol, x.published, x.is_loopback) == open_http for x in application.ports)
+    if web and application.services[web[0]].get("network_mode") == "host":
+        takes_it = web[1] == HTTP
+    if takes_it and "nginx" in owners:
+        yield Text("application-takes-http", machine=host.name, job=application.name)
+    elif web and owners - {"nginx"}:
+        yield Text("application-http-taken", machine=host.name, job=application.name)
+
+
 def _taken_subnets(application: Application, host: Host) -> Iterator[Text]:
     """Docker avoids the machine's routes only when it chooses the subnet itself."""
     own = bridges(application)

@@ -45,6 +45,8 @@ application-subnet-taken = Das Subnetz { $subnet } überschneidet sich mit { $ro
 application-no-memory = { $machine } hat { $free } MiB Arbeitsspeicher für Jobs frei, nötig sind { $needed } MiB. Stoppe dort einen Job oder ein Modell, oder reserviere weniger (--memory).
 application-no-jobs = { $machine } nimmt gerade keine Jobs an. Wecke den Rechner, oder gib ihn wieder frei.
 application-https-taken = Auf { $machine } belegt { $owner } den Port 443, den HTTPS braucht. Wähle einen anderen Rechner, oder verzichte auf HTTPS: Gib einem Dienst das Label muster.web_port=0.
+application-http-taken = Ein anderes Programm belegt Port 80 auf { $machine } und antwortet für http://{ $job }.local. Gib https:// ein, oder wähle einen anderen Rechner.
+application-takes-http = { $job } belegt Port 80 auf { $machine } und antwortet deshalb für die http://-Namen aller Anwendungen dort. Ihre https://-Namen funktionieren weiter.
 application-host-port-taken = Auf { $machine } braucht Musters nginx den Port { $port }, und im Netz des Hosts lässt sich kein Port umlegen. Wähle in den Einstellungen der Anwendung und im Label muster.web_port einen anderen, oder veröffentliche stattdessen Ports.
 application-port-taken = Port { $port } auf { $machine } ist von { $owner } belegt. { $is_dns ->
         [1] Geräte fragen Namen nur auf diesem Port ab. Beende also dieses Programm, oder wähle einen anderen Rechner (--on).

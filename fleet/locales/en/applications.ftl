@@ -45,6 +45,8 @@ application-subnet-taken = The subnet { $subnet } overlaps with { $route } on { 
 application-no-memory = { $machine } has { $free } MiB of memory free for jobs, and this needs { $needed } MiB. Stop a job or a model there, or reserve less (--memory).
 application-no-jobs = { $machine } accepts no jobs now. Wake it, or end its drain.
 application-https-taken = On { $machine }, { $owner } has port 443, which HTTPS needs. Choose another machine, or do without HTTPS: give a service the label muster.web_port=0.
+application-http-taken = Another program has port 80 on { $machine }, and answers for http://{ $job }.local. Type https://, or choose another machine.
+application-takes-http = { $job } takes port 80 on { $machine }, so it answers for the http:// names of all applications there. Their https:// names keep working.
 application-host-port-taken = On { $machine }, Muster's nginx needs port { $port }, and a port with host networking cannot be remapped. Choose another one in the application's settings and in the label muster.web_port, or publish ports instead.
 application-port-taken = Port { $port } on { $machine } is taken by { $owner }. { $is_dns ->
         [1] Devices ask for names only on this port, so stop that program, or choose another machine (--on).

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from fleet.compose.application import Application
-from fleet.compose.fit import Host, Listener, Route, obstacles
+from fleet.compose.fit import Host, Listener, Route, lost_redirects, obstacles
 from fleet.compose.job import job_of
 from fleet.compose.release import release_of, web_port
 
@@ -125,6 +125,25 @@ def test_the_job_has_no_secret_and_never_reverts_by_itself():
 )
 def test_a_machine_that_does_not_fit_has_a_way_on(service, host, expected):
     found = obstacles(application(web=service), Host("pc", free_mb=1000, **host))
+    assert [True] * bool(expected) == [expected in each.to("en") for each in found]
+
+
+@pytest.mark.parametrize(
+    ("service", "address", "owner", "expected"),
+    [
+        (ports(8080), "*", "nginx", ""),
+        (ports(8080), "*", "apache2", "answers for http://shop.local"),
+        (ports(8080), "127.0.0.1", "apache2", ""),
+        ({}, "*", "apache2", ""),
+        (ports(80) | {"labels": {"muster.web_port": "0"}}, "*", "nginx", "shop takes port 80"),
+        ({"network_mode": "host", "labels": {"muster.web_port": "80"}}, "*", "nginx", "shop takes"),
+    ],
+)
+def test_an_http_name_that_would_show_something_else_is_a_warning(
+    service, address, owner, expected
+):
+    host = Host("pc", listeners=(Listener("tcp", address, 80, owner),))
+    found = lost_redirects(application(web=service), host)
     assert [True] * bool(expected) == [expected in each.to("en") for each in found]
 
 

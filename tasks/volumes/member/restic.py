@@ -30,6 +30,7 @@ def ensure_installed(link: Link) -> None:
             output.seek(0)
             cause = output.read().strip().rpartition("\n")[2]
             raise Failed(f"restic could not be installed: {cause}", "install")
+    link.ask("progress", text="")
 
 
 def literal(path: str) -> str:

@@ -1,15 +1,18 @@
 """Approval to healthy for Miniflux and PostgreSQL, beside `docker compose up --wait`.
 
 Both run on the same laboratory machine, which has Docker already, and get the same images from a
-registry on its neighbour. Muster's time runs from the creation of its run until its command ends.
+registry on its neighbour. Muster's time runs from the creation of its run until it records the
+application as healthy. The command then makes the first backup, which is timed separately. With
+`MUSTER_TEST_STAND=<home>` it uses the `up --lab 2` that runs in that home.
 """
 
+import os
 import time
-from datetime import UTC, datetime
+from pathlib import Path
 
 from bench.figures import Figure
 from tests.support.compose_lab import READER, ComposeLab, compose_lab
-from tests.support.page_stand import started_stand
+from tests.support.page_stand import attached_stand, started_stand
 
 RUNS = 3
 _COMPOSE = "docker compose --project-name peer --file /run/peer.yaml"
@@ -17,7 +20,8 @@ _SHAPE = "tc qdisc replace dev eth0 root tbf rate 50mbit burst 256kb latency 100
 
 
 def measure() -> list[Figure]:
-    with started_stand() as stand:
+    running = os.environ.get("MUSTER_TEST_STAND")
+    with attached_stand(Path(running)) if running else started_stand() as stand:
         lab = compose_lab(stand)
         _muster(lab)  # installs Docker
         return compare(lab)
@@ -29,23 +33,26 @@ def compare(lab: ComposeLab) -> list[Figure]:
     figures = []
     for link, script in {"unthrottled": "true", "50 Mbit/s": _SHAPE}.items():
         lab.shell(script, lab.server)
-        pairs = [(_muster(lab), _peer(lab)) for _ in range(RUNS)]
-        muster, peer = zip(*pairs, strict=True)
+        runs = [(*_muster(lab), _peer(lab)) for _ in range(RUNS)]
+        muster, backup, peer = zip(*runs, strict=True)
         figures += [
             Figure("Compose file: approval → healthy", muster, "s", "–", 1, link),
+            Figure("healthy → first backup made", backup, "s", "–", 1, link),
             Figure("`docker compose up --wait`", peer, "s", "–", 1, link),
-            Figure("Muster / Compose", tuple(a / b for a, b in pairs), "×", "≤ 1.3 ×", 2, link),
+            Figure("Muster / Compose", tuple(a / b for a, _, b in runs), "×", "≤ 1.3 ×", 2, link),
         ]
     lab.shell("tc qdisc delete dev eth0 root", lab.server)
     return figures
 
 
-def _muster(lab: ComposeLab) -> float:
+def _muster(lab: ComposeLab) -> tuple[float, float]:
+    """The seconds until it is healthy, and from then until the command ends."""
     lab.deploy("reader", READER)
-    ended, runs = datetime.now(UTC), lab.stand.prefect.recent_runs()
+    ended, runs = time.time(), lab.stand.prefect.recent_runs()
+    healthy = (lab.stand.settings.home / "jobs/applications/reader.json").stat().st_mtime
     lab.muster("job", "remove", "reader", "--delete-data", "--yes")
     approved = max(run.created for run in runs if run.created and run.flow == "deploy-expert")
-    return (ended - approved).total_seconds()
+    return healthy - approved.timestamp(), ended - healthy
 
 
 def _peer(lab: ComposeLab) -> float:

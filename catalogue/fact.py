@@ -99,11 +99,3 @@ def some(names: Sequence[str], most: int = _NAMED) -> str:
     """The first few different names, for a summary."""
     different = [*dict.fromkeys(name[:60] for name in names)]
     return ", ".join(different[:most]) + (", …" if different[most:] else "")
-
-
-def size_text(size: float) -> str:
-    """A size in decimal units, such as "1.5 GB"."""
-    for unit, name in ((10**12, "TB"), (10**9, "GB"), (10**6, "MB"), (10**3, "kB")):
-        if size >= unit:
-            return f"{size / unit:.1f}".removesuffix(".0") + f" {name}"
-    return f"{size:.0f} B"

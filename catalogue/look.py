@@ -10,13 +10,14 @@ from typing import Any, Literal, get_args, get_origin, get_type_hints
 
 from pydantic import TypeAdapter
 
-from catalogue.fact import Bytes, Code, Content, Fact, Rows, State, size_text
+from catalogue.fact import Bytes, Code, Content, Fact, Rows, State
 from catalogue.operation import Values
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed, MusterError, Unreachable
 from fleet.messages import Detail, Text, localized
 from fleet.models import Machine
 from fleet.settings import Settings
+from fleet.sizes import size_text
 
 MOST_ROWS = 200
 _LONGEST = 500

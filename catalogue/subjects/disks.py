@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Annotated
 
-from catalogue.fact import Bytes, Code, Rows, State, fact, size_text, some
+from catalogue.fact import Bytes, Code, Rows, State, fact, some
 from catalogue.operation import Change, Risk, Steps, operation, refusal
 from catalogue.panel import Button, Panel
 from catalogue.parameters import Arg
@@ -17,6 +17,7 @@ from fleet.data_disk import MOUNT, VARIABLE, holds
 from fleet.errors import ConfigurationFailed
 from fleet.messages import Text
 from fleet.remote_text import sanitize
+from fleet.sizes import size_text
 
 if TYPE_CHECKING:
     from clients.ssh.data_disk import BlockDisk, Disks

@@ -8,12 +8,13 @@ from datetime import datetime
 from functools import partial
 from typing import Annotated, Literal
 
-from catalogue.fact import Bytes, Content, Rows, fact, size_text, some
+from catalogue.fact import Bytes, Content, Rows, fact, some
 from catalogue.operation import Risk, Values, refusal
 from catalogue.parameters import Arg
 from catalogue.probes import probe
 from clients.ssh.shell import Shell
 from fleet.messages import Text
+from fleet.sizes import size_text
 
 _PATH = r"/[^\x00-\x1f\x7f]{0,1000}"
 _MOST_BYTES = 8_192

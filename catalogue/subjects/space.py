@@ -3,13 +3,13 @@
 from dataclasses import dataclass
 from typing import Annotated
 
-from catalogue.fact import size_text
 from catalogue.operation import Change, Risk, Steps, operation
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.errors import ConfigurationFailed
 from fleet.messages import Text
 from fleet.operations import apt
+from fleet.sizes import size_text
 
 Days = Annotated[int, Arg("Keep the journal of this many days.", most=3650)]
 

@@ -7,7 +7,7 @@ from datetime import datetime
 from functools import partial
 from typing import Annotated, Literal
 
-from catalogue.fact import Bytes, Call, Rows, State, fact, output, size_text, some
+from catalogue.fact import Bytes, Call, Rows, State, fact, output, some
 from catalogue.operation import Values
 from catalogue.panel import Button, Panel, Tone
 from catalogue.parameters import Arg
@@ -15,6 +15,7 @@ from catalogue.probes import probe
 from clients.ssh.shell import Shell
 from fleet.messages import Text
 from fleet.operations.units import RULE, SERVICE
+from fleet.sizes import size_text
 
 _PROPERTIES = "--property=Id,LoadState,ActiveState,SubState,UnitFileState,Description"
 _UNITS = ("*.service", "*.mount", "*.automount", "*.swap", "*.socket", "*.timer", "*.path")

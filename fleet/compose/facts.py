@@ -6,6 +6,7 @@ from typing import Literal
 
 from fleet.messages import Text
 from fleet.models import Frozen
+from fleet.sizes import size_text
 
 
 class ApplicationFacts(Frozen):
@@ -24,7 +25,7 @@ class ApplicationFacts(Frozen):
 
     def texts(self) -> Iterator[Text]:
         if self.size_bytes is not None:
-            yield Text("application-size", size=-(-self.size_bytes // 10**6))
+            yield Text("application-size", size=size_text(self.size_bytes))
         if self.backed_up_at:
             yield Text("application-backed-up", at=f"{self.backed_up_at:%F %H:%M}")
         if self.backup != "saved":

@@ -1,4 +1,4 @@
-application-size = Die Daten belegen { $size } MB.
+application-size = Die Daten belegen { $size }.
 application-backed-up = Letzte Sicherung: { $at }.
 application-backup = { $state ->
         [unset] Es ist keine Sicherung eingerichtet.

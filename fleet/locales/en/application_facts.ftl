@@ -1,4 +1,4 @@
-application-size = Its data takes { $size } MB.
+application-size = Its data takes { $size }.
 application-backed-up = Last backup: { $at }.
 application-backup = { $state ->
         [unset] Backups are not set up.

@@ -10,7 +10,6 @@ import pytest
 
 from catalogue import logins
 from catalogue.entries import operations
-from catalogue.fact import size_text
 from catalogue.requests import examine
 from clients.ssh.shell import Shell
 from fleet import owner_keys
@@ -21,6 +20,7 @@ from fleet.host.ssh_options import ssh_options
 from fleet.operations import units
 from fleet.registry import machines
 from fleet.settings import CHECKOUT
+from fleet.sizes import size_text
 from lab import machine as laboratory
 from lab.provision import InjectedFile
 from tests.support.flows import Stage

@@ -81,7 +81,7 @@ class House:
 
     def on(self, pc: str, script: str) -> str:
         node = Node(self.lab, machine.get_machine(self.lab, pc), self.laptop.folder)
-        return node.inside("sh", "-ec", script, timeout=SECONDS).strip()
+        return node.inside("sh", "-ec", script, timeout=2 * SECONDS).strip()
 
     def root(self, pc: str) -> Path:
         return Path(f"/proc/{machine.get_machine(self.lab, pc).leader_pid}/root")

@@ -258,6 +258,13 @@ def test_nothing_is_written_through_a_containers_link(app, tmp_path, link):
         app.deploy()
 
 
+def test_an_outside_path_that_has_become_a_link_is_refused(app, tmp_path):
+    (link := tmp_path / "uploads").symlink_to(tmp_path / "private")
+    release = json.loads(app.release()) | {"outside": [str(link)]}
+    with pytest.raises(Failed, match="private, which was not approved"):
+        Layout(app.volume, release).apply(lambda _: app.user)
+
+
 @pytest.mark.parametrize(
     ("before", "filled", "after", "expected"),
     [

@@ -224,7 +224,7 @@ def test_removal_keeps_the_data_unless_asked(lab: ComposeLab, page: Page) -> Non
     with refusal("uploads is a link out of"):
         deploy_shop(lab)
     lab.shell("mv /srv/shop/files/uploads /mnt/uploads")
-    with refusal("/mnt/uploads is a link to /srv/private"):
+    with refusal("/mnt/uploads on .* leads through a symbolic link"):
         lab.deploy("shop", SHOP.replace("./uploads", "/mnt/uploads"), files={"index.html": ""})
     deploy_shop(lab)
     assert "old" == in_db(lab, "cat /seeded/note")

@@ -2,7 +2,7 @@
 
 Both run on the same laboratory machine, which has Docker already, and get the same images from a
 registry on its neighbour. Muster's time runs from the creation of its run until it records the
-application as healthy. The command then makes the first backup, which is timed separately. With
+application as healthy. Only the untimed first deployment is followed by a backup. With
 `MUSTER_TEST_STAND=<home>` it uses the `up --lab 2` that runs in that home.
 """
 
@@ -34,10 +34,10 @@ def compare(lab: ComposeLab) -> list[Figure]:
     for link, script in {"unthrottled": "true", "50 Mbit/s": _SHAPE}.items():
         lab.shell(script, lab.server)
         runs = [(*_muster(lab), _peer(lab)) for _ in range(RUNS)]
-        muster, backup, peer = zip(*runs, strict=True)
+        muster, rest, peer = zip(*runs, strict=True)
         figures += [
             Figure("Compose file: approval → healthy", muster, "s", "–", 1, link),
-            Figure("healthy → first backup made", backup, "s", "–", 1, link),
+            Figure("healthy → the command ends", rest, "s", "–", 1, link),
             Figure("`docker compose up --wait`", peer, "s", "–", 1, link),
             Figure("Muster / Compose", tuple(a / b for a, _, b in runs), "×", "≤ 1.3 ×", 2, link),
         ]

@@ -99,7 +99,7 @@ class _Watchdog(threading.Thread):
         for step in steps:
             lines, step.unlogged = step.unlogged, ()
             for line in lines:
-                self._log.info("%s: %s", step.name or self._shown.name, self._clean(line))
+                self._log.info("%s", self._clean(f"{step.name}: {line}" if step.name else line))
         slowest = min(steps, key=lambda step: step.moved_at)
         latest = LiveRun(
             name=self._shown.name,

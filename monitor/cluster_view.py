@@ -11,9 +11,10 @@ from clients.cluster.job_monitor import Explanation
 from clients.cluster.job_status import Observed
 from clients.cluster.job_views import EXPERT, Context, Start, failing_checks
 from clients.cluster.survey import Survey
-from fleet.cluster import credentials, servers, view
+from fleet.cluster import credentials, servers, view, volumes
 from fleet.cluster.deployments import CONTAINERS_CHECK
 from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member
+from fleet.errors import SetupFailed
 from fleet.health.models import Watched
 from fleet.host import locks
 from fleet.operations import drains
@@ -54,7 +55,15 @@ def member_of(
         votes={program: name in voters for program, voters in found.voters.items()},
         back_at=view.back_at(machine.health),
         seen_at=machine.health.last_seen if settings.health_every else None,
+        is_fenced=agents.get(NOMAD) == "stopped" and _has_moved_volume(settings, name),
     )
+
+
+def _has_moved_volume(settings: Settings, machine: str) -> bool:
+    try:
+        return not volumes.read(settings).is_applied(machine)
+    except SetupFailed:  # a damaged file is a condition of its own
+        return False
 
 
 def context_of(found: Survey, members: Sequence[Member], proven: Collection[Start]) -> Context:

@@ -27,6 +27,7 @@ class Member:
     """A member with the agents that it should run. None means unknown.
 
     `back_at` is when it last booted or came online, and `seen_at` its last successful health check.
+    One that `is_fenced` starts no Nomad until it is reconfigured, because its volume has moved.
     """
 
     name: str
@@ -38,6 +39,7 @@ class Member:
     votes: Mapping[str, bool] = field(default_factory=dict)
     back_at: datetime | None = None
     seen_at: datetime | None = None
+    is_fenced: bool = False
 
     @property
     def takes_jobs(self) -> bool:

@@ -94,6 +94,9 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
             if state in DOWN:
                 verb = "start" if state == "stopped" else "restart"
                 arguments = {"machine": member.name, "service": program}
+                fix = Fix(tool=f"{verb}_service", arguments=arguments)
+                if member.is_fenced and program == NOMAD:
+                    verb, fix = "repair", _CHECK
                 yield Finding(
                     machine=member.name,
                     subject=program,
@@ -101,7 +104,7 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                     evidence="\n".join(failed_repairs(view, old, [member.name, "cluster"])),
                     causes=_agent_causes(member, program, view, old),
                     due=view.now + _RECONNECT if state == "cut_off" and old else None,
-                    fix=Fix(tool=f"{verb}_service", arguments=arguments),
+                    fix=fix,
                 )
             elif old and (state is None or (state == "runs" and old.values["state"] == "cut_off")):
                 yield from kept(view, [old])

@@ -17,7 +17,11 @@ condition-agent-down = { cluster-program } { $state ->
         [cut_off] läuft, ist aber vom Cluster abgeschnitten
        *[missing] antwortet dem Cluster nicht
     }
-condition-agent-down-remedy = { $state ->
+condition-agent-down-remedy = { $verb ->
+        [repair] Ein Volume ist umgezogen, deshalb braucht der Rechner neue Einstellungen. Führe aus: muster cluster repair
+       *[other] { cluster-restart-agent }
+    }
+cluster-restart-agent = { $state ->
         [cut_off] { $subject ->
             [nomad] Nach einem langen Ausfall der Server braucht Nomad einen Neustart, den Muster einmal versucht. Hilft das nicht, prüfe
            *[consul] Prüfe

@@ -17,7 +17,11 @@ condition-agent-down = { cluster-program } { $state ->
         [cut_off] runs, but is cut off from the cluster
        *[missing] does not answer the cluster
     }
-condition-agent-down-remedy = { $state ->
+condition-agent-down-remedy = { $verb ->
+        [repair] A volume has moved, so the machine needs new settings. Run: muster cluster repair
+       *[other] { cluster-restart-agent }
+    }
+cluster-restart-agent = { $state ->
         [cut_off] { $subject ->
             [nomad] After a long outage of the servers, Nomad needs a restart, which Muster tries once. If this stays, check
            *[consul] Check

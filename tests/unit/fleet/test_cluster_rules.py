@@ -290,6 +290,12 @@ def test_a_purged_job_is_no_item():
     assert [] == lines((MINUTE, seen(FAILED)), (10, seen(purged={"report"})))[-1]
 
 
+def test_a_fenced_member_is_repaired_because_its_nomad_cannot_start():
+    *_, [found] = watch((MINUTE, seen(d=STOPPED | {"is_fenced": True})))
+    assert found.remedy.endswith("needs new settings. Run: muster cluster repair")
+    assert "flow_check_cluster" == found.fix.tool
+
+
 def test_a_repair_that_failed_since_is_evidence():
     repairs = [
         FailedRepair(at=START + timedelta(seconds=after), where="d", text=text)

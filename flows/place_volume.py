@@ -212,7 +212,7 @@ def _offer(
                 continue
         except MusterError as error:
             log.warning("%s", error.detail)
-        log.warning("%s gets no jobs until the hourly check has reconfigured it.", machine.name)
+        log.warning("%s gets no jobs until Muster has reconfigured it.", machine.name)
 
 
 def _save_home(run: Run, log: Log) -> None:

@@ -92,6 +92,7 @@ class PowerManager(WorkerThread):
         """Start the cluster's check, which restarts Nomad, once for each lock-out.
 
         After hours without servers a client's identity has expired, and only a restart renews it.
+        A member that has missed a volume's move runs none of its jobs until it is reconfigured.
         """
         with self._registry.read() as session:
             found = [f for w in watches.listing(session) for f in w.findings if is_locked_out(f)]

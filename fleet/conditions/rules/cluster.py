@@ -120,10 +120,14 @@ def _grace(state: str, old: Finding | None, view: View) -> dict[str, float]:
 
 
 def is_locked_out(finding: Finding) -> bool:
-    """Whether a member's Nomad stays cut off, although there is a leader and its Consul works."""
+    """Whether a member's Nomad is fenced, or stays cut off despite a leader and a working Consul.
+
+    Neither ends without a repair.
+    """
     is_nomad = (finding.kind, finding.subject) == (agent_down.kind, NOMAD)
     may_return = finding.causes or finding.due or _GRACE in finding.values
-    return is_nomad and finding.values["state"] == "cut_off" and not may_return
+    is_out = finding.values.get("state") == "cut_off" or finding.values.get("verb") == "repair"
+    return is_nomad and is_out and not may_return
 
 
 def _certificate(machine: str) -> str:

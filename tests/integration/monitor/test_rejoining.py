@@ -1,4 +1,4 @@
-"""A member that stays cut off after an outage of the servers is repaired without a person."""
+"""A member that stays cut off or fenced after an outage is repaired without a person."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -13,6 +13,7 @@ from tests.support.health import add_ready
 from tests.unit.fleet.test_cluster_rules import NO_LEADER, STOPPED, seen
 
 CUT_OFF = {"nomad": "cut_off"}
+FENCED = STOPPED | {"is_fenced": True}
 
 
 class FakePrefect:
@@ -33,6 +34,8 @@ class FakePrefect:
         ([seen(d=STOPPED)] * 4, 0),
         ([*[seen(d=STOPPED)] * 3, *[seen(d=CUT_OFF)] * 2, seen()], 0),
         ([*[seen(d={"nomad": "hangs"})] * 3, *[seen(d=CUT_OFF)] * 5], 1),
+        ([seen(d=FENCED)] * 4, 1),
+        ([seen(d=FENCED | {"presence": "busy"})] * 4, 0),
     ],
     ids=[
         "locked out",
@@ -42,6 +45,8 @@ class FakePrefect:
         "stopped by hand",
         "connects after its start",
         "locked out after a hang",
+        "its volume has moved",
+        "its volume is moving",
     ],
 )
 def test_a_locked_out_member_starts_one_repair(settings, make_registry, views, repairs):

@@ -1,13 +1,17 @@
-"""Steps without progress time out, and those with progress do not. Each runs in its own process."""
+"""Steps without progress time out, and those with progress do not."""
 
+import logging
 import signal
 import subprocess
 import sys
 
 import pytest
 
+from fleet.host import progress
 from fleet.host.stall_timeout import killed_when_stalled
 from fleet.settings import CHECKOUT
+from flows.runtime.watchdog import watched
+from tests.support.waiting import wait_for
 
 RUN = """
 import asyncio, logging, signal, subprocess, sys, time
@@ -51,6 +55,13 @@ def test_only_a_step_without_progress_times_out(tmp_path, step, code, error):
     command = [sys.executable, "-c", RUN, tmp_path, step]
     done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=False)
     assert (code, True) == (done.returncode, error in done.stderr), done.stderr
+
+
+def test_progress_outside_a_step_is_logged_without_the_flows_name(settings, caplog):
+    caplog.set_level(logging.INFO, "run")
+    with watched(settings, "id", "flow", logging.getLogger("run")):
+        progress.report("3 of 5 files")
+        wait_for("the line", lambda: "3 of 5 files" in caplog.messages)
 
 
 @pytest.mark.parametrize(("script", "code"), [(COPIES, 0), ("exec sleep 60", -signal.SIGKILL)])

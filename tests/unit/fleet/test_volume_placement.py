@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 from clients.cluster.nomad_responses import causes_in
+from clients.cluster.survey import Survey
 from clients.cluster.volume_jobs import mount_of
 from fleet.backup import problems, volume_status
 from fleet.backup.repository import Repository, own_kit, write_kit
@@ -18,6 +19,7 @@ from fleet.cluster.volumes import Folder, Placement, refuse_system_folder
 from fleet.conditions.finding import Finding
 from fleet.errors import InvalidRequest
 from fleet.registry import health
+from monitor.cluster_view import member_of
 from tasks import inventory
 from tests.support.cluster import ready_machine
 from tests.support.health import add_ready
@@ -53,6 +55,21 @@ def test_a_move_wins_over_the_inventory_and_keeps_the_backups():
 )
 def test_a_move_is_applied_once_the_role_has_recorded_it(given, applied):
     assert applied == "".join(filter(Placement(given=given, moves=(ON_B,)).is_applied, "abc"))
+
+
+def test_a_member_is_fenced_if_its_nomad_is_stopped_and_its_volume_has_moved(settings):
+    machine = machines("a")[0].model_copy(update={"labels": {"cluster": "client"}})
+
+    def is_fenced(answer="stopped"):
+        found = Survey(answers={("a", "nomad"): answer})
+        return member_of(settings, machine, found, ["nomad"], (), NOW).is_fenced
+
+    give(settings, "a")
+    assert not is_fenced()
+    volumes.record_move(settings, ON_B)
+    assert (True, False) == (is_fenced(), is_fenced("hangs"))
+    (credentials.folder_of(settings) / "a.volumes").write_text("{")
+    assert not is_fenced(), "a damaged record starts no repair"
 
 
 def test_a_volume_can_move_back():

@@ -152,7 +152,8 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
     assert not lab.member(lab.client)["runs_jobs"]
     assert drains.is_marked(lab.settings, lab.machine(lab.client))
 
-    wait_for("its automatic repair", lambda: not lab.member(lab.client)["is_drained"], 600)
+    wait_for("its automatic repair", lambda: lab.member(lab.client)["runs_jobs"], 2 * SECONDS)
+    wait_for("it to take jobs", lambda: not lab.member(lab.client)["is_drained"], SECONDS)
     assert lab.member(lab.client)["runs_jobs"]
     lab.muster("cluster", "drain", lab.server, "--force")
     assert f"is on {lab.server}, which is drained" in lab.muster("cluster", "jobs", "notes")

@@ -8,6 +8,7 @@ from fleet.backup import status
 from fleet.backup.repository import is_configured, own_kit, repository_of
 from fleet.editable import store
 from fleet.errors import InvalidRequest
+from fleet.health.models import Health
 from fleet.host import addresses
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -36,7 +37,7 @@ def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine
     able = [
         each
         for each in fleet
-        if each.state is MachineState.READY and each.health.status == "online"
+        if each.state is MachineState.READY and _is_online_or_new(each.health)
         if each.address not in own_addresses and not each.has_failing_disk
     ]
     if not able:
@@ -45,6 +46,11 @@ def propose(fleet: Sequence[Machine], own_addresses: Collection[str]) -> Machine
             remedy="Name a second disk or a restic address: muster backup setup FOLDER",
         )
     return max(able, key=free_space)
+
+
+def _is_online_or_new(health: Health) -> bool:
+    """A machine that has just become ready has had no check yet, and the choice is for good."""
+    return health.status == "online" or (health.status == "unknown" and health.valid_until is None)
 
 
 def propose_second(

@@ -17,6 +17,7 @@ from threading import Thread
 import yaml
 
 from clients.mdns_names import Announcer
+from fleet.backup.repository import repository_of
 from fleet.host.namespaces import run_in_namespace
 from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
@@ -52,6 +53,7 @@ def prepare_two(house: House) -> None:
     buy_pcs(house, members=[KEEPER])
     enrol(house)
     set_up(house)
+    assert repository_of(house.laptop.settings).second, "the default backups have no copy"
     for name, machine in ("notes", NAME), ("wiki", KEEPER), ("shop", KEEPER):
         deploy(house, name, machine)
     move_muster(house)

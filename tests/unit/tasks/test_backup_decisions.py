@@ -9,6 +9,7 @@ from sqlalchemy import make_url
 from clients import restic
 from fleet import todo
 from fleet.backup import contents, problems, status
+from fleet.backup.defaults import propose_second
 from fleet.backup.repository import Repository, own_kit, read_kit, repository_of, write_kit
 from fleet.errors import BackupFailed, InvalidRequest
 from fleet.health.exporter import Filesystem
@@ -183,6 +184,18 @@ def test_the_proposed_machine_is_another_healthy_one_with_the_most_room() -> Non
     assert "big" == propose([*unfit, machine("small", 1), machine("big", 2)], {"self"}).name
     with pytest.raises(InvalidRequest, match="No other machine"):
         propose(unfit, {"self"})
+
+
+def test_a_machine_gets_the_copy_before_its_first_health_check() -> None:
+    def gets_copy(health: Health) -> bool:
+        new = Machine.model_construct(
+            name="b", address="b", state=MachineState.READY, health=health, hardware=None
+        )
+        return propose_second([new], "a", ()) is new
+
+    assert gets_copy(Health())
+    assert not gets_copy(Health(status="off"))
+    assert not gets_copy(Health(valid_until=datetime.now(UTC))), "it has failed its first check"
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,8 @@ def prefect_environment(settings: Settings) -> dict[str, str]:
         "PREFECT_LOGGING_TO_API_BATCH_INTERVAL": "1",
         # If enabled, the worker may mark a run as cancelled and then start its process anyway.
         "PREFECT_WORKER_ENABLE_CANCELLATION": "false",
+        # Otherwise a retry gets the last minute's events, and the earlier cancellation kills it.
+        "PREFECT_SERVER_EVENTS_MAXIMUM_WEBSOCKET_BACKFILL": "PT0S",
         "PREFECT_LOGGING_COLORS": "false",
         "PREFECT_WORKER_QUERY_SECONDS": _WORKER_QUERY_SECONDS,
         # With the default of 30 s, the monitor would notice a stopped worker too late.

@@ -44,11 +44,15 @@ class Lab:
         return inside(self.settings, name, "sh", "-ec", script)
 
     def items(self) -> list[str]:
-        """What needs the owner. Polling the command would take the processor from the cluster."""
+        """What needs the owner."""
+        return _lines(self.status())
+
+    def status(self) -> dict:
+        """Polling the command would take the processor from the cluster."""
         key = {"Authorization": f"Bearer {self.settings.operator_key_file.read_text().strip()}"}
         url = f"{self.settings.own_api_url}/api/v1/status?machines=0"
         answer = httpx.get(url, headers=key, timeout=30, trust_env=False)
-        return _lines(answer.raise_for_status().json())
+        return answer.raise_for_status().json()
 
     def own_processes(self, words: str) -> list[psutil.Process]:
         """The processes of this `up` with these words in their command line."""
@@ -110,12 +114,16 @@ def laboratory(folder: Path) -> Iterator[Lab]:
 def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
     """Cause unrelated faults at once, then repair them. Prints the times; returns the mistakes."""
     lab.receiver.messages.clear()
-    seen, others = list[_Seen](), set[str]()
+    seen, others, expected = list[_Seen](), set[str](), set[str]()
 
     def look(*, is_repaired: bool = False) -> list[str]:
         time.sleep(2)
-        items, now = lab.items(), time.monotonic()
-        others.update(i for i in items if not any(re.search(s.pattern, i) for s in seen))
+        items, now = _lines(status := lab.status()), time.monotonic()
+        by_id = dict(zip((each["id"] for each in status["attention"]), items, strict=True))
+        known = {key for key, i in by_id.items() if any(re.search(s.pattern, i) for s in seen)}
+        expected.update(known)
+        # An item's words may follow the recovery: an agent that hung must first reconnect.
+        others.update(by_id[key] for key in by_id.keys() - (expected if is_repaired else known))
         for each in seen if not is_repaired else ():
             _note(lab, each, items, now)
         return items

@@ -48,7 +48,7 @@ def test_browse_upload_and_download(page: Page, films: Path, tmp_path: Path) -> 
     expect(page.locator("main")).to_contain_text("already exists")
     page.get_by_label("Replace existing files").check()
     upload(page, b"other")
-    expect(row(page, NAME)).to_contain_text("5")
+    expect(row(page, NAME).get_by_text("5 B", exact=True)).to_be_visible()
     assert b"other" == stored.read_bytes()
     press(page, "Up one level")
     expect(row(page, "elsewhere")).to_contain_text("Symbolic link")

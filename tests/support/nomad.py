@@ -10,7 +10,7 @@ from typing import Any
 import httpx
 import psutil
 
-from cli.laboratory.cluster_programs import ensure_nomad
+from cli.laboratory.cluster_programs import VERSIONS, ensure_nomad
 from fleet.settings import load_settings
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
@@ -23,6 +23,7 @@ class DevNomad:
     """One server and client, named `machine`. The files in `chroot` enable the `exec` driver.
 
     With the URL of a `consul`, it registers services there. `volumes` are host volumes' folders.
+    `config_files` hold more of its configuration.
     """
 
     def __init__(
@@ -32,6 +33,9 @@ class DevNomad:
         chroot: dict[str, str] | None = None,
         consul: str = "",
         volumes: Sequence[Path] = (),
+        *,
+        version: str = VERSIONS["nomad"],
+        config_files: Sequence[Path] = (),
     ) -> None:
         self.machine, self.port = machine, free_port()
         self.url = f"http://127.0.0.1:{self.port}"
@@ -64,7 +68,8 @@ class DevNomad:
         folder.mkdir(parents=True, exist_ok=True)
         (folder / "nomad.json").write_text(json.dumps(config))
         self._log = folder / "nomad.log"
-        command = [ensure_nomad(load_settings()), "agent", "-dev", f"-config={folder}/nomad.json"]
+        command = [ensure_nomad(load_settings(), version), "agent", "-dev"]
+        command += [f"-config={file}" for file in (folder / "nomad.json", *config_files)]
         with self._log.open("ab") as log:
             self._process = subprocess.Popen(command, stdout=log, stderr=log)
 

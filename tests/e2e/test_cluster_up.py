@@ -18,7 +18,6 @@ from fleet.settings import CHECKOUT, Settings
 from lab import machine as laboratory
 from tasks.llama_cpp import build_cache
 from tests.conftest import free_port
-from tests.support.agent_prefect import PrefectStage
 from tests.support.cluster_up import Muster, muster_up, settings_of
 from tests.support.laboratory import inside
 from tests.support.llama_server import SMALL_MODEL, llama_server
@@ -41,10 +40,6 @@ def settings(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
 @pytest.fixture(scope="module")
 def muster(settings: Settings) -> Iterator[Muster]:
     with muster_up(settings, len(MACHINES)) as made:
-        # The hourly check would repair a fault before its test has seen it.
-        prefect = PrefectStage(settings, {})
-        check = prefect.api("GET", "/deployments/name/check-cluster/check-cluster")
-        prefect.api("POST", f"/deployments/{check['id']}/pause_deployment")
         yield made
 
 

@@ -21,6 +21,7 @@ from lab.teardown import cleanup_leftovers
 from tasks.assets.archive_key import ArchiveKey
 from tasks.models.model_files import read_catalogue
 from tests.conftest import forget_settings, free_port
+from tests.support.agent_prefect import PrefectStage
 from tests.support.cluster import make_site
 from tests.support.waiting import wait_for
 
@@ -70,6 +71,7 @@ def muster_up(settings: Settings, machines: int, *, nomad: str = "") -> Iterator
         )
         try:
             wait_for("`up`", lambda: _is_up(up, said), 2400)
+            _pause_hourly_check(settings)
 
             def run(*arguments: str) -> "subprocess.CompletedProcess[str]":
                 return subprocess.run(
@@ -94,6 +96,19 @@ def offer_nomad(settings: Settings, older: str) -> None:
     write_repository(fallback_folder(settings), binaries, ArchiveKey(settings))
     credentials.folder_of(settings).mkdir(mode=0o700)
     credentials.record_version(settings, "nomad", older)
+
+
+def _pause_hourly_check(settings: Settings) -> None:
+    """It would repair a fault before its test has seen it."""
+    prefect = PrefectStage(settings, {})
+    check = prefect.api("GET", "/deployments/name/check-cluster/check-cluster")["id"]
+    prefect.api("POST", f"/deployments/{check}/pause_deployment")
+    begun = {
+        "deployment_id": {"any_": [check]},
+        "state": {"type": {"any_": ["PENDING", "RUNNING"]}},
+    }
+    query = {"flow_runs": begun}
+    wait_for("its last run", lambda: 0 == prefect.api("POST", "/flow_runs/count", query), 900)
 
 
 def _is_up(up: "subprocess.Popen[bytes]", said: Path) -> bool:

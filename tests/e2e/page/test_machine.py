@@ -2,6 +2,7 @@
 
 import re
 import uuid
+from itertools import count, islice
 
 import pytest
 from cryptography.hazmat.primitives import serialization
@@ -91,11 +92,18 @@ def test_the_journal_follows_and_filters_without_writing_to_it(stand: Stand, pag
     visit(page, f"machines/{ON}/journal")
     expect(log).to_contain_text("systemd")
     logins = "journalctl -q -t sshd -t sshd-session -t sudo | grep -c -e Accepted -e COMMAND"
-    before = int(sh(stand, logins))
-    for number in range(6):
-        sh(stand, 'echo "$0" | systemd-cat -t "$1"', f"<3>{mark} {number} {HOSTILE}", HOSTILE)
-        expect(log.locator("[data-level=error]").last).to_contain_text(f"{number} {HOSTILE}")
-    assert int(sh(stand, logins)) - before < 3  # a health check may log in meanwhile
+    numbers, errors = count(), log.locator("[data-level=error]")
+
+    def follows_without_login() -> bool:
+        before = sh(stand, logins)
+        for number in islice(numbers, 6):
+            entry = f"{mark} {number} {HOSTILE}"
+            sh(stand, 'echo "$0" | systemd-cat -t "$1"', f"<3>{entry}\n<3>unrelated", HOSTILE)
+            expect(errors.filter(has_text=entry)).to_have_count(1)
+        return before == sh(stand, logins)
+
+    # A health check or an earlier test's operation may log in meanwhile.
+    wait_until(follows_without_login, "six entries without a login", 300)
     check(page, "journal")
 
     page.get_by_label("Text").fill(f"{mark.upper()} 4 <img")

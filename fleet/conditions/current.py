@@ -8,9 +8,10 @@ from sqlalchemy.orm import Session
 
 from fleet import active, todo
 from fleet.backup import problems, volume_problems
+from fleet.cluster import servers
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition, Mute, Status, conditions
-from fleet.conditions.rules import muster, requests, silence
+from fleet.conditions.rules import muster, requests, silence, units
 from fleet.health.models import Watched
 from fleet.registry import alerts, health, mutes, watches
 from fleet.settings import Settings
@@ -39,11 +40,13 @@ def snapshot(
         return Snapshot(now, fleet, [Finding(kind=kind, values=values)], [])
     failed = requests.failed_requests(todo.read(settings.todo_file))
     delay = timedelta(seconds=settings.notify_delay)
+    members = {e.name for e in fleet if servers.LABEL in e.labels and not settings.nomad_url}
     findings = [
         *(
             finding if finding.machine == each.name else _about(each.name, finding)
             for each in fleet
             for finding in each.health.findings(now)
+            if not (each.name in members and units.is_failed_agent(finding))
         ),
         *(finding for each in watched for finding in each.findings),
         *problems.find(settings, session, fleet, now),

@@ -42,6 +42,12 @@ def unit_failed(seen: Seen, before: Before) -> Iterator[Finding]:
         )
 
 
+def is_failed_agent(finding: Finding) -> bool:
+    """On a member, `agent_down` reports this, and can see the recovery before the next reading."""
+    is_agent = finding.kind == unit_failed.kind and finding.subject in _AGENTS
+    return is_agent and finding.values.get("state") == "failed"
+
+
 def _causes(seen: Seen, unit: str, since: datetime) -> Iterator[str]:
     if unit in _AGENTS:
         yield id_of("agent_down", seen.name, _AGENTS[unit])

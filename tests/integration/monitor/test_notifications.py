@@ -19,17 +19,19 @@ from fleet.editable.editing import edit_now
 from fleet.editable.models import Edit
 from fleet.health import outbox
 from fleet.health.alerts import Alert
+from fleet.health.readings import Readings
+from fleet.health.rules import Check
 from fleet.host import live_runs, locks
 from fleet.host.worker_thread import WorkerThread
 from fleet.pki import authority
-from fleet.registry import alerts, watches
+from fleet.registry import alerts, health, watches
 from fleet.settings import Settings
 from monitor import delivery
 from monitor.heartbeat import Heartbeat
 from monitor.notifier import Notifier
 from monitor.self_watch import SelfWatch
 from tests.conftest import free_port
-from tests.support.health import URL_SECRET, receiving
+from tests.support.health import URL_SECRET, add_ready, receiving
 
 TELEGRAM = f"tgram://123456789:{'t' * 35}/1001"
 PUSHOVER = f"pover://{'u' * 30}@{'t' * 30}"
@@ -440,3 +442,15 @@ def test_a_stalled_run_is_notified_until_its_process_ends(monitor, good):
     monitor.run(2)
     text = "The run update (a: apt) makes no progress. Its last output: waiting"
     assert [text, f"Resolved: {text}"] == good.headlines
+
+
+@pytest.mark.parametrize(("labels", "warnings"), [({"cluster": "server"}, 1), ({}, 3)])
+def test_an_old_reading_does_not_report_a_members_recovered_agents(monitor, labels, warnings):
+    monitor.restart(grace_period=0)
+    machine = add_ready(monitor.registry, "pc", labels=labels)
+    units = ("consul.service", "nomad.service", "web.service")
+    times = [monitor.now - timedelta(seconds=ago) for ago in range(120, 0, -10)]
+    checks = [Check(machine.id, at, Readings(at=at, failed_units=units)) for at in times]
+    with monitor.registry.write() as session:
+        health.record_checks(session, checks, monitor.settings)
+    assert warnings == monitor.status().count("unit_failed")

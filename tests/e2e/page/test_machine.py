@@ -100,6 +100,7 @@ def test_the_journal_follows_and_filters_without_writing_to_it(stand: Stand, pag
             entry = f"{mark} {number} {HOSTILE}"
             sh(stand, 'echo "$0" | systemd-cat -t "$1"', f"<3>{entry}\n<3>unrelated", HOSTILE)
             expect(errors.filter(has_text=entry)).to_have_count(1)
+            expect(errors.filter(has_text=mark).last).to_contain_text(entry)
         return before == sh(stand, logins)
 
     # A health check or an earlier test's operation may log in meanwhile.

@@ -1,6 +1,7 @@
 """Deploy a Nomad job; roll back if the new version is unhealthy."""
 
 from collections.abc import Mapping
+from functools import partial
 
 from prefect.logging import get_run_logger
 
@@ -12,6 +13,7 @@ from fleet.cluster.plan_digest import require_approved
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
+from fleet.operations import drains
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
@@ -108,4 +110,7 @@ def _secrets(run: Run, file: JobFile) -> job_secrets.Secrets:
 def _deploy(run: Run, file: JobFile, *, detach: bool) -> Deployment | None:
     """Deploy the Nomad job. A retry safely resumes a deployment that is in progress."""
     redact, log = redactor(run), get_run_logger()
-    return on_jobs(run, lambda jobs: deploy(jobs, file, redact, log, detach=detach))
+    drained = partial(drains.in_progress, run.settings, run.records.fleet())
+    return on_jobs(
+        run, lambda jobs: deploy(jobs, file, redact, log, detach=detach, drained=drained)
+    )

@@ -161,7 +161,10 @@ def dispatch_job(
 
 
 def _require_room(cluster: Cluster, name: str, obstacles: tuple[str, ...]) -> None:
+    from fleet.operations import drains  # noqa: PLC0415 - slow
     from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
 
-    if obstacles and not sleepers(cluster.fleet):  # a job that waits wakes them
+    # A job that waits wakes the sleeping machines.
+    returning = sleepers(cluster.fleet) or drains.in_progress(cluster.settings, cluster.fleet)
+    if obstacles and not returning:
         raise refusal("job-cannot-be-placed", job=name, why=" ".join(obstacles))

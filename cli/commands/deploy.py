@@ -20,6 +20,7 @@ from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
     from catalogue.requests import Request
+    from fleet.cluster.deployments import Plan as JobPlan
     from fleet.configuration.job_files import JobFile
     from fleet.settings import Settings
 
@@ -142,6 +143,7 @@ def deploy(
     from cli.existing_data import ExistingData
     from cli.operation_run import follow_log
     from fleet.cluster.deployments import NO_SET_UP
+    from fleet.operations import drains
     from fleet.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
@@ -170,21 +172,13 @@ def deploy(
                 create_cluster=create_cluster or is_asked,
                 backup=backup if is_asked else bool(backup),
             )
+        drained = drains.in_progress(loaded, fleet)  # one may begin or end during the review
         file, planned = review(loaded, fleet, found, set_up=set_up)
+        drained = drained or drains.in_progress(loaded, fleet)
         _say_exposure(loaded, file, err=as_json)
         result.update(planned.model_dump(mode="json"))
-        may_wake = not only_plans and sleepers(known_machines(loaded))
-        is_refused = planned.obstacles and (file.application or not (detach or may_wake))
-        if not as_json:
-            shown = planned.model_copy(update={"obstacles": ()}) if is_refused else planned
-            typer.echo("\n".join(shown.sentences))
-        if is_refused:
-            raise InvalidRequest(
-                "\n".join(planned.obstacles),
-                remedy=""
-                if file.application
-                else "Or let the job wait for a suitable machine: --detach",
-            )
+        may_wait = not only_plans and (drained or sleepers(known_machines(loaded)))
+        _show_plan(file, planned, drained, may_wait=bool(detach or may_wait), as_json=as_json)
         return file, planned
 
     try:
@@ -215,6 +209,21 @@ def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
 
     if file.application and file.application.on_control_node:
         typer.echo(summary(loaded, file.application).text("en", rows=1), err=err)
+
+
+def _show_plan(
+    file: "JobFile", plan: "JobPlan", drained: Sequence[str], *, may_wait: bool, as_json: bool
+) -> None:
+    """Raises InvalidRequest if the job neither fits nor can wait for a machine."""
+    is_refused = plan.obstacles and (file.application or not may_wait)
+    if not as_json:
+        shown = plan.model_copy(update={"obstacles": ()}) if is_refused else plan
+        typer.echo("\n".join(shown.sentences))
+    if plan.obstacles and drained:
+        typer.echo(f"A backup or another run has drained {', '.join(drained)} for now.", err=True)
+    if is_refused:
+        remedy = "" if file.application else "Or let the job wait for a suitable machine: --detach"
+        raise InvalidRequest("\n".join(plan.obstacles), remedy=remedy)
 
 
 def _warn(request: "Request") -> None:

@@ -4,9 +4,11 @@ A marker outlives a killed run, so that a retry or the API process can end the d
 """
 
 import time
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
+from fleet.host import locks
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -25,6 +27,16 @@ def unmark(settings: Settings, machine: Machine) -> None:
 
 def is_marked(settings: Settings, machine: Machine) -> bool:
     return _path(settings, machine).exists()
+
+
+def in_progress(settings: Settings, fleet: Iterable[Machine]) -> list[str]:
+    """The names of the machines that a running backup or operation has drained."""
+    return [
+        each.name
+        for each in fleet
+        if is_marked(settings, each)
+        and locks.is_held(locks.machine_lock_path(settings.locks_dir, each.id))
+    ]
 
 
 def request(settings: Settings, machine: Machine) -> None:

@@ -1,14 +1,14 @@
 """Deploy a job on the cluster, and wait until it is healthy or rolled back."""
 
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 
 from clients.cluster.job_queries import OUTPUT
 from clients.cluster.job_status import FINITE, Observed
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.task_failures import TaskFailure, failures_of
 from clients.errors import Conflict
-from fleet.cluster.deployments import Deployment
+from fleet.cluster.deployments import Deployment, Plan
 from fleet.compose.job import START_SECONDS
 from fleet.configuration.job_files import JobFile
 from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
@@ -38,15 +38,17 @@ def deploy(
     *,
     tries: int = 3,
     detach: bool = False,
+    drained: Callable[[], Sequence[str]] = list,
 ) -> Deployment | None:
     """Register a Nomad job and wait until it works; return its deployment, if it has one.
 
     After a concurrent change to the job, the comparison is retried up to `tries` times. Raises
     InvalidRequest if the job cannot be placed, DeploymentFailed, and Conflict. With `detach`, the
-    job is only registered.
+    job is only registered. Otherwise a job that does not fit waits while `drained` names machines.
     """
     job = jobs.parse(file)
-    plan, deadline = jobs.plan(job), time.monotonic() + _PLACING_SECONDS
+    plan = jobs.plan(job) if detach else _plan_after_drains(lambda: jobs.plan(job), drained, log)
+    deadline = time.monotonic() + _PLACING_SECONDS
     waits = isinstance(file, JobFile) and file.application and not detach
     while waits and plan.obstacles and time.monotonic() < deadline:
         progress.report()
@@ -74,12 +76,33 @@ def deploy(
             raise
         # Somebody else changed the job, or an earlier run's deployment lost time in an outage.
         log.info(error.detail)
-        return deploy(jobs, file, redact, log, tries=tries - 1, detach=detach)
+        return deploy(jobs, file, redact, log, tries=tries - 1, detach=detach, drained=drained)
     # An earlier deployment's success says nothing about instances that have failed since.
     if found and found.id == earlier and jobs.state(jobs.observe(job.name)).health != "running":
         jobs.reschedule(job.name)
         await_change(jobs, job.name, None, redact, log)
     return found
+
+
+def _plan_after_drains(
+    plan: Callable[[], Plan], drained: Callable[[], Sequence[str]], log: Log
+) -> Plan:
+    deadline, told = time.monotonic() + _LONGEST_SECONDS, ""
+    while True:
+        before, found = drained(), plan()  # a drain may begin or end while Nomad plans
+        names = ", ".join(before or drained())
+        if not (found.obstacles and names):
+            return found
+        if time.monotonic() > deadline:
+            raise DeadlineExceeded(
+                f"{found.job} does not fit without {names}, which another run keeps drained.",
+                remedy="Wait for that run or cancel it, then retry this one.",
+            )
+        if names != told:
+            log.info(f"Waiting for {names}, which a backup or another run has drained.")
+        told = names
+        progress.report()
+        time.sleep(2)
 
 
 def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:

@@ -17,6 +17,7 @@ from cli.laboratory.machines import laboratory_settings
 from cli.registry import known_machines, registry
 from fleet import todo
 from fleet.backup.repository import repository_of
+from fleet.cluster import volumes
 from fleet.cluster.servers import is_server
 from fleet.host.namespaces import connect
 from fleet.operations import drains
@@ -24,6 +25,7 @@ from fleet.registry import health
 from fleet.settings import Settings
 from lab import machine as laboratory
 from lab.addresses import lab_names
+from tasks.volumes.jobs import VolumeJobs
 from tasks.volumes.restore import restore_missing
 from tests.support.backups import await_first_backup, stop_hourly_backups
 from tests.support.cluster_up import Muster, muster_up, settings_of
@@ -103,6 +105,25 @@ def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None
     assert f"data on {lab.client} is in backup" in lab.muster("backup", "now")
     assert f"{starts}\nstarted" == lab.await_served(lab.client, "starts")
     assert "first" == lab.served(lab.client, "dump")
+
+
+def test_a_deployment_waits_for_the_machine_that_a_backup_has_drained(lab: Lab) -> None:
+    web = lab.settings.site / "nomad" / "probed.nomad.j2"  # it needs both machines
+    web.write_text(web.read_text().replace("8080", "8081"))
+    (volume,) = volumes.read(lab.settings).volumes
+    with VolumeJobs(lab.settings, known_machines(lab.settings), volume).stopped():
+        deploying = subprocess.Popen(
+            [sys.executable, "-P", "-m", "cli", "deploy", "probed", "--yes"],
+            env=os.environ | lab.settings.to_environment(),
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        )
+        has_waited = any(f"Waiting for {lab.client}" in line for line in deploying.stdout)
+    output, _ = deploying.communicate()
+    assert (True, 0) == (has_waited, deploying.returncode), output
+    lab.muster("cluster", "stop", "web", "--yes", "--force")
+    assert "first" == lab.await_served(lab.client)
 
 
 def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
@@ -232,6 +253,9 @@ def test_a_restore_fails_if_the_job_crashes_on_the_restored_files(lab: Lab) -> N
     lab.muster("deploy", "notes", "--yes")
     output = lab.muster("volume", "restore", "data", "--yes", "--force", code=1)
     assert "/data/corrupt" in output
+    lab.shell(lab.client, "rm /srv/data/corrupt")
+    lab.muster("deploy", "notes", "--yes")
+    assert lab.await_served(lab.client, "starts")
 
 
 def test_a_sleeping_backup_machine_is_woken(lab: Lab) -> None:

@@ -97,17 +97,28 @@ def agent_down(view: View, before: Before) -> Iterator[Finding]:
                 fix = Fix(tool=f"{verb}_service", arguments=arguments)
                 if member.is_fenced and program == NOMAD:
                     verb, fix = "repair", _CHECK
+                reconnects = (state == "cut_off" and old) or _fails_over(member, program, view)
                 yield Finding(
                     machine=member.name,
                     subject=program,
                     values={"state": state, "verb": verb, **_grace(state, old, view)},
                     evidence="\n".join(failed_repairs(view, old, [member.name, "cluster"])),
                     causes=_agent_causes(member, program, view, old),
-                    due=view.now + _RECONNECT if state == "cut_off" and old else None,
+                    due=view.now + _RECONNECT if reconnects else None,
                     fix=fix,
                 )
             elif old and (state is None or (state == "runs" and old.values["state"] == "cut_off")):
                 yield from kept(view, [old])
+
+
+def _fails_over(member: Member, program: str, view: View) -> bool:
+    """A client misses heartbeats until it gives up on a silent server (hashicorp/nomad#14869)."""
+    is_unheard = program == NOMAD and member.agents[NOMAD] in {"cut_off", "missing"}
+    return is_unheard and any(
+        each.presence in {"offline", "undecided"} or each.agents.get(NOMAD) in {"hangs", "missing"}
+        for each in view.servers
+        if each.name != member.name
+    )
 
 
 def _grace(state: str, old: Finding | None, view: View) -> dict[str, float]:

@@ -242,6 +242,15 @@ def test_nomad_gets_time_to_follow_consul_after_a_partition():
     assert "agent_down:d:nomad" in ids((MINUTE, both), (2 * MINUTE, nomad))
 
 
+@pytest.mark.parametrize("server", [{"nomad": "hangs"}, away("offline"), {"presence": "undecided"}])
+@pytest.mark.parametrize("state", ["cut_off", "missing"])
+def test_nomad_gets_time_to_fail_over_from_a_silent_server(server, state):
+    unheard = seen(c=server, d={"nomad": state})
+    assert "agent_down:d:nomad" not in ids((MINUTE, unheard), (MINUTE, seen(c=server)))
+    assert "agent_down:d:nomad" in ids((2 * MINUTE, unheard))
+    assert "agent_down:d:nomad" in ids((MINUTE, seen(d={"nomad": state})))
+
+
 def test_an_agent_that_does_not_come_back_with_its_machine_is_an_item():
     found = lines((MINUTE, seen(c=away("off"))), (2 * MINUTE, seen(c=back(MINUTE, **STOPPED))))
     assert ["c: Nomad is not running"] == found[-1]

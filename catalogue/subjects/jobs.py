@@ -164,7 +164,7 @@ def _require_room(cluster: Cluster, name: str, obstacles: tuple[str, ...]) -> No
     from fleet.operations import drains  # noqa: PLC0415 - slow
     from fleet.operations.power import sleepers  # noqa: PLC0415 - slow
 
+    fleet = cluster.fleet
     # A job that waits wakes the sleeping machines.
-    returning = sleepers(cluster.fleet) or drains.in_progress(cluster.settings, cluster.fleet)
-    if obstacles and not returning:
+    if obstacles and not (sleepers(fleet) or drains.in_progress(cluster.settings, fleet)):
         raise refusal("job-cannot-be-placed", job=name, why=" ".join(obstacles))

@@ -17,7 +17,6 @@ import time
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import ExitStack, suppress
 from datetime import UTC, datetime
-from functools import partial
 from pathlib import Path
 
 from clients.cluster.connection import (
@@ -220,15 +219,8 @@ async def _replace_ended(
     for ever. Only the loss of their node ends them.
     """
     async with led(settings, machines) as neighbours:
-        running = partial(asyncio.to_thread, neighbours.nomad.running_allocations)
-        ended = {each: node for each, node in (await running()).items() if each not in alive}
-        known = {node.id for node in await asyncio.to_thread(neighbours.nomad.nodes)}
-        for node in known.intersection(ended.values()):
-            await asyncio.to_thread(neighbours.nomad.purge_node, node)
-        # The scheduler must see the loss before the node registers again.
-        deadline = time.monotonic() + _LOSS_SECONDS
-        while ended.keys() & await running() and time.monotonic() < deadline:
-            await asyncio.sleep(1)
+        running = await asyncio.to_thread(neighbours.nomad.running_allocations)
+        await asyncio.to_thread(neighbours.nomad.mark_lost, running.keys() - alive, _LOSS_SECONDS)
 
 
 async def _restore_snapshot(

@@ -5,7 +5,7 @@ python-nomad is not asynchronous, so these methods are not either.
 
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Annotated, Any
@@ -160,9 +160,26 @@ class Nomad:
         return {each["ID"]: each["NodeID"] for each in found if each["ClientStatus"] == "running"}
 
     def purge_node(self, node_id: str) -> None:
-        """Forget a node until its client starts again. Its allocations are lost, and replaced."""
+        """Forget a node until its client registers again."""
         with self.errors():
             self.api.node.purge_node(node_id)
+
+    def mark_lost(self, allocations: Collection[str], seconds: float) -> None:
+        """Purge the nodes of these allocations until they have ended, for `seconds` at most.
+
+        A heartbeat can register a node again before the scheduler has seen its loss. Its client
+        would then revive the allocations, beside their replacements.
+        """
+        deadline = time.monotonic() + seconds
+        while time.monotonic() < deadline:
+            with self.errors():
+                found = self.api.allocations.get_allocations(namespace="*")
+            live = (each for each in found if each["ClientStatus"] in {"pending", "running"})
+            if not (nodes := {each["NodeID"] for each in live if each["ID"] in allocations}):
+                return
+            for node in nodes.intersection(each.id for each in self.nodes()):
+                self.purge_node(node)
+            time.sleep(0.1)
 
     def snapshot(self) -> bytes:
         """Take a Raft snapshot. Before Nomad 1.9 it lacks the keys that decrypt variables."""

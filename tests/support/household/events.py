@@ -211,7 +211,8 @@ def no_downtime(house: House, but: str = "") -> Iterator[None]:
     finally:
         for client in clients:
             client.is_watched = False
-    assert [] == [failure for client in clients for failure in client.failures]
+    failures = [failure for client in clients for failure in client.failures]
+    assert not failures, failures
 
 
 def roll_back(house: House) -> None:

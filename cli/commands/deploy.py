@@ -177,7 +177,7 @@ def deploy(
         drained = drained or drains.in_progress(loaded, fleet)
         _say_exposure(loaded, file, err=as_json)
         result.update(planned.model_dump(mode="json"))
-        may_wait = not only_plans and (drained or sleepers(known_machines(loaded)))
+        may_wait = not only_plans and (drained or sleepers(fleet))
         _show_plan(file, planned, drained, may_wait=bool(detach or may_wait), as_json=as_json)
         return file, planned
 

@@ -15,6 +15,7 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, TypeAdapter
 from clients.cluster.nomad_responses import ALIVE, warnings_of
 from clients.errors import Conflict, ServiceUnreachable, refusal
 from fleet.errors import InvalidRequest
+from fleet.host.polling import attempts
 from fleet.remote_text import sanitize
 
 _TIMEOUT_SECONDS = 10
@@ -170,8 +171,7 @@ class Nomad:
         A heartbeat can register a node again before the scheduler has seen its loss. Its client
         would then revive the allocations, beside their replacements.
         """
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
+        for _ in attempts(seconds, pause=0.1):
             with self.errors():
                 found = self.api.allocations.get_allocations(namespace="*")
             live = (each for each in found if each["ClientStatus"] in {"pending", "running"})
@@ -179,7 +179,6 @@ class Nomad:
                 return
             for node in nodes.intersection(each.id for each in self.nodes()):
                 self.purge_node(node)
-            time.sleep(0.1)
 
     def snapshot(self) -> bytes:
         """Take a Raft snapshot. Before Nomad 1.9 it lacks the keys that decrypt variables."""

@@ -13,6 +13,7 @@ from fleet.compose.job import START_SECONDS
 from fleet.configuration.job_files import JobFile
 from fleet.errors import DeadlineExceeded, DeploymentFailed, InvalidRequest
 from fleet.host import progress
+from fleet.host.polling import attempts
 from fleet.redaction import Redactor
 from tasks.retry import Log
 
@@ -87,22 +88,20 @@ def deploy(
 def _plan_after_drains(
     plan: Callable[[], Plan], drained: Callable[[], Sequence[str]], log: Log
 ) -> Plan:
-    deadline, told = time.monotonic() + _LONGEST_SECONDS, ""
-    while True:
+    told = ""
+    for _ in attempts(_LONGEST_SECONDS, pause=2):
         before, found = drained(), plan()  # a drain may begin or end while Nomad plans
         names = ", ".join(before or drained())
         if not (found.obstacles and names):
             return found
-        if time.monotonic() > deadline:
-            raise DeadlineExceeded(
-                f"{found.job} does not fit without {names}, which another run keeps drained.",
-                remedy="Wait for that run or cancel it, then retry this one.",
-            )
         if names != told:
             log.info(f"Waiting for {names}, which a backup or another run has drained.")
         told = names
         progress.report()
-        time.sleep(2)
+    raise DeadlineExceeded(
+        f"The job does not fit without {told}, which another run keeps drained.",
+        remedy="Wait for that run or cancel it, then retry this one.",
+    )
 
 
 def _is_down(jobs: Jobs, name: str, latest: Deployment | None) -> bool:

@@ -29,8 +29,9 @@ def is_interrupting_command(text: str, found: Match | Ambiguity | None) -> bool:
     """Whether words spoken over the agent are "stop", or a command of several words.
 
     Other single words are not enough: the echo of "Confi(gure)" is recognised as "Confirm".
+    Nor is a machine's name alone: the echo of "(Configu)re lab 1" became "The lab-2".
     """
-    if not isinstance(found, Match):
+    if not isinstance(found, Match) or found.intent == "named":
         return False
     return found.intent in {"no", "deny"} or (" " in text and bool(found.tool or found.arguments))
 

@@ -52,6 +52,12 @@ def test_stop_and_commands_interrupt_but_agreement_does_not() -> None:
     assert texts[:3] == [t for t in texts if turn_rules.is_interrupting_command(t, find(t))]
 
 
+@pytest.mark.parametrize("text", ["lab-2.", "The lab-2.", "Machine lab-1.", "My lab 1."])
+def test_a_name_alone_does_not_interrupt(text: str) -> None:
+    assert find(text).tool
+    assert not turn_rules.is_interrupting_command(text, find(text))
+
+
 def test_a_read_back_expires() -> None:
     state = CallState(Mock(), "main", "me", "en", read_back="a", speech_ended_at=time.monotonic())
     assert {"a"} == state.approvable()

@@ -24,7 +24,9 @@ _SYSTEMCTL = """#!/bin/sh
 echo "$@" >>{0}/systemctl.log
 case $1 in
     is-enabled) echo enabled ;;
-    reload-or-restart) exec nginx -c {0}/nginx.conf -s reload ;;
+    reload-or-restart)
+        ls {0}/run/muster-compose >{0}/files-at-reload
+        exec nginx -c {0}/nginx.conf -s reload ;;
 esac
 """
 

@@ -217,6 +217,16 @@ def test_with_host_networking_the_range_works_and_so_does_loopback(wire, pc, tru
         expect(wire, "http://other.local/", 404)
 
 
+def test_no_file_vanishes_while_nginx_reloads(wire, pc):
+    """A reload fails silently if a file that it has listed is gone."""
+    pc.certify(Settings(home=wire.folder / "home"), "home")
+    with application(wire):
+        pc.serve("home", 8123)
+    pc.run("front.withdraw('home')")
+    left = {each.name for each in (pc.root / "run/muster-compose").iterdir()}
+    assert left == set((pc.root / "files-at-reload").read_text().split())
+
+
 def test_a_websocket_passes_with_its_origin_and_subprotocol(wire, pc):
     def echo(link):
         for message in link:

@@ -147,8 +147,11 @@ def _apply(*, has_changed: bool = False) -> bool:
     text = "".join(_shared_parts())
     if text == _present() and not has_changed:
         return True
+    if not text:
+        _SHARED.unlink(missing_ok=True)  # first, because nginx reads its files in the background
+        return _reload()
     store(_SHARED, text.encode(), 0o644)
-    if not (is_accepted := _reload()) or not text:
+    if not (is_accepted := _reload()):
         _SHARED.unlink()
     return is_accepted
 

@@ -6,6 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from agent_app.routing.answer import Answer
+from agent_app.routing.completion import Completion
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
 from fleet.settings import Settings
@@ -47,6 +48,18 @@ def ask(
             await router.release()
         assert answer.record is not None
         return said, answer.record
+
+    return run(work())
+
+
+def complete(router: Router) -> Completion:
+    """Like `ask`, for a whole answer."""
+
+    async def work() -> Completion:
+        try:
+            return await router.complete(HELLO, conversation="c")
+        finally:
+            await router.release()
 
     return run(work())
 

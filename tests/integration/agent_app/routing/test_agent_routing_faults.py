@@ -15,7 +15,7 @@ from agent_app.routing import answer as answers
 from agent_app.routing.records import AllFailed, BrokenOff
 from agent_app.routing.router import Router
 from tests.conftest import free_port
-from tests.support.agent_router import GOOD, HELLO, ask, heard, pair, run, settings
+from tests.support.agent_router import GOOD, HELLO, ask, complete, heard, pair, run, settings
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until, wait_for
 
@@ -136,9 +136,7 @@ def test_an_answer_may_end_without_a_reason(tmp_path: Path) -> None:
     """`[DONE]` ends an answer, too; the client is told a reason all the same."""
     quiet = Script(say=("one ", "two."), fault="unfinished", after=2)
     with ScriptedExpert(quiet) as expert, ScriptedExpert(GOOD) as other:
-        whole = run(
-            Router(settings(tmp_path, *pair(expert, other))).complete(HELLO, conversation="c")
-        )
+        whole = complete(Router(settings(tmp_path, *pair(expert, other))))
         assert [] == other.requests
     assert "one two." == whole.text
     assert "stop" == whole.completion.choices[0].finish_reason
@@ -206,15 +204,7 @@ def test_a_whole_completion_with_a_broken_tool_call_is_begun_anew(tmp_path: Path
         ScriptedExpert(broken) as bad,
         ScriptedExpert(Script(say=(), calls=calls)) as good,
     ):
-        router = Router(settings(tmp_path, *pair(bad, good)))
-
-        async def work() -> Any:
-            try:
-                return await router.complete(HELLO, conversation="c")
-            finally:
-                await router.release()
-
-        whole = run(work())
+        whole = complete(Router(settings(tmp_path, *pair(bad, good))))
     call = whole.completion.choices[0].message.tool_calls[0]
     assert ("reboot", '{"machine": "lab-1"}') == (call.function.name, call.function.arguments)
     assert "tool_calls" == whole.completion.choices[0].finish_reason

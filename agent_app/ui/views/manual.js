@@ -58,8 +58,14 @@ export function ManualPage({ path: [name], query: { section } }) {
   const page = useManualPage(name);
   useEffect(() => {
     const [to, anchor] = new Map(Object.entries(page.data?.moved ?? {})).get(section)?.split("#") ?? [];
-    if (to) location.replace(href(["manual", to], { section: anchor }));
-    else document.getElementById(`section-${section}`)?.scrollIntoView();
+    if (to) return location.replace(href(["manual", to], { section: anchor }));
+    const target = document.getElementById(`section-${section}`);
+    const show = () => target?.scrollIntoView();
+    show();
+    // An image has no height until it is loaded, and then pushes the section down.
+    const shown = target?.parentElement;
+    shown?.addEventListener("load", show, true);
+    return () => shown?.removeEventListener("load", show, true);
   }, [section, page.data?.name]);
   return loaded(page, ({ title, sections }) => [
     heading(title, null, link(["manual"], t("all-pages"), "button")),

@@ -656,8 +656,19 @@ def test_a_stored_link_to_the_manual_follows_its_section(page: Page, stage: WebS
     link = f"{stage.url}/#/manual/mission-control?section=when-something-is-down"
     stage.do(stage.conversations.tell("manual", f"See there.\n{link}", {"link": link}))
     sign_in(page, stage, "manual")
+    held: list[Route] = []
+
+    def hold(route: Route) -> None:
+        held.append(route)
+
+    page.route("**/retry-in-prefect.png", hold)
     press(page, "Open in the manual")
-    expect(page.get_by_role("heading", name="When something is down")).to_be_in_viewport()
+    section = page.get_by_role("heading", name="When something is down")
+    expect(section).to_be_in_viewport()
+    wait_for("the image above it to be requested", lambda: page.title() and held)[0].continue_()
+    image = page.get_by_role("img", name="retried")
+    image.evaluate("image => image.decode().then(() => new Promise(requestAnimationFrame))")
+    expect(section).to_be_in_viewport()
     press(page, "All pages")
     press(page, "Install your first PC")
     expect(page.get_by_role("heading", name="2. Boot the PC")).to_be_visible()

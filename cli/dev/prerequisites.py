@@ -44,7 +44,15 @@ _ALL_PACKAGES = (
     "rsync",
     "wget",
 )
-_LONG_PACKAGES = (*_ALL_PACKAGES, "firefox-esr", "fish", "pulseaudio", "zsh")
+_LONG_PACKAGES = (
+    *_ALL_PACKAGES,
+    "btrfs-progs",
+    "firefox-esr",
+    "fish",
+    "pulseaudio",
+    "xfsprogs",
+    "zsh",
+)
 
 
 def debian_packages(names: Sequence[str]) -> tuple[str, ...]:

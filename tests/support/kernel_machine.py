@@ -46,7 +46,8 @@ cp /boot/vmlinuz-$release /kernel/vmlinuz
 cp /boot/initrd.img-$release /kernel/initrd
 cd /usr/lib/modules/$release/kernel
 rm -r sound drivers/net/*/ drivers/scsi/*/
-ls -d drivers/* | grep -Evx 'drivers/(block|char|net|scsi|virtio)' | xargs rm -r
+ls -d drivers/* | grep -Evx 'drivers/(block|char|net|scsi|usb|virtio)' | xargs rm -r
+ls -d drivers/usb/* | grep -Evx 'drivers/usb/(common|core|host|storage)' | xargs rm -r
 depmod $release
 mkdir /kernel/modules
 mv /usr/lib/modules/$release /kernel/modules
@@ -152,7 +153,7 @@ class KernelMachine:
             -device virtio-blk-pci,drive=system,serial={SYSTEM_SERIAL}
             -netdev tap,id=net,ifname={tap},script=no,downscript=no
             -device virtio-net-pci,netdev=net,mac={self._mac},romfile=
-            -device virtio-scsi-pci -device virtio-rng-pci -serial file:serial.log
+            -device virtio-scsi-pci -device qemu-xhci -device virtio-rng-pci -serial file:serial.log
             -qmp unix:{qmp.QMP_SOCKET},server=on,wait=off -pidfile {self._pid_file} -daemonize -S
         """
         boot = [*_BOOT.split(), *(f"systemd.mask={unit}" for unit in (*_IDLE.split(), *without))]
@@ -173,13 +174,15 @@ class KernelMachine:
             self.attempt("systemctl poweroff")
         wait_for(f"{self.name} to be off", lambda: not self._pid_file.exists(), SECONDS)
 
-    def plug(self, serial: str) -> None:
-        """Connect a SCSI disk. It is blank the first time."""
+    def plug(self, serial: str, device: str = "scsi-hd", filesystem: str = "") -> None:
+        """Connect a disk. It is blank the first time, unless the host makes a `filesystem`."""
         file = self.folder / f"{serial}.raw"
         _run("truncate", "--size=4G", str(file))
+        if filesystem:
+            _run(f"mkfs.{filesystem}", "-L", serial, str(file))
         node = {"node-name": serial}
         qmp.execute(self.folder, "blockdev-add", driver="file", filename=str(file), **node)
-        qmp.execute(self.folder, "device_add", driver="scsi-hd", drive=serial, serial=serial)
+        qmp.execute(self.folder, "device_add", driver=device, drive=serial, serial=serial)
 
     def run(self, script: str) -> str:
         """Run a script as root, and return its output. It must succeed."""

@@ -226,14 +226,39 @@ def test_the_playbook_mounts_it_after_a_reinstallation(lab: KernelCluster) -> No
     assert before == backups(lab)
 
 
+def release(lab: KernelCluster) -> None:
+    """While the disk is mounted, its volume and backups prevent this."""
+    lab.member.run(f"sed -i s/nofail/noauto/ /etc/fstab; systemctl daemon-reload; umount {MOUNT}")
+    lab.muster("disk", "release", lab.member.name, "--yes")
+
+
 def test_a_released_disk_is_used_again_with_its_files(lab: KernelCluster) -> None:
     name = lab.member.name
-    # While it is mounted, its volume and backups prevent this.
-    lab.member.run(f"sed -i s/nofail/noauto/ /etc/fstab; systemctl daemon-reload; umount {MOUNT}")
-    lab.muster("disk", "release", name, "--yes")
+    release(lab)
     assert lab.stand.machine(name).data_disk is None
     lab.member.run(f"touch {MOUNT}/stray")
     refused(lab, "would hide", "disk", "use", DISK, "--on", name)
     lab.member.run(f"rm {MOUNT}/stray")
     assert "files are kept" in lab.muster("disk", "use", DISK, "--on", name, "--yes")
     assert "kept" == lab.member.run(f"cat {MOUNT}/volumes/late/stored")
+
+
+@pytest.mark.parametrize(("filesystem", "device"), [("xfs", "usb-storage"), ("btrfs", "scsi-hd")])
+def test_another_computers_disk_keeps_its_files_and_takes_the_backups(
+    lab: KernelCluster, filesystem: str, device: str
+) -> None:
+    """The member has no programs for these filesystems, not even their fsck."""
+    before, member, serial = backups(lab), lab.member, f"OLD-{filesystem.upper()}"
+    member.run(f"cp -a {BACKUPS} /var/lib/copy")
+    release(lab)
+    member.run("mv -T /var/lib/copy /var/lib/muster-backups")
+    member.plug(serial, device, filesystem)
+    disk = f"/dev/disk/by-label/{serial}"
+    member.run(f"udevadm wait {disk}; mount {disk} /mnt; echo old >/mnt/photo")
+    member.run("chown 1000 /mnt; umount /mnt")
+    assert "files are kept" in lab.muster("disk", "use", serial, "--on", member.name, "--yes")
+    # Mount it from /etc/fstab, as a boot does.
+    member.run(f"systemctl stop {MOUNT}; systemctl start {MOUNT}")
+    assert filesystem == member.run("findmnt -no FSTYPE --target /var/lib/muster-backups/")
+    assert "old" == member.run(f"cat {MOUNT}/photo")
+    assert before == backups(lab)

@@ -153,7 +153,8 @@ class KernelMachine:
             -device virtio-blk-pci,drive=system,serial={SYSTEM_SERIAL}
             -netdev tap,id=net,ifname={tap},script=no,downscript=no
             -device virtio-net-pci,netdev=net,mac={self._mac},romfile=
-            -device virtio-scsi-pci -device qemu-xhci -device virtio-rng-pci -serial file:serial.log
+            -device virtio-scsi-pci,id=on-scsi -device qemu-xhci,id=on-usb
+            -device virtio-rng-pci -serial file:serial.log
             -qmp unix:{qmp.QMP_SOCKET},server=on,wait=off -pidfile {self._pid_file} -daemonize -S
         """
         boot = [*_BOOT.split(), *(f"systemd.mask={unit}" for unit in (*_IDLE.split(), *without))]
@@ -174,7 +175,7 @@ class KernelMachine:
             self.attempt("systemctl poweroff")
         wait_for(f"{self.name} to be off", lambda: not self._pid_file.exists(), SECONDS)
 
-    def plug(self, serial: str, device: str = "scsi-hd", filesystem: str = "") -> None:
+    def plug(self, serial: str, bus: str = "scsi", filesystem: str = "") -> None:
         """Connect a disk. It is blank the first time, unless the host makes a `filesystem`."""
         file = self.folder / f"{serial}.raw"
         _run("truncate", "--size=4G", str(file))
@@ -182,7 +183,8 @@ class KernelMachine:
             _run(f"mkfs.{filesystem}", "-L", serial, str(file))
         node = {"node-name": serial}
         qmp.execute(self.folder, "blockdev-add", driver="file", filename=str(file), **node)
-        qmp.execute(self.folder, "device_add", driver=device, drive=serial, serial=serial)
+        device = {"driver": {"scsi": "scsi-hd", "usb": "usb-storage"}[bus], "bus": f"on-{bus}.0"}
+        qmp.execute(self.folder, "device_add", drive=serial, serial=serial, **device)
 
     def run(self, script: str) -> str:
         """Run a script as root, and return its output. It must succeed."""

@@ -243,16 +243,16 @@ def test_a_released_disk_is_used_again_with_its_files(lab: KernelCluster) -> Non
     assert "kept" == lab.member.run(f"cat {MOUNT}/volumes/late/stored")
 
 
-@pytest.mark.parametrize(("filesystem", "device"), [("xfs", "usb-storage"), ("btrfs", "scsi-hd")])
+@pytest.mark.parametrize(("filesystem", "bus"), [("xfs", "usb"), ("btrfs", "scsi")])
 def test_another_computers_disk_keeps_its_files_and_takes_the_backups(
-    lab: KernelCluster, filesystem: str, device: str
+    lab: KernelCluster, filesystem: str, bus: str
 ) -> None:
     """The member has no programs for these filesystems, not even their fsck."""
     before, member, serial = backups(lab), lab.member, f"OLD-{filesystem.upper()}"
     member.run(f"cp -a {BACKUPS} /var/lib/copy")
     release(lab)
     member.run("mv -T /var/lib/copy /var/lib/muster-backups")
-    member.plug(serial, device, filesystem)
+    member.plug(serial, bus, filesystem)
     disk = f"/dev/disk/by-label/{serial}"
     member.run(f"udevadm wait {disk}; mount {disk} /mnt; echo old >/mnt/photo")
     member.run("chown 1000 /mnt; umount /mnt")

@@ -173,7 +173,10 @@ LASTING = """job "lasting" {
 
 
 def test_docker_runs_with_bind_mounts_and_names_but_not_privileged(two: Cluster) -> None:
-    """Its logs are rotated as the role `docker` says."""
+    """Its logs are rotated as the role `docker` says.
+
+    The task writes to a file: Nomad can lose the log of a container that exits at once.
+    """
     pack = (
         "tar --create --dereference /bin/sh /bin/getent /bin/cat $(ldd /bin/sh | grep -o '/[^ ]*')"
     )
@@ -183,8 +186,8 @@ def test_docker_runs_with_bind_mounts_and_names_but_not_privileged(two: Cluster)
       config {{
         image      = "localhost/small:1"
         command    = "/bin/sh"
-        args       = ["-c", "cat /note; getent hosts consul.service.consul"]
-        volumes    = ["/srv/note:/note"]
+        args       = ["-c", "exec >/out/seen; cat /note; getent hosts consul.service.consul"]
+        volumes    = ["/srv/note:/note", "/srv/out:/out"]
         privileged = {}
       }}"""
     assert "privileged mode is disabled" in batch(two, "privileged", task=task.format("true"))
@@ -192,7 +195,8 @@ def test_docker_runs_with_bind_mounts_and_names_but_not_privileged(two: Cluster)
     container = wait_for("a container", lambda: shell(two, "b", "docker ps --quiet"), SECONDS)
     logs = json.loads(shell(two, "b", "docker inspect $1", container))[0]["HostConfig"]["LogConfig"]
     assert {"max-file": "4", "max-size": "10m"} == logs["Config"]
-    output = batch(two, "docker", task=task.format("false"))
+    assert "" == batch(two, "docker", task=task.format("false"))
+    output = shell(two, "b", "cat /srv/out/seen")
     assert ["mounted", two.machines["a"].address, "consul.service.consul"] == output.split()
 
 

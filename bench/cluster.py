@@ -7,6 +7,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from bench.figures import Figure
+from fleet.host.polling import wait_until
 from lab import machine as laboratory
 from tests.support.cluster import Cluster, cluster_of
 from tests.support.laboratory import inside
@@ -95,8 +96,4 @@ def _seconds(work: Callable[[], object]) -> float:
 
 
 def _wait(condition: Callable[[], bool]) -> None:
-    deadline = time.monotonic() + _LIMIT
-    while not condition():
-        if time.monotonic() > deadline:
-            raise RuntimeError("the cluster did not heal")
-        time.sleep(_POLL_SECONDS)
+    wait_until(condition, timeout=_LIMIT, what="the cluster to heal", pause=_POLL_SECONDS)

@@ -3,12 +3,12 @@
 import socket
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 import httpx
 
+from fleet.host.polling import attempts
 from fleet.settings import CHECKOUT
 
 SCRIPT = CHECKOUT / "tests" / "support" / "scripted_expert.py"
@@ -72,8 +72,7 @@ def experts(*names: str, pause: float = 0.0, first: float = 0.0) -> Iterator[lis
 
 def wait_until_ok(url: str, process: subprocess.Popen[bytes], *, seconds: float = 120) -> None:
     """Wait until a server answers 200. Raises RuntimeError if it ends or takes too long."""
-    deadline = time.monotonic() + seconds
-    while time.monotonic() < deadline:
+    for _ in attempts(seconds):
         if process.poll() is not None:
             raise RuntimeError(f"the server for {url} ended ({process.returncode})")
         try:
@@ -81,7 +80,6 @@ def wait_until_ok(url: str, process: subprocess.Popen[bytes], *, seconds: float 
                 return
         except httpx.TransportError:
             pass
-        time.sleep(0.05)
     raise RuntimeError(f"{url} did not answer in {seconds:.0f} s")
 
 

@@ -7,7 +7,6 @@ import signal
 import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -16,6 +15,7 @@ from types import FrameType
 
 import httpx
 
+from fleet.host.polling import wait_until
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import CHECKOUT, Settings, load_settings
 
@@ -114,12 +114,8 @@ def _end_with_parent() -> None:
 
 
 def wait_for(what: str, ready: Callable[[], bool], timeout: float) -> None:
-    """Poll `ready` every tenth of a second; raises TimeoutError naming `what`."""
-    deadline = time.monotonic() + timeout
-    while not ready():
-        if time.monotonic() > deadline:
-            raise TimeoutError(f"{what} was not there after {timeout:.0f} s")
-        time.sleep(0.1)
+    """Poll `ready` at least every tenth of a second. Raises DeadlineExceeded."""
+    wait_until(ready, timeout=timeout, what=what, pause=0.1)
 
 
 def _is_up(up: subprocess.Popen[bytes], settings: Settings) -> bool:

@@ -7,13 +7,16 @@ from datetime import UTC, datetime
 from functools import partial
 
 from clients.cluster.volume_jobs import Mount
+from clients.errors import ServiceUnreachable
 from clients.restic_fencing import Fence
 from fleet.backup import schedule, volume_status
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup
 from fleet.backup.volume_status import Latest
 from fleet.cluster import volumes
+from fleet.cluster.servers import is_server
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed, MusterError, Unreachable
+from fleet.host.polling import attempts
 from fleet.models import Frozen, Machine
 from fleet.registry import machines
 from fleet.registry.database import open_registry
@@ -28,6 +31,7 @@ from tasks.volumes.repository import OnlyInconsistent, Progress, VolumeRepositor
 from tasks.volumes.transfer import Pause
 
 _MAX_PAUSE = "5m"
+_ELECTION_SECONDS = 45.0
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600}
 
 
@@ -178,7 +182,7 @@ def _save(
     folder = RemoteFolder(jobs.settings, machine, jobs.volume.path)
     if machine.health.status != "online":
         folder.state()  # the cluster may be off with it
-    mounts = jobs.mounts()
+    mounts = _mounts(jobs)
     stopping = {each.job for each in mounts if each.wants_stop}
     if stopping or any(each.commands for each in mounts):
         folder.state()  # disturb no job for a machine that does not answer
@@ -199,6 +203,16 @@ def _save(
             volume_status.update(jobs.settings, jobs.volume.id, **daily)
     jobs.wait_until_started(stopping)
     return backup
+
+
+def _mounts(jobs: VolumeJobs) -> list[Mount]:
+    """Retry through a leader election or a restart of Nomad, unless the servers are down."""
+    up = [each.health.status not in {"off", "offline"} for each in jobs.fleet if is_server(each)]
+    if 2 * sum(up) > len(up):
+        for _ in attempts(_ELECTION_SECONDS, pause=4):
+            with suppress(ServiceUnreachable):
+                return jobs.mounts()
+    return jobs.mounts()
 
 
 def store(repository: VolumeRepository, volume: Volume, folder: RemoteFolder) -> VolumeBackup:

@@ -25,6 +25,7 @@ from fleet.registry import health
 from fleet.settings import Settings
 from lab import machine as laboratory
 from lab.addresses import lab_names
+from tasks.volumes.backup import save_volume
 from tasks.volumes.jobs import VolumeJobs
 from tasks.volumes.restore import restore_missing
 from tests.support.backups import await_first_backup, stop_hourly_backups
@@ -105,6 +106,22 @@ def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None
     assert f"data on {lab.client} is in backup" in lab.muster("backup", "now")
     assert f"{starts}\nstarted" == lab.await_served(lab.client, "starts")
     assert "first" == lab.served(lab.client, "dump")
+
+
+def test_a_backup_retries_while_the_server_restarts_nomad(lab: Lab, monkeypatch) -> None:
+    mounts = VolumeJobs.mounts
+
+    def start_nomad_afterwards(jobs: VolumeJobs):
+        try:
+            return mounts(jobs)
+        finally:
+            lab.shell(lab.server, "systemctl start --no-block nomad")
+
+    monkeypatch.setattr(VolumeJobs, "mounts", start_nomad_afterwards)
+    assert "active" != lab.shell(lab.server, "systemctl stop nomad; systemctl is-active nomad")
+    outcome = save_volume(lab.settings, "data")
+    assert outcome.backup, outcome.failure
+    assert "first" == lab.await_served(lab.client)
 
 
 def test_a_deployment_waits_for_the_machine_that_a_backup_has_drained(lab: Lab) -> None:

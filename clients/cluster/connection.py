@@ -14,7 +14,7 @@ from pydantic import SecretStr
 from clients.cluster import agent_tokens
 from clients.cluster.consul import Consul
 from clients.cluster.nomad import Node, Nomad
-from clients.errors import ServiceUnreachable
+from clients.errors import Refused, ServiceUnreachable
 from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
 from fleet.cluster import credentials, runners, volumes
@@ -30,6 +30,8 @@ T = TypeVar("T")
 Client = TypeVar("Client", Consul, Nomad)
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
+# How long to wait for a server's Nomad, and then for a better server: the others may be dead.
+_FAILOVER_SECONDS = 3.0
 
 
 @dataclass(frozen=True)
@@ -50,17 +52,23 @@ class _Tokens(NamedTuple):
     nomad: str
 
 
+class _Answer(NamedTuple):
+    neighbours: Neighbours
+    has_both_leaders: bool
+
+
 @asynccontextmanager
 async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncIterator[Neighbours]:
-    """Connect to the first server that responds, preferring one that knows the leader.
+    """Connect to the first server that responds, preferring one that knows both leaders.
 
     Servers are tried in parallel, because a dead one takes long to time out. Raises
     ServiceUnreachable with the last error, and SetupFailed if the cluster's tokens are lost.
     """
     servers = [machine for machine in machines if cluster.is_server(machine)]
     tokens = _Tokens(*(credentials.token_of(settings, each) for each in ("consul", "nomad")))
-    answers: asyncio.Queue[Neighbours | Exception] = asyncio.Queue()
-    tries = [asyncio.create_task(_try(settings, server, tokens, answers)) for server in servers]
+    answers: asyncio.Queue[_Answer | Exception] = asyncio.Queue()
+    attempt = partial(_try, settings, tokens=tokens, answers=answers, probes_nomad=len(servers) > 1)
+    tries = [asyncio.create_task(attempt(server)) for server in servers]
     try:
         yield await _best(answers, len(servers))
     finally:
@@ -270,8 +278,10 @@ async def ports(settings: Settings, machines: Sequence[Machine]) -> tuple[int, i
 async def _try(
     settings: Settings,
     server: Machine,
+    *,
     tokens: _Tokens,
-    answers: "asyncio.Queue[Neighbours | Exception]",
+    answers: "asyncio.Queue[_Answer | Exception]",
+    probes_nomad: bool,
 ) -> None:
     """Connect to one server, queue the result, and keep the tunnel open until cancelled."""
     try:
@@ -283,7 +293,12 @@ async def _try(
             nomad = await _authenticated(
                 settings, "nomad", tokens.nomad, partial(Nomad, url, machine=server.name)
             )
-            answers.put_nowait(Neighbours(server, consul, nomad, await consul.leader()))
+            leader, is_led = await consul.leader(), None
+            if leader and probes_nomad:
+                with suppress(Refused, TimeoutError):
+                    async with asyncio.timeout(_FAILOVER_SECONDS):
+                        is_led = await asyncio.to_thread(has_leader, nomad)
+            answers.put_nowait(_Answer(Neighbours(server, consul, nomad, leader), bool(is_led)))
             await asyncio.Event().wait()
     except Exception as error:  # `_best` waits for an answer of each server
         answers.put_nowait(error)
@@ -317,21 +332,31 @@ async def accepts_token(client: Consul | Nomad) -> bool:
     return await asyncio.to_thread(client.accepts_token)
 
 
-async def _best(answers: "asyncio.Queue[Neighbours | Exception]", servers: int) -> Neighbours:
-    """Choose the first server that reports a leader, else any server that responded."""
-    lonely, why = None, ""
+async def _best(answers: "asyncio.Queue[_Answer | Exception]", servers: int) -> Neighbours:
+    """Choose the first server that knows both leaders, else Consul's, else any that responded.
+
+    A Nomad that has just restarted may be without a leader for minutes, while the others have one.
+    """
+    best: Neighbours | None = None
+    why, deadline = "", None
     for _ in range(servers):
-        answer = await answers.get()
+        try:
+            async with asyncio.timeout_at(deadline):
+                answer = await answers.get()
+        except TimeoutError:
+            break
         if isinstance(answer, MusterError):
             why = answer.detail
         elif isinstance(answer, Exception):
             raise answer
-        elif answer.leader:
-            return answer
-        else:
-            lonely = answer
-    if lonely:
-        return lonely
+        elif answer.has_both_leaders:
+            return answer.neighbours
+        elif not (best and best.leader):
+            best = answer.neighbours
+            if best.leader:
+                deadline = asyncio.get_running_loop().time() + _FAILOVER_SECONDS
+    if best:
+        return best
     raise ServiceUnreachable(
         f"None of the cluster's {servers} servers answers. {why}",
         remedy=translate("cluster-no-server-remedy", "en"),

@@ -19,6 +19,7 @@ from catalogue.entries import operations
 from catalogue.requests import examine
 from clients.cluster import connection as asked
 from clients.cluster import self_test
+from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Job, Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.cluster.shared_connection import SharedConnection
@@ -496,6 +497,25 @@ def test_a_short_outage_of_nomad_replaces_no_job(three: Cluster, leads: bool) ->
     )
     wait_for("the cluster to be whole again", three.is_whole)
     assert before == (three.hosts("web"), inside(three.settings, host, *tasks))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("fault", "repair"),
+    [("stop", "start"), ("kill --kill-whom=main -s STOP", "kill --kill-whom=main -s CONT")],
+    ids=["stopped", "hung"],
+)
+def test_requests_avoid_a_server_without_nomad(three: Cluster, fault: str, repair: str) -> None:
+    """Its Consul works, and it is tried first. No request is retried."""
+    name = min({each.name for each in three.look().servers} - {three.nomads_leader()})
+    fleet = sorted(three.machines.values(), key=lambda each: each.name != name)
+    inside(three.settings, name, "systemctl", *fault.split(), "nomad")
+    try:
+        for _ in range(10):
+            assert asyncio.run(asked.on_nomad(three.settings, fleet, Nomad.nodes))
+    finally:
+        inside(three.settings, name, "systemctl", *repair.split(), "nomad")
+        wait_for("the cluster to be whole again", three.is_whole)
 
 
 def test_work_moves_away_from_a_dead_machine(three: Cluster) -> None:

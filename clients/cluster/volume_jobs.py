@@ -12,12 +12,17 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import ALIVE, name_of, printable, volumes_of
 from fleet.cluster.volumes import Folder
 from fleet.errors import BackupFailed
+from fleet.host.polling import attempts
 from fleet.models import Frozen
 from fleet.remote_text import sanitize
 
 _MODE, _COMMAND = "muster_backup", "muster_backup_command"
 _MAX_PAUSE = "muster_backup_max_pause"
 _OUTPUT_BYTES = 8192
+# A restarted server answers this until the client's next heartbeat. It has not passed the command
+# on, so a retry cannot run it twice.
+_NOT_CONNECTED = "No path to node"
+_RECONNECT_SECONDS = 60.0
 
 
 class Mount(Frozen):
@@ -131,6 +136,20 @@ def execute(nomad: Nomad, mount: Mount, task: str, seconds: float) -> tuple[int,
 
     Raises BackupFailed if it cannot start, or does not end in time.
     """
+    for _ in attempts(_RECONNECT_SECONDS, pause=2):
+        try:
+            return _execute_once(nomad, mount, task, seconds)
+        except BackupFailed as error:
+            if _NOT_CONNECTED not in error.detail:
+                raise
+    raise BackupFailed(
+        f"The {_COMMAND} of the job {mount.job} could not start, because Nomad on its machine is "
+        "not connected to a server.",
+        remedy="See: muster cluster status",
+    )
+
+
+def _execute_once(nomad: Nomad, mount: Mount, task: str, seconds: float) -> tuple[int, str]:
     from websockets.exceptions import WebSocketException  # noqa: PLC0415
     from websockets.sync.client import connect  # noqa: PLC0415
 

@@ -144,6 +144,7 @@ def test_a_deployment_waits_for_the_machine_that_a_backup_has_drained(lab: Lab) 
 
 
 def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
+    before = [each["id"] for each in lab.json("volume", "list", "data")]
     command = [sys.executable, "-P", "-m", "cli", "backup", "now"]
     # This fake restic hangs, so the job is still stopped when the backup dies.
     fake = "printf '#!/bin/sh\\ntouch /run/reading; exec sleep 60\\n' >/usr/local/bin/restic"
@@ -157,7 +158,7 @@ def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
     lab.shell(lab.client, "rm /usr/local/bin/restic")
     assert "" == served
     assert "first" == lab.await_served(lab.client)
-    assert 2 == len(lab.json("volume", "list", "data"))
+    assert before == [each["id"] for each in lab.json("volume", "list", "data")]
 
 
 def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data(lab: Lab) -> None:

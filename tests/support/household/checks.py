@@ -11,6 +11,7 @@ from functools import partial
 import httpx
 
 from fleet.state import survey
+from netboot.dispatch.reconciler import LOST
 from tests.support.control_node import NAME
 from tests.support.household.house import KEEPER, House
 from tests.support.waiting import wait_for
@@ -68,6 +69,10 @@ def status(house: House) -> None:
     if KEEPER in house.dead:
         shown = [each for each in shown if each["kind"] != "volume_backup_same_machine"]
     texts = [(each["kind"], each["machine"], each["text"]) for each in shown]
+    if house.may_have_lost_check and ("todo", "cluster", f"check-cluster: {LOST}") in texts:
+        # A power cut hit the hourly check. The owner repeats it once, which must close the entry.
+        house.may_have_lost_check = False
+        _run_despite_dead_pcs(house, "cluster", "repair", "--yes")
     assert house.dead == {pc for kind, pc, _ in texts if kind == "offline"}, texts
     assert all(any(pc in str(each) for pc in house.dead) for each in texts), texts
     for name in house.applications.keys() - house.living:

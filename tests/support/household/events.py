@@ -290,6 +290,7 @@ def one_notification(house: House) -> Iterator[None]:
 
 
 def cut_power(house: House) -> None:
+    house.may_have_lost_check = True
     for pc in (running := list(house.pcs)):
         house.switch_off(pc)
     for pc in running:

@@ -45,6 +45,7 @@ class House:
         self.control, self.pcs = "", list[str]()
         self.applications, self.revoked = dict[str, Application](), list[str]()
         self.watts, self.switched_off = 40, set[str]()
+        self.may_have_lost_check = False
 
     @property
     def node(self) -> Node:

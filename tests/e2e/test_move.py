@@ -14,7 +14,7 @@ from fleet import move
 from fleet.host import locks
 from fleet.host.namespaces import run_in_namespace
 from lab import machine
-from tests.support.browser import browser_page
+from tests.support.browser import browser_page, take_screenshot
 from tests.support.control_node import NAME
 from tests.support.laptop import SECONDS, Laptop, new_laptop
 from tests.support.mission_control import approve, press
@@ -41,6 +41,7 @@ def approve_on_the_page(laptop: Laptop) -> None:
         page.get_by_role("dialog").get_by_role("combobox").select_option(NAME)
         press(page.get_by_role("dialog"), "Continue")
         expect(page.get_by_label("Approvals")).to_contain_text("Your stick stays valid")
+        take_screenshot(page, "views/move")
         approve(page)
 
 

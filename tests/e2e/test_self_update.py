@@ -25,6 +25,7 @@ from lab.proxy_process import ensure_proxy, stop_proxy
 from lab.store import load_record
 from lab.wheels import WHEELS
 from tests.conftest import free_port
+from tests.support.browser import take_screenshot
 from tests.support.control_node import NAME, Node, boot, laboratory
 from tests.support.laboratory import inside, require_laboratory, traces
 from tests.support.mission_control import approve, press, visit
@@ -188,6 +189,7 @@ class TestControlNode:
             press(page, "Check for updates")
             press(page, "Update Muster")
             expect(page.get_by_label("Approvals")).to_contain_text("Greet")
+            take_screenshot(page, "views/update")
             approve(page)
             expect(page.locator("main")).to_contain_text("Updating from")
 

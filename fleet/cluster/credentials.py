@@ -49,6 +49,7 @@ _ROLE_CHANGES = (
     "dns-in-place",
     "dns-for-compose",
     "role-start-check",
+    "catalog-pruned",
 )
 _SHARED = (
     "ca.crt",

@@ -42,7 +42,9 @@ _SYSTEM_FILES = (
     "usr/local/lib/muster",
     "usr/local/sbin/muster-*",
 )
-OF_MEMBERS = re.compile(r"muster-(disks|dns|graphics|health|job-names|peers|wake-on-lan)\b")
+OF_MEMBERS = re.compile(
+    r"muster-(disks|dns|graphics|health|job-names|peers|prune-catalog|wake-on-lan)\b"
+)
 """Other roles' files among those. A rollback keeps them, since newer jobs may need them."""
 _STAYS = {NODE_SETTINGS: ("site", "first-boot.json", "update-status.json")}
 _MOST_RESTARTS = 2

@@ -41,5 +41,27 @@
     hashicorp_is_formed: "{{ consul_is_formed }}"
     hashicorp_patience: "{{ consul_patience }}"
 
+- name: Copy the cleanup of stale services
+  ansible.builtin.copy:
+    src: "{{ item.src }}"
+    dest: "{{ item.dest }}"
+    owner: root
+    group: root
+    mode: "{{ item.mode }}"
+  loop:
+    - {src: prune_catalog.py, dest: /usr/local/sbin/muster-prune-catalog, mode: "0755"}
+    - {src: muster-prune-catalog.service, dest: /etc/systemd/system/, mode: "0644"}
+  loop_control:
+    label: "{{ item.src }}"
+  register: consul_prune_files
+
+- name: Run it now, and whenever Consul starts
+  ansible.builtin.systemd_service:
+    name: muster-prune-catalog.service
+    enabled: true
+    state: "{{ 'restarted' if consul_prune_files is changed else omit }}"
+    daemon_reload: "{{ consul_prune_files is changed }}"
+  when: not ansible_check_mode
+
 - name: Resolve the names of services, or stop doing so
   ansible.builtin.include_tasks: "{{ 'dns' if consul_dns | bool and not __consul_keeps_dns else 'dns_off' }}.yml"

@@ -19,6 +19,7 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 
 SECONDS = 400.0
 RESOLVER = "169.254.0.53"
+IS_PRUNING = "systemctl is-active muster-prune-catalog"
 VARIABLES = {
     "a": {"nomad_datacenter": "dc1", "nomad_ingress": True},
     "b": {
@@ -227,6 +228,22 @@ def test_other_names_survive_a_new_lease_and_the_loss_of_consul(two: Cluster) ->
     finally:
         shell(two, "b", "systemctl start consul muster-dns")
     wait_for("the cluster to be whole again", two.is_whole)
+
+
+def test_a_service_that_the_agent_has_forgotten_leaves_dns(two: Cluster) -> None:
+    """A restart leaves such an entry if the service ended while there was no leader."""
+    entry = {"Node": "b", "Address": two.machines["b"].address, "SkipNodeUpdate": True}
+    body = json.dumps(entry | {"Service": {"Service": "ended", "Address": "192.0.2.8"}})
+    register = 'curl --silent --request PUT --header "X-Consul-Token: $CONSUL_HTTP_TOKEN" --data'
+    instances = "curl --silent 127.0.0.1:8500/v1/catalog/service/ended"
+    for restart in ("systemctl restart consul", "systemctl kill --signal=KILL consul"):
+        wait_for("the cleanup", lambda: "inactive" == shell(two, "b", IS_PRUNING))
+        shell(two, "a", f'{register} "$1" 127.0.0.1:8500/v1/catalog/register', body)
+        wait_for("its name", lambda: "192.0.2.8" == resolved(two, "a", "ended.service.consul"))
+        shell(two, "b", restart)
+        wait_for("the deregistration", lambda: "[]" == shell(two, "a", instances))
+        wait_for("the cluster to be whole again", two.is_whole)
+    assert "" == resolved(two, "a", "ended.service.consul")
 
 
 def test_the_resolver_does_not_answer_the_network(two: Cluster) -> None:

@@ -389,7 +389,7 @@ FILES = (
     ),
     StoredFile(
         "cluster/*/pinned cluster/*/etc-copied cluster/*/volumes-recorded cluster/*/dns-* "
-        "cluster/*/role-*",
+        "cluster/*/catalog-pruned cluster/*/role-*",
         Kind.CACHE,
         MARKER,
         "the changes of roles that a member has",

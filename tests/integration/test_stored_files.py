@@ -389,6 +389,11 @@ def test_a_releases_files_are_declared_and_intact(release: str, tmp_path: Path) 
     assert ([], []) == (undeclared_files(home), damaged_files(home))
 
 
+def test_the_markers_of_role_changes_are_declared(used: Settings) -> None:
+    credentials.mark_as_up_to_date(used, MEMBER)
+    assert [] == undeclared_files(used.home)
+
+
 def test_an_undeclared_file_is_listed_and_still_saved(used: Settings) -> None:
     (used.home / (name := Path("cluster/new.json"))).touch()
     assert [name] == undeclared_files(used.home)

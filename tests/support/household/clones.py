@@ -1,60 +1,56 @@
 """Copies of a household whose Muster has moved. A copy starts as if after a power cut."""
 
-import hashlib
 import pickle
-import shutil
-import subprocess
-import time
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 
-from filelock import FileLock
-
-from fleet.settings import CHECKOUT, load_settings
 from lab import machine
 from lab.store import machine_folder
+from tests.support.backups import stop_hourly_backups
 from tests.support.control_node import NAME
 from tests.support.household import events
 from tests.support.household.checks import problems
 from tests.support.household.house import House
 from tests.support.laptop import new_laptop
-from tests.support.updates import git
+from tests.support.originals import copy, original
 
 _LAPTOP_FILES = ("source", "home/ca", "home/recovery_kit.json")
-# An older household would begin with overdue backups.
-_KEPT_SECONDS = 12 * 3600
+
+
+def two_pcs() -> AbstractContextManager[House]:
+    """A clone of `events.prepare_two`."""
+
+    def prepare(house: House) -> None:
+        events.prepare_two(house)
+        assert {} == problems(house, with_playbook=False)
+
+    return _household("two-pcs", prepare)
+
+
+def three_pcs() -> AbstractContextManager[House]:
+    """A clone of `events.prepare`, without hourly backups."""
+
+    def prepare(house: House) -> None:
+        events.prepare(house)
+        stop_hourly_backups(house.muster)
+        assert {} == problems(house)
+
+    return _household("three-pcs", prepare)
 
 
 @contextmanager
-def two_pcs() -> Iterator[House]:
-    """A clone of `events.prepare_two`. The cache keeps the original until the code changes."""
-    folder, code = load_settings().cache_dir / "test-household", _digest_of_code()
+def _household(name: str, prepare: Callable[[House], None]) -> Iterator[House]:
+    def build(folder: Path) -> None:
+        with new_laptop() as laptop:
+            prepare(house := House(laptop))
+            save(house, folder)
+
     with ExitStack() as stack:
-        with FileLock(folder.with_suffix(".lock")):
-            stamp = folder / f"made-by-{code}"
-            if not stamp.exists() or time.time() - stamp.stat().st_mtime > _KEPT_SECONDS:
-                if folder.exists():
-                    shutil.rmtree(folder)
-                folder.mkdir(mode=0o700)
-                with new_laptop() as laptop:
-                    events.prepare_two(original := House(laptop))
-                    assert {} == problems(original, with_playbook=False)
-                    save(original, folder)
-                stamp.touch()
+        with original(name, build) as folder:
             house = stack.enter_context(clone(folder))
         assert {} == problems(house, with_playbook=False)
         yield house
-
-
-def _digest_of_code() -> str:
-    """Of the product and the tests' support, committed or not."""
-    listing = ("ls-files", "-coz", "--exclude-standard", ":!docs", ":!tests/*/test_*.py")
-    digest = hashlib.sha256()
-    for name in sorted(git(CHECKOUT, *listing).split("\0")):
-        if (file := CHECKOUT / name).is_file():
-            digest.update(name.encode() + file.read_bytes())
-    return digest.hexdigest()[:16]
 
 
 def save(house: House, folder: Path) -> None:
@@ -63,9 +59,9 @@ def save(house: House, folder: Path) -> None:
     for pc in pcs:
         house.switch_off(pc)
     for pc in pcs:
-        _copy(machine_folder(house.lab, pc), folder / pc)
+        copy(machine_folder(house.lab, pc), folder / pc)
     for name in _LAPTOP_FILES:
-        _copy(laptop.folder / name, folder / name)
+        copy(laptop.folder / name, folder / name)
     applications = {
         name: (vars(each) | {"client": None}, each.client.acknowledged)
         for name, each in house.applications.items()
@@ -83,18 +79,12 @@ def clone(folder: Path) -> Iterator[House]:
         vars(house := House(laptop)).update(known)
         machine.destroy(house.lab, NAME)
         for name in _LAPTOP_FILES:
-            _copy(folder / name, laptop.folder / name)
+            copy(folder / name, laptop.folder / name)
         for pc in pcs:
-            _copy(folder / pc, machine_folder(house.lab, pc))
+            copy(folder / pc, machine_folder(house.lab, pc))
         for pc in pcs:
             house.switch_on(pc)
         for name, (values, acknowledged) in applications.items():
             added = house.add_application(name, values["machine"], values["port"], acknowledged)
             vars(added).update(values, client=added.client)
         yield house
-
-
-def _copy(source: Path, target: Path) -> None:
-    """Keeps owners, and overlayfs's whiteouts and attributes."""
-    target.parent.mkdir(parents=True, exist_ok=True)
-    subprocess.run(["cp", "--archive", "--reflink=auto", source, target], check=True)

@@ -7,8 +7,8 @@ import socket
 import tempfile
 import time
 from asyncio.subprocess import DEVNULL, PIPE
-from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Sequence
+from contextlib import ExitStack, asynccontextmanager, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import psutil
@@ -35,9 +35,9 @@ async def tunnel(settings: Settings, machine: Machine, *ports: int) -> AsyncIter
 
     Raises Unreachable, HostKeysChanged or VerificationFailed.
     """
-    free = _free_ports(len(ports))
-    async with _opened(settings, machine, free, [f"{_LOOPBACK}:{port}" for port in ports]):
-        yield free
+    with _reserved([0] * len(ports)) as near:
+        async with _opened(settings, machine, near, [f"{_LOOPBACK}:{port}" for port in ports]):
+            yield near
 
 
 class Forward(NamedTuple):
@@ -55,15 +55,10 @@ async def forward(
 
     Raises InvalidRequest if the local port is taken, and the errors of `tunnel`.
     """
-    try:
-        with socket.create_server((_LOOPBACK, local or 0)) as probe:
-            near = probe.getsockname()[1]
-    except OSError as error:
-        cause = os.strerror(error.errno or 0)
-        raise InvalidRequest(f"The local port {local} cannot be opened: {cause}.") from None
-    async with _opened(settings, machine, [near], [f"[{host}]:{port}"]) as process:
-        # Reading its output keeps ssh from blocking on messages about refused connections.
-        yield Forward(near, process.communicate)
+    with _reserved([local or 0]) as near:
+        async with _opened(settings, machine, near, [f"[{host}]:{port}"]) as process:
+            # Reading its output keeps ssh from blocking on messages about refused connections.
+            yield Forward(near[0], process.communicate)
 
 
 @asynccontextmanager
@@ -90,11 +85,10 @@ async def _opened(
 async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[int]:
     """Open a tunnel that outlives this process, until `close_kept` or until the connection is
     lost."""
-    free = _free_ports(len(ports))
     far = [f"{_LOOPBACK}:{port}" for port in ports]
-    command = await asyncio.to_thread(_command, settings, machine, free, far, "-f")
     environment = os.environ | {processes.TUNNEL_MARK: str(settings.home)}
-    with tempfile.TemporaryFile() as said:
+    with _reserved([0] * len(ports)) as near, tempfile.TemporaryFile() as said:
+        command = await asyncio.to_thread(_command, settings, machine, near, far, "-f")
         # With `-f`, ssh goes on in the background once all ports are open.
         process = await asyncio.create_subprocess_exec(
             *command, stdin=DEVNULL, stdout=DEVNULL, stderr=said, env=environment
@@ -102,7 +96,7 @@ async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[i
         if await process.wait():
             said.seek(0)
             raise connection_error(machine, said.read().decode("utf-8", "replace").strip())
-    return free
+    return near
 
 
 def kept_open(settings: Settings) -> list[int]:
@@ -179,11 +173,20 @@ async def _until_open(
         raise unreachable(machine, "it took too long") from None
 
 
-def _free_ports(count: int) -> list[int]:
-    """Ports that were free a moment ago; ssh fails if another program takes one meanwhile."""
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(count)]
-    try:
-        return [opened.getsockname()[1] for opened in sockets]
-    finally:
-        for opened in sockets:
-            opened.close()
+@contextmanager
+def _reserved(ports: Sequence[int]) -> Iterator[list[int]]:
+    """Hold these local ports for ssh, which binds them only after its login; 0 is any free port.
+
+    Linux gives a bound port to nobody who asks for a free one. ssh can still listen on it, because
+    both sockets have SO_REUSEADDR and this one does not listen. Raises InvalidRequest.
+    """
+    with ExitStack() as stack:
+        held = [stack.enter_context(socket.socket()) for _ in ports]
+        for holder, port in zip(held, ports, strict=True):
+            holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            try:
+                holder.bind((_LOOPBACK, port))
+            except OSError as error:
+                cause = os.strerror(error.errno or 0)
+                raise InvalidRequest(f"The local port {port} cannot be opened: {cause}.") from None
+        yield [holder.getsockname()[1] for holder in held]

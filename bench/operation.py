@@ -107,8 +107,10 @@ def _inside(plane: Plane, name: str, *command: str) -> str:
 
 
 def _timed(plane: Plane, names: list[str], command: list[str]) -> float:
+    # A fast host would reach systemd's limit of five starts in ten seconds.
+    start = f"systemctl reset-failed {UNIT}; systemctl start {UNIT}"
     with ThreadPoolExecutor(4) as pool:
-        list(pool.map(lambda name: _inside(plane, name, "systemctl", "start", UNIT), names))
+        list(pool.map(lambda name: _inside(plane, name, "sh", "-c", start), names))
     environment = os.environ | plane.settings.to_environment()
     environment["ANSIBLE_CONFIG"] = str(CHECKOUT / "ansible.cfg")
     began = time.perf_counter()

@@ -17,11 +17,13 @@ from pydantic import BaseModel
 from sqlalchemy import MetaData, create_engine, select
 
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.conversation.thread_store import ThreadStore
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
+from agent_app.runs.task_log import TaskLog
 from agent_app.storage.store import Store
 from fleet import todo
 from fleet.backup import status
@@ -64,6 +66,9 @@ CONTENTS = {
     ),
     "2e81fa88": Contents(("lab-1",), "10.213.0.98", 19, 3, 0, ("the router is under the stairs",)),
     "cce39396": Contents(("lab-1",), "10.213.0.98", 14, 3, 0, ("the router is under the stairs",)),
+    "56902f22": Contents(
+        ("lab-1",), "10.213.0.98", 16, 3, 1, ("the spare cable is under the stairs",)
+    ),
 }
 every_release = pytest.mark.parametrize("release", RELEASES)
 
@@ -281,7 +286,12 @@ def test_health_readings_and_their_history_are_read(registry: Registry) -> None:
 
 @pytest.mark.parametrize(
     ("release", "key_id"),
-    [("fb3ab1a9", "e2626bed7d59"), ("2e81fa88", "c2ae7b16ce88"), ("cce39396", "a1d780face4c")],
+    [
+        ("fb3ab1a9", "e2626bed7d59"),
+        ("2e81fa88", "c2ae7b16ce88"),
+        ("cce39396", "a1d780face4c"),
+        ("56902f22", "ee1934dfff3f"),
+    ],
 )
 def test_a_named_key_signs_in_with_its_role_and_can_be_revoked(old: Settings, key_id: str) -> None:
     keys = Keyring(old)
@@ -302,7 +312,7 @@ def test_remembered_variables_and_limits_are_read(old: Settings, registry: Regis
     )
 
 
-@pytest.mark.parametrize("release", ["2e81fa88", "cce39396"])
+@pytest.mark.parametrize("release", ["2e81fa88", "cce39396", "56902f22"])
 def test_a_setting_from_the_page_applies(old: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MUSTER_HOME", str(old.home))
     assert 55 == load_settings().machine_watts
@@ -316,3 +326,17 @@ def test_the_audit_log_and_the_latest_backup_are_read(old: Settings, registry: R
     assert ["group-added"] == [each.outcome for each in entries[4].results]
     backup = status.read(old.home)
     assert ("203511bba4c8", "2026-12-31 02:45") == (backup.home_id, f"{backup.saved_at:%F %R}")
+
+
+@pytest.mark.parametrize("release", ["56902f22"])
+def test_a_task_and_its_conversations_thread_are_read(old: Settings) -> None:
+    with closing(Store(old.agent_dir / "agent.db")) as store:
+        task = asyncio.run(TaskLog(store).get("b5ddf8b837bd4384ada31c175c69a888"))
+        asyncio.run((threads := ThreadStore(store, str)).load())
+    assert ("Install htop on lab-1", "unverified") == (task.titles["en"], task.state)
+    assert "install htop on lab-1" == threads.threads["main"].exchanges[0].text
+
+
+@pytest.mark.parametrize("release", ["56902f22"])
+def test_a_key_stays_limited_to_the_house(old: Settings) -> None:
+    assert not Keyring(old).authenticate(NAMED_KEY).outside

@@ -27,6 +27,9 @@ from tests.support.stored_homes import unpack_home
         pytest.param(
             "cce39396", 3, ("lab-1",), "30bde294-c65b-4880-9d46-ca9a182b5dcd", id="cce39396"
         ),
+        pytest.param(
+            "56902f22", 3, ("lab-1",), "7059ad98-e1b9-418b-8ec2-2d60a76a2154", id="56902f22"
+        ),
     ],
 )
 def test_the_schedule_and_the_runs_survive_an_update(

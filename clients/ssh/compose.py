@@ -8,6 +8,7 @@ import tempfile
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from functools import partial
 from typing import Any
 
 from pydantic import Field, TypeAdapter
@@ -17,6 +18,7 @@ from clients.ssh.shell import Shell
 from fleet.compose import bundle
 from fleet.compose.application import Application
 from fleet.compose.changes import Comparison
+from fleet.compose.description import Description
 from fleet.compose.fit import Host, Listener, Route
 from fleet.compose.job import RUNNER
 from fleet.compose.needs import PROBE, Need
@@ -43,7 +45,9 @@ _SOCKET = re.compile(
 )
 _ROUTE = re.compile(r"^(?:local )?([0-9a-f]*[.:][0-9a-f.:/]+) .*?\bdev (\S+)", re.MULTILINE)
 _ALSO_RUNS = {"amd64": "386", "arm64": "arm"}
-_LONGEST_LINE = 1 << 20
+_RUN_FIRST_LINE = "import json, sys; exec(json.loads(sys.stdin.readline()))"
+_SENT_RUNNER = ("python3", "-IBu", "-Xutf8", "-c", _RUN_FIRST_LINE)
+_LONGEST_ERROR = 1 << 20
 _LARGEST_RELEASE = 16 << 20
 RELEASE = "release.json"
 RECORD = "record.json"
@@ -137,6 +141,10 @@ class Runner:
         command = shlex.join(["sh", "-c", _READ_OWN_FILE, "sh", f"{folder}/{RECORD}"])
         return asyncio.run(run(settings, machine, command))
 
+    def describe(self, folder: str) -> Description:
+        """What a volume really holds. The runner is sent along, so an older one or none will do."""
+        return self._ask("describe", Description, program=bundle.program(), folder=folder)
+
     def pins(self, folder: str) -> dict[str, str]:
         """The pinned name of each image in a volume's release."""
         return self._ask("pins", dict[str, str], folder=folder)
@@ -162,22 +170,24 @@ class Runner:
         given = {"local": local, "public": public, "agent": agent}
         return self._ask("certify", bool, folder=folder, name=name, **given)
 
-    def _ask(self, request: str, kind: Any, **arguments: object) -> Any:
+    def _ask(self, request: str, kind: Any, *, program: str = "", **arguments: object) -> Any:
         settings, machine, message = self.shell.settings, self.shell.machine, dict[str, Any]()
         write_known_hosts(settings, machine)
         sudo = ["sudo", "--non-interactive"] * (self.shell.user != "root")
-        command = [*ssh_command(settings, machine), shlex.join([*sudo, *RUNNER, request])]
+        runner, lines = (_SENT_RUNNER, [program, arguments]) if program else (RUNNER, [arguments])
+        command = [*ssh_command(settings, machine), shlex.join([*sudo, *runner, request])]
         with tempfile.TemporaryFile() as errors:
             talk = dialogue(command, settings.run_timeout, errors)
             with talk as (ssh, stream), suppress(OSError, ValueError, KeyError, TypeError):
-                stream.write(f"{json.dumps(arguments)}\n".encode())
+                stream.writelines(f"{json.dumps(each)}\n".encode() for each in lines)
                 stream.flush()
-                while "progress" in (message := dict(json.loads(stream.readline(_LONGEST_LINE)))):
+                read = partial(stream.readline, 2 * _LARGEST_RELEASE)
+                while "progress" in (message := dict(json.loads(read()))):
                     self.log(line := sanitize(message["progress"]))
                     progress.report(line, is_logged=True)
                 return TypeAdapter(kind).validate_python(message["result"])
             errors.seek(0)
-            stderr = error_output(errors.read(_LONGEST_LINE))
+            stderr = error_output(errors.read(_LONGEST_ERROR))
         if ssh.returncode == SSH_FAILED and "error" not in message:
             raise connection_error(machine, stderr or "the connection was lost")
         reason = sanitize(str(message.get("error") or cause_in(stderr) or "no answer"), 600)

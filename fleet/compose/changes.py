@@ -46,15 +46,24 @@ class Comparison(Frozen):
             yield Text("change-held", paths=_listed(self.held))
 
 
-def differences(old: Application, new: Application) -> Iterator[Text]:
+def of_configs(old: Mapping[str, Any], new: Mapping[str, Any]) -> Iterator[Text]:
     """One line for each changed key of the Compose file."""
     for kind in ("services", "volumes", "networks", "configs", "secrets"):
-        before, after = old.config.get(kind, {}), new.config.get(kind, {})
+        before, after = old.get(kind, {}), new.get(kind, {})
         for name in _changed(before, after):
             if name in before and name in after:
                 yield from _of_keys(f"{kind}.{name}", before[name] or {}, after[name] or {})
             else:
                 yield _presence(f"{kind}.{name}", name in before, name in after)
+
+
+def differences(old: Application, new: Application) -> Iterator[Text]:
+    yield from of_configs(old.config, new.config)
+    yield from of_options(old, new)
+
+
+def of_options(old: Application, new: Application) -> Iterator[Text]:
+    """The changes that are not in the Compose file."""
     if paths := [
         path for path, x in new.entries.items() if old.entries.get(path, x) != x and not x.link
     ]:

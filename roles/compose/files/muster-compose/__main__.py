@@ -18,6 +18,7 @@ import mounts
 import outside
 import proxy
 import task
+from description import describe
 
 
 def resolve(images: list[str]) -> Any:
@@ -106,7 +107,7 @@ def _send(**message: Any) -> None:
 
 def main(action: str, name: str = "") -> None:
     os.umask(0o022)
-    offered = (resolve, pull, discard, pins, compare, write, certify, remove)
+    offered = (resolve, pull, discard, describe, pins, compare, write, certify, remove)
     requests: Any = {each.__name__: each for each in offered}
     try:
         if name:

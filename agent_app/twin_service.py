@@ -27,7 +27,7 @@ from agent_app.conversation.conversations import CONTINUES
 from agent_app.conversation.history import with_note
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.talk import Talk, Talker
-from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
+from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame, fold_details
 from agent_app.conversation.understanding import Understanding
 from agent_app.models import Approval, Recalled
 from fleet.errors import MusterError
@@ -82,6 +82,7 @@ class TwinService(FrameProcessor):
             log.exception("a turn failed")
             said, turn.failed = UNEXPECTED_ERROR, True
         if isinstance(said, str):
+            said, turn.meta = fold_details(said, turn.meta)
             await self._push_answer(said)
             return
         memories = await self._memories(turn)

@@ -17,6 +17,7 @@ from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.failures import PREVIEW, reason_of
 from clients.prefect.models import Artifact, FlowRun, LogLine
+from fleet.error_details import details_last, without_details
 from fleet.errors import MusterError
 from fleet.operations.models import read_results
 from fleet.settings import Settings
@@ -91,7 +92,9 @@ class Progress:
         found = _ROUTINE.match(line.message)
         if found is None:
             self._shown_at = line.timestamp
-            return shown(line)
+            # Each automatic retry repeats the raw output, which the run's error shows once.
+            is_retry = "Automatic retry" in line.message
+            return (without_details if is_retry else details_last)(shown(line))
         result, machine, task = found.groups()
         if result == "skipped":
             return None

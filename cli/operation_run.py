@@ -20,6 +20,7 @@ from cli.output.render import print_json
 from cli.registry import registry, settings_for_machines
 from clients.prefect.client import Prefect
 from clients.prefect.models import FlowRun
+from fleet.error_details import details_last
 from fleet.errors import MusterError
 from fleet.operations.models import MachineResult, read_results
 from fleet.settings import Settings
@@ -160,4 +161,4 @@ def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool
 def _print_results(results: Sequence[MachineResult]) -> None:
     for result in results:
         output = indent(result.stdout + result.stderr + "[…]" * result.cut, "    ")
-        typer.echo(plain(f"{result.sentence()}\n{output}").rstrip())
+        typer.echo(plain(f"{details_last(result.sentence(), '  ')}\n{output}").rstrip())

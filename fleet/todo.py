@@ -17,6 +17,7 @@ from pathlib import Path
 
 from filelock import FileLock
 
+from fleet.error_details import split_details, with_details
 from fleet.redaction import Redactor
 from fleet.state.reading import warn_if_empty
 
@@ -49,6 +50,7 @@ _AT = "%F %TZ"
 _BEGINS_WITH_TIME = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\dZ")
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029]")
 _TAG = re.compile(r"<(?=[A-Za-z/!?])")
+_DETAILS = re.compile(r"^  - Details: (.*)$", re.MULTILINE)
 # External text cannot forge a mark: it is indented further, or escaped.
 _ENTRY = re.compile(
     r"^- \[(?P<tick>[ xX])\] (?P<title>.*)\n(?P<body>(?:^(?!- \[).*\n?)*?)"
@@ -86,6 +88,8 @@ class Listed:
     machine: str
     flow_run_id: str
     attempt: int
+    details: str = ""
+    """The raw output of the program that failed."""
 
     @property
     def is_finding(self) -> bool:
@@ -104,6 +108,11 @@ class Listed:
     def summary(self) -> str:
         """The title without time and machine."""
         return self.title.split(" · ", 2)[-1]
+
+    @property
+    def detailed(self) -> str:
+        """The summary with its raw output, as an error states it."""
+        return with_details(self.summary, self.details)
 
 
 @dataclass(frozen=True)
@@ -193,6 +202,7 @@ def _listed(found: re.Match[str]) -> Listed:
         machine=found["machine"],
         flow_run_id=found["run"],
         attempt=int(found["attempt"]),
+        details="\n".join(_DETAILS.findall(found["body"])),
     )
 
 
@@ -216,13 +226,17 @@ def _shortened(reason: str) -> str:
 
 
 def render(entry: Entry) -> str:
+    reason, details = split_details(entry.reason)
     lines = [
         f"- [ ] {entry.at.strftime(_AT)} · {_line(entry.machine)} · {_line(entry.step)}: "
-        f"{_shortened(_line(entry.reason))}",
+        f"{_shortened(_line(reason))}",
     ]
     if entry.flow_run_id != NO_RUN:
         lines.append(f"  - run: <{entry.run_url}> (attempt {entry.attempt})")
-    excerpt = [_line(line)[:_EXCERPT_WIDTH] for line in entry.excerpt.splitlines() if line.strip()]
+    log, logged = split_details(entry.excerpt)
+    lines += [f"  - Details: {_line(each)}" for each in (details or logged).splitlines()]
+    rest = (line for line in log.splitlines() if line.strip() and line not in details.splitlines())
+    excerpt = [_line(line)[:_EXCERPT_WIDTH] for line in rest]
     if excerpt:
         lines += ["", *(f"        {line}" for line in excerpt[-_EXCERPT_LINES:]), ""]
     mark = (

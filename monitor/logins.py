@@ -16,6 +16,7 @@ import zlib
 from contextlib import suppress
 from datetime import UTC, datetime
 
+from fleet.error_details import split_details
 from fleet.errors import HostKeysChanged, MusterError, VerificationFailed
 from fleet.health.models import Refusal, RefusalReason
 from fleet.host.ssh_options import connection_error, ssh_command
@@ -72,7 +73,7 @@ def reason_of(error: MusterError) -> RefusalReason | None:
 
 def refusal_of(error: MusterError, reason: RefusalReason, *, is_lasting: bool = False) -> Refusal:
     """Its detail is ssh's own output, without the error's opening words."""
-    detail = describe(error).partition(": ")[2].strip()
+    detail = split_details(describe(error))[1]
     return Refusal(reason=reason, detail=detail, since=datetime.now(UTC), is_lasting=is_lasting)
 
 

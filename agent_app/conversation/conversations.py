@@ -12,7 +12,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from typing import Any, Protocol
 
-from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn
+from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, fold_details
 from agent_app.conversation.unanswered import empty_answer_text
 from agent_app.errors import translated
 from agent_app.events import Hub
@@ -305,6 +305,8 @@ class Conversations:
     async def _store(
         self, conversation: str, turn: str, role: Role, text: str, meta: dict[str, Any]
     ) -> Message:
+        if role is not Role.USER:
+            text, meta = fold_details(text, meta)
         message = await self.conversation_log.append(conversation, turn, role, text, meta)
         self.hub.publish("message", conversation, **message.model_dump(mode="json"))
         return message

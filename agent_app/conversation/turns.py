@@ -11,6 +11,7 @@ from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.intents.results import Match
 from agent_app.models import HOME_ONLY, Caller, Origin, Reach
+from fleet.error_details import details_last, split_details
 from fleet.keys import KeyRole
 from fleet.messages import translate
 
@@ -97,3 +98,11 @@ class TurnFrame(LLMContextFrame):
     """A turn on its way through the pipeline, with the context that a model would see."""
 
     turn: Turn = field(kw_only=True)
+
+
+def fold_details(text: str, meta: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+    """Move the raw output of a message's errors from its text to its Details. Pure."""
+    plain, output = split_details(text)
+    earlier = details_last(meta.get("details") or "")
+    details = earlier if output in earlier else f"{output}\n\n{earlier}".strip()
+    return plain, meta | {"details": details} if details else meta

@@ -271,7 +271,7 @@ class RunWatcher:
         reason = None
         if run.state_type in FAILED_STATES:
             entries = await todo_entries(self.settings, run.id)
-            listed = entries[-1].title.split(" · ")[-1] if entries else None
+            listed = entries[-1].detailed if entries else None
             message = run.state.message if run.state else None
             reason = listed or reason_of(message, run.state_type.lower())
         ending = Ending(

@@ -69,6 +69,7 @@ def list_runs(
 @app.command("show")
 def show(run: Run = "last", as_json: AsJson = False) -> None:
     """Show a run: its state, why it failed, and each machine's result."""
+    from fleet.error_details import details_last
     from fleet.operations.models import read_results
 
     with _opened(run) as (loaded, prefect, found):
@@ -80,7 +81,7 @@ def show(run: Run = "last", as_json: AsJson = False) -> None:
         del facts["error"]  # it repeats the first of them
     heading, *rows = [
         *_shown(facts).items(),
-        *((each.machine, each.sentence()) for each in results),
+        *((each.machine, details_last(each.sentence())) for each in results),
     ]
     print_table(heading, [(name, _cell(value)) for name, value in rows if value])
 

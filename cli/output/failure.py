@@ -11,14 +11,19 @@ _CLOSED = frozenset({errno.EACCES, errno.EPERM, errno.EROFS, errno.ENOTDIR})
 
 
 def print_failure(detail: str, remedy: str) -> None:
-    """Print a failure to standard error: the remedy, if there is one, on a line of its own."""
+    """Print a failure to standard error: its cause, its remedy, then a program's raw output."""
     from rich.console import Console
     from rich.text import Text
 
+    from fleet.error_details import split_details
+
+    detail, output = split_details(detail)
     console = Console(stderr=True, soft_wrap=True, highlight=False)
     console.print(Text(f"✗ {detail}", style="bold red"))
     if remedy:
         console.print(Text(f"  {remedy}"))
+    for line in output.splitlines():
+        console.print(Text(f"  Details: {line}", style="dim"))
 
 
 def host_error(error: BaseException) -> MusterError | None:  # noqa: PLR0911 - one for each cause

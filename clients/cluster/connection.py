@@ -20,9 +20,10 @@ from clients.ssh.tunnel import keep_open, kept_open, tunnel
 from fleet.cluster import credentials, runners, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
+from fleet.error_details import quoting, split_details, without_details
 from fleet.errors import InvalidRequest, MusterError
 from fleet.host.async_tasks import cancel_all
-from fleet.messages import localized, translate
+from fleet.messages import Worded, localized
 from fleet.models import Machine
 from fleet.settings import Settings
 
@@ -62,7 +63,7 @@ async def reached(settings: Settings, machines: Sequence[Machine]) -> AsyncItera
     """Connect to the first server that responds, preferring one that knows both leaders.
 
     Servers are tried in parallel, because a dead one takes long to time out. Raises
-    ServiceUnreachable with the last error, and SetupFailed if the cluster's tokens are lost.
+    ServiceUnreachable with each one's cause, and SetupFailed if the cluster's tokens are lost.
     """
     servers = [machine for machine in machines if cluster.is_server(machine)]
     tokens = _Tokens(*(credentials.token_of(settings, each) for each in ("consul", "nomad")))
@@ -338,7 +339,7 @@ async def _best(answers: "asyncio.Queue[_Answer | Exception]", servers: int) -> 
     A Nomad that has just restarted may be without a leader for minutes, while the others have one.
     """
     best: Neighbours | None = None
-    why, deadline = "", None
+    errors, deadline = list[MusterError](), None
     for _ in range(servers):
         try:
             async with asyncio.timeout_at(deadline):
@@ -346,7 +347,7 @@ async def _best(answers: "asyncio.Queue[_Answer | Exception]", servers: int) -> 
         except TimeoutError:
             break
         if isinstance(answer, MusterError):
-            why = answer.detail
+            errors.append(answer)
         elif isinstance(answer, Exception):
             raise answer
         elif answer.has_both_leaders:
@@ -357,10 +358,20 @@ async def _best(answers: "asyncio.Queue[_Answer | Exception]", servers: int) -> 
                 deadline = asyncio.get_running_loop().time() + _FAILOVER_SECONDS
     if best:
         return best
-    raise ServiceUnreachable(
-        f"None of the cluster's {servers} servers answers. {why}",
-        remedy=translate("cluster-no-server-remedy", "en"),
+    raise _no_server(sorted(errors, key=str))
+
+
+def _no_server(errors: Sequence[MusterError]) -> MusterError:
+    """The error for servers of which none answers. It begins with the cause for each."""
+
+    def causes(language: str) -> str:
+        details = (each.translations.get(language, (each.detail,))[0] for each in errors)
+        return " ".join(map(without_details, details))
+
+    error = localized(
+        ServiceUnreachable, "cluster-no-server", causes=Worded(causes), count=len(errors)
     )
+    return quoting(error, split_details(" ".join(each.detail for each in errors))[1])
 
 
 def _on_nomads_side(nomad: Nomad) -> tuple[Sequence[Node], list[set[str]]]:

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import get_args
 
 from fleet.conditions.finding import Finding, Fix, Severity
+from fleet.error_details import details_last, split_details, with_details
 from fleet.health.models import Energy, MachineHealth
 from fleet.messages import join_and, translate
 from fleet.models import Frozen
@@ -96,6 +97,7 @@ def _condition(
     root: Finding, caused: Sequence[Finding], muted_until: datetime | None, language: str
 ) -> Condition:
     run = str(root.values.get("run", "-"))
+    text, details = split_details(_text(root, caused, language))
     return Condition(
         id=root.id,
         kind=root.kind,
@@ -103,9 +105,9 @@ def _condition(
         subject=root.subject,
         severity=min((root, *caused), key=lambda each: _SEVERITIES.index(each.severity)).severity,
         since=root.since,
-        text=_text(root, caused, language),
+        text=text,
         remedy=root.message(language, "remedy"),
-        evidence=root.evidence,
+        evidence="\n".join(filter(None, (details_last(root.evidence), details))),
         fix=root.fix,
         run=None if run == "-" else run,
         consequences=tuple(each.id for each in caused),
@@ -114,7 +116,7 @@ def _condition(
 
 
 def _text(root: Finding, caused: Sequence[Finding], language: str) -> str:
-    text = root.message(language)
+    text, details = split_details(root.message(language))
     if same := sorted({e.machine for e in caused if e.kind == root.kind} - {"", root.machine}):
         machines = _listed(same, _MOST_MACHINES, language)
         text = translate("condition-also-on", language, text=text.rstrip("."), machines=machines)
@@ -122,7 +124,7 @@ def _text(root: Finding, caused: Sequence[Finding], language: str) -> str:
     if effects := list(filter(None, told)):
         listed = _listed(effects, _MOST_CONSEQUENCES, language)
         text = translate("condition-so", language, text=text.rstrip("."), consequences=listed)
-    return text
+    return with_details(text, details)
 
 
 def _listed(items: Sequence[str], most: int, language: str) -> str:

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from fleet import todo
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition
+from fleet.error_details import split_details
 from fleet.health.outbox import News, Notice
 from fleet.redaction import Redactor
 
@@ -143,7 +144,8 @@ def news(
     for each in conditions:
         finding = findings[each.id]
         if (key := id_of(key_of(finding))) in announced and not each.muted_until:
-            summary = each.model_copy(update={"text": finding.message(language)}).line
+            cause, details = split_details(finding.message(language))
+            summary = each.model_copy(update={"text": cause}).line
             text = redact(each.line) + (f"\n{run_url(each.run)}" if run_url and each.run else "")
             critical = {
                 caused.id: redact(effect)
@@ -156,6 +158,7 @@ def news(
                 text=text,
                 summary=redact(summary),
                 remedy=each.remedy,
+                details=redact(details),
                 machine=finding.machine,
                 critical=critical,
                 lasting=frozenset(name for name in critical if has_lasted(findings[name])),

@@ -32,6 +32,7 @@ class Notice(Frozen):
     text: str
     summary: str
     remedy: str
+    details: str = ""
     machine: str = ""
     critical: Mapping[str, str] = {}
     lasting: frozenset[str] = frozenset()
@@ -124,12 +125,17 @@ def backoff(failures: int) -> float:
 
 
 def _opened(notices: Sequence[Notice]) -> list[Line]:
-    """The remedy is given once for each kind."""
-    first = {each.kind: each for each in reversed(notices)}
-    return [
-        Line(text=f"{e.text}\n{e.remedy}".strip() if first[e.kind] is e else e.text, opened=1)
-        for e in notices
-    ]
+    """The remedy is given once for each kind, and each raw output once."""
+    of_kind = {each.kind: each for each in reversed(notices)}
+    of_output = {each.details: each for each in reversed(notices)}
+
+    def line(notice: Notice) -> Line:
+        remedy = notice.remedy if of_kind[notice.kind] is notice else ""
+        details = notice.details if of_output[notice.details] is notice else ""
+        parts = notice.text, remedy, details and f"Details: {details}"
+        return Line(text="\n".join(filter(None, parts)), opened=1)
+
+    return [*map(line, notices)]
 
 
 def _worsened(

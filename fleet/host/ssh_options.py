@@ -8,6 +8,7 @@ import ipaddress
 import re
 from pathlib import Path
 
+from fleet.error_details import quoting, with_details
 from fleet.errors import (
     HostKeysChanged,
     MusterError,
@@ -17,7 +18,9 @@ from fleet.errors import (
 )
 from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_logins import login
+from fleet.messages import localized, translate
 from fleet.models import Machine
+from fleet.operations.power import is_switched_off
 from fleet.settings import Settings
 
 # ssh exits with this code if the connection fails, but the remote command may also return it.
@@ -27,6 +30,8 @@ _HOST_KEYS = re.compile(
     re.IGNORECASE,
 )
 _REFUSED = re.compile(r"permission denied|too many authentication failures", re.IGNORECASE)
+# A ProxyCommand that cannot reach the machine is "UNKNOWN port 65535".
+ABSENT = re.compile(r"No route to host|Host is down|port \d+: Connection timed out|UNKNOWN port")
 
 
 def known_hosts_path(settings: Settings, machine: Machine) -> Path:
@@ -131,16 +136,19 @@ def connection_error(machine: Machine, said: str) -> MusterError:
     """Map ssh's output (`said`) to HostKeysChanged, VerificationFailed (the machine rejects the
     operator's key) or Unreachable. Pure.
     """
-    last = " ".join(said.splitlines()[-3:])[-400:]
+    last = " ".join(said.splitlines()[-3:])
     if _HOST_KEYS.search(said):
         return HostKeysChanged(
-            f"{machine.name} has other SSH host keys than it reported when it called home: {last}",
+            with_details(
+                f"{machine.name} has other SSH host keys than it reported when it called home.",
+                last,
+            ),
             remedy="If it was reinstalled on purpose, give it a new token and enrol it again: "
             f"muster machine token {machine.name}. If not, another machine has its address.",
         )
     if _REFUSED.search(said):
         return VerificationFailed(
-            f"{machine.name} refuses the operator's key: {last}",
+            with_details(f"{machine.name} refuses the operator's key.", last),
             remedy="Run this, then run the command that it prints on the machine as root: "
             f"muster machine token {machine.name}",
         )
@@ -157,14 +165,17 @@ def moved_server(name: str, why: str) -> str | None:
     )
 
 
-def unreachable(machine: Machine, why: str) -> Unreachable:
+def unreachable(machine: Machine, why: str) -> MusterError:
     """Build the Unreachable error for a connection failure that may be temporary. Pure."""
-    return Unreachable(
-        f"{machine.name} did not answer over SSH at {machine.address}: {why}",
-        remedy=moved_server(machine.name, why)
-        or "Check that it is powered on and on the network, then retry the run. If its address "
-        f"has changed: muster machine address {machine.name} ADDRESS",
-    )
+    values = {"machine": machine.name, "address": machine.address}
+    if is_switched_off(machine):
+        error = localized(Unreachable, "ssh-off", **values)
+    elif moved := moved_server(machine.name, why):
+        error = Unreachable(translate("ssh-silent", "en", absent=False, **values), remedy=moved)
+    else:
+        absent = machine.health.status == "offline" or bool(ABSENT.search(why))
+        error = localized(Unreachable, "ssh-silent", absent=absent, **values)
+    return quoting(error, why)
 
 
 def _quoted(path: Path) -> str:

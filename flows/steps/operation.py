@@ -26,11 +26,9 @@ from fleet.errors import (
     DeadlineExceeded,
     MusterError,
     UnknownMachine,
-    Unreachable,
 )
 from fleet.groups import without_groups
 from fleet.operations.models import RESULTS, MachineResult
-from fleet.operations.power import is_switched_off
 from fleet.remote_text import sanitize
 from flows.runtime.failures import redactor
 from flows.runtime.runs import current_run, label_run, machines_held, now
@@ -106,9 +104,6 @@ class Batch:
                 self._begin(target)
                 is_late = self._is_superseded(target)
                 result = target.result("superseded", "skipped") if is_late else action(target)
-        except Unreachable as error:
-            off = Unreachable(f"{target.name} is switched off.", remedy="Wake it, then retry.")
-            result = _failure(target.name, off if is_switched_off(target.machine) else error)
         except MusterError as error:
             result = _failure(target.name, error)
         seconds = round(time.monotonic() - began, 1)

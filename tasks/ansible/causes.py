@@ -2,6 +2,7 @@
 
 import re
 
+from fleet.error_details import with_details
 from fleet.errors import (
     HostKeysChanged,
     MirrorUnreachable,
@@ -10,7 +11,7 @@ from fleet.errors import (
     PlaybookFailed,
     Unreachable,
 )
-from fleet.host.ssh_options import moved_server
+from fleet.host.ssh_options import ABSENT, moved_server
 from fleet.models import Frozen
 from tasks.ansible.remedies import remedy_for
 
@@ -67,7 +68,10 @@ def cause_of(failure: TaskFailure) -> MusterError:
     if failure.unreachable and _HOST_KEYS.search(message):
         last = " ".join(failure.message.split("\n")[-2:])  # after a screen of warnings
         return HostKeysChanged(
-            f"{failure.host} has other SSH host keys than it reported when it called home: {last}",
+            with_details(
+                f"{failure.host} has other SSH host keys than it reported when it called home.",
+                last,
+            ),
             remedy="If you reinstalled it, or the playbook made new keys, enrol it again "
             f"with a new token: muster machine token {failure.host}. If not, another machine has "
             "its address.",
@@ -77,13 +81,15 @@ def cause_of(failure: TaskFailure) -> MusterError:
         return disk
     if failure.unreachable and _REFUSED_LOGIN.search(message):
         return PlaybookFailed(
-            f"{failure.host} refuses the operator's key: {message}",
+            with_details(f"{failure.host} refuses the operator's key.", message),
             remedy=f"Run this, then run the command that it prints on the machine as root: muster "
             f"machine token {failure.host}",
         )
     if failure.unreachable:
+        absent = " is off or not on the network: it" * bool(ABSENT.search(message))
+        cause = f"{failure.host}{absent} did not answer at task {failure.step!r}."
         return Unreachable(
-            f"{failure.host} did not answer at task {failure.step!r}: {message}",
+            with_details(cause, message),
             remedy=moved_server(failure.host, message)
             or f"{_REBOOT * bool(_CUT_OFF.search(message))}Check its power and its network, then "
             "retry the run.",

@@ -1,7 +1,7 @@
 // The building blocks of a view.
 
 import { div, Fragment, h, span } from "../lib/dom.js";
-import { ago, MISSING, moment } from "../lib/format.js";
+import { ago, MISSING, moment, splitDetails, visible } from "../lib/format.js";
 import { href } from "../lib/router.js";
 import { now, useStore } from "../lib/store.js";
 import { label, t } from "../lib/texts.js";
@@ -67,12 +67,18 @@ export const facts = entries =>
     entries.map(([name, value]) => div("", h("dt", null, name), h("dd", null, value || MISSING))),
   );
 
-/** @param {Maybe<string>} text */
-export const errorNote = text => (text ? h("p", { class: "note bad", role: "alert" }, text) : null);
-
 /** @type {(summary: Children, ...content: Children[]) => VNode} */
 export const folded = (summary, ...content) =>
   h("details", { class: "folded" }, h("summary", null, summary), ...content);
+
+/** An error: its cause, and its raw output folded away. @param {string} text */
+export function explained(text) {
+  const [cause, output] = splitDetails(text);
+  return [cause, output && folded(t("details"), h("pre", { tabIndex: 0 }, visible(output)))];
+}
+
+/** @param {Maybe<string>} text */
+export const errorNote = text => (text ? h("div", { class: "note bad", role: "alert" }, explained(text)) : null);
 
 // In a narrow view the tabs scroll sideways, and the current one is brought into sight.
 const CURRENT_TAB = {
@@ -137,8 +143,7 @@ export function loaded({ data, error, at }, content) {
   return h(
     Fragment,
     null,
-    error &&
-      h("p", { class: "note bad" }, h("span", { role: "alert" }, error), " ", at && h(Age, { at, text: "stale" })),
+    error && div("note bad", h("span", { role: "alert" }, explained(error)), " ", at && h(Age, { at, text: "stale" })),
     data === undefined ? !error && div("loading", t("loading")) : content(data),
   );
 }

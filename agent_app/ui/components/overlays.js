@@ -4,6 +4,7 @@ import { messageOf } from "../api/http.js";
 import { div, h, submitted, useLayoutEffect, useRef, useState } from "../lib/dom.js";
 import { Store, useStore } from "../lib/store.js";
 import { t } from "../lib/texts.js";
+import { errorNote, explained } from "./layout.js";
 
 /** @typedef {{title: string, body: Children, submit?: string, onSubmit?: (fields: Record<string, string>) => unknown}} DialogContent */
 
@@ -28,7 +29,7 @@ export function Overlays() {
       shown &&
         div(
           shown.tone,
-          h("p", null, shown.text),
+          div("", explained(shown.text)),
           h("button", { class: "quiet", onClick: () => message.set(null) }, t("close")),
         ),
     ),
@@ -64,7 +65,7 @@ function Dialog({ content: { title, body, submit, onSubmit } }) {
       { class: "stack", onSubmit: send, onInput: () => error && setState({ busy, error: "" }) },
       h("h2", { id: "dialog-title" }, title),
       body,
-      error && h("p", { class: "note bad", role: "alert" }, error),
+      errorNote(error),
       div(
         "row end",
         h("button", { type: "button", onClick: close }, t(onSubmit ? "cancel" : "close")),

@@ -1,12 +1,12 @@
 import { useOperations, useRuns } from "../api/queries.js";
 import { session } from "../api/session.js";
 import { div, h } from "../lib/dom.js";
-import { dotted, moment } from "../lib/format.js";
+import { dotted, moment, splitDetails } from "../lib/format.js";
 import { label, local, t } from "../lib/texts.js";
 import { action } from "./actions.js";
 import { bar } from "./charts.js";
 import { link } from "./controls.js";
-import { badge, card, Item, loaded, twoLines, updated } from "./layout.js";
+import { badge, card, explained, Item, loaded, twoLines, updated } from "./layout.js";
 import { table } from "./table.js";
 
 /** @param {Maybe<string[]>} names */
@@ -45,7 +45,7 @@ export function Runs({ machine }) {
               cell: run =>
                 twoLines(
                   link(["runs", run.id], runTitle(run)),
-                  run.cause ?? dotted(local(run.requests), requester(run.requested_by)),
+                  run.cause ? splitDetails(run.cause)[0] : dotted(local(run.requests), requester(run.requested_by)),
                 ),
             },
             {
@@ -98,7 +98,7 @@ function TodoItem(entry) {
       name: open ? "failure" : "check",
       tone: open ? "bad" : "",
       title: [entryTitle(entry, useOperations().data), at && h("small", null, ` · ${moment(at)}`)],
-      detail: cause || title,
+      detail: explained(cause || title),
     },
     entryButtons(entry),
   );

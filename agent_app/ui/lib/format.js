@@ -4,6 +4,14 @@ import { language, t } from "./texts.js";
 
 export const MISSING = "–";
 
+const DETAILS = / ?\[Details: ((?:[^[\]\n]|\[[^[\]\n]*\]?)*)\]?/g;
+
+/** An error's text without raw output, and that output. See fleet/error_details.py. @param {string} text */
+export const splitDetails = text => [
+  text.replace(DETAILS, ""),
+  [...new Set([...text.matchAll(DETAILS)].map(found => found[1]))].join("\n"),
+];
+
 /** Caches a formatter per language, because creating one is slow.
  * @template T
  * @param {(locale: string) => T} create */

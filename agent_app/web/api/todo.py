@@ -14,6 +14,7 @@ from agent_app.tools.runs.run_tools import may_retry
 from agent_app.web.context import Services, Use
 from clients.prefect.client import AsyncPrefect
 from fleet import todo
+from fleet.error_details import with_details
 from fleet.errors import MusterError
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -96,7 +97,7 @@ def entry_of(listed: todo.Listed, settings: Settings) -> TodoEntry:
         title=listed.title,
         at=at,
         step=step,
-        cause=cause,
+        cause=with_details(cause, listed.details),
         flow=listed.flow,
         subject=about["subject"] if about else "",
         machine="" if listed.machine == todo.SEVERAL else listed.machine,

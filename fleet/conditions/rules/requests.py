@@ -41,10 +41,10 @@ def failed_requests(entries: Iterable[todo.Listed]) -> list[Finding]:
                 machine=machine,
                 subject=subject,
                 severity="warning" if entry.is_finding else "request",
-                values={"summary": entry.summary, "flow": flow, "run": entry.flow_run_id},
+                values={"summary": entry.detailed, "flow": flow, "run": entry.flow_run_id},
                 causes=tuple(filter(None, causes)),
                 since=entry.at,
-                text=entry.summary,
+                text=entry.detailed,
             )
         )
         first.setdefault(same, findings[-1].id)

@@ -39,3 +39,19 @@ ssh-output =
        *[other] { $machine } antwortet:
             { $block }
     }
+
+## Failed connections
+
+ssh-off = { $machine } ist aus.
+ssh-off-remedy = Wecke den Rechner, und versuche es dann noch einmal.
+ssh-silent =
+    { $absent ->
+        [1] { $machine } ist aus oder nicht im Netz und
+       *[0] { $machine }
+    } hat unter { $address } nicht auf SSH geantwortet.
+ssh-silent-remedy = Prüfe, ob der Rechner eingeschaltet und im Netz ist, und versuche es dann noch einmal. Falls sich seine Adresse geändert hat: muster machine address { $machine } ADRESSE
+cluster-no-server =
+    { $causes } { $count ->
+        [one] Das ist der einzige Server des Clusters.
+       *[other] Daher antwortet keiner der { $count } Server des Clusters.
+    }

@@ -39,3 +39,19 @@ ssh-output =
        *[other] { $machine } answers:
             { $block }
     }
+
+## Failed connections
+
+ssh-off = { $machine } is off.
+ssh-off-remedy = Wake it, then retry.
+ssh-silent =
+    { $absent ->
+        [1] { $machine } is off or not on the network: it
+       *[0] { $machine }
+    } did not answer over SSH at { $address }.
+ssh-silent-remedy = Check that it is powered on and on the network, then retry the run. If its address has changed: muster machine address { $machine } ADDRESS
+cluster-no-server =
+    { $causes } { $count ->
+        [one] It is the cluster's only server.
+       *[other] So none of the cluster's { $count } servers answers.
+    }

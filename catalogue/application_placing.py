@@ -3,11 +3,12 @@
 import re
 import socket
 import sys
+from collections.abc import Collection
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import NamedTuple
 
-from catalogue import first_application
+from catalogue import first_application, shared_folders
 from catalogue.operation import Cluster, refusal
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
@@ -16,9 +17,10 @@ from fleet.backup.losses import repositories
 from fleet.backup.repository import is_configured, is_on, repository_of
 from fleet.cluster import job_names, servers, volumes
 from fleet.cluster.deployments import NO_SET_UP, JobState, Plan, SetUp, is_musters
-from fleet.compose import fit, records
+from fleet.compose import fit, records, sharing
 from fleet.compose.addresses import host as host_of
 from fleet.compose.application import Application
+from fleet.compose.job import RUNNER_MB
 from fleet.compose.needs import Need, needs
 from fleet.compose.release import bridges
 from fleet.compose.summary import KnownFolder, Summary, summary_of, web_of
@@ -78,18 +80,36 @@ def choose(cluster: Cluster, application: Application, set_up: SetUp = NO_SET_UP
         raise refusal("application-is-elsewhere", job=name, **words)
     if wanted := volume.machine if volume else application.machine:
         machines = [cluster.machine(wanted, member=not set_up.create_cluster)]
-    return _best(cluster, application, machines, load, is_new=not volume)
+    place = _best(cluster, application, machines, load, is_new=not volume)
+    if not place.obstacles:
+        users = sharing.read(cluster.settings)
+        shared_folders.require_one_backup(users, application, place.machine.name)
+    return place
 
 
-def require_fit(cluster: Cluster, volume: str, machine: Machine, *, is_move: bool = False) -> None:
-    """Raise InvalidRequest if this is an application's volume, and it cannot run on `machine`."""
-    if record := records.read(cluster.settings.home, volume):
-        load = _load(cluster, volume)
-        # No device holds up a restore: only after it can the owner deploy a changed file.
-        place = _best(
-            cluster, record.present.application, [machine], load, is_new=False, probes=is_move
-        )
-        require_no_obstacles(place)
+def require_fit(
+    cluster: Cluster,
+    volume: str,
+    machine: Machine,
+    *,
+    is_move: bool = False,
+    along: Collection[str] = (),
+) -> None:
+    """Raise InvalidRequest if this is an application's volume, and it cannot run on `machine`.
+
+    The applications `along` come with it, and bring their shared folders.
+    """
+    settings = cluster.settings
+    if not (record := records.read(settings.home, volume)):
+        return
+    application, load = record.present.application, _load(cluster, volume)
+    others = filter(None, (records.read(settings.home, name) for name in along))
+    if machine.name in load.free:
+        load.free[machine.name] -= sum(x.present.application.memory_mb + RUNNER_MB for x in others)
+    brought = sharing.route(sharing.read(settings), volume, machine.name, along).brought
+    # No device holds up a restore: only after it can the owner deploy a changed file.
+    wanted = needs(application, application, brought) if is_move else []
+    require_no_obstacles(_best(cluster, application, [machine], load, is_new=False, wanted=wanted))
 
 
 def require_no_obstacles(place: Place) -> None:
@@ -130,6 +150,11 @@ def plan(
     keys = [key for key, applies in steps.items() if applies and not place.obstacles]
     lines = tuple(say(f"application-will-{key}").to(language) for key in keys)
     lines = (*(each.to(language) for each in first_application.lines(cluster, set_up)), *lines)
+    if not place.obstacles:
+        shared = shared_folders.of_deployment(
+            sharing.read(cluster.settings), application, machine.name
+        )
+        lines += tuple(each.to(language) for each in shared)
     held = [is_on(each, machine) for each in repositories(cluster.settings)]
     held += [each == machine.name for each in (set_up.backup_on, set_up.copy_on) if each]
     warnings = {
@@ -203,14 +228,15 @@ def _best(
     load: _Load,
     *,
     is_new: bool,
-    probes: bool = True,
+    wanted: list[Need] | None = None,
 ) -> Place:
     """The machine with the most free memory that fits; the control node comes last."""
     name, own = application.name, control_node(cluster.fleet)
     placement, (free, jobs) = volumes.read(cluster.settings), load
     record = records.read(cluster.settings.home, name)
     replaced = bridges(record.present.application) if record else {}
-    wanted = needs(application, record.present.application if record else None) * probes
+    if wanted is None:
+        wanted = needs(application, record.present.application if record else None)
     backups = tuple(filter(holds, _backup_folders(cluster.settings)))
 
     def judge(machine: Machine) -> Place:

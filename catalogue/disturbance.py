@@ -40,3 +40,5 @@ class Disturbance:
     """Mount points in those folders."""
     abandons: tuple[str, ...] = ()
     """Paths and volumes whose data stays on the machine, but is no longer mounted."""
+    replaces: tuple[tuple[str, str], ...] = ()
+    """Folders whose files are replaced, each with another application that uses it."""

@@ -52,7 +52,9 @@ def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
 )
 def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) -> ClusterSteps:
     """Remove a Compose application. Its data stays, unless you ask to delete it."""
-    from fleet.cluster import volumes  # noqa: PLC0415 - slow
+    from catalogue import shared_folders  # noqa: PLC0415 - slow
+    from fleet.cluster import volumes  # noqa: PLC0415
+    from fleet.compose import sharing  # noqa: PLC0415
 
     _record(cluster, name)
     placement = volumes.read(cluster.settings)
@@ -62,6 +64,8 @@ def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) ->
         key = "application-will-delete-data" if delete_data else "application-will-keep-data"
         lines.append(Text(key, job=name, machine=volume.machine, path=volume.path))
         machine = volume.machine * delete_data
+    users = sharing.read(cluster.settings)
+    lines += shared_folders.of_removal(users, name, delete_data=delete_data)
     for former in (m.name for m in cluster.fleet if volume and m.name in volume.former):
         # Without the record of the move, nothing would keep it from offering its old copy.
         if delete_data and not placement.is_applied(former):
@@ -75,10 +79,14 @@ def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) ->
 
 def going_back(cluster: Cluster, name: str, approved: str) -> ClusterSteps:
     """The steps of `job rollback` for an application. `approved` is the backup that was shown."""
+    from catalogue import shared_folders  # noqa: PLC0415 - slow
+    from fleet.compose import sharing  # noqa: PLC0415
+
     if not (way := _record(cluster, name).way_back):
         raise refusal("job-no-earlier-version", job=name)
-    preview = Text("application-will-go-back", job=name, time=way.time)
-    actor = yield Change(preview, pins={"backup": way.backup})
+    lines = [Text("application-will-go-back", job=name, time=way.time)]
+    lines += shared_folders.of_rollback(sharing.read(cluster.settings), way.version.application)
+    actor = yield Change(paragraphs(lines), pins={"backup": way.backup})
     if approved != way.backup:
         raise refusal("application-other-backup", job=name)
     actor.application(name).go_back()

@@ -10,9 +10,11 @@ from fleet.backup.status import Status
 from fleet.backup.volume_status import Latest
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
+from fleet.compose import sharing
 from fleet.errors import BackupFailed
 from fleet.messages import Text, Worded
 from fleet.models import Frozen, Machine
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from fleet.states import MachineState
 
@@ -28,12 +30,20 @@ class DataLoss(Frozen):
     since: datetime | None = None
 
 
+class Unsaved(Frozen):
+    """A path or a Docker volume that applications mount, and that is in no backup."""
+
+    source: str
+    applications: tuple[str, ...]
+
+
 class MachineLoss(Frozen):
     """`machine` is None for Muster's own computer, if that is not in the fleet."""
 
     machine: str | None
     data: tuple[DataLoss, ...]
     has_only_backups: bool
+    unsaved: tuple[Unsaved, ...] = ()
 
 
 def of_fleet(settings: Settings, fleet: Sequence[Machine]) -> list[MachineLoss]:
@@ -46,6 +56,7 @@ def read(settings: Settings, machines: Sequence[Machine | None]) -> list[Machine
     """Raises SetupFailed if a record of volumes is damaged."""
     home, latest = status.read(settings.home), volume_status.read(settings)
     known, both = volumes.read(settings).volumes, repositories(settings)
+    users = sharing.read(settings)
     return [
         decide(
             each.name if each else None,
@@ -55,6 +66,7 @@ def read(settings: Settings, machines: Sequence[Machine | None]) -> list[Machine
             has_home=each is None or is_this_computer(each),
             repositories=[x.name for x in both],
             held=[x.name for x in both if (is_on(x, each) if each else is_local(x))],
+            users=users,
         )
         for each in machines
     ]
@@ -80,6 +92,7 @@ def decide(
     has_home: bool,
     repositories: Sequence[str],
     held: Collection[str],
+    users: Sequence[sharing.User] = (),
 ) -> MachineLoss:
     """The loss of a machine, with which the repositories in `held` die too. Pure."""
     surviving = {*repositories} - {*held}
@@ -107,6 +120,10 @@ def decide(
         machine=machine,
         data=(own, *data) if has_home else tuple(data),
         has_only_backups=bool(held and home.saved_at and own.extent == "all"),
+        unsaved=tuple(
+            Unsaved(source=sanitize(source, 200), applications=tuple(names))
+            for source, names in sharing.unsaved_on(users, machine).items()
+        ),
     )
 
 
@@ -121,6 +138,10 @@ def sentence(loss: MachineLoss, zone: tzinfo) -> Text:
             time=f"{each.since.astimezone(zone):%F %H:%M}" if each.since else "",
         )
         for each in loss.data
+    ]
+    parts += [
+        Text("sharing-unsaved", source=each.source, users=", ".join(each.applications))
+        for each in loss.unsaved
     ]
     if loss.has_only_backups:
         parts.append(Text("backup-loss-backups"))

@@ -1,6 +1,6 @@
 """What a Compose file expects to find on its machine. Pure."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from fleet import data_disk
@@ -45,18 +45,25 @@ class Need(NamedTuple):
         return Text("compose-lacks", kind=self.kind, name=sanitize(self.name), machine=machine)
 
 
-def needs(application: Application, deployed: Application | None = None) -> list[Need]:
-    """The paths in the backup of the `deployed` version are no needs: they follow the volume."""
+def needs(
+    application: Application, deployed: Application | None = None, brought: Collection[str] = ()
+) -> list[Need]:
+    """The paths in the backup of the `deployed` version are no needs: they follow the volume.
+
+    Other applications' volumes come with the `brought` folders.
+    """
     config = application.config
     found = {*_of_mounts(config), *_of_resources(config)}
     found |= {need for each in application.services.values() for need in _of_service(each)}
     found |= {Need("folder", each) for each in joined(config)}
     found |= {Need("direct", each.replace("$", "$$")) for each in outside_paths(application)}
     follow = tuple(f"{x}/" for x in joined(config) if deployed and x in joined(deployed.config))
+    arriving = tuple(f"{each}/" for each in brought)
     return sorted(
         Need(kind, name.replace("$$", "$"))
         for kind, name in found
         if not f"{name}/".startswith((*follow, *_DOCKERS_PATHS))
+        if kind not in {"data", "path"} or not f"{name}/".startswith(arriving)
     )
 
 

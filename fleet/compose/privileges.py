@@ -7,6 +7,7 @@ import posixpath
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
+from urllib.parse import quote
 
 from fleet import data_disk
 
@@ -113,6 +114,11 @@ class Mount(NamedTuple):
 
 def joined(config: Config) -> tuple[str, ...]:
     return tuple(config.get(JOINED, ()))
+
+
+def place_of(path: str) -> str:
+    """Where a volume's backups have a path of the machine."""
+    return "outside/" + quote(path[1:]).replace("-", "%2D").replace("/", "-")
 
 
 def joinable(config: Config) -> list[str]:

@@ -49,6 +49,13 @@ prepare)
     prepare
     echo "$work"
     ;;
+join) # PLACE PATH: back a restored folder up also before its application has started
+    [ -d "$4" ] || exit 0
+    mkdir --parents -- "$folder/$3" "${MUSTER_JOINED%/*}"
+    grep --quiet --no-messages --line-regexp --fixed-strings -- "$3 $4" "$MUSTER_JOINED" ||
+        printf '%s %s\n' "$3" "$4" >>"$MUSTER_JOINED"
+    sync -- "$MUSTER_JOINED"
+    ;;
 layout | restore)
     exec python3 -I -X utf8 -c "$3"
     ;;

@@ -5,6 +5,7 @@ set -eu
 volume=$(realpath --canonicalize-missing -- "${1%/outside/*}")
 table=/var/lib/muster-compose/joined$volume.paths
 shift
+export MUSTER_JOINED="$table"
 [ -f "$table" ] || exec "$@"
 # A container may have put a link into a path, so the folder is entered, checked, and then mounted.
 exec unshare --mount --propagation slave sh -euc '

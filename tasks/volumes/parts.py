@@ -1,30 +1,46 @@
 """Split a restore by file system, so that each disk in a volume gets its own files back. Pure."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
 
 @dataclass(frozen=True)
 class Part:
-    """The file system at the path `at` in a volume. `only` and `without` start there."""
+    """The file system at the path `at` in a volume. `only` and `without` start there.
+
+    `to` is the machine's folder that gets its files, if that is outside of the volume.
+    """
 
     at: str = ""
     only: str = ""
     without: tuple[str, ...] = ()
+    to: str = ""
 
 
-def split(mounts: Collection[str], only: str) -> list[Part]:
-    """The part that has the path `only`, and then one for each mount point below that path."""
+def split(mounts: Collection[str], only: str, outside: Mapping[str, str] = {}) -> list[Part]:
+    """The part that has the path `only`, and then one for each mount point below that path.
+
+    `outside` maps further paths in the volume to their folders, or to "" to leave them out.
+    """
+    mounts = {*mounts, *outside}
     first = max((at for at in mounts if PurePosixPath(only).is_relative_to(at)), default="")
     return [
         Part(
             at,
             _from(at, only) if at == first else "",
             tuple(_from(at, m) for m in _below(at, mounts)),
+            _folder_for(at, outside),
         )
         for at in (first, *_below(only, mounts))
+        if at == first
+        or all(to for x, to in outside.items() if PurePosixPath(at).is_relative_to(x))
     ]
+
+
+def _folder_for(at: str, outside: Mapping[str, str]) -> str:
+    around = (x for x, to in outside.items() if to and PurePosixPath(at).is_relative_to(x))
+    return next((outside[place] + at.removeprefix(place) for place in around), "")
 
 
 def _below(folder: str, paths: Collection[str]) -> list[str]:

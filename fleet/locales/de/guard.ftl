@@ -21,6 +21,7 @@ loss-part = Das { $verb ->
 loss-runs = Das unterbricht laufende Arbeit: { $runs }.
 loss-own-job = { $job } ist Musters eigener Agent: Chat und Seite fehlen, bis sein Ersatz gestartet ist.
 loss-abandoned = Die Daten in { $source } bleiben auf { $machine } zurück: Sie werden nicht gelöscht, aber die Anwendung läuft OHNE sie.
+loss-shared = { $job } VERLIERT die jetzigen Dateien in { $path } auf { $machine }: Sie werden beiseitegelegt und durch die einer Sicherung ersetzt.
 loss-mounts = Auf { $machine } würde das auch die Dateien löschen, die unter { $mounts } eingehängt sind.
 loss-data-backups = Auf { $machine } liegen Musters Sicherungen. { $fate ->
         [deleted] Das LÖSCHT sie

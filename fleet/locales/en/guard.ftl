@@ -21,6 +21,7 @@ loss-part = This { $verb ->
 loss-runs = This interrupts work in progress: { $runs }.
 loss-own-job = { $job } is Muster's own agent: the chat and the page are away until its fallback has started.
 loss-abandoned = The data in { $source } stays behind on { $machine }: it is not deleted, but the application runs WITHOUT it.
+loss-shared = { $job } LOSES its present files in { $path } on { $machine }: they are set aside, and replaced with those of a backup.
 loss-mounts = On { $machine }, this would also delete the files that are mounted at { $mounts }.
 loss-data-backups = { $machine } keeps Muster's backups. { $fate ->
         [deleted] This DELETES them

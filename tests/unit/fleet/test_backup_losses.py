@@ -4,11 +4,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet.backup import losses
+from fleet.backup import losses, volume_status
 from fleet.backup.status import Status
 from fleet.backup.volume_status import Latest
 from fleet.cluster.volumes import Volume
 from tests.support.cluster import ready_machine
+from tests.support.shared_folders import application, record
 
 OLD, NEW = datetime(2026, 3, 1, tzinfo=UTC), datetime(2026, 3, 2, tzinfo=UTC)
 MOVED = Volume(name="notes", machine="pc", origin="former", path="/srv/notes")
@@ -53,3 +54,23 @@ def test_a_pc_that_waits_for_its_approval_is_left_out(settings):
     used = ready_machine("pc", "192.0.2.1", ())
     new = used.model_copy(update={"name": "new", "state": "discovered"})
     assert ["pc", None] == [each.machine for each in losses.of_fleet(settings, [used, new])]
+
+
+def test_what_is_in_no_backup_is_lost_too(settings):
+    record(settings, application("gallery", "/mnt/photos", "/etc/localtime", "./config"), "pc")
+    record(settings, application("frame", "/mnt/photos/"), "pc")
+    record(settings, application("player", "/srv/films/new"), "pc")
+    record(settings, application("loader", "/srv/films", back_up=["/srv/films"]), "pc")
+    record(settings, application("elsewhere", "/mnt/music"), "other")
+    (loss,) = losses.read(settings, [ready_machine("pc", "192.0.2.1", ())])
+    said = losses.sentence(loss, UTC).to("en")
+    assert said.endswith("; all of /mnt/photos (used by frame, gallery), which is in no backup.")
+    assert ["/mnt/photos"] == [each.source for each in loss.unsaved]
+
+
+@pytest.mark.parametrize(("mounts", "lost"), [((), 1), (("/srv/tv/outside/srv-films",), 0)])
+def test_a_folder_counts_as_saved_once_a_backup_has_seen_it(settings, mounts, lost):
+    volume = record(settings, application("tv", "/srv/films", back_up=["/srv/films"]), "pc")
+    volume_status.update(settings, volume.id, saved_at=NEW, mounts=mounts)
+    (loss,) = losses.read(settings, [ready_machine("pc", "192.0.2.1", ())])
+    assert ["/srv/films"] * lost == [each.source for each in loss.unsaved]

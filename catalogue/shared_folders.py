@@ -1,0 +1,102 @@
+"""What previews and the guard say about the folders that applications share."""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from catalogue.operation import Disturbance, refusal
+from fleet.cluster.volumes import overlap
+from fleet.compose import sharing
+from fleet.compose.application import Application
+from fleet.compose.sharing import Route, User
+from fleet.messages import Text
+
+
+def of_deployment(users: Sequence[User], application: Application, machine: str) -> list[Text]:
+    after = sharing.with_version(users, application, machine)
+    return [each.text("used") for each in sharing.shared_by(after, application.name)]
+
+
+def require_one_backup(users: Sequence[User], application: Application, machine: str) -> None:
+    """Raise InvalidRequest if it newly backs up a folder that another application backs up."""
+    name = application.name
+    before = {path for each in users if each.name == name for path in each.joined}
+    for path in sorted({*sharing.user_of(application, machine).joined} - before):
+        for other in (each for each in users if each.machine == machine and each.name != name):
+            if kept := next((x for x in other.kept if overlap(path, x)), None):
+                words = {"path": path, "kept": kept, "keeper": other.name, "job": name}
+                raise refusal("sharing-has-backup", **words)
+
+
+def of_rollback(users: Sequence[User], earlier: Application) -> Iterator[Text]:
+    """A rollback leaves the files of shared folders alone. It may end their backup."""
+    name = earlier.name
+    machine = next((each.machine for each in users if each.name == name), "")
+    after = sharing.with_version(users, earlier, machine)
+    both = {x.path: x for each in (after, users) for x in sharing.shared_by(each, name)}
+    for each in both.values():
+        is_kept = any(sharing.is_in(each.path, x.kept) for x in after if x.machine == machine)
+        yield each.text("loses-backup" if each.keeper and not is_kept else "untouched")
+
+
+def of_removal(users: Sequence[User], name: str, *, delete_data: bool) -> Iterator[Text]:
+    for each in sharing.shared_by(users, name):
+        others = (x for x in users if x.name in each.users and x.name != name)
+        is_kept = not delete_data or any(sharing.is_in(each.path, x.kept) for x in others)
+        yield each.text("loses-backup" if each.keeper and not is_kept else "untouched")
+
+
+@dataclass(frozen=True)
+class Placing:
+    """The volumes `names` are put on `target` together, from their backups or by a move."""
+
+    users: Sequence[User]
+    names: Sequence[str]
+    source: str
+    target: str
+    only: str = ""
+    is_move: bool = False
+
+    def route(self, name: str) -> Route:
+        along = self.names if self.is_move else {*self.names} - {name}
+        return sharing.route(self.users, name, self.target, along).limited_to(self.only)
+
+    @property
+    def disturbed(self) -> list[str]:
+        """The other applications on the target whose files it replaces. They must stop for it."""
+        return sorted({name for _, name in self._replaces()})
+
+    def lines(self) -> list[Text]:
+        """For the preview."""
+        lines, where = dict[str, list[Text]](), {"source": self.source, "target": self.target}
+        behind = {x.name for x in self.users if x.machine == self.source} - {*self.names}
+        for route in map(self.route, self.names):
+            for each in route.folders:
+                is_written = any(overlap(each.path, x) for x in (*route.written, *route.brought))
+                if self.source == self.target:
+                    lines[each.path] = [each.text("replaced" if is_written else "untouched")]
+                elif is_written:
+                    left = (Text("sharing-left", job=x, **where) for x in each.users if x in behind)
+                    lines[each.path] = [each.text("goes", **where), *left]
+                else:
+                    lines[each.path] = [each.text("stays", **where)]
+        return [line for path in sorted(lines) for line in lines[path]]
+
+    def disturbances(self, jobs: Collection[str] = ()) -> dict[str, Disturbance]:
+        """For the guard, by machine. `jobs` use the volumes."""
+        found = {self.source: Disturbance(interrupts=tuple(jobs), abandons=self._abandons())}
+        if replaces := self._replaces():
+            stops = {*self.disturbed, *(jobs if self.source == self.target else ())}
+            found[self.target] = Disturbance(interrupts=tuple(sorted(stops)), replaces=replaces)
+        return {machine: replace(each, machine=machine) for machine, each in found.items()}
+
+    def _replaces(self) -> tuple[tuple[str, str], ...]:
+        written = (each for name in self.names for each in self.route(name).written.items())
+        return tuple(sorted({(path, name) for path, names in written for name in names}))
+
+    def _abandons(self) -> tuple[str, ...]:
+        """A move begins with a backup, which also takes a folder that has only just joined."""
+        left = set[str]()
+        for each in (x for x in self.users if x.name in self.names and self.source != self.target):
+            follow = (*self.route(each.name).brought, *each.joined * self.is_move)
+            left.update(path for path in each.unsaved if not sharing.is_in(path, follow))
+        return tuple(sorted(left))

@@ -1,0 +1,21 @@
+## Folders that several applications share
+
+sharing-folder = { $path } wird von { $users } gemeinsam genutzt und ist in { $is_saved ->
+        [true] der Sicherung von { $keeper }
+       *[false] keiner Sicherung
+    }. { $fate }
+sharing-used = Jede Anwendung sieht, was die anderen dort speichern.
+sharing-untouched = Der Ordner bleibt, wie er ist, mit allen jetzigen Dateien.
+sharing-loses-backup = Der Ordner bleibt, wie er ist, wird aber NICHT MEHR gesichert. Stelle dafür eine der Anwendungen mit --back-up { $path } bereit.
+sharing-replaced = Der Ordner wird für alle ersetzt, und sie halten so lange an.
+sharing-goes = Der Ordner kommt an denselben Pfad auf { $target } und wird dort weiter gemeinsam genutzt.
+sharing-stays = Der Ordner bleibt auf { $source } und kommt nicht nach { $target }.
+sharing-left = { $job } bleibt mit dem alten Ordner auf { $source }, der dann in keiner Sicherung ist. So folgt die Anwendung: muster volume restore { $job } --to { $target }
+sharing-along = Dafür ziehen auch diese mit ihrem Volume um: { $names }.
+sharing-unsaved = { $source } (genutzt von { $users }) vollständig, da es in keiner Sicherung ist
+sharing-has-backup = { $job } kann { $path } nicht sichern, denn { $kept } ist schon in der Sicherung von { $keeper }.
+sharing-has-backup-remedy = Ein gemeinsamer Ordner braucht nur eine Sicherung. Lass --back-up { $path } weg, oder stelle zuerst { $keeper } ohne diese Option bereit.
+sharing-has-files = Der gemeinsame Ordner { $path } kann nicht nach { $machine }, weil dort andere Dateien liegen.
+sharing-has-files-remedy = Verschiebe sie, oder wähle einen anderen Rechner.
+sharing-is-link = Der gemeinsame Ordner { $path } auf { $machine } liegt hinter einem symbolischen Link, deshalb stellt Muster ihn nicht wieder her.
+sharing-is-link-remedy = Ersetze den Link durch einen Ordner.

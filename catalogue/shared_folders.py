@@ -1,14 +1,18 @@
 """What previews and the guard say about the folders that applications share."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import Any
 
 from catalogue.operation import Disturbance, refusal
+from fleet import data_disk
 from fleet.cluster.volumes import overlap
 from fleet.compose import sharing
 from fleet.compose.application import Application
 from fleet.compose.sharing import Route, User
 from fleet.messages import Text
+from fleet.models import Machine
+from fleet.remote_text import sanitize
 
 
 def of_deployment(users: Sequence[User], application: Application, machine: str) -> list[Text]:
@@ -79,7 +83,13 @@ class Placing:
                     lines[each.path] = [each.text("goes", **where), *left]
                 else:
                     lines[each.path] = [each.text("stays", **where)]
-        return [line for path in sorted(lines) for line in lines[path]]
+        for path in (each for each in self._abandons() if not sharing.is_in(each, lines)):
+            names = [x.name for x in self.users if x.name in self.names and path in x.unsaved]
+            words = {"path": sanitize(path, 200), "users": ", ".join(names)}
+            lines[path] = [Text("sharing-not-saved", **words, **where)]
+        along = [Text("sharing-along", names=", ".join(self.names[1:]))]
+        found = [line for path in sorted(lines) for line in lines[path]]
+        return found + along * (self.is_move and len(self.names) > 1)
 
     def disturbances(self, jobs: Collection[str] = ()) -> dict[str, Disturbance]:
         """For the guard, by machine. `jobs` use the volumes."""
@@ -100,3 +110,28 @@ class Placing:
             follow = (*self.route(each.name).brought, *each.joined * self.is_move)
             left.update(path for path in each.unsaved if not sharing.is_in(path, follow))
         return tuple(sorted(left))
+
+
+def drawbacks(users: Sequence[User], source: str, names: Sequence[str], target: Machine) -> int:
+    """How much speaks against restoring these volumes on this machine; lower is better."""
+    placing = Placing(users, names, source, target.name)
+    paths = (path for name in names for path in placing.route(name).written)
+    lacks_disk = not target.data_disk and any(map(data_disk.holds, paths))
+    losses = (len(x.abandons) + 2 * len(x.replaces) for x in placing.disturbances().values())
+    return sum(losses) + lacks_disk
+
+
+def of_replacement(
+    users: Sequence[User], source: str, targets: Mapping[str, str]
+) -> tuple[list[Text], dict[str, Disturbance]]:
+    """The preview's lines and the disturbances of restoring volumes on their `targets`."""
+    lines, found = list[Text](), {source: Disturbance(machine=source)}
+    for names in sharing.journeys(users, targets):
+        placing = Placing(users, names, source, targets[names[0]])
+        lines += placing.lines()
+        for machine, new in placing.disturbances().items():
+            old = found.get(machine, new)
+            kinds = ("abandons", "interrupts", "replaces")
+            both: Any = {k: tuple(sorted({*getattr(old, k), *getattr(new, k)})) for k in kinds}
+            found[machine] = replace(new, **both)
+    return list({each.to("en"): each for each in lines}.values()), found

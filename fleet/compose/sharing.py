@@ -165,6 +165,18 @@ def companions(users: Sequence[User], name: str) -> list[str]:
     return sorted(group - {name})
 
 
+def groups(users: Sequence[User], names: Collection[str]) -> list[tuple[str, ...]]:
+    """These volumes, split into those that belong on one machine."""
+    found = ({name, *companions(users, name)} & {*names} for name in names)
+    return sorted({tuple(sorted(each)) for each in found})
+
+
+def journeys(users: Sequence[User], targets: Mapping[str, str]) -> list[tuple[str, ...]]:
+    """The groups among volumes that go to these machines."""
+    by_target = ([x for x in targets if targets[x] == each] for each in {*targets.values()})
+    return sorted(group for names in by_target for group in groups(users, names))
+
+
 def route(users: Sequence[User], name: str, target: str, along: Collection[str] = ()) -> Route:
     """`along` go to the target with it. Without them, those that have gone ahead count."""
     if not (own := next((each for each in users if each.name == name), None)):

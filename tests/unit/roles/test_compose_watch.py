@@ -4,6 +4,7 @@ The differential test runs it with the real Docker.
 """
 
 import json
+from datetime import UTC, datetime
 from types import SimpleNamespace
 
 import container
@@ -50,7 +51,15 @@ class FakeDocker(project.Project):
         self.starts.append(name)
         runs = name not in self.exits
         self.states[name] = {"Status": "running" if runs else "exited", "Running": runs}
-        self.states[name] |= {"ExitCode": self.exits.get(name, 0), "StartedAt": str(self.now)}
+        self.states[name] |= {"ExitCode": self.exits.get(name, 0), "StartedAt": self.time()}
+        self.states[name]["FinishedAt"] = self.time()
+
+    def end(self, name, code):
+        self.states[name] |= {"Status": "exited", "Running": False, "ExitCode": code}
+        self.states[name]["FinishedAt"] = self.time()
+
+    def time(self):
+        return f"{datetime.fromtimestamp(self.now, UTC):%FT%T}.123456789Z"
 
     def containers(self):
         prefix = "com.docker.compose"
@@ -102,6 +111,30 @@ def test_a_crash_loop_is_reported_late_and_never_interrupts_a_slow_database(dock
     docker.exits.clear()
     assert {"db": "healthy", "web": "healthy"} == docker.after(130)
     assert (1, []) == (docker.starts.count("db"), docker.watch.problems)
+
+
+@pytest.mark.parametrize("seconds", [46, 4])
+def test_a_container_that_ends_with_0_and_restarts_has_not_crashed(docker, seconds):
+    docker.run_task(web={}, tick={"restart": "always"})
+    docker.after(6)
+    for _ in range(6):
+        runs = docker.starts.count("tick")
+        docker.end("tick", 0)
+        for _ in range(seconds // 2):
+            assert {"tick": "healthy", "web": "healthy"} == docker.after(2)
+        docker.after(60 * (runs == docker.starts.count("tick")))
+        assert runs + 1 == docker.starts.count("tick")
+    docker.end("tick", 1)
+    assert "dead" == docker.after(2)["tick"]
+
+
+def test_a_server_that_ends_with_0_at_once_has_crashed(docker, monkeypatch):
+    monkeypatch.setattr(container, "_listens", lambda _: True)
+    docker.run_task(web={"restart": "always"})
+    docker.after(4)
+    docker.exits["web"] = 0
+    docker.end("web", 0)
+    assert ({"web": "dead"}, True) == (docker.after(60), docker.watch.has_failed)
 
 
 def test_a_single_container_has_nothing_to_wait_for(docker):

@@ -3,6 +3,7 @@
 import re
 import time
 from contextlib import suppress
+from datetime import datetime
 from pathlib import Path
 from threading import Thread
 from typing import Any
@@ -24,6 +25,8 @@ _LISTENS = re.compile(r": (?!0B00007F)\w+:\w+ \w+:0000 0A ")
 class Container:
     """It is done once it exits with 0, unless it is a server or has listened on a port.
 
+    Those are restarted. One that ends with 0 and is restarted stays healthy, like a timer's loop.
+
     `policy` is `no` or `on-failure[:N]` if the file limits its restarts. Its log before the time
     `since` belongs to earlier tasks.
     """
@@ -35,6 +38,7 @@ class Container:
         self.health, self.problem, self.crashes, self._last_output = "starting", "", 0, b""
         self.is_waiting, self.stays_dead, self._quick_crashes = True, False, 0
         self._phase, self._since, self._has_listened = ("", ""), 0.0, False
+        self._has_ended_well = False
         self._copier, self._copied_until, self._log_number = Thread(), since, 0
 
     @property
@@ -62,23 +66,33 @@ class Container:
             self.crashes *= age < _FORGIVEN_SECONDS
             self._quick_crashes *= age < _STEADY_SECONDS
             self.health, self.problem = _health(state, age, self.crashes, self._has_listened)
+            if self.health == "starting" and self._has_ended_well:
+                self.health, self.problem = "healthy", ""
         elif (
             (code := state["ExitCode"])
             or self._is_server
             or (self._has_listened and not self._policy)
         ):
-            self.crashes += is_new
+            self._has_ended_well = self._is_good_end(details)
+            self.crashes = 0 if self._has_ended_well else self.crashes + is_new
             self._quick_crashes += is_new
             cause = " (out of memory)" if state["OOMKilled"] else _CAUSES.get(code, "")
-            self.health, self.problem = (
-                "dead",
-                f"exited with {code}{cause} {state['Error']}".strip(),
-            )
+            death = "dead", f"exited with {code}{cause} {state['Error']}".strip()
+            self.health, self.problem = ("healthy", "") if self._has_ended_well else death
             self.stays_dead = not _may_restart(self._policy, code, self.crashes)
             if not self.stays_dead and age >= backoff(self._quick_crashes):
                 self.start()
         else:
             self.health, self.problem = "done", ""
+
+    def _is_good_end(self, details: Any) -> bool:
+        """A server that gives up at once has failed, whatever its exit code."""
+        state = details["State"]
+        if state["ExitCode"] or state["OOMKilled"] or state["Error"] or self._policy:
+            return False
+        began, ended = (datetime.fromisoformat(state[x][:19]) for x in ("StartedAt", "FinishedAt"))
+        serves = self._has_listened or details["HostConfig"].get("PortBindings")
+        return not serves or (ended - began).total_seconds() >= _STEADY_SECONDS
 
     def start(self) -> None:
         try:

@@ -40,7 +40,7 @@ def review(
     cluster = Cluster(settings, list(known))
     if application := file.application:
         _require_joined_apart(settings, application)
-        _require_whole_data(settings, application.name, file)
+        _require_whole_data(cluster, application.name, file)
         if application.is_root and _is_for_control_node(cluster, application):
             application = application.model_copy(update={"on_control_node": True})
         set_up = first_application.missing(cluster, set_up)
@@ -79,25 +79,44 @@ def _require_joined_apart(settings: Settings, application: Application) -> None:
             raise refusal("compose-joins-other-data", path=path, owner=owner)
 
 
-def _require_whole_data(settings: Settings, name: str, file: JobFile) -> None:
+def awaits_data(cluster: Cluster, name: str) -> bool:
+    """Whether an application's first copy has begun, and it has not started since.
+
+    Only its machine knows the latter: the home may have been restored to the time of that copy.
+    """
+    present, volume = (
+        records.deployed(cluster.settings.home, name),
+        placing.volume_of(cluster, name),
+    )
+    if not (present and present.awaits_data and volume):
+        return False
+    runner = Runner(Shell(cluster.settings, cluster.named(volume.machine)))
+    return not runner.describe(volume.path).has_started
+
+
+def _require_whole_data(cluster: Cluster, name: str, file: JobFile) -> None:
     """After an interrupted first copy, only a deployment that resumes it may go ahead."""
-    present = records.deployed(settings.home, name)
-    if present and present.awaits_data and not file.awaits_data:
+    if not file.awaits_data and awaits_data(cluster, name):
         raise refusal("access-incomplete", job=name)
 
 
 def _with_changes(
     cluster: Cluster, new: records.Version, place: placing.Place, plans: dict[str, Plan]
 ) -> dict[str, Plan]:
-    """Add how an application differs from its deployed version, to the plan in each language."""
+    """Add how an application differs from its machine's version, to the plan in each language."""
     name = new.application.name
     record, volume = records.read(cluster.settings.home, name), placing.volume_of(cluster, name)
     if not (record and volume):
         return plans
     found, warnings = changes.Comparison(), list(changes.dropped_options(record.present, new))
-    lines = list(changes.differences(record.present.application, new.application))
+    runner, old = Runner(Shell(cluster.settings, place.machine, is_preview=True)), record.present
+    if other := runner.describe(volume.path).other_than(old):
+        lines = list(other.changes_to(new.application))
+        warnings.append(Text("change-other-version", job=name, machine=place.machine.name))
+    else:
+        lines = list(changes.of_configs(old.application.config, new.application.config))
+    lines += changes.of_options(old.application, new.application)
     if place.is_prepared:
-        runner = Runner(Shell(cluster.settings, place.machine, is_preview=True))
         found = runner.compare(volume.path, new.application)
         lines += found.changes()
         warnings += found.warnings(volume.path)

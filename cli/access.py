@@ -9,6 +9,7 @@ import subprocess
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
+from pathlib import Path
 
 import typer
 
@@ -23,6 +24,7 @@ from fleet.host.ssh_options import write_known_hosts
 from fleet.messages import localized, translations
 from fleet.models import Machine
 from fleet.registry import machines
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
 _RSYNC = ("rsync", "--recursive", "--links", "--times", "--partial-dir=.rsync-partial", "-h")
@@ -85,6 +87,12 @@ def copy_in(settings: Settings, sources: Sequence[str], name: str, path: str, se
         if len(sources) > 1 or os.path.isdir(sources[0]):
             path = posixpath.join(path, "")
     with _remote(settings, "copy_in", name, path, service) as remote:
+        nested = remote.nested()
+        with privileges.as_root():
+            hidden = [posixpath.join(path, each) for each in nested if _is_filled(sources, each)]
+        if hidden:
+            words = {"path": sanitize(str(remote)), "detail": sanitize(", ".join(hidden))}
+            raise localized(InvalidRequest, "access-hidden", **words)
         _rsync(remote, ["receive"], *_OWNERS, *sources, _REMOTE)
 
 
@@ -112,9 +120,22 @@ def _remote(
 ) -> Iterator[RemotePath]:
     volume = volume_of(settings, name)
     with access(settings, volume.machine, action, path=f"{name}:{path}") as machine:
-        yield RemotePath(settings, machine, volume, path, service)
-        if volume_of(settings, name).machine != volume.machine:
-            raise localized(InvalidRequest, "access-moved", job=name)
+        remote = RemotePath(settings, machine, volume, path, service)
+        with remote.in_place():
+            yield remote
+
+
+def _is_filled(sources: Sequence[str], inner: str) -> bool:
+    """Whether rsync would put a file at or below this path in its destination."""
+    for source in sources:
+        top = Path(source) if source.endswith(("/", "/.")) else Path(source).parent
+        if (path := top / inner).is_relative_to(source) and _has_content(path):
+            return True
+    return False
+
+
+def _has_content(path: Path) -> bool:
+    return any(path.iterdir()) if path.is_dir() else os.path.lexists(path)
 
 
 def _rsync(remote: RemotePath, request: Sequence[object], *arguments: str) -> None:

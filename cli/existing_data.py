@@ -12,10 +12,13 @@ from typing import Any
 import typer
 from rich.filesize import decimal
 
+from catalogue import deploying
+from catalogue.operation import Cluster
 from catalogue.subjects.deploy import deploy_expert
 from catalogue.submission import Submitted
 from cli import access
 from cli.operation_run import follow_log, submit
+from cli.registry import known_machines
 from clients.ssh.files_member import size_of
 from fleet.cluster import volumes
 from fleet.compose import records
@@ -90,4 +93,4 @@ class ExistingData:
     def _has_never_run(self, name: str) -> bool:
         if all(each.name != name for each in volumes.read(self.settings).volumes):
             return True
-        return bool((file := records.deployed(self.settings.home, name)) and file.awaits_data)
+        return deploying.awaits_data(Cluster(self.settings, known_machines(self.settings)), name)

@@ -10,6 +10,7 @@ from catalogue.operation import Disturbance
 from fleet.cluster import job_names, job_secrets
 from fleet.cluster.deployments import Deployment, Plan
 from fleet.cluster.plan_digest import require_approved
+from fleet.compose import activity
 from fleet.configuration import job_files
 from fleet.configuration.job_files import JobFile
 from fleet.errors import InvalidRequest
@@ -55,12 +56,14 @@ def deploy_job(
     run, log = current_run(), get_run_logger()
     file = _read(run, name, variables, digest)
     if file.application:
-        if create_cluster:
-            first_application.create_cluster(run)
-        if backup_on:
-            first_application.set_up_backups(run, backup_on, copy_on)
-        lifecycle = ClusterActor(run, log).application(file.application.name)
-        lifecycle.deploy(file, detach=detach, guard=lambda found: check(run, found, accept or ()))
+        job_secrets.hide(run.settings.home, file.application.name, file.secrets())
+        with activity.during(run.settings, file.application.name, "deploying", log.info):
+            if create_cluster:
+                first_application.create_cluster(run)
+            if backup_on:
+                first_application.set_up_backups(run, backup_on, copy_on)
+            lifecycle = ClusterActor(run, log).application(file.application.name)
+            lifecycle.deploy(file, detach=detach, guard=lambda x: check(run, x, accept or ()))
         if file.awaits_data:
             return f"{file.application.name} is ready for its data."
         return report_job(run, log, file.application.name).state.sentence

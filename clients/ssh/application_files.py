@@ -17,7 +17,7 @@ from clients.ssh import files_member
 from clients.ssh.client import CLOSED, error_output
 from clients.ssh.files_member import ANSWER, CHUNK, REFUSAL
 from fleet.cluster import job_names, volumes
-from fleet.compose import bundle
+from fleet.compose import activity, bundle
 from fleet.errors import ConfigurationFailed, InvalidRequest, MusterError
 from fleet.host.dialogue import dialogue
 from fleet.host.ssh_logins import login
@@ -99,6 +99,19 @@ class RemotePath:
         with self._asking("browse") as stream:
             return FileListing.model_validate(_answer(stream))
 
+    def nested(self) -> list[str]:
+        """The relative paths at which other mounts hide this folder's files."""
+        with self._asking("nested") as stream:
+            return list(map(str, _answer(stream)))
+
+    @contextmanager
+    def in_place(self) -> Iterator[None]:
+        """No restore or move may begin in this block, and none may be under way."""
+        with activity.in_place(self.settings, self.volume.name):
+            if volume_of(self.settings, self.volume.name) != self.volume:
+                raise localized(InvalidRequest, "access-moved", job=self.volume.name)
+            yield
+
     @contextmanager
     def read(self) -> Iterator[tuple[int, Iterator[bytes]]]:
         """A file's size and content."""
@@ -108,7 +121,7 @@ class RemotePath:
 
     def write(self, content: Iterable[bytes], size: int, *, replace: bool) -> None:
         """The file appears only once it is complete."""
-        with self._asking("write", size, replace) as stream:
+        with self.in_place(), self._asking("write", size, replace) as stream:
             _answer(stream)
             stream.writelines(content)
             stream.flush()
@@ -129,7 +142,7 @@ class RemotePath:
         found = re.search(rf"{REFUSAL}([a-z-]+)(.*)", said)
         if found and has_message(key := f"access-{found[1]}"):
             kind = ConfigurationFailed if found[1] in {"failed", "no-rsync"} else InvalidRequest
-            return localized(kind, key, detail=sanitize(found[2], 2000), **words)
+            return localized(kind, key, detail=sanitize(found[2].strip(), 2000), **words)
         if exit_code == SSH_FAILED:
             return connection_error(self.machine, re.sub(r"\nrsync.*", "", said))
         detail = sanitize(said[-600:], 600).rstrip(".") or "no answer"

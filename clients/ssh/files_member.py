@@ -24,6 +24,7 @@ ANSWER, REFUSAL = "muster-answer ", "muster-refusal "
 CHUNK = 1 << 18
 _MOST_ENTRIES = 10_000
 _SYSTEM = re.compile(r"/((boot|dev|etc|lib|proc|run|sys|usr|var/run)(/.*)?)?")
+_SIGNS_OF_A_START = ("written.json", "record.json")  # as in the runner's description.py
 _REASONS = {errno.ELOOP: "link", errno.ENOENT: "missing", errno.ENOSPC: "full"}
 _CLONE_NEWNS, _MS_RBIND, _MS_RSLAVE = 0x20000, 0x5000, 0x84000
 _MOUNT_SETATTR, _AT_FDCWD, _AT_RECURSIVE, _NOSYMFOLLOW, _NODEV = 442, -100, 0x8000, 0x200000, 4
@@ -40,28 +41,38 @@ class Mount(NamedTuple):
     target: Path
     source: Path
     is_read_only: bool = False
+    is_reachable: bool = True
 
 
 def mounts_of(compose: Any, folder: Path) -> Iterator[Mount]:
-    """The mounts with data, without the system's folders and foreign volumes. Pure."""
+    """The system's folders, foreign volumes, tmpfs, configs and secrets are unreachable. Pure."""
     for name, service in compose["services"].items():
-        for each in service.get("volumes", ()):
+        others = [each.partition(":")[0] for each in service.get("tmpfs", ())]
+        others += [x.get("target", "") for k in ("configs", "secrets") for x in service.get(k, ())]
+        unreachable = [{"type": "other", "target": x} for x in others if x.startswith("/")]
+        for each in (*service.get("volumes", ()), *unreachable):
             source = each.get("source", "")
             if each["type"] != "bind":
                 options = (compose["volumes"].get(source) or {}).get("driver_opts") or {}
                 source = options.get("device", "") * (options.get("o") == "bind")
-            if source and not _SYSTEM.fullmatch(source):
-                source = source.replace("${MUSTER_FOLDER}", str(folder)).replace("$$", "$")
-                target = Path("/", each["target"].replace("$$", "$"))
-                yield Mount(name, target, folder / "files" / source, bool(each.get("read_only")))
+            is_reachable = bool(source) and not _SYSTEM.fullmatch(source)
+            source = source.replace("${MUSTER_FOLDER}", str(folder)).replace("$$", "$")
+            target, is_read_only = (
+                Path("/", each["target"].replace("$$", "$")),
+                each.get("read_only"),
+            )
+            yield Mount(name, target, folder / "files" / source, bool(is_read_only), is_reachable)
 
 
 def mount_at(mounts: list[Mount], path: Path, service: str) -> Mount:
     """The innermost mount that holds a container's path. Pure."""
     around = [x for x in mounts if service in {"", x.service} and path.is_relative_to(x.target)]
-    if not around or ".." in path.parts:
-        raise Refused("unmounted", ", ".join(f"{x.target} ({x.service})" for x in mounts) or "-")
-    inner = {x.service: x for x in sorted(around, key=lambda x: x.target)}
+    if not any(x.is_reachable for x in around) or ".." in path.parts:
+        shown = (f"{x.target} ({x.service})" for x in mounts if x.is_reachable)
+        raise Refused("unmounted", ", ".join(shown) or "-")
+    innermost = {x.service: x for x in sorted(around, key=lambda x: x.target)}
+    if not (inner := {name: x for name, x in innermost.items() if x.is_reachable}):
+        raise Refused("hidden", str(max(x.target for x in innermost.values())))
     if len({x.source / path.relative_to(x.target) for x in inner.values()}) > 1:
         raise Refused("ambiguous", ", ".join(inner))
     return min(inner.values(), key=lambda x: x.is_read_only)
@@ -85,7 +96,7 @@ class Files:
             paths = sorted(self._enter().iterdir())
             found = [(self._service, self._path / each.name, each) for each in paths]
         else:
-            found = [each[:3] for each in self._mounts]
+            found = [each[:3] for each in self._mounts if each.is_reachable]
         entries, kinds = [], {stat.S_IFDIR: "folder", stat.S_IFREG: "file", stat.S_IFLNK: "link"}
         for service, path, source in found[:_MOST_ENTRIES]:
             with suppress(FileNotFoundError):
@@ -94,6 +105,16 @@ class Files:
                 kind = kinds.get(stat.S_IFMT(status.st_mode), "other")
                 entries.append(entry | {"kind": kind, "changed": int(status.st_mtime)})
         _answer({"entries": entries, "cut": len(found) > _MOST_ENTRIES})
+
+    def nested(self) -> None:
+        """Answer with the relative paths of the mounts below this path."""
+        service = mount_at(self._mounts, self._path, self._service).service
+        below = (
+            x.target
+            for x in self._mounts
+            if x.service == service and self._path in x.target.parents
+        )
+        _answer([str(each.relative_to(self._path)) for each in below])
 
     def read(self) -> None:
         """Answer with a file's size, and then its bytes."""
@@ -138,6 +159,8 @@ class Files:
 
     def seed(self, size: int) -> None:
         """Receive a path of the owner's folder. Under a service of root's, it keeps its owners."""
+        if any((self._folder / each).exists() for each in _SIGNS_OF_A_START):
+            raise Refused("has-started")
         (top := self._folder / "files").mkdir(exist_ok=True)
         user = self._user(top / self._path)
         path = _confine(top, Path("/files")) / self._path
@@ -168,7 +191,7 @@ class Files:
         """The user of a service that mounts this, unless it is root or the runner cannot tell."""
         with suppress(Exception):  # the runner may be older, or Docker may be down
             user_of = self._module("project").user_of
-            uses = [each for each in self._mounts if each.source == source]
+            uses = [each for each in self._mounts if each.is_reachable and each.source == source]
             for each in [x for x in uses if not x.is_read_only] or uses:
                 if (user := user_of(self._compose["services"][each.service]))[0]:
                     return user

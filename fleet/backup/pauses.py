@@ -5,6 +5,7 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 
+from fleet.compose import activity
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -27,8 +28,8 @@ def announce(settings: Settings, jobs: Collection[str], seconds: float) -> None:
 
 
 def paused_jobs(settings: Settings) -> set[str]:
-    """The names of the jobs that are paused, or were a moment ago."""
-    return paused_in(settings.home)
+    """The names of the jobs that are paused, or were a moment ago, also by a restore or a move."""
+    return paused_in(settings.home) | activity.placed(settings)
 
 
 def paused_in(home: Path) -> set[str]:

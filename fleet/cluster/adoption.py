@@ -139,8 +139,6 @@ def is_newer(copy: Record, own: Record | None, deployed: int | None) -> bool:
     if own is None:
         return True
     ours, theirs = own.present.revision, copy.present.revision
-    if not ours:  # an interrupted deployment, which only the home knows
-        return False
     return theirs > ours if deployed is None else theirs == deployed != ours
 
 

@@ -25,6 +25,7 @@ from fleet.backup.repository import is_configured
 from fleet.cluster import adoption, job_names, job_secrets, volumes
 from fleet.compose import records
 from fleet.compose.application import Application
+from fleet.compose.description import Description
 from fleet.compose.job import job_of
 from fleet.compose.records import Record, Version, WayBack
 from fleet.compose.release import release_of
@@ -39,6 +40,7 @@ from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
+from flows.steps import differences
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import play_again
 from tasks.backup import second, work
@@ -51,6 +53,7 @@ from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.restore import source_of
 
 _RESUME_SECONDS = 60.0
+_NOTHING = Description(exists=False, has_started=False)
 
 
 def lock_path(settings: Settings, name: str) -> Path:
@@ -83,6 +86,9 @@ class Lifecycle:
             machine = self._prepare(approved)
             runner = Runner(Shell(settings, machine), self.log.info)
             volume = placing.volume_of(self._cluster(), self.name)
+            there = runner.describe(volume.path) if volume else _NOTHING
+            if file.awaits_data and there.has_started:
+                raise refusal("access-has-started", path=self.name, machine=machine.name)
             lost = runner.compare(volume.path, approved).unmounted if volume else ()
             if lost and guard:
                 run_step("guard", lambda: guard({machine.name: Disturbance(abandons=lost)}))
@@ -90,7 +96,8 @@ class Lifecycle:
                 self._adopt(version, runner, volume)
             old = runner.pins(volume.path) if volume else {}
             pins = run_step("look up images", lambda: runner.resolve(application, {**old, **newer}))
-            before = records.read(settings.home, self.name) or Record(present=version)
+            intended = records.read(settings.home, self.name) or Record(present=version)
+            before = self._as_it_runs(intended, runner, volume, there) if volume else intended
             with ThreadPoolExecutor(1) as pool:
                 pull = partial(run_step, "pull images", lambda: runner.pull(application, pins))
                 pulled = pool.submit(copy_context().run, pull)
@@ -102,7 +109,8 @@ class Lifecycle:
                 if more := [sanitize(each) for each in found if each not in lost]:
                     raise refusal("change-image-drops-volume", paths=", ".join(more))
             version = version.model_copy(update={"images": tuple(pins.values())})
-            if (old, before.present.application) != (pins, application) or approved.overwrite:
+            is_other = approved.overwrite or there.other_than(before.present)
+            if (old, before.present.application) != (pins, application) or is_other:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before)))
             revision = runner.write(volume.path, "release.json", release)
@@ -111,10 +119,12 @@ class Lifecycle:
             version = version.model_copy(update={"revision": revision})
             copy = Record(present=version, way_back=self._record().way_back)
             runner.write(volume.path, RECORD, copy.model_dump_json())
+            self._keep(copy)
+            differences.refresh(self.run, self.name)
             try:
                 self._start(version, detach=detach)
             finally:
-                runner.discard(before.images - self._record().images)
+                runner.discard((before.images | intended.images) - self._record().images)
             if not detach:
                 self._back_up_first(volume)
 
@@ -125,7 +135,8 @@ class Lifecycle:
     def go_back(self) -> None:
         """Restore the backup from before the last change, which pins the images of that time."""
         settings = self.run.settings
-        with self._locked(), work.locked(settings):
+        restoring = differences.changing(self.run, self.name, "restoring", self.log.info)
+        with self._locked(), work.locked(settings), restoring:
             record, volume = self._record(), self._volume()
             if not (way := record.way_back):
                 raise refusal("job-no-earlier-version", job=self.name)
@@ -170,6 +181,17 @@ class Lifecycle:
         if not place.is_prepared:
             play_again("compose.yaml", [place.machine])
         return place.machine
+
+    def _as_it_runs(
+        self, record: Record, runner: Runner, volume: volumes.Volume, there: Description
+    ) -> Record:
+        """The record with the machine's version, after a restore of the volume or of the home."""
+        is_started = record.present.file.awaits_data and there.has_started
+        if is_started or there.other_than(record.present):
+            copy = adoption.parse_copy(self.name, runner.record(volume.path))
+            if copy and not there.other_than(copy.present):
+                return record.model_copy(update={"present": copy.present})
+        return record
 
     def _adopt(self, version: Version, runner: Runner, volume: volumes.Volume) -> None:
         """Record an application whose record is lost. Its database still has the old password."""

@@ -1,7 +1,8 @@
 """Adopt the volumes and applications that the home lacks, and reschedule jobs that are down."""
 
 import asyncio
-from collections.abc import Sequence
+import time
+from collections.abc import Iterator, Sequence
 from contextlib import nullcontext, suppress
 
 from clients.cluster import connection, runner_updates, volume_jobs
@@ -10,7 +11,7 @@ from clients.errors import NotFound
 from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
 from fleet.backup import recovery
-from fleet.cluster import adoption, job_names, job_secrets, replacement, runners, volumes
+from fleet.cluster import adoption, job_names, job_secrets, runners, volumes
 from fleet.cluster.status import Finding
 from fleet.compose import records
 from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError, Unreachable
@@ -18,10 +19,18 @@ from fleet.host import locks
 from fleet.models import Machine
 from fleet.settings import Settings
 from flows.runtime.runs import Run, machines_held
+from flows.steps import differences
 from flows.steps.applications import lock_path
 from flows.steps.cluster_jobs import on_jobs
 from tasks.backup import work
 from tasks.retry import Log
+
+
+def compare(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
+    """Adopt, and record the findings at once: a move may outdate them before the check ends."""
+    began = time.time()
+    differences.publish(run, findings := adopt(run, members, log), began)
+    return findings
 
 
 def adopt(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
@@ -33,11 +42,11 @@ def adopt(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         return []
     except MusterError as error:  # the repairs that follow may remove the cause
         return [adoption.finding("not-compared", "cluster", "volumes", reason=str(error))]
-    placement = volumes.read(run.settings)
+    placement, findings = volumes.read(run.settings), list(_confirmed(run, members, findings))
     names |= {*placement.applications, *(each.name for each in adopted)}
     for machine in members:
         with suppress(MusterError):  # it is still dead
-            findings += _newer_copies(run.settings, placement, machine)
+            findings += differences.left_over(run, machine)
         for volume in (each for each in placement.on(machine.name) if each.name in names):
             try:
                 with locks.hold(lock_path(run.settings, volume.name), what=volume.name, timeout=0):
@@ -66,17 +75,25 @@ def reschedule(run: Run, log: Log) -> None:
                 log.warning("%s cannot be rescheduled: %s", name, error)
 
 
-def _newer_copies(
-    settings: Settings, placement: volumes.Placement, machine: Machine
-) -> list[Finding]:
-    """Name the data that a replaced member has come back with, until the owner has removed it."""
-    if (record := replacement.read(settings, machine)) == replacement.Record():
-        return []
-    (shell := Shell(settings, machine)).output(["true"])
-    paths = {x.name: x.former[machine.name] for x in record.moved(placement, machine.name)}
-    kept = {name: x for name, x in paths.items() if not shell.run(["test", "-d", x]).exit_code}
-    replacement.write(settings, machine, replacement.Record(volumes=tuple(kept)))
-    return [adoption.finding("newer-copy", machine.name, name, path=x) for name, x in kept.items()]
+def _confirmed(
+    run: Run, members: Sequence[Machine], findings: Sequence[Finding]
+) -> Iterator[Finding]:
+    """Nomad may not offer a volume that is there, so ask the machine before advising a removal."""
+    placement = volumes.read(run.settings)
+    for each in findings:
+        problem, _, name = each.topic.partition(":")
+        if problem != "application-gone":
+            yield each
+            continue
+        for machine in (x for x in members if x.name == each.where):
+            with suppress(MusterError):
+                path = placement.choose(name, machine.name).path
+                is_there = Runner(Shell(run.settings, machine)).describe(path).has_started
+                yield (
+                    adoption.finding("not-offered", each.where, name, path=path)
+                    if is_there
+                    else each
+                )
 
 
 def _adopt_volumes(run: Run, members: Sequence[Machine], log: Log) -> adoption.Decision:
@@ -134,13 +151,20 @@ def _compare_records(run: Run, machine: Machine, volume: volumes.Volume, log: Lo
         return []  # a plain job can write anything into its volume
     runner = Runner(Shell(settings, machine))
     copy = adoption.parse_copy(name, runner.record(volume.path))
-    if copy and adoption.is_newer(copy, own, deployed):
+    found = runner.describe(volume.path)
+    # An interrupted deployment has written its release, but not yet its record.
+    is_interrupted = (
+        own and copy and found.other_than(copy.present) and not found.other_than(own.present)
+    )
+    if copy and adoption.is_newer(copy, own, deployed) and not is_interrupted:
         job_secrets.keep(settings.home, name, copy.present.file.secrets())
         job_names.remember(settings.home, name)
         records.write(settings.home, copy)
         log.info("adopted the application %s", volume)
     elif not own and deployed is not None:
         return [adoption.finding("no-record", machine.name, name, path=volume.path)]
+    elif own and found.other_than(own.present):
+        return differences.other_version(machine, own, found)
     elif own and own != copy and own.present.revision == deployed:
         lock = locks.machine_lock_path(settings.locks_dir, machine.id)
         with locks.hold(lock, what=machine.name, timeout=0):  # a restore replaces the folder

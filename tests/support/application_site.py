@@ -30,6 +30,7 @@ from fleet.cluster import job_details, job_secrets, volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.deployments import JobReport, JobState
 from fleet.compose import changes, fit, records
+from fleet.compose.description import Description
 from fleet.compose.portable import ComposeChoices
 from fleet.compose.source import Source, uploaded
 from fleet.configuration import job_files
@@ -176,6 +177,9 @@ class ApplicationSite:
                 memory=lambda *_, **__: Counter(),
             ),
             patch.multiple(Runner, survey=survey, compare=lambda *_: changes.Comparison()),
+            patch.object(
+                Runner, "describe", return_value=Description(exists=True, has_started=True)
+            ),
             patch.object(Runner, "unmet", return_value=[]),
             patch.object(JobDetails, "source", source),
             patch.object(LogReader, "read", log),

@@ -16,15 +16,17 @@ import pytest
 
 from catalogue.deploying import review as real_review
 from catalogue.submission import Submitted
+from cli import access
 from clients.ssh.application_files import RemotePath, volume_of
 from fleet.cluster.deployments import Plan
-from fleet.compose import bundle, records
-from fleet.errors import InvalidRequest, MusterError
+from fleet.compose import activity, bundle, records
+from fleet.compose.application import Application
+from fleet.errors import DeadlineExceeded, InvalidRequest, MusterError
 from fleet.registry import audit, machines
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from tests.support.command_line import run_muster
-from tests.support.loopback_member import Member, loopback_member
+from tests.support.loopback_member import WIKI, Member, loopback_member
 from tests.support.sample_fleet import add_machine
 
 ODD = "Amélie [2001] $(it's) *.mkv"
@@ -129,6 +131,54 @@ def test_links_lead_nowhere(member: Member, top: Path) -> None:
     assert (top / "out/link").is_symlink()
     job("cp", new.parent, "wiki:/media")
     assert [other] == list(other.parent.iterdir())
+
+
+def test_nothing_is_copied_to_where_a_nested_mount_hides_it(member: Member, top: Path) -> None:
+    mounts = [
+        {"type": "bind", "source": "./data", "target": "/data"},
+        {"type": "bind", "source": "./cache", "target": "/data/cache"},
+        {"type": "volume", "source": "media", "target": "/data/media"},
+    ]
+    nfs = {"driver_opts": {"type": "nfs", "o": "addr=192.0.2.9", "device": ":/media"}}
+    web = {"image": "i", "user": "0:0", "volumes": mounts, "tmpfs": ["/data/tmp:size=1m"]}
+    config = {"services": {"web": web}, "volumes": {"media": nfs}}
+    member.hold(WIKI.model_copy(update={"application": Application(name="wiki", config=config)}))
+    (data := member.folder / "files/data").mkdir(parents=True)
+    film = write(top / "own/cache/film")
+    for source, path in (
+        (film, "/data/media/film"),
+        (film, "/data/tmp/"),
+        (film.parent, "/data"),
+        (f"{top}/own/", "/data"),
+    ):
+        assert "is another mount" in job("cp", source, f"wiki:{path}", code=1)
+    assert [] == list(data.iterdir())
+    job("cp", top / "own", "wiki:/data")
+    assert (data / "own/cache/film").exists()
+
+
+@pytest.mark.parametrize(("kind", "said"), [("moving", "moved"), ("restoring", "restored")])
+def test_copies_and_a_move_or_restore_exclude_each_other(
+    member: Member, top: Path, kind: activity.Activity, said: str
+) -> None:
+    films = member.deploy_wiki()
+    with member.registry.read() as session:
+        machine = machines.get(session, "attic-3")
+    remote = RemotePath(member.settings, machine, volume_of(member.settings, "wiki"), "/media/film")
+    with activity.during(member.settings, "wiki", kind):
+        assert f"is being {said}" in job("cp", write(top / "film"), "wiki:/media", code=1)
+        with pytest.raises(InvalidRequest, match=f"is being {said}"):
+            remote.write([b"film"], 4, replace=False)
+    assert [] == list(films.iterdir())
+
+    def upload() -> Iterator[bytes]:
+        impatient = member.settings.model_copy(update={"lock_timeout": 0})
+        with pytest.raises(DeadlineExceeded), activity.during(impatient, "wiki", kind):
+            pass
+        yield b"film"
+
+    remote.write(upload(), 4, replace=False)
+    assert b"film" == (films / "film").read_bytes()
 
 
 def test_mistakes_are_explained(member: Member, top: Path) -> None:
@@ -242,4 +292,16 @@ def test_existing_data_arrives_before_the_first_start_and_never_again(
     assert (file.parent / "app.db").read_bytes() == (files / "app.db").read_bytes()
     write(files / "db/table", b"newer")
     job("deploy", file, "--yes")
+    assert b"newer" == (files / "db/table").read_bytes()
+    # The application has run, and the home returns to the time of the copy.
+    write(member.folder / "written.json", b"{}")
+    earlier = records.deployed(member.settings.home, "wiki")
+    assert earlier
+    member.hold(earlier.model_copy(update={"awaits_data": True}))
+    with pytest.raises(InvalidRequest, match="already started on attic-3"):
+        access.seed(member.settings, str(file.parent / "db"), "wiki", "db", 1)
+    with monkeypatch.context() as patch:
+        patch.setattr("catalogue.deploying.review", real_review)
+        assert "has not finished" not in job("deploy", file, "--yes", "--no-copy", code=1)
+    assert "will copy" not in job("deploy", file, "--yes")
     assert b"newer" == (files / "db/table").read_bytes()

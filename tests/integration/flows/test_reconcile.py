@@ -99,6 +99,13 @@ def test_a_missing_copy_is_reported_or_written(run, folder):
     assert RECORD.model_dump_json() == (folder / "record.json").read_text()
 
 
+def test_a_revision_that_nomad_runs_is_adopted_over_an_unfinished_first_copy(run):
+    waiting = FILE.model_copy(update={"awaits_data": True})
+    records.write(run.settings.home, records.Record(present=records.Version(file=waiting)))
+    assert [] == reconcile.adopt(run, MEMBERS, LOG)
+    assert RECORD == records.read(run.settings.home, "shop")
+
+
 def test_an_application_that_another_run_holds_is_left_alone(run):
     with locks.exclusively(lock_path(run.settings, "shop"), what="shop", timeout=0):
         assert [] == reconcile.adopt(run, MEMBERS, LOG)

@@ -89,7 +89,7 @@ def record(revision=1, password="first$1"):
 
 @pytest.mark.parametrize(
     ("copy", "own", "deployed", "expected"),
-    [(2, 1, 2, True), (1, 2, 1, True), (2, 1, None, True), (1, 2, 2, False), (1, 0, 1, False)],
+    [(2, 1, 2, True), (1, 2, 1, True), (2, 1, None, True), (1, 2, 2, False), (1, 0, 1, True)],
 )
 def test_the_record_of_the_deployed_revision_wins(copy, own, deployed, expected):
     assert expected == adoption.is_newer(record(copy), record(own), deployed)

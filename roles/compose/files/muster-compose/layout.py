@@ -116,7 +116,7 @@ class Layout:
         """Write a file or a link that was sent, or else make a folder."""
         target = self._folder / path
         if not self._is_direct(path):
-            raise Failed(f"{target.parent} is a link or a file, not a folder; remove it")
+            raise Failed(f"{target.parent} is a link or a file, not a folder; move it away")
         if not target.parent.exists():
             self._write(dirname(path), user_of)
         if path in self._links:

@@ -26,6 +26,7 @@ def setup_backup(
     machine: MachineName | None = None,
     draft: DraftId | None = None,
     copy_on: MachineName | None = None,
+    as_copy: bool = False,
 ) -> str:
     """Keep Muster's backups on a machine, or at an address, and make the first backup there.
 
@@ -33,20 +34,28 @@ def setup_backup(
         machine: The machine that is to keep the backups.
         draft: The id under which the page has stored a folder or an address.
         copy_on: The machine that is to get a copy of every backup, unless another place does.
+        as_copy: Make the machine or the draft the second repository, and keep the first.
     """
     run = current_run()
+    if as_copy:
+        _add_copy(run, machine, draft)
+        return backup_home.fn()
+    editing.refuse_overridden(run.settings, editing.REPOSITORY)
     repository = run_step("prepare the repository", lambda: _prepared(run, machine, draft))
     run_step("open or create the repository", lambda: setup.adopt(run.settings, repository))
     run_step("start the schedules", lambda: standing_schedules.update(run.settings))
     if copy_on and not repository_of(run.settings).second:
         with also_on_failure(backup_home.fn):  # the first repository still gets its backup
-            copy = run_step("prepare the second repository", lambda: _prepared(run, copy_on, None))
-            run_step("create the second repository", lambda: setup.adopt_second(run.settings, copy))
+            _add_copy(run, copy_on, None)
     return backup_home.fn()
 
 
+def _add_copy(run: Run, name: str | None, draft: str | None) -> None:
+    copy = run_step("prepare the second repository", lambda: _prepared(run, name, draft))
+    run_step("create the second repository", lambda: setup.adopt_second(run.settings, copy))
+
+
 def _prepared(run: Run, name: str | None, draft: str | None) -> Repository:
-    editing.refuse_overridden(run.settings, editing.REPOSITORY)
     if draft and not name:
         return setup.at_address(run.settings, editing.repository_in(run.settings, draft))
     if draft or not name:

@@ -16,13 +16,19 @@ _DRAFT = Arg(
 
 
 @flow_entry(
-    "backup setup", "machine", "draft", "copy_on", asks=lambda exact: "is_proposed" in exact
+    "backup setup",
+    "machine",
+    "draft",
+    "copy_on",
+    "as_copy",
+    asks=lambda exact: "is_proposed" in exact,
 )
 def setup_backup(
     cluster: Cluster,
     machine: Annotated[str, Arg("The machine that is to keep the backups.")] = "",
     draft: Annotated[str, _DRAFT] = "",
     *,
+    as_copy: Annotated[bool, Arg("Add it as a second copy, and keep the repository.")] = False,
     second: Pinned = "",
     is_proposed: PinnedFlag = False,
     copy_on: Pinned = "",
@@ -35,20 +41,37 @@ def setup_backup(
     if chosen is None and bool(machine) == bool(draft):
         raise refusal("backup-setup-needs-target")
     pins = {name: value for name, value in (chosen or {}).items() if value}
+    if as_copy:
+        if cluster.repository().startswith(f"sftp:{machine}:"):
+            raise refusal("backup-copy-same-place")
+        pins["second"] = "on"
     key = "preview-second-backup" if "second" in pins else "setting-backup-repository-effect"
     lines = [Text(key, **pins)]
     if machine:
         pins["machine"] = cluster.named(machine).name
         lines.insert(0, Text("setting-repository-account", **pins))
     first = _machine_with_folder(cluster, draft) if draft else pins.get("machine")
-    if chosen is None and first:
+    if chosen is None and first and not as_copy:
         copy = copy_on or defaults.proposed_copy(cluster.settings, cluster.fleet, first)
         pins |= {"copy_on": cluster.named(copy).name} if copy else {}
     if "copy_on" in pins:
         lines.insert(-1, Text("preview-backup-copy", machine=first, copy_on=pins["copy_on"]))
+    if "second" not in pins:
+        lines += _of_replacement(cluster, machine and pins["machine"])
     if defaults.becomes_hourly(cluster.settings):
         lines.append(Text("preview-backup-hourly"))
     return Change(paragraphs(lines), pins=pins)
+
+
+def _of_replacement(cluster: Cluster, machine: str) -> list[Text]:
+    """What becomes of the earlier backups, unless the machine has them."""
+    state = cluster.backups()
+    present = state.repository
+    if not present or (machine and present.startswith(f"sftp:{machine}:")):
+        return []
+    if state.second and state.second.succeeded_at:
+        return [Text("preview-backup-refills", second=state.second.repository)]
+    return [Text("preview-backup-hides", repository=present)]
 
 
 def _machine_with_folder(cluster: Cluster, draft: str) -> str | None:

@@ -200,5 +200,7 @@ def _differences(settings: Settings, new: dict[str, Any]) -> list[Difference]:
             before, after = in_words(name, old), in_words(name, value)
             text = Text("setting-difference", label=label(name), old=before, new=after)
             deletes = name.startswith("backup_keep_") and value < old and is_configured(settings)
-            found.append(Difference(name=name, words=words(text), deletes_backups=deletes))
+            found.append(
+                Difference(name=name, words=words(text), new=words(after), deletes_backups=deletes)
+            )
     return found

@@ -79,4 +79,5 @@ class Difference(Frozen):
 
     name: str
     words: Words
+    new: Words = Field(default_factory=dict)
     deletes_backups: bool = False

@@ -8,6 +8,7 @@ from agent_app.models import Caller, Preview, ToolResult
 from agent_app.tools.model import Arguments, Tool
 from agent_app.tools.runs.playbooks import Playbooks, digest_in, still_reached
 from catalogue.entries import operation_of_tool
+from catalogue.operation import refusal
 from catalogue.subjects.backup_runs import setup_backup
 from catalogue.subjects.provisioning import provision_machine, run_playbook
 from clients.muster_api import MusterApi
@@ -55,14 +56,19 @@ class FlowPreviews:
         return await tool.run(given, caller)
 
     async def _new_repository(self, tool: Tool, given: Arguments) -> Preview:
-        if draft := given.get("draft"):
-            if not (found := await self.api.preview_settings(Change(draft=draft))):
-                return Preview.of(Text("setting-repository-same").to)
-            lines = {code: "\n".join(each.words[code] for each in found) for code in found[0].words}
+        is_copy, draft = given.get("as_copy"), given.get("draft")
+        old = next(each.words for each in await self.api.settings() if each.name == REPOSITORY)
+        if not draft:
+            new = dict.fromkeys(old, given["machine"])
+        elif found := await self.api.preview_settings(Change(draft=draft)):
+            new = found[0].new
+        elif is_copy:
+            raise refusal("backup-copy-same-place")
         else:
-            old = next(each.words for each in await self.api.settings() if each.name == REPOSITORY)
-            say = partial(translate, "setting-difference", label=label(REPOSITORY))
-            lines = {code: say(code, old=each, new=given["machine"]) for code, each in old.items()}
+            return Preview.of(Text("setting-repository-same").to)
+        key = "setting-new-copy" if is_copy else "setting-difference"
+        say = partial(translate, key, label=label(REPOSITORY))
+        lines = {code: say(code, old=old[code], new=each) for code, each in new.items()}
         own = await tool.preview(given) if tool.preview else None
         assert isinstance(own, Preview)  # noqa: S101 - a tool of the catalogue
         return own.below(lines)

@@ -17,27 +17,29 @@ import { dialog, toast } from "./overlays.js";
 /** @param {Maybe<Record<string, string>>} words */
 export const said = words => words?.[language.value] ?? words?.en ?? "";
 
-/** Ask for the edits to be saved. Returns their problems by setting. @param {Edit[]} edits */
-async function propose(edits) {
+/** Ask for the edits to be saved. Returns their problems by setting.
+ * @param {Edit[]} edits @param {object} [more] Further arguments for the tool. */
+async function propose(edits, more) {
   /** @type {Api["Proposal"]} */
   const proposal = await api("POST", "api/settings/proposals", edits);
-  if (proposal.tool) await act(proposal.tool, proposal.arguments ?? {});
+  if (proposal.tool) await act(proposal.tool, { ...proposal.arguments, ...more });
   return proposal.problems ?? {};
 }
 
-/** @param {Edit} edit */
-export async function saveOne(edit) {
-  const problem = (await propose([edit]))[edit.name];
+/** @param {Edit} edit @param {object} [more] */
+export async function saveOne(edit, more) {
+  const problem = (await propose([edit], more))[edit.name];
   if (problem) throw new Error(said(problem));
 }
 
 /** A dialog that asks for a secret address.
- * @param {string} title @param {string} text @param {Omit<Edit, "value">} edit @param {Children} [help] */
-export const askSecret = (title, text, edit, help) =>
+ * @param {string} title @param {string} text @param {Omit<Edit, "value">} edit @param {Children} [help]
+ * @param {object} [more] */
+export const askSecret = (title, text, edit, help, more) =>
   dialog.set({
     title,
     body: [help, h("small", null, t("settings.secret")), field(text, "value", { maxLength: 8192 })],
-    onSubmit: ({ value }) => saveOne({ ...edit, value }),
+    onSubmit: ({ value }) => saveOne({ ...edit, value }, more),
   });
 
 /** @param {Setting} setting */

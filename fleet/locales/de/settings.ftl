@@ -38,7 +38,7 @@ setting-machine-watts-help = Watt, die die Energieschätzung für einen laufende
 setting-machine-watts-value = { $value } W
 setting-backup-repository = Sicherungsziel
 setting-backup-repository-help = Wo die verschlüsselten Sicherungen liegen.
-setting-backup-repository-effect = Muster legt dort jetzt eine Sicherung an. Frühere Sicherungen bleiben, wo sie sind. Kopiere danach das neue Wiederherstellungs-Kit auf einen anderen Computer.
+setting-backup-repository-effect = Muster legt dort jetzt eine Sicherung an. Kopiere danach das neue Wiederherstellungs-Kit auf einen anderen Computer.
 setting-backup-time = Uhrzeit der Sicherung
 setting-backup-time-help = In der eingestellten Zeitzone.
 setting-backup-time-unset = 02:47 UTC
@@ -72,6 +72,7 @@ setting-off = aus
 setting-volume = { $name } auf { $machine }
 setting-difference = { $label }: { $old } → { $new }
 setting-repository-account = { $machine } bekommt ein Konto, das Sicherungen speichert und keine Shell hat.
+setting-new-copy = Zweite Kopie: { $new }
 setting-repository-same = Das Sicherungsziel bleibt gleich. Muster legt dort jetzt eine Sicherung an.
 operation-change-settings = { $count ->
         [1] Die Einstellung { $names } ändern

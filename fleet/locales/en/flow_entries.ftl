@@ -44,10 +44,13 @@ preview-backup-volume = Its present files become the newest backup. Its jobs pau
 preview-second-backup =
     { $second ->
         [off] Earlier copies stay where they are.
-       *[on] The second repository gets a copy of every backup.
+       *[on] It gets a copy of every backup, also of the earlier ones, and takes the new backups while the first is off. Afterwards, copy the new recovery kit to another computer.
     }
+preview-backup-hides = A new place REPLACES { $repository }. The earlier backups stay there, but Muster no longer lists or restores them, and applications cannot go back to their previous version. To keep them, add a second copy instead.
+preview-backup-refills = A new place replaces the first repository, and gets the earlier backups that { $second } has.
 preview-backup-hourly = Backups then run every hour. A volume that has changed pauses its jobs meanwhile; if that takes long, it is backed up less often.
 preview-backup-copy = { $copy_on } gets an account without a shell, and a copy of every backup, so that the volumes of { $machine } survive it. To keep the copy outside the house instead, run afterwards: muster backup setup --second ADDRESS
+backup-copy-same-place = The backups are there already. Choose another place for the second copy.
 backup-setup-needs-target = Name either a machine or a folder for the backups.
 restore-volume-is-there = { $volume } is already on { $machine }, and keeps its files.
 restore-volume-present-files = The volume's present files are copied to { $path } on { $machine }. Those in { $old_path } on { $source } stay there, unused.

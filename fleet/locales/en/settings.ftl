@@ -41,7 +41,7 @@ setting-machine-watts-help = Watts that the energy estimate assumes for a runnin
 setting-machine-watts-value = { $value } W
 setting-backup-repository = Backup repository
 setting-backup-repository-help = Where the encrypted backups go.
-setting-backup-repository-effect = Muster makes a backup there now. Earlier backups stay where they are. Afterwards, copy the new recovery kit to another computer.
+setting-backup-repository-effect = Muster makes a backup there now. Afterwards, copy the new recovery kit to another computer.
 setting-backup-time = Backup time
 setting-backup-time-help = The time of day, in the site's time zone.
 setting-backup-time-unset = 02:47 UTC
@@ -77,6 +77,7 @@ setting-off = off
 setting-volume = { $name } on { $machine }
 setting-difference = { $label }: { $old } → { $new }
 setting-repository-account = { $machine } gets an account that stores backups and has no shell.
+setting-new-copy = Second copy: { $new }
 setting-repository-same = The backup repository stays the same. Muster makes a backup there now.
 operation-change-settings = { $count ->
         [1] Change the setting { $names }

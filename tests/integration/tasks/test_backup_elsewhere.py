@@ -171,6 +171,9 @@ def test_from_the_pages_set_up_to_a_plain_jobs_hourly_backups(home, tmp_path, mo
     )
     exact = requests.examine(home, [NODE, PC], backup_runs.setup_backup, {"machine": "pc"}).exact
     setup_backup.setup_backup.fn(**requests.flow_parameters(backup_runs.setup_backup, exact, ""))
+    setup.adopt_second(home, None)
+    setup_backup.setup_backup.fn(machine="node", as_copy=True)
+    assert ["pc", "node"] == [each.folder.name for each in repository_of(home).both]
     volume, job = (
         new_volume(home, tmp_path / "data"),
         Fake(id="a", allocation="a", is_healthy=False),

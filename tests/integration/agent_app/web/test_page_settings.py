@@ -185,3 +185,41 @@ def test_a_repositorys_credentials_reach_no_run(page: Page, site: Site) -> None:
     site.prefect.set_state(run.id, "CANCELLED", "")
     assert "hush-4711" not in run.model_dump_json()
     assert [run.parameters["draft"]] == files_with(site, "hush-4711")
+
+
+def test_a_second_copy_is_added_and_a_replacement_warns(page: Page, site: Site, request) -> None:
+    write_kit(kit := own_kit(site.settings), Repository(address="sftp:attic-2:/r", password="p"))
+    request.addfinalizer(kit.unlink)
+    visit(page, "settings/backup")
+    page.reload()
+    dialog, approvals = page.get_by_role("dialog"), page.get_by_label("Approvals")
+    expect(page.locator("main")).to_contain_text("The backups have no second copy")
+    press(page, "Use a machine")
+    expect(dialog).to_contain_text("hides its backups")
+    dialog.get_by_label("Machine").select_option("attic-1")
+    press(dialog, "Continue")
+    expect(approvals).to_contain_text("Muster no longer lists or restores them")
+    press(page, "Deny")
+    expect(approvals).to_have_count(0)
+
+    press(page, "Add a second copy")
+    dialog.get_by_label("Place").select_option(label="A folder or server…")
+    press(dialog, "Continue")
+    submit(page, "Folder or REST server", "rest:http://127.0.0.1:9/muster")
+    expect(approvals).to_contain_text("Second copy: rest:http://127.0.0.1:9/…")
+    press(page, "Deny")
+    expect(approvals).to_have_count(0)
+
+    press(page, "Add a second copy")
+    expect(dialog.get_by_label("Place")).not_to_contain_text("attic-2")
+    dialog.get_by_label("Place").select_option("attic-1")
+    press(dialog, "Continue")
+    expect(approvals).to_contain_text("Second copy: attic-1")
+    expect(approvals).not_to_contain_text("REPLACES")
+    approve(page)
+    with closing(Prefect(site.settings)) as prefect:
+        [run] = wait_for(
+            "the run", lambda: [e for e in prefect.recent_runs() if e.parameters.get("as_copy")]
+        )
+    site.prefect.set_state(run.id, "CANCELLED", "")
+    assert "attic-1" == run.parameters["machine"]

@@ -12,15 +12,24 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, nullcontext, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 from pydantic import ValidationError
 
-from clients.restic_errors import TIMED_OUT, RepositoryFull, RepositoryLocked, failure, is_permanent
+from clients.restic_errors import (
+    TIMED_OUT,
+    RepositoryFull,
+    RepositoryLocked,
+    RepositoryNotReached,
+    failure,
+    is_permanent,
+    retired,
+)
 from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
+from fleet.backup import interruption
 from fleet.backup.choice import Dated, is_future
 from fleet.backup.contents import MANIFEST, Manifest
 from fleet.backup.overview import StoredBackup
@@ -49,6 +58,8 @@ _ERRORS = "errors"
 # restic itself would retry a server that is off for 15 minutes.
 ANSWER_SECONDS = 20.0
 _WATCH_SECONDS = 0.5
+# These can take hours, and killing them does no harm.
+_INTERRUPTIBLE = {"backup", "check", "copy", "prune", "rebuild-index", "restore"}
 # restic has one sftp.command for both repositories of a copy. Without it, it runs `ssh HOST …`.
 _SSH_BY_HOST = """\
 #!/bin/sh
@@ -77,6 +88,7 @@ class Restic:
     """One repository. Every method raises BackupFailed.
 
     A command may take `seconds`; by default any time, unless it stalls for `run_timeout`.
+    A backup's id is that of its first snapshot, so it is the same in both repositories.
     """
 
     def __init__(
@@ -87,6 +99,7 @@ class Restic:
         self._settings, self._seconds = settings, seconds
         self.repository = repository
         self._has_answered = False
+        self._snapshot_ids = dict[str, str]()
 
     def create(self) -> None:
         """Create the repository."""
@@ -100,7 +113,10 @@ class Restic:
         seconds = min(ANSWER_SECONDS, self._seconds or ANSWER_SECONDS)
         _, _, errors = self._execute(("cat", "--no-lock", "config"), seconds, {})
         if errors and "empty password" not in errors:
-            raise failure("open", self.repository, errors)
+            error = failure("open", self.repository, errors)
+            if isinstance(error, RepositoryNotReached) and self._is_retired():
+                raise retired(self.repository)
+            raise error
         self._has_answered = True
 
     def create_like(self, source: Repository) -> None:
@@ -112,6 +128,10 @@ class Restic:
         self.probe()
         self._run_from(source, "copy", f"--tag={_HOME_TAG}{home_id}")
 
+    def backup_ids(self, home_id: str) -> set[str]:
+        """The ids of the backups that a copy from here would offer."""
+        return {each["backup"] for each in self.listed(f"{_HOME_TAG}{home_id}")}
+
     def free_space(self) -> None:
         """Delete the data that no backup uses, also on a disk that has no room to repack any."""
         try:
@@ -119,12 +139,35 @@ class Restic:
         except RepositoryFull:
             self._run_locking("prune", "--max-repack-size=0")
 
+    def listed(self, *tags: str) -> list[dict[str, Any]]:
+        """restic's snapshots that have one of these lists of tags, each with its `backup` id."""
+        options = (f"--tag={each}" for each in tags)
+        found = json.loads(self._run("snapshots", "--no-lock", "--json", *options)) or []
+        ids = dict[str, str]()
+        for each in sorted(found, key=lambda each: datetime.fromisoformat(each["time"])):
+            # A member writes its own snapshots, and must not take an earlier backup's id.
+            original = each.get("original", each["id"])[:8]
+            each["backup"] = each["short_id"] if original in ids else original
+            ids[each["backup"]] = each["short_id"]
+        self._snapshot_ids |= ids
+        return found
+
+    def snapshot_of(self, backup: str) -> str:
+        """The id under which restic knows a backup in this repository."""
+        if backup not in self._snapshot_ids:
+            self.listed()
+        return self._snapshot_ids.get(backup, backup)
+
+    def backup_of(self, snapshot: str) -> str:
+        """The id of the listed backup that restic calls `snapshot`. Any other id stays."""
+        found = (backup for backup, own in self._snapshot_ids.items() if own == snapshot[:8])
+        return next(found, snapshot)
+
     def snapshots(self) -> list[Snapshot]:
         """All backups of Muster homes, oldest first."""
-        listed = json.loads(self._run("snapshots", "--no-lock", "--json", f"--tag={_TAG}"))
         found = [
-            Snapshot(id=each["short_id"], time=each["time"], host=each["hostname"], home_id=home_id)
-            for each in listed or ()
+            Snapshot(id=each["backup"], time=each["time"], host=each["hostname"], home_id=home_id)
+            for each in self.listed(_TAG)
             for tag in each["tags"]
             if (home_id := tag.removeprefix(_HOME_TAG)) != tag
         ]
@@ -132,14 +175,13 @@ class Restic:
 
     def of_home(self, home_id: str) -> list[StoredBackup]:
         """The backups of one home and of its volumes, newest first."""
-        tags = [f"--tag={kind},{_HOME_TAG}{home_id}" for kind in (_TAG, VOLUME_TAG)]
         found = list[StoredBackup]()
-        for each in json.loads(self._run("snapshots", "--no-lock", "--json", *tags)) or ():
+        for each in self.listed(*(f"{kind},{_HOME_TAG}{home_id}" for kind in (_TAG, VOLUME_TAG))):
             named = [tag for tag in each["tags"] if tag.startswith(VOLUME_ID_TAG)]
             volume = named[0].removeprefix(VOLUME_ID_TAG) if named else None
             machine = sanitize(each["hostname"])
             found.append(
-                StoredBackup(id=each["short_id"], time=each["time"], machine=machine, volume=volume)
+                StoredBackup(id=each["backup"], time=each["time"], machine=machine, volume=volume)
             )
         return sorted(found, key=lambda each: each.time, reverse=True)
 
@@ -147,7 +189,7 @@ class Restic:
         """The description that a backup of a home has of itself."""
         try:
             return Manifest.model_validate_json(
-                self._run("dump", "--no-lock", backup, f"/{MANIFEST}")
+                self._run("dump", "--no-lock", self.snapshot_of(backup), f"/{MANIFEST}")
             )
         except ValidationError:
             raise BackupFailed(f"Backup {backup} is incomplete, or from a newer Muster.") from None
@@ -182,7 +224,13 @@ class Restic:
 
     def extract(self, snapshot: Snapshot, folder: Path) -> None:
         """Unpack and verify a backup. Works on a full or read-only repository."""
-        self._run("restore", "--no-lock", "--verify", f"--target={folder}", snapshot.id)
+        stored = self.snapshot_of(snapshot.id)
+        self._run("restore", "--no-lock", "--verify", f"--target={folder}", stored)
+
+    def _is_retired(self) -> bool:
+        from fleet.backup.keeper_address import is_retired  # noqa: PLC0415 - SQLAlchemy is slow
+
+        return bool(self.repository.sftp and is_retired(self._settings, self.repository.sftp))
 
     def _run_from(self, source: Repository, *arguments: str) -> None:
         variables = source.environment | {
@@ -242,6 +290,7 @@ class Restic:
             with (
                 _started(command, errors, seconds, env=environment, **popen) as process,
                 killed_when_stalled(process, self._settings.run_timeout),
+                interruption.kills(process) if arguments[0] in _INTERRUPTIBLE else nullcontext(),
             ):
                 for line in process.stdout or ():
                     lines.append(line)
@@ -251,7 +300,7 @@ class Restic:
 
 
 def answering(settings: Settings, repository: Repository) -> Repository:
-    """The repository to read from: the second one, if only that answers. Raises BackupFailed."""
+    """The repository to use: the second one, if only that answers. Raises BackupFailed."""
     if repository.second:
         try:
             Restic(settings, repository).probe()

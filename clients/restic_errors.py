@@ -3,7 +3,8 @@
 import json
 import re
 
-from fleet.backup.repository import Repository
+from fleet.backup.repository import Repository, host_of, is_off
+from fleet.error_details import with_details
 from fleet.errors import BackupFailed
 from fleet.redaction import Redactor
 from fleet.remote_text import sanitize
@@ -76,13 +77,21 @@ def failure(command: str, repository: Repository, output: str) -> BackupFailed:
         return unopened
     if command in {"check", "restore"}:
         return BackupFailed(
-            f"The backup repository {name} is damaged or cannot be read: {cause}",
+            with_details(f"The backup repository {name} is damaged or cannot be read.", cause),
             remedy="`muster backup list` shows older backups, which may be intact. "
             "See docs/guides/backup.md, 'A damaged repository'.",
         )
     return BackupFailed(
-        f"restic {command} failed for {name}: {cause}",
+        with_details(f"restic {command} failed for {name}.", cause),
         remedy="Check that the repository is reachable and writable, then try again.",
+    )
+
+
+def retired(repository: Repository) -> BackupFailed:
+    """The error in place of `RepositoryNotReached`, whose remedy would bring a retired PC back."""
+    return RepositoryNotReached(
+        f"{host_of(repository)} is retired, and its backup repository does not answer.",
+        remedy="Choose a new place for the backups: muster backup setup",
     )
 
 
@@ -109,12 +118,12 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
         )
     if "x509:" in lower:
         return RepositoryUnavailable(
-            f"The certificate of the backup repository {name} is not trusted: {cause}",
+            with_details(f"The certificate of the backup repository {name} is not trusted.", cause),
             remedy="Check its name and this computer's clock, or add its CA to this computer.",
         )
     if _REFUSED.search(lower):
         return RepositoryUnavailable(
-            f"The backup repository {name} refused the login: {cause}",
+            with_details(f"The backup repository {name} refused the login.", cause),
             remedy=f"Check DenyUsers and DenyGroups of its sshd for {repository.sftp.user}, then "
             "run `muster backup setup` again."
             if repository.sftp
@@ -128,8 +137,8 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
         )
     if _UNREACHABLE.search(lower):
         return RepositoryNotReached(
-            f"The backup repository {name} does not answer: {cause}",
-            remedy="Wake its machine or switch it on, check its address, then try again.",
+            with_details(is_off(host_of(repository) or name), cause),
+            remedy="Wake it or switch it on, and check its address.",
         )
     return None
 

@@ -11,11 +11,11 @@ from contextlib import AbstractContextManager, suppress
 from datetime import UTC, datetime
 from functools import cached_property
 from pathlib import Path
-from typing import IO, Any
+from typing import IO, Any, Self
 
 from clients.repository_files.files import Files, FolderFiles
 from clients.repository_files.opening import open_files
-from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic
+from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic, answering
 from clients.restic_keys import quick_key
 from fleet.backup import status
 from fleet.backup.choice import best_first
@@ -41,9 +41,6 @@ class VolumeRestic(Restic):
     def open(self) -> AbstractContextManager[Files]:
         return open_files(self._settings, self.repository)
 
-    def listed(self, tags: str) -> list[dict[str, Any]]:
-        return json.loads(self._run("snapshots", "--no-lock", "--json", f"--tag={tags}")) or []
-
     def use_quick_key(self) -> None:
         """Replace a new repository's key. restic removes the old one only if the new one works."""
         master = self._run("cat", "--no-lock", "masterkey").encode()
@@ -64,7 +61,7 @@ class VolumeRestic(Restic):
 
     def delete(self, backups: Collection[str], *, frees_space: bool = True) -> None:
         if backups:
-            self._run_locking("forget", *backups)
+            self._run_locking("forget", *map(self.snapshot_of, backups))
         if frees_space:
             self.free_space()
 
@@ -82,10 +79,13 @@ class VolumeRestic(Restic):
         read = sum(size for pack, size in packs.items() if int(pack[:2], 16) % shares == share)
         return read, sum(packs.values())
 
+    def read_file(self, backup: str, path: str) -> str:
+        return self._run("dump", "--no-lock", "--", self.snapshot_of(backup), path)
+
     def nodes(self, backup: str, path: str, *, recursive: bool = False) -> list[dict[str, Any]]:
         """The entry at a path, and those in it."""
-        depth = ["--recursive"] * recursive
-        lines = self._run("ls", "--no-lock", "--json", *depth, "--", backup, path).split("\n")
+        depth, stored = ["--recursive"] * recursive, self.snapshot_of(backup)
+        lines = self._run("ls", "--no-lock", "--json", *depth, "--", stored, path).split("\n")
         return [node for line in lines if line and "path" in (node := json.loads(line))]
 
 
@@ -97,11 +97,35 @@ class VolumeBackups(VolumeRestic):
     ) -> None:
         super().__init__(settings, repository or repository_of(settings), seconds)
         self.home_id = status.read(settings.home).home_id
+        self._own = dict[str, VolumeRestic]()
+
+    @classmethod
+    def reachable(cls, settings: Settings) -> Self:
+        """The repository that takes a new backup: the first, unless only the second answers."""
+        with suppress(BackupFailed):  # its first use fails likewise
+            return cls(settings, answering(settings, repository_of(settings)))
+        return cls(settings)
+
+    @classmethod
+    def holding(cls, settings: Settings, volume: Volume, wanted: str | None = None) -> Self:
+        """The repository that has the backup `wanted`, else the volume's best backup."""
+        first, found = repository_of(settings), dict[VolumeBackup, Self]()
+        for each in (first, first.swapped()) if first.second else ():
+            with suppress(BackupFailed):
+                source = cls(settings, each)
+                found.setdefault(source.choose(volume, wanted), source)
+                if wanted:
+                    break
+        if found:
+            return found[best_first(found, datetime.now(UTC))[0]]
+        return cls(settings, answering(settings, first))
 
     def own(self, volume_id: str) -> VolumeRestic:
         """The volume's own repository, which may not exist yet."""
-        repository = of_volume(self.repository, self.home_id, volume_id)
-        return VolumeRestic(self._settings, repository, self._seconds)
+        if volume_id not in self._own:
+            repository = of_volume(self.repository, self.home_id, volume_id)
+            self._own[volume_id] = VolumeRestic(self._settings, repository, self._seconds)
+        return self._own[volume_id]
 
     def tags(self, volume_id: str) -> str:
         return f"{VOLUME_TAG},home:{self.home_id},{VOLUME_ID_TAG}{volume_id}"
@@ -151,7 +175,8 @@ class VolumeBackups(VolumeRestic):
                 f"The volume {volume} has no backup in {self.repository.name}.",
                 remedy=f"If {volume.machine} still has its files, run: muster backup create",
             )
-        if found := [each for each in backups if wanted is None or each.id == wanted[:8]]:
+        ids = wanted and {each.backup_of(wanted[:8]) for each in (self, self.own(volume.id))}
+        if found := [each for each in backups if wanted is None or each.id in (ids or ())]:
             return best_first(found, datetime.now(UTC))[0]
         raise BackupFailed(
             f"The volume {volume} has no backup {str(wanted)[:64]!r}.",
@@ -198,7 +223,7 @@ class VolumeBackups(VolumeRestic):
         return sum(each.size or 0 for each in self._in_archive(archive, None))
 
     def dump_archive(self, backup: VolumeBackup, stream: IO[bytes] | int) -> None:
-        self._run("dump", "--no-lock", backup.id, _ARCHIVE, stdout=stream)
+        self._run("dump", "--no-lock", self.snapshot_of(backup.id), _ARCHIVE, stdout=stream)
 
     def _in_archive(self, backup: VolumeBackup, path: str | None) -> list[BackupEntry]:
         """An archive has no index, so all of it is read."""
@@ -241,7 +266,7 @@ def _backup_of(found: dict[str, Any], volume_id: str, root: str | None) -> Volum
     tags = (tag.partition(":") for tag in found["tags"])
     numbers = {name: int(value[:20]) for name, _, value in tags if value.isdecimal()}
     return VolumeBackup(
-        id=found["short_id"],
+        id=found["backup"],
         time=found["time"],
         machine=sanitize(found.get("hostname", "")),
         volume=volume_id,

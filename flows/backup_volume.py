@@ -9,7 +9,6 @@ from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from tasks.backup import work
 from tasks.backup.second import copy_volume
 from tasks.volumes import first_backup
 from tasks.volumes.backup import save_volume
@@ -29,8 +28,8 @@ def backup_volume(name: VolumeName, source: MachineName | None = None, as_is: bo
     def back_up() -> str:
         volume = volumes.read(settings).choose(name, source)
         if not as_is and first_backup.is_due(settings, volume):
-            with work.locked(settings):  # it may wait longer than a deployment does
-                return first_backup.make(settings, volume, get_run_logger())
+            # It may wait longer than a deployment does.
+            return first_backup.make(settings, volume, get_run_logger(), settings.lock_timeout)
         outcome = save_volume(settings, name, source, as_is=as_is)
         if not outcome.backup:
             raise BackupFailed(outcome.sentence())

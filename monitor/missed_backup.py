@@ -1,7 +1,8 @@
 """Make up a scheduled backup that was missed while this computer was off, asleep or away.
 
 Prefect starts its late run the moment a laptop wakes, often before the network is back.
-A volume's first backup is made up too, if the deployment of its job has made none.
+A volume's first backup is made up too, if the deployment of its job has made none, and so are the
+copies that a repository has missed.
 """
 
 import asyncio
@@ -41,7 +42,7 @@ class MissedBackup(WorkerThread):
         super().__init__("missed-backup", stop_timeout=2.0)
         self._settings, self._registry, self._prefect = settings, registry, prefect
         self._awake_since = self._polled_at = datetime.now(UTC)
-        self._started = ""
+        self._started, self._was_away = "", False
 
     def poll(self, now: datetime) -> None:
         """Raises MusterError if Prefect is unreachable, or the kit is damaged."""
@@ -58,11 +59,8 @@ class MissedBackup(WorkerThread):
         key = f"missed-backup-{since.timestamp():.0f}"
         if key == self._started or now - since < _SETTLE:
             return
-        if self._is_in_reach() and self._is_scheduled() and not self._is_under_way():
-            deployment, name = f"{_FLOW}/{_FLOW}", "make up a missed backup"
-            self._prefect.create_run(
-                deployment, {}, idempotency_key=key, name=name, tags=[MISSED_TAG]
-            )
+        if any(self._in_reach()) and self._is_scheduled() and not self._is_under_way():
+            self._start(key, "make up a missed backup")
             self._started = key
 
     def start_first_backup(self) -> None:
@@ -71,7 +69,7 @@ class MissedBackup(WorkerThread):
         failed = {key for key, last in volume_status.read(settings).items() if last.failure}
         known = (each for each in volumes.read(settings).volumes if each.id not in failed)
         new = [each for each in known if volume_status.lacks_first(settings, each)]
-        if not (new and self._is_in_reach() and self._is_scheduled()):
+        if not (new and any(self._in_reach()) and self._is_scheduled()):
             return
         with self._registry.read() as session:
             fleet = machines.listing(session)
@@ -85,15 +83,31 @@ class MissedBackup(WorkerThread):
                 name=volume.name,
             )
 
-    def _is_in_reach(self) -> bool:
-        """Whether the repository's disk is plugged in, or its machine is on or can be woken."""
-        first = repository.repository_of(self._settings)
-        if first.folder:
-            return (first.folder / "config").exists()
+    def catch_up(self, now: datetime) -> None:
+        """Start a backup once a repository that has missed some is back. Raises MusterError."""
+        if "copy" not in status.read(self._settings.home).failures:
+            self._was_away = False
+        elif not all(self._in_reach()):
+            self._was_away = True
+        elif self._was_away and self._is_scheduled() and not self._is_under_way():
+            self._start(f"catch-up-{now.timestamp():.0f}", "catch up on a repository")
+            self._was_away = False
+
+    def _start(self, key: str, name: str) -> None:
+        deployment = f"{_FLOW}/{_FLOW}"
+        self._prefect.create_run(deployment, {}, idempotency_key=key, name=name, tags=[MISSED_TAG])
+
+    def _in_reach(self) -> list[bool]:
+        """For each repository, whether its disk is plugged in, or its machine is on or asleep."""
         with self._registry.read() as session:
             fleet = machines.listing(session)
-        keepers = [m for m in fleet if repository.is_on(first, m)]
-        return all(m.health.status not in {"off", "offline"} or is_asleep(m) for m in keepers)
+        off = [m for m in fleet if m.health.status in {"off", "offline"} and not is_asleep(m)]
+        return [
+            (each.folder / "config").exists()
+            if each.folder
+            else not any(repository.is_on(each, machine) for machine in off)
+            for each in repository.repository_of(self._settings).both
+        ]
 
     def _is_scheduled(self) -> bool:
         """False if the owner has paused the backups in Prefect."""
@@ -109,6 +123,7 @@ class MissedBackup(WorkerThread):
         while not self._stopping.wait(_EVERY_SECONDS):
             try:
                 self.poll(datetime.now(UTC))
+                self.catch_up(datetime.now(UTC))
                 self.start_first_backup()
             except MusterError as error:
                 logger.info("making up a backup postponed: %s", error.detail)

@@ -29,7 +29,10 @@ def remove_machine(state: State, machine: Reference, machine_id: Pinned = "") ->
     found = machine_of(state, machine, machine_id)
     return written(
         state,
-        Change(retirement_preview(found, drains=False), retirement(state.settings, found)),
+        Change(
+            retirement_preview(state.settings, found, drains=False),
+            retirement(state.settings, found),
+        ),
         lambda session, actor: machines.retire(session, found.id, now=actor.now),
         found,
     )

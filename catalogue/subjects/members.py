@@ -82,7 +82,7 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
         stops = () if is_alone and here[1:] else _AGENTS
         moves = _movable(cluster, leaving.name)
         disturbs = Disturbance(stops=stops, drains=True, moves=moves)
-    preview = retirement_preview(leaving, drains=True)
+    preview = retirement_preview(cluster.settings, leaving, drains=True)
     actor = yield Change(preview, replace(disturbs, retires=True, machine=leaving.name))
     actor.retire(leaving)
     return actor.result(leaving.name, "retired")

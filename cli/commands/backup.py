@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, nullcontext, suppress
 from datetime import UTC, datetime
 from functools import partial
+from operator import attrgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -17,6 +18,7 @@ from cli.options import AsJson, Plan, Yes
 from cli.output.render import print_json, print_result, print_table
 from cli.output.steps import shown_steps
 from cli.registry import known_machines, registry, settings_for_machines
+from fleet.error_details import details_last
 from fleet.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
@@ -142,7 +144,8 @@ def _set_up(
     except MusterError as error:  # the first repository still gets its backup
         lacks_second = True
         remedy = f"To try again: muster backup setup --second --on {copy_on}"
-        typer.secho(f"{copy_on} gets no copy. {error.detail} {remedy}", fg="yellow", err=True)
+        text = details_last(f"{copy_on} gets no copy. {error.detail} {remedy}")
+        typer.secho(text, fg="yellow", err=True)
     kit = own_kit(loaded)
     typer.secho(f"Copy the recovery kit to another computer now: {kit}", bold=True, err=as_json)
     typer.echo("Nothing else opens the backups. Keep it secret, like an SSH key.", err=as_json)
@@ -259,7 +262,7 @@ def _check(as_json: bool) -> None:
 
 def _shown(outcome: "SecondOutcome | None", *, as_json: bool) -> "SecondOutcome | None":
     if outcome:
-        typer.echo(outcome.text, err=as_json or not outcome.succeeded)
+        typer.echo(details_last(outcome.text), err=as_json or not outcome.succeeded)
     return outcome
 
 
@@ -289,8 +292,10 @@ def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]
         typer.secho(warning, fg="yellow", err=True)
     with _failure_recorded(settings, "backup"), also_on_failure(lambda: copy(settings)):
         volumes = save_volumes(settings, shown_steps(as_json=as_json))
-    for each in volumes:
-        typer.echo(each.sentence(), err=as_json or not each.backup)
+    for each in filter(attrgetter("backup"), volumes):
+        typer.echo(each.sentence(), err=as_json)
+    if failed := [each.sentence() for each in volumes if not each.backup]:
+        typer.echo(details_last("\n".join(failed)), err=True)
     return saved, volumes
 
 

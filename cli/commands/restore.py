@@ -147,7 +147,7 @@ def _restore_control_node(
             "On a control node, a restore must stop and start services. Nothing was changed.",
             remedy="Run it as root, with no option before the command: sudo muster backup restore",
         )
-    with work.locked(settings):
+    with work.urgently(settings):
         is_replaced = not contents.unfinished_restore(settings).exists()
         done = Restored.from_file(recovery.record(settings))
         if done and is_replaced and backup is None:
@@ -173,9 +173,16 @@ def _chosen(
     if kit and timer_files.are_named(kit):
         source, found = timer_files.choose(kit, backup), timer_files.listing(kit)
     else:
-        restic = opened(settings, kit, second=second, address=address, ask=ask_address)
+        restic = opened(
+            settings, kit, second=second, address=address, ask=ask_address, wanted=backup
+        )
         found = restic.snapshots()
-        source = InRepository(restic, choose(found, backup, restic.repository.home_id))
+        wanted = backup and restic.backup_of(backup)
+        source = InRepository(restic, choose(found, wanted, restic.repository.home_id))
+        if restic.repository.second:
+            typer.echo(
+                f"Backup {source.backup.id} is read from {restic.repository.name}.", err=True
+            )
     own = (each for each in found if each.home_id == source.backup.home_id)
     for caution in cautions(source.backup.id, own, datetime.now(UTC)):
         typer.secho(caution.to("en"), fg="yellow", err=True)

@@ -32,13 +32,27 @@ def is_gone(settings: Settings, login: SftpLogin) -> bool:
     return False
 
 
+def is_retired(settings: Settings, login: SftpLogin) -> bool:
+    """Whether only retired machines have the login's host keys. A reinstalled one has others."""
+    with suppress(SQLAlchemyError, OSError, ValueError):
+        return {state for _, state in _with_keys(settings, login) or ()} == {MachineState.RETIRED}
+    return False
+
+
 def _registered(settings: Settings, login: SftpLogin) -> set[str] | None:
+    if (found := _with_keys(settings, login)) is None:
+        return None
+    return {address for address, state in found if address and state != MachineState.RETIRED}
+
+
+def _with_keys(settings: Settings, login: SftpLogin) -> list[tuple[str | None, str]] | None:
+    """The address and state of each machine with the login's host keys; None without a registry."""
     url = make_url(settings.registry_url)
     is_missing = url.get_backend_name() == "sqlite" and not os.path.exists(url.database or "")
     # A control node's root must leave no files in the home that its services cannot open.
     if is_missing or settings.home.stat().st_uid != os.geteuid():
         return None
-    query = select(MachineRow.address, MachineRow.ssh_host_keys)
+    query = select(MachineRow.address, MachineRow.state, MachineRow.ssh_host_keys)
     with create_engine(url, poolclass=NullPool).connect() as connection:
-        rows = connection.execute(query.where(MachineRow.state != MachineState.RETIRED)).all()
-    return {address for address, keys in rows if address and {*login.host_keys} & {*(keys or ())}}
+        rows = connection.execute(query).all()
+    return [(at, state) for at, state, keys in rows if {*login.host_keys} & {*(keys or ())}]

@@ -121,8 +121,8 @@ def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) ->
     except SetupFailed as error:
         problem = problem or str(error)
     latest, entries = status.read(settings.home), ()
-    if kit and latest.repository != kit.name:  # those backups are in another repository
-        latest = status.Status(failures=latest.failures)
+    if kit and latest.repository not in {each.name for each in kit.both}:
+        latest = status.Status(failures=latest.failures)  # those backups are somewhere else
     with suppress(OSError):
         entries = todo.read(settings.todo_file)
     download = read_or_warn(settings.home, settings.home / _KIT_DOWNLOAD, KitDownload)

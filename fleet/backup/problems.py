@@ -11,7 +11,7 @@ from fleet.backup import recovery, repository, status, volume_status
 from fleet.backup.choice import is_future
 from fleet.backup.volume_problems import is_only_on
 from fleet.cluster import volumes
-from fleet.conditions.finding import Finding
+from fleet.conditions.finding import Finding, id_of
 from fleet.errors import BackupFailed, SetupFailed
 from fleet.health.models import Health, Watched
 from fleet.registry import machines
@@ -44,7 +44,20 @@ def find(
     of_volumes = _of_volumes(settings, session, {each.name for each in fleet}, now)
     damage = {"causes": tuple(e.id for e in of_volumes if e.kind == "volume_backup_damaged")}
     found = [e.model_copy(update=damage) if e.kind == _FAILED["check"] else e for e in found]
-    return found + of_volumes
+    return [_with_keeper(settings, session, each) for each in found] + of_volumes
+
+
+def _with_keeper(settings: Settings, session: Session, finding: Finding) -> Finding:
+    """A second repository's failure follows from the item of a machine that is off."""
+    if finding.kind not in {_FAILED["copy"], _FAILED["second_check"]}:
+        return finding
+    with suppress(BackupFailed):
+        for each in repository.repository_of(settings).both:
+            if repository.is_off(repository.host_of(each)) in f"{finding.values['reason']}.":
+                keepers = (m for m in machines.listing(session) if repository.is_on(each, m))
+                causes = tuple(id_of("offline", machine.name) for machine in keepers)
+                return finding.model_copy(update={"causes": causes})
+    return finding
 
 
 def _of_volumes(

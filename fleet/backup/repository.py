@@ -157,6 +157,11 @@ def host_of(repository: Repository) -> str:
     return found[1].strip("[]").lower() if (found := _SERVER.match(repository.name)) else ""
 
 
+def is_off(host: str) -> str:
+    """The cause that all failures of an unreachable repository share, also those of its volumes."""
+    return f"{host} is off or not on the network, so its backup repository does not answer."
+
+
 def is_this_computer(machine: Machine) -> bool:
     """Under `up`, a loopback address may be a port that is forwarded to a virtual machine."""
     is_forwarded = machine.address in _LOOPBACK and not control_node.addresses()

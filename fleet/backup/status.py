@@ -23,7 +23,7 @@ class _HomeId(Frozen):
 class Status(Frozen):
     """`repository`, `saved_at` and `is_on_second_disk` describe the latest successful backup.
 
-    `checked_at` is the time of the latest successful check of that repository.
+    `checked_at` is the time of the latest successful check of the first repository.
     `failures` has the reason for each kind of work ("backup", "check") whose latest attempt from
     the command line failed. A failed flow run has its own entry in TODO.md instead. The second
     repository's work ("copy", "second_check") is always recorded here.
@@ -36,7 +36,7 @@ class Status(Frozen):
     checked_at: datetime | None = None
     copied_at: datetime | None = None
     copy_saved_at: datetime | None = None
-    """The `saved_at` of the newest backup that the second repository has."""
+    """The `saved_at` of the newest backup that the repository other than `repository` has."""
     checks: int = 0
     second_checks: int = 0
     """Passed checks select the next share of the data, so a damaged share is read again."""

@@ -14,8 +14,8 @@ from fleet.settings import Settings
 
 def is_only_on(repository: Repository, copied_to: str | None, machine: Machine) -> bool:
     """Whether all backups of a volume are on this machine. `copied_to` is from its record."""
-    second = repository.second
-    has_copy = second and second.name == copied_to and not is_on(second, machine)
+    second, is_copied = repository.second, copied_to in {each.name for each in repository.both}
+    has_copy = second and is_copied and not is_on(second, machine)
     return is_on(repository, machine) and not has_copy
 
 

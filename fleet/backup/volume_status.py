@@ -1,5 +1,6 @@
 """The outcome of each host volume's latest backup: `volume-backups.json` in the home."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime, timedelta
 from functools import partial
@@ -11,6 +12,7 @@ from fleet.backup.choice import is_future
 from fleet.backup.repository import is_configured
 from fleet.cluster.volumes import Volume
 from fleet.conditions.finding import Finding
+from fleet.error_details import without_details
 from fleet.host.atomic_files import atomic_write
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -31,6 +33,7 @@ class Latest(Frozen):
     is_interrupted: bool = False
     """An attempt may have stored data that is in no backup yet."""
     saved_in: str | None = None
+    """The repository in which the last backup was made: the second, while the first is off."""
     pause_seconds: float | None = None
     pause_limit: float | None = None
     interval_hours: int = 1
@@ -45,9 +48,9 @@ class Latest(Frozen):
     mounts: tuple[str, ...] = ()
     """With `size` and `files`, what the next backup expects to find."""
     copied_to: str | None = None
-    """The second repository, once it has a copy."""
+    """The other repository, once it has a backup too."""
     copy_saved_at: datetime | None = None
-    """The `saved_at` of the newest backup that the second repository has."""
+    """The `saved_at` of the newest backup that the other repository has."""
     verified_at: datetime | None = None
     verified_share: float | None = None
     checks: int = 0
@@ -89,6 +92,13 @@ def update(settings: Settings, volume_id: str, **changes: Any) -> None:
     atomic_write(settings.home / _FILE, text + b"\n")
 
 
+def saved_to(last: Latest, repository: str) -> dict[str, Any]:
+    """The changes for a backup in this repository. If it had the copy, the two swap roles. Pure."""
+    if repository == last.copied_to != last.saved_in:
+        return {"saved_in": repository, "copied_to": last.saved_in, "copy_saved_at": last.saved_at}
+    return {"saved_in": repository}
+
+
 def problems(
     volumes: Iterable[Volume], latest: Mapping[str, Latest], now: datetime, max_age: timedelta
 ) -> list[Finding]:
@@ -96,11 +106,7 @@ def problems(
     known = [(each, latest[each.id]) for each in volumes if each.backup and each.id in latest]
     found = [each for volume, last in known for each in _of_its_own(volume, last)]
     known = [(volume, last) for volume, last in known if not last.suspicion]
-    if failed := [
-        f"{volume}: {last.failure.rstrip('.')}"
-        for volume, last in known
-        if last.failure and not last.inconsistent_backup
-    ]:
+    if failed := _by_cause((v, last.failure) for v, last in known if not last.inconsistent_backup):
         found.append(Finding(kind="volume_backup_failed", values={"reason": "; ".join(failed)}))
     if old := [str(v) for v, last in known if last.saved_at and now - last.saved_at > max_age]:
         found.append(Finding(kind="volume_backup_old", values={"volumes": ", ".join(old)}))
@@ -108,6 +114,16 @@ def problems(
         values = {"volumes": ", ".join(ahead)}
         found.append(Finding(kind="volume_backup_future", values=values, causes=("backup_future",)))
     return found
+
+
+def _by_cause(failures: Iterable[tuple[Volume, str | None]]) -> list[str]:
+    """Each cause once, after the volumes that share it. Its details may differ among them."""
+    names, texts = defaultdict[str, list[str]](list), dict[str, str]()
+    for volume, failure in failures:
+        if failure:
+            names[cause := without_details(failure)].append(str(volume))
+            texts.setdefault(cause, failure.rstrip("."))
+    return [f"{', '.join(names[cause])}: {text}" for cause, text in texts.items()]
 
 
 def _of_its_own(volume: Volume, last: Latest) -> Iterator[Finding]:

@@ -109,6 +109,11 @@ def is_held(path: Path) -> bool:
     return False
 
 
+def is_ours(path: Path) -> bool:
+    """Whether this process holds the lock at `path`, through `hold`."""
+    return path in _held
+
+
 def held_runs(locks_dir: Path) -> list[str]:
     """Return the ids of the flow runs that have a running process on this host."""
     paths = sorted(locks_dir.glob("run-*.lock"))

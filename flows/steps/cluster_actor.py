@@ -7,6 +7,7 @@ from typing import Any
 
 from clients.cluster import runner_updates, workload
 from clients.cluster.nomad_jobs import Jobs
+from fleet.backup.repository import keepers
 from fleet.cluster import credentials, servers, volumes
 from fleet.cluster.deployments import Deployment, JobState
 from fleet.errors import MusterError
@@ -22,6 +23,7 @@ from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.leave_cluster import leave_cluster
 from flows.steps.maintenance import ask_nomad
+from tasks.backup import second
 from tasks.machines.waiting import wait_until
 from tasks.nomad.deployment import await_change
 from tasks.retry import Log
@@ -94,6 +96,8 @@ class ClusterActor:
                 expert_moves.drop_from_placement(self.run, self._members(), machine, self.log)
                 leave_cluster(self.run, machine, self.log)
             run_step("retire in registry", lambda: self.run.records.retire(machine.id))
+        if keepers(self.run.settings, [machine]):
+            run_step("drop its backup repository", lambda: second.retire(self.run.settings))
 
     def set_volume(self, machine: Machine, name: str, volume: Mapping[str, str] | None) -> None:
         """Record a host volume, or with None its removal, and wait until Nomad agrees."""

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import partial
 from pathlib import Path
 
 from pydantic import ValidationError
@@ -13,6 +14,7 @@ from clients.restic import Restic, Snapshot
 from fleet.backup import contents, status
 from fleet.backup.choice import best_first
 from fleet.backup.contents import Manifest
+from fleet.backup.problems import MAX_AGE
 from fleet.backup.repository import Repository, host_of, read_kit, repository_of
 from fleet.errors import BackupFailed
 from fleet.messages import localized
@@ -75,8 +77,12 @@ class InFolder:
 
 def check(settings: Settings, step: work.Steps = work.quietly) -> Checked:
     """Check the repository, and read this home's newest backup back. Raises MusterError."""
+    return work.resumable(settings, partial(_check, settings, step))
+
+
+def _check(settings: Settings, step: work.Steps) -> Checked:
     restic, began = Restic(settings, repository_of(settings)), datetime.now(UTC)
-    with work.locked(settings), work.scratch(settings, "checking") as folder:
+    with work.scratch(settings, "checking") as folder:
         wake_keepers(settings, step)
         with step(f"check {restic.repository.name}"):
             snapshot = choose(restic.snapshots(), None, status.read(settings.home).home_id)
@@ -99,14 +105,18 @@ def opened(
     second: bool,
     address: str | None = None,
     ask: AskAddress | None = None,
+    wanted: str | None = None,
 ) -> Restic:
-    """The repository of a kit, else this home's. Raises BackupFailed unless it answers."""
+    """The repository of a kit, else this home's. Raises BackupFailed unless it answers.
+
+    Of two, it is the one with the backup `wanted`, else with the home's best.
+    """
     repository = read_kit(kit) if kit else repository_of(settings)
     chosen = repository.swapped() if second else repository
     wake_keepers(settings)
-    if repository.sftp and repository.second and not (second or address):
-        with suppress(BackupFailed):
-            return _first_or_its_copy(settings, repository)
+    is_open = repository.second and not (second or address)
+    if is_open and (better := _better_of_two(settings, repository, wanted)):
+        return better
     try:
         return locate(settings, chosen, address, ask)
     except BackupFailed as error:
@@ -116,16 +126,18 @@ def opened(
         raise BackupFailed(error.detail, remedy=remedy) from None
 
 
-def _first_or_its_copy(settings: Settings, first: Repository) -> Restic:
-    """A repository on the control node dies with it. Any other may only be off, and be newer."""
-    try:
-        return locate(settings, first)
-    except BackupFailed:
-        copy = locate(settings, first.swapped())
-        made_by = choose(copy.snapshots(), None, first.home_id).host
-        if made_by.partition(".")[0].lower() != host_of(first):
-            raise
-        return copy
+def _better_of_two(settings: Settings, first: Repository, wanted: str | None) -> Restic | None:
+    """None if only the second answers, and the first may have a much newer backup."""
+    found, now = dict[Snapshot, Restic](), datetime.now(UTC)
+    for each in first, first.swapped():
+        with suppress(BackupFailed):
+            restic = locate(settings, each)
+            best = choose(restic.snapshots(), wanted, first.home_id)
+            # A repository on the control node dies with it. Any other may only be off.
+            has_died = first.sftp and best.host.partition(".")[0].lower() == host_of(first)
+            if each is first or found or wanted or has_died or now - best.time < MAX_AGE:
+                found.setdefault(best, restic)
+    return found[best_first(found, now)[0]] if found else None
 
 
 def choose(snapshots: Sequence[Snapshot], wanted: str | None, home_id: str | None) -> Snapshot:

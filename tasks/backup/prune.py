@@ -31,14 +31,16 @@ _RESERVE, _RESERVE_ID, _RESERVE_BYTES = "reserve", "0" * 64, 16 * 2**20
 
 def prune(settings: Settings, step: work.Steps = work.quietly) -> list[str]:
     """Prune both repositories, and return their names. Raises MusterError."""
-    both = repository_of(settings).both
-    with work.locked(settings):
+
+    def act() -> list[str]:
         wake_keepers(settings, step)
-        for each in both:
+        for each in (both := repository_of(settings).both):
             with step(f"delete old backups in {each.name}"):
                 Fence(settings, each).confirm()
                 make_room(settings, each)
-    return [each.name for each in both]
+        return [each.name for each in both]
+
+    return work.resumable(settings, act)
 
 
 def with_room(settings: Settings, repository: Repository, store: Callable[[], T]) -> T:

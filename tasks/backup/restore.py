@@ -75,7 +75,7 @@ def restore(
         refuse_nested(settings, source.repository)
     # A new name each time, since the restic of a killed attempt may still be writing.
     name, backup = f"incoming-{uuid.uuid4().hex[:8]}", source.backup
-    with work.locked(settings), work.scratch(settings, name) as folder, ExitStack() as held:
+    with work.urgently(settings), work.scratch(settings, name) as folder, ExitStack() as held:
         if can_resume(settings):
             contents.refuse_unfinished_restore(settings)
         manifest = _unpack(source, folder, step)
@@ -120,7 +120,7 @@ def can_resume(settings: Settings) -> bool:
 
 def resume(settings: Settings, wanted: str | None, stopped: Stopped, step: work.Steps) -> Restored:
     """Finish a restore that was interrupted in its second phase. Needs no repository."""
-    with work.locked(settings), ExitStack() as held:
+    with work.urgently(settings), ExitStack() as held:
         begun = _stored_plan(settings).backup.id
         if wanted is not None and not wanted.startswith(begun):
             raise BackupFailed(

@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
-from clients.restic import NoRepository, Restic
+from clients.restic import NoRepository, Restic, answering
 from clients.restic_fencing import Fence
 from fleet import active
 from fleet.backup import contents, recovery, status
@@ -29,7 +29,7 @@ from fleet.registry.database import newest_revision, open_registry
 from fleet.settings import Settings
 from fleet.state.reading import damage, empty_warning
 from fleet.state.survey import damaged_files, empty_files
-from tasks.backup import identity, prune, work
+from tasks.backup import identity, kit, prune, work
 from tasks.backup.databases import databases_of
 from tasks.backup.waking import wake_keepers
 
@@ -54,13 +54,22 @@ class Saved(Frozen):
 
 
 def save(settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = True) -> Saved:
-    """Make a backup, and delete those past their retention. Raises MusterError or OSError."""
-    restic = Restic(settings, repository_of(settings))
-    repository, began = restic.repository, datetime.now(UTC)
-    check_source(settings, repository)
-    with work.locked(settings), work.scratch(settings, "saving") as folder:
-        latest = status.update(settings.home)  # stores a new home's id
-        wake_keepers(settings, step)
+    """Make a backup, and delete those past their retention. Raises MusterError or OSError.
+
+    It goes to the second repository if only that answers.
+    """
+    for each in repository_of(settings).both:
+        check_source(settings, each)
+    return work.resumable(settings, partial(_save, settings, step, prunes=prunes))
+
+
+def _save(settings: Settings, step: work.Steps, *, prunes: bool) -> Saved:
+    began, latest = datetime.now(UTC), status.update(settings.home)  # stores a new home's id
+    kit.drop_retired(settings)
+    wake_keepers(settings, step)
+    repository = answering(settings, repository_of(settings))
+    restic = Restic(settings, repository)
+    with work.scratch(settings, "saving") as folder:
         _open(settings, restic, latest)
         Fence(settings, repository).confirm()
         with step("copy the databases and files"):
@@ -68,19 +77,13 @@ def save(settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = 
         with step(f"store them in {repository.name}") as progress:
             store = partial(restic.store, folder, latest.home_id, progress)
             stored = prune.with_room(settings, repository, store)
-        is_apart = any(is_on_second_disk(settings, each) for each in repository.both)
-        status.update(
-            settings.home,
-            repository=repository.name,
-            saved_at=began,
-            is_on_second_disk=is_apart,
-            checked_at=latest.checked_at if latest.repository == repository.name else None,
-        )
-        if prunes:
-            with step("delete old backups"):
-                prune.with_room(settings, repository, partial(restic.prune, latest.home_id))
-                prune.set_reserve(settings, repository, is_wanted=True)
-        work.succeeded(settings, "backup", began)
+    is_apart = any(is_on_second_disk(settings, each) for each in repository.both)
+    _record(settings, repository, began, is_apart=is_apart)
+    if prunes:
+        with step("delete old backups"):
+            prune.with_room(settings, repository, partial(restic.prune, latest.home_id))
+            prune.set_reserve(settings, repository, is_wanted=True)
+    work.succeeded(settings, "backup", began)
     warnings += [
         str(damage(settings.home, settings.home / x)) for x in damaged_files(settings.home)
     ]
@@ -96,6 +99,19 @@ def save(settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = 
         repository=repository.name,
         is_on_second_disk=is_apart,
         warnings=tuple(warnings),
+    )
+
+
+def _record(settings: Settings, repository: Repository, began: datetime, *, is_apart: bool) -> None:
+    last = status.read(settings.home)
+    was_in_other = repository.second and last.repository == repository.second.name
+    status.update(
+        settings.home,
+        repository=repository.name,
+        saved_at=began,
+        is_on_second_disk=is_apart,
+        checked_at=last.checked_at if was_in_other or last.repository == repository.name else None,
+        copy_saved_at=last.saved_at if was_in_other else last.copy_saved_at,
     )
 
 
@@ -163,8 +179,8 @@ def assemble(settings: Settings, repository: Repository | None, folder: Path) ->
     for database in databases:
         database.dump(folder)
     skip = {file.resolve() for each in databases_of(settings) for file in each.files}
-    if repository and repository.folder:  # a link may lead there
-        skip.add(repository.folder.resolve())
+    if repository:  # a link may lead there
+        skip.update(each.folder.resolve() for each in repository.both if each.folder)
     named = contents.named_files(settings)
     _gather(contents.home_entries(settings, skip), folder / "home")
     _gather(contents.site_entries(settings, skip), folder / "site")

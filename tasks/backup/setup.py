@@ -4,7 +4,7 @@ import secrets
 from collections.abc import Mapping
 
 from clients.restic import NoRepository, Restic
-from fleet.backup import defaults, status, volume_status
+from fleet.backup import defaults, status
 from fleet.backup.credentials import credentials_for
 from fleet.backup.repository import (
     Repository,
@@ -12,7 +12,6 @@ from fleet.backup.repository import (
     own_kit,
     read_kit,
     repository_of,
-    write_kit,
 )
 from fleet.editable import editing
 from fleet.editable.models import Change
@@ -21,6 +20,8 @@ from fleet.host.ssh_logins import login
 from fleet.models import Machine
 from fleet.settings import Settings
 from tasks.backup import work
+from tasks.backup.kit import forget_copies as forget_copies  # noqa: PLC0414 - released here
+from tasks.backup.kit import write_pair
 from tasks.backup.save import check_source
 from tasks.backup.waking import wake_keepers
 from tasks.ssh import ensure_key
@@ -88,7 +89,7 @@ def _adopt(settings: Settings, repository: Repository) -> None:
         restic.create()
     if defaults.becomes_hourly(settings):
         editing.apply(settings, Change(changes=defaults.HOURLY))
-    _write(settings, repository, second)
+    write_pair(settings, repository, second)
 
 
 def adopt_second(settings: Settings, second: Repository | None) -> None:
@@ -104,7 +105,7 @@ def adopt_second(settings: Settings, second: Repository | None) -> None:
         except NoRepository:
             restic.create_like(first)
     with work.locked(settings):
-        _write(settings, first, second)
+        write_pair(settings, first, second)
 
 
 def _check_pair(first: Repository, second: Repository) -> None:
@@ -119,23 +120,6 @@ def _check_pair(first: Repository, second: Repository) -> None:
             "restic cannot copy between two repositories of one kind with different credentials.",
             remedy="Use one key for both, or keep one of them on a machine or in a folder.",
         )
-
-
-def _write(settings: Settings, first: Repository, second: Repository | None) -> None:
-    """Write the kit, and forget what was recorded about another second one. Needs the lock."""
-    before = Repository.from_file(own_kit(settings))
-    write_kit(own_kit(settings), first.model_copy(update={"second": second}))
-    if before and before.second != second:
-        forget_copies(settings)
-
-
-def forget_copies(settings: Settings) -> None:
-    """Record that the second repository has nothing. The caller holds the backup lock."""
-    status.update(settings.home, copied_at=None, copy_saved_at=None)
-    for kind in ("copy", "second_check"):
-        status.record(settings.home, kind, None)
-    for volume_id in volume_status.read(settings):
-        volume_status.update(settings, volume_id, copied_to=None, copy_saved_at=None)
 
 
 def _password(settings: Settings) -> str:

@@ -7,7 +7,7 @@ from pydantic import BaseModel, ValidationError
 
 from clients.ssh.compose import RELEASE, ImageGone, Runner
 from clients.ssh.shell import Shell
-from clients.volume_backups import VolumeBackups, VolumeRestic
+from clients.volume_backups import VolumeBackups
 from fleet.backup.volume_backups import VolumeBackup
 from fleet.cluster.volumes import Volume
 from fleet.compose import records
@@ -57,11 +57,6 @@ class _Release(BaseModel):
     pins: dict[str, str]
 
 
-class _BackedUpReleases(VolumeRestic):
-    def read(self, backup: VolumeBackup) -> str:
-        return self._run("dump", "--no-lock", "--", backup.id, f"{backup.root}/{RELEASE}")
-
-
 def pins_in(release: str) -> dict[str, str]:
     """Empty for a missing or damaged release, which must not keep the data from being restored."""
     try:
@@ -70,10 +65,10 @@ def pins_in(release: str) -> dict[str, str]:
         return {}
 
 
-def release_in(settings: Settings, repository: VolumeBackups, backup: VolumeBackup) -> str:
+def release_in(_settings: Settings, repository: VolumeBackups, backup: VolumeBackup) -> str:
     """Empty if it cannot be read; the restore itself reports damage."""
     try:
-        return _BackedUpReleases(settings, repository.own(backup.volume).repository).read(backup)
+        return repository.own(backup.volume).read_file(backup.id, f"{backup.root}/{RELEASE}")
     except BackupFailed:
         return ""
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from contextlib import closing, suppress
 from datetime import UTC, datetime
-from functools import partial
+from functools import cache, partial
 
 from clients.cluster.volume_jobs import Mount
 from clients.errors import ServiceUnreachable
@@ -70,23 +70,29 @@ def save_volumes(
     prunes: bool = True,
 ) -> list[Outcome]:
     """Back up each volume, whatever becomes of the others, and record the outcomes."""
-    fleet = _fleet(settings)
-    names = {each.name for each in fleet}
-    with work.locked(settings):
+    outcomes, began = dict[str, Outcome](), datetime.now(UTC)
+    is_due = cache(partial(_is_due, settings, began))  # an interrupted attempt may change that
+
+    def act() -> None:
+        fleet = _fleet(settings)
+        names = {each.name for each in fleet}
         known = [each for each in volumes.read(settings).volumes if each.machine in names]
         wanted = [each for each in known if volume_status.is_wanted(settings, each)]
-        wanted = [each for each in wanted if not only_due or _is_due(settings, each)]
+        wanted = [each for each in wanted if not only_due or is_due(each.id)]
         if not wanted:
-            return []
-        repository = VolumeRepository(settings)
-        outcomes = [_attempt(repository, VolumeJobs(settings, fleet, v), step) for v in wanted]
+            return
+        repository = VolumeRepository.reachable(settings)
+        for each in (each for each in wanted if each.id not in outcomes):
+            outcomes[each.id] = _attempt(repository, VolumeJobs(settings, fleet, each), step)
         # An unfinished backup that has filled the repository must not block all others.
         with step("delete old backups of volumes"):
-            if any(" is full." in (each.failure or "") for each in outcomes):
+            if any(" is full." in (each.failure or "") for each in outcomes.values()):
                 prune.make_room(settings, repository.repository)
             elif prunes:
                 repository.prune_volumes(keep_unfinished=True)
-    return outcomes
+
+    work.resumable(settings, act)
+    return list(outcomes.values())
 
 
 def save_volume(
@@ -98,13 +104,16 @@ def save_volume(
     step: work.Steps = work.quietly,
 ) -> Outcome:
     """Back up one volume; with `as_is`, also if it seems to have lost its data."""
-    with work.locked(settings):
+
+    def act() -> Outcome:
         jobs = VolumeJobs(settings, _fleet(settings), volumes.read(settings).choose(name, source))
         wake_keepers(settings, step)
-        repository = VolumeRepository(settings)
+        repository = VolumeRepository.reachable(settings)
         with suppress(BackupFailed):  # the attempt fails likewise, and records it for the volume
             Fence(settings, repository.repository).confirm()
         return _attempt(repository, jobs, step, as_is=as_is)
+
+    return work.resumable(settings, act)
 
 
 def pause_for(mounts: Sequence[Mount]) -> Pause | None:
@@ -130,10 +139,10 @@ def _seconds(duration: str) -> int:
     return int(found[1]) * _SECONDS[found[2]]
 
 
-def _is_due(settings: Settings, volume: Volume) -> bool:
-    last = volume_status.read(settings).get(volume.id, Latest())
+def _is_due(settings: Settings, now: datetime, volume_id: str) -> bool:
+    last = volume_status.read(settings).get(volume_id, Latest())
     return last.interval_hours <= settings.backup_interval_hours or schedule.is_due(
-        settings, last.interval_from, datetime.now(UTC), last.interval_hours
+        settings, last.interval_from, now, last.interval_hours
     )
 
 

@@ -1,7 +1,7 @@
 """Store a volume's folder in its repository, restore it, and delete old backups."""
 
 import posixpath
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -32,6 +32,7 @@ from tasks.volumes.parts import Part, split
 from tasks.volumes.transfer import Pause, Reading, Saving
 
 Progress = Callable[[str], None]
+_UNFINISHED = "muster-volume-unfinished"
 _TRY_OLDER = "Try an older backup: muster volume restore VOLUME --only PATH --backup ID"
 _OBSTACLES = {
     "unmounted": (
@@ -118,7 +119,7 @@ class VolumeRepository(VolumeBackups):
         record = partial(
             record,
             **dict(saving.survey),
-            saved_in=self.repository.name,
+            **volume_status.saved_to(last, self.repository.name),
             suspicion=None,
             is_interrupted=False,
             interval_from=backup.time,
@@ -140,13 +141,20 @@ class VolumeRepository(VolumeBackups):
         )
         return backup
 
-    def restore(self, backup: VolumeBackup, folder: RemoteFolder, only: str = "") -> str:
+    def restore(
+        self,
+        backup: VolumeBackup,
+        folder: RemoteFolder,
+        only: str = "",
+        outside: Mapping[str, str] = {},
+    ) -> str:
         """Replace the folder, or `only` a path in it, once the files are unpacked.
 
-        Returns where the old files are. Raises PartlyRestored if some files are damaged.
+        `outside` is as for `parts.split`. Returns where the old files are. Raises PartlyRestored
+        if some files are damaged.
         """
         only, layout = inner_path(only), folder.layout()
-        parts = self._parts(backup, folder, layout, only)
+        parts = self._parts(backup, folder, layout, only, outside)
         results = dict[Part, _Result]()
         try:
             for part in parts:
@@ -182,13 +190,18 @@ class VolumeRepository(VolumeBackups):
         self._parts(backup, folder, folder.layout(), only)
 
     def _parts(
-        self, backup: VolumeBackup | None, folder: RemoteFolder, layout: Layout, only: str
+        self,
+        backup: VolumeBackup | None,
+        folder: RemoteFolder,
+        layout: Layout,
+        only: str,
+        outside: Mapping[str, str] = {},
     ) -> list[Part]:
         """A disk of which the backup has no files is left as it is."""
-        first, *others = split(layout.inner, only)
+        first, *others = split(layout.inner, only, outside)
         parts = [first, *(each for each in others if self._may_have_files(backup, each.at))]
         for at in (each.at for each in parts if each.at):
-            state = "archive" if backup and not backup.root else layout.inner[at]
+            state = "archive" if backup and not backup.root else layout.inner.get(at)
             if state in _OBSTACLES:
                 cause, remedy = _OBSTACLES[state]
                 where = f"On {folder.machine.name}, {folder.path}/{sanitize(at)}"
@@ -219,9 +232,9 @@ class VolumeRepository(VolumeBackups):
 
     def _unpack_best_copy(self, backup: VolumeBackup, folder: RemoteFolder, part: Part) -> _Result:
         result = self._unpack(backup, folder, part)
-        if result.damaged and (copy := self._copy_of(backup)):
+        if result.damaged and (other := self._other_with(backup)):
             with suppress(BackupFailed):
-                if not copy[0]._unpack(copy[1], folder, part).damaged:
+                if not other._unpack(backup, folder, part).damaged:
                     return _Result()
             result = self._unpack(backup, folder, part)  # that attempt has discarded the files
         if (part.only or ".") in result.damaged:
@@ -236,7 +249,7 @@ class VolumeRepository(VolumeBackups):
             return _Result()
         request = {
             "action": "restore",
-            "backup": backup.id,
+            "backup": self.own(backup.volume).snapshot_of(backup.id),
             "root": f"{backup.root}/{part.at}".rstrip("/"),
             "only": part.only,
             "without": part.without,
@@ -245,12 +258,12 @@ class VolumeRepository(VolumeBackups):
         with self.own(backup.volume).open() as files:
             return self._transfer(backup.volume, folder, Reading(files, lambda _: None), request)
 
-    def _copy_of(self, backup: VolumeBackup) -> "tuple[VolumeRepository, VolumeBackup] | None":
-        """The same backup in the other repository, where it has another id."""
+    def _other_with(self, backup: VolumeBackup) -> "VolumeRepository | None":
+        """The other repository, if it has this backup too."""
         with suppress(BackupFailed):
             other = VolumeRepository(self._settings, self.repository.swapped())
-            same = (each for each in other.backups(backup.volume) if each.time == backup.time)
-            return next(((other, each) for each in same), None)
+            if backup.id in {each.id for each in other.backups(backup.volume)}:
+                return other
         return None
 
     def prune_volumes(self, *, keep_unfinished: bool = False) -> None:
@@ -261,7 +274,7 @@ class VolumeRepository(VolumeBackups):
         latest, errors = volume_status.read(self._settings), list[BackupFailed]()
         needed = kept_backups(self._settings.home)
         # Earlier releases left these behind.
-        archives = [e["id"] for e in self.listed(f"muster-volume-unfinished,home:{self.home_id}")]
+        archives = [each["backup"] for each in self.listed(f"{_UNFINISHED},home:{self.home_id}")]
         for volume_id in {*volume_ids(self._settings), *(each.volume for each in self.archives)}:
             is_kept = keep_unfinished and latest.get(volume_id, Latest()).is_interrupted
             try:
@@ -350,4 +363,4 @@ class VolumeRepository(VolumeBackups):
 
 
 def _folder_of(part: Part, volume: RemoteFolder) -> RemoteFolder:
-    return replace(volume, path=f"{volume.path}/{part.at}") if part.at else volume
+    return replace(volume, path=part.to or f"{volume.path}/{part.at}") if part.at else volume

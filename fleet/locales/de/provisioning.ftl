@@ -9,6 +9,8 @@ member-remove-plan = { $machine } ({ $address }) { $way ->
         [undrained] verlässt den Cluster, ohne dass seine Jobs vorher umziehen
        *[outside] wird ausgemustert
     }: Sein Token gilt nicht mehr, Muster konfiguriert ihn nicht mehr, und sein Name wird frei. Was auf seiner Platte ist, bleibt.
+member-remove-repository = Muster verwendet sein Sicherungsziel nicht mehr. Sicherungen gehen dann nur noch nach { $other }. Füge danach eine zweite Kopie hinzu (Einstellungen → Sicherung, oder muster backup setup --second), und speichere das neue Wiederherstellungs-Kit.
+member-remove-only-repository = Er hat das einzige Sicherungsziel, also schlagen Sicherungen fehl, sobald er aus ist. Um die bisherigen zu behalten, füge zuerst eine zweite Kopie hinzu (Einstellungen → Sicherung, oder muster backup setup --second), die dann an seine Stelle tritt.
 member-no-address = ohne Adresse
 
 ## New PCs

@@ -9,6 +9,8 @@ member-remove-plan = { $machine } ({ $address }) { $way ->
         [undrained] leaves the cluster without a drain
        *[outside] will be retired
     }: its token stops working, Muster no longer configures it, and its name is free again. What is on its disk stays.
+member-remove-repository = Muster stops using its backup repository. Backups then go only to { $other }, so add a second copy afterwards (Settings → Backup, or muster backup setup --second), and save the new recovery kit.
+member-remove-only-repository = It has the only backup repository, so backups fail once it is off. To keep the earlier ones, first add a second copy (Settings → Backup, or muster backup setup --second), which then takes its place.
 member-no-address = without an address
 
 ## New PCs

@@ -320,12 +320,12 @@ def test_a_copy_in_s3_survives_the_loss_of_all_else(home: Settings, tmp_path: Pa
         assert "saved" == (data / "note").read_text()
 
         shutil.rmtree(used.home)
-        assert "add --second" in failure_of(used, "restore", kit, "--yes")
-        muster_json(used, "restore", kit, "--second", "--yes")
+        assert muster_json(used, "backup", "list", kit, "--second")
+        muster_json(used, "restore", kit, "--yes")
         assert ["new", "old"] == state_of(used)["machines"]
         VolumeRepository(used).save(volume, folder)
         assert "There is no backup repository" in failure_of(used, "backup", "now")
-        assert "The copy to the second backup repository failed" in muster(used, "status").stdout
+        assert "Some backups are in only one of the two" in muster(used, "status").stdout
         muster_json(used, "backup", "setup", "--no-second")
         assert {} == status.read(used.home).failures
 

@@ -2,6 +2,7 @@
 
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
 
@@ -75,3 +76,30 @@ def test_one_run_after_each_wake_until_the_backup_exists(prefect, make_registry,
         status.update(settings.home, saved_at=due + timedelta(days=365))
         awake(6, 0, 2)
         assert 1 == end_runs(), "a backup from the future proves nothing"
+
+
+def test_a_repository_that_is_back_catches_up_once(prefect, make_registry, tmp_path, request):
+    settings, config = settings_below(tmp_path), tmp_path / "repository" / "config"
+    registry, path = (
+        make_registry(settings.registry_url),
+        "/deployments/name/backup-home/backup-home",
+    )
+    deployment = prefect.api("GET", path)
+    pause = partial(prefect.api, "PATCH", f"/deployments/{deployment['id']}")
+    request.addfinalizer(lambda: pause({"paused": deployment["paused"]}))
+    pause({"paused": False})
+    status.record(settings.home, "copy", "It is off.")
+    config.parent.mkdir()
+
+    def started() -> int:
+        watch.catch_up(datetime.now(UTC))
+        waiting = [run for run in client.recent_runs(flows=["backup-home"]) if not run.has_ended]
+        for run in waiting:
+            prefect.set_state(run.id, "CANCELLED")
+        return sum("catch up" in run.name for run in waiting)
+
+    with closing(Prefect(prefect.settings)) as client:
+        watch = MissedBackup(settings, registry, client)
+        assert 0 == started()
+        config.touch()
+        assert (1, 0) == (started(), started())

@@ -1,6 +1,6 @@
 """Which repository a restore opens when the first is gone. restic is a fake."""
 
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from unittest.mock import Mock
 
 import pytest
@@ -11,12 +11,13 @@ from fleet.errors import BackupFailed
 from tasks.backup import fetch
 
 
-def test_only_a_repository_that_died_with_the_control_node_is_passed_over(
+def test_an_old_copy_is_taken_unasked_only_if_the_first_died_with_the_control_node(
     settings, tmp_path, monkeypatch
 ):
     copy = Repository(address="sftp:cellar:/r", password="made-up")
     login = SftpLogin(host="192.0.2.1", user="backup", host_keys=(), private_key="")
-    backup = Snapshot(id="0a1b2c3d", time=datetime.now(UTC), host="Control.lan", home_id="1")
+    time = datetime.now(UTC) - timedelta(days=3)
+    backup = Snapshot(id="0a1b2c3d", time=time, host="Control.lan", home_id="1")
 
     def locate(_, repository, *__):
         if repository.address != copy.address:

@@ -34,8 +34,9 @@ jobs:
           ./muster --help >/dev/null
           .venv/bin/python >>"$GITHUB_OUTPUT" <<'END'
           import json
-          from cli.dev.shards import SHARDS
-          print("shards=" + json.dumps(["", *SHARDS]))
+          from cli.dev import entries
+          from fleet.settings import CHECKOUT
+          print("shards=" + json.dumps(["", *entries.read(CHECKOUT).shards]))
           END
 
   test:
@@ -66,4 +67,4 @@ jobs:
       - name: Test
         env:
           SHARD: ${{ matrix.shard }}
-        run: HOME=/root .ci/run ${SHARD:+long --shard "$SHARD"}
+        run: HOME=/root .ci/run ${SHARD:+long --fresh --shard "$SHARD"}

@@ -1,26 +1,25 @@
-"""Run the long tests as one queue of files, which resumes on the same commit."""
+"""Run entries of `long` and `metal` side by side, and record their passes."""
 
-import json
-import math
 import os
 import signal
 import subprocess
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
+from cli.dev import checkout, passes
+from cli.dev.entries import Entry
+from cli.dev.inputs import Inputs
 from cli.dev.junit import read_skips
-from cli.dev.stages import Outcome, Stage
-
-# Three laboratories overload two cores.
-_WORKERS = 2
-# These variables change which tests run, or what they do.
-_OVERRIDES = ("PYTEST_ADDOPTS", "MUSTER_TEST_")
+from cli.dev.selection import MAX_WORKERS, Standing, admit
+from cli.dev.stages import LONG, Outcome, Stage
+from fleet.errors import InvalidRequest
 
 
 @contextmanager
@@ -41,45 +40,49 @@ def deferred_interrupt() -> Iterator[list[int]]:
 
 @dataclass(frozen=True)
 class LongQueue:
-    """`reports` gets each stage's log, JUnit report and passed commit, and `times.jsonl`."""
+    """Runs the tests of `folder` with `python`. `reports` gets each entry's log and JUnit report.
 
-    checkout: Path
+    `ledger` is the checkout that records the passes; with None, nothing is recorded.
+    """
+
+    folder: Path
+    python: Path
     reports: Path
     environment: Mapping[str, str]
+    ledger: Path | None
+    options: tuple[str, ...] = ()
+    cores: int = len(os.sched_getaffinity(0))
 
-    def run(self, stages: Sequence[Stage], *, fresh: bool = False) -> list[Outcome]:
-        """Run the stages that have not passed on this commit; with `fresh`, all of them."""
+    def run(self, due: Sequence[Standing]) -> list[Outcome]:
+        """Start the entries in this order, as far as the cores allow."""
         self.reports.mkdir(parents=True, exist_ok=True)
-        commit, seconds = self._commit(), self._last_seconds()
-        if not commit:
-            _print("Passes are not remembered: that needs a clean commit and no test variables.")
-        for stage in stages if fresh else ():
-            self._file(stage, "passed").unlink(missing_ok=True)
-        done = {s: Outcome(s, True, 0.0, cached=True) for s in stages if self._passed(s, commit)}
-        due = [stage for stage in stages if stage not in done]
-        due.sort(key=lambda stage: -seconds.get(stage.name, math.inf))
-        _print(f"{len(due)} to run, {len(done)} passed earlier. Logs: {self.reports}")
+        waiting, started = list(due), dict[Standing, Future[Outcome]]()
+        workers: dict[int, Standing] = {}
+        with deferred_interrupt() as interrupts, ThreadPoolExecutor(MAX_WORKERS) as pool:
+            while waiting and not interrupts:
+                workers = {n: each for n, each in workers.items() if not started[each].done()}
+                if chosen := admit(waiting, list(workers.values()), self.cores):
+                    waiting.remove(chosen)
+                    workers[free := min({*range(MAX_WORKERS)} - workers.keys())] = chosen
+                    started[chosen] = pool.submit(self._run_entry, chosen.entry, free)
+                else:
+                    wait([started[each] for each in workers.values()], None, FIRST_COMPLETED)
+        return [started[each].result() for each in due]
 
-        def work(waiting: Iterator[Stage], worker: int) -> None:
-            while not interrupts and (stage := next(waiting, None)):
-                done[stage] = self._run_stage(stage, worker, commit)
-
-        with deferred_interrupt() as interrupts, ThreadPoolExecutor(_WORKERS) as pool:
-            for alone, workers in ((True, 1), (False, _WORKERS)):
-                waiting = iter([stage for stage in due if stage.alone == alone])
-                list(pool.map(work, [waiting] * workers, range(workers)))
-        return [done[stage] for stage in stages]
-
-    def _run_stage(self, stage: Stage, worker: int, commit: str | None) -> Outcome:
-        report, log = self._file(stage, "xml"), self._file(stage, "log")
+    def _run_entry(self, entry: Entry, worker: int) -> Outcome:
+        report, log = self._file(entry, "xml"), self._file(entry, "log")
         report.unlink(missing_ok=True)
-        _print(f"{stage.name}: started")
-        is_unchanged, began = commit == self._commit(), time.monotonic()
+        _print(f"{entry.name}: started")
+        # Installations print their progress every half minute.
+        selects = ("--capture=no",) if entry.is_metal else ("-m", LONG)
+        pytest = (str(self.python.with_name("pytest")), "--durations=10", "-n0", *selects)
+        stage = Stage(entry.name, (*pytest, *self.options), entry.files)
+        before, began = self._state(entry), time.monotonic()
         with log.open("w") as output, NamedTemporaryFile("r") as measured:
-            meter = (sys.executable, "-m", "cli.dev.cpu_time", measured.name)
+            meter = (self.python, "-m", "cli.dev.cpu_time", measured.name)
             status = subprocess.call(
                 [*meter, *stage.command, *stage.paths, f"--junitxml={report}"],
-                cwd=self.checkout,
+                cwd=self.folder,
                 env={**self.environment, "LONG_QUEUE_WORKER": str(worker)},
                 stdin=subprocess.DEVNULL,
                 stdout=output,
@@ -88,45 +91,27 @@ class LongQueue:
             wall, cpu = round(time.monotonic() - began, 1), float(measured.read() or 0)
         skips = read_skips(report)
         result = "failed" if status else "skipped" if skips else "passed"
-        commit = commit if is_unchanged and commit == self._commit() else None
-        if commit and result == "passed":
-            self._file(stage, "passed").write_text(commit)
-        record = {"file": stage.name, "commit": commit, "result": result, "wall": wall, "cpu": cpu}
-        with (self.reports / "times.jsonl").open("a") as times:
-            times.write(f"{json.dumps(record)}\n")
-        _print(f"{log.read_text(errors='replace')}{stage.name}: {result}, {wall} s, CPU {cpu} s")
+        _print(f"{log.read_text(errors='replace')}{entry.name}: {result}, {wall} s, CPU {cpu} s")
+        if self.ledger and before and (after := self._state(entry)):
+            digest, commit = before
+            if digest != after[0]:
+                _print(f"{entry.name}: not recorded, because its inputs were edited meanwhile")
+            elif result == "passed":
+                now = datetime.now(UTC).replace(microsecond=0)
+                passed = passes.Pass(digest=digest, commit=commit, at=now, wall=wall, cpu=cpu)
+                passes.record(self.ledger, entry.name, passed)
+            elif status == 1:  # a test failed; pytest has other codes for Ctrl-C and its own errors
+                passes.void(self.ledger, entry.name, digest)
         return Outcome(stage, status == 0, wall, skips)
 
-    def _commit(self) -> str | None:
-        """The commit under test; None without git, or if files or variables deviate from it."""
-        names = self.environment.keys() - {"MUSTER_TEST_METAL"}
-        if any(name.startswith(_OVERRIDES) for name in names):
-            return None
-        with suppress(OSError, subprocess.CalledProcessError):
-            if not self._git("status", "--porcelain", "--untracked-files=normal"):
-                return self._git("rev-parse", "HEAD")
+    def _state(self, entry: Entry) -> tuple[str, str] | None:
+        """The digest of the entry's inputs and the commit; None without git."""
+        with suppress(InvalidRequest):
+            return Inputs(self.folder).digest(entry), checkout.commit(self.folder)
         return None
 
-    def _git(self, *arguments: str) -> str:
-        command = ["git", "--no-optional-locks", "--git-dir=.git", *arguments]
-        done = subprocess.run(command, cwd=self.checkout, capture_output=True, check=True)
-        return os.fsdecode(done.stdout).strip()
-
-    def _passed(self, stage: Stage, commit: str | None) -> bool:
-        stamp = self._file(stage, "passed")
-        return stamp.exists() and stamp.read_text() == commit
-
-    def _last_seconds(self) -> dict[str, float]:
-        """The wall time of each stage's latest pass, on any commit."""
-        times, seconds = self.reports / "times.jsonl", dict[str, float]()
-        for line in times.read_text().splitlines() if times.exists() else ():
-            with suppress(ValueError):  # truncated by a full disk or a crash
-                if (record := json.loads(line))["result"] == "passed":
-                    seconds[record["file"]] = record["wall"]
-        return seconds
-
-    def _file(self, stage: Stage, suffix: str) -> Path:
-        return self.reports / f"{stage.name.removesuffix('.py').replace('/', '-')}.{suffix}"
+    def _file(self, entry: Entry, suffix: str) -> Path:
+        return self.reports / f"{entry.name.removesuffix('.py').replace('/', '-')}.{suffix}"
 
 
 def _print(text: str) -> None:

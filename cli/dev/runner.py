@@ -6,17 +6,18 @@ import sys
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
-from itertools import groupby
 from pathlib import Path
 
 from rich.console import Console
 from rich.text import Text
 
-from cli.dev import metal_stamp, prerequisites, presses, stages
+from cli.dev import entries, long_options, long_run, prerequisites, presses, stages
 from cli.dev.junit import read_failures, read_passes, read_skips, read_unretried
+from cli.dev.long_options import LongOptions
 from cli.dev.long_queue import LongQueue, deferred_interrupt
 from cli.dev.stages import Outcome, Stage
 from cli.output.render import print_table
+from fleet.errors import InvalidRequest
 from fleet.settings import CHECKOUT, load_settings
 
 REPORTS = CHECKOUT / ".venv/test-reports"
@@ -27,27 +28,27 @@ _NOTHING_COLLECTED = 5
 def run(arguments: Sequence[str]) -> int:
     """Set up, run the requested stages, print a summary, and return the exit code."""
     began = time.monotonic()
-    names, pytest_arguments = stages.choose(arguments)
-    if names in (stages.DEFAULT, stages.FULL) and _wants_metal():
+    names, rest = stages.choose(arguments)
+    if names in (stages.DEFAULT, stages.FULL) and load_settings().test_metal:
         names = (*names, stages.METAL)
-    wanted = stages.make_stages(names, pytest_arguments)
-    prerequisites.prepare(names)
-    # Before the tests, because files that are edited meanwhile have not passed.
-    inputs = metal_stamp.digest_inputs()
+    declared = entries.read(CHECKOUT)
+    options = long_options.parse(rest, declared)
+    queued = _queued(names, options)
+    direct = [name for name in names if name not in queued]
+    if direct:
+        prerequisites.prepare(direct)
     # With arguments for pytest, some tests may be left out.
-    whole = not pytest_arguments
+    whole = not options.pytest
     if whole and stages.REST in names:
         presses.forget()
-    queue, outcomes = LongQueue(CHECKOUT, REPORTS / stages.LONG, _environment()), list[Outcome]()
-    for queued, group in groupby(wanted, lambda stage: stage.queued):
-        if queued:
-            outcomes += queue.run(list(group), fresh=stages.FRESH in pytest_arguments)
-        else:
-            outcomes += run_stages(list(group), REPORTS)
+    files = [file for entry in options.entries for file in entry.files]
+    outcomes = run_stages(stages.make_stages(direct, options.pytest, files), REPORTS)
     if whole and stages.has_all_presses(outcomes):
         outcomes += run_stages([stages.PRESSES], REPORTS)
-    if whole and any(outcome.stage.name == stages.METAL and outcome.passed for outcome in outcomes):
-        metal_stamp.keep(load_settings().cache_dir, inputs)
+    for mode in queued:
+        outcomes += _run_queue(mode, options.entries or declared.entries, options)
+    if not outcomes:
+        return 0
     ci = os.environ.get("CI", "").lower() in {"1", "true"}
     passed, sentence = stages.verdict(outcomes, ci=ci, filtered=not whole)
     _summarise(outcomes, time.monotonic() - began)
@@ -55,10 +56,40 @@ def run(arguments: Sequence[str]) -> int:
     return 0 if passed else 1
 
 
-def _wants_metal() -> bool:
-    """Whether `test_metal` is enabled and the installation tests' inputs have changed."""
-    settings = load_settings()
-    return settings.test_metal and not metal_stamp.is_current(settings.cache_dir)
+def _queued(names: Sequence[str], options: LongOptions) -> list[str]:
+    """The stages that go through the queue. Raises InvalidRequest for options that do not fit."""
+    queued = [name for name in stages.QUEUED if name in names]
+    if not queued and (options.entries or options.only_list or options.since or options.fresh):
+        raise InvalidRequest(
+            "Only long, metal, changed and stale have entries and shards.",
+            remedy="See: ./muster test --help",
+        )
+    if options.selects_tests and ({stages.CHANGED, stages.STALE} & {*names} or options.only_list):
+        raise InvalidRequest(
+            f"{' '.join(options.pytest)} names no entry, and could leave tests out.",
+            remedy="To run a part of an entry: ./muster test long ENTRY -k NAME",
+        )
+    return [] if options.selects_tests else queued
+
+
+def _run_queue(mode: str, among: Sequence[entries.Entry], options: LongOptions) -> list[Outcome]:
+    if mode in (stages.LONG, stages.METAL):
+        among = [entry for entry in among if entry.is_metal == (mode == stages.METAL)]
+        if not among:
+            raise InvalidRequest(f"None of these entries belongs to {mode}.")
+    chosen = long_run.select(CHECKOUT, mode, among, options)
+    long_run.show(chosen, as_json=options.as_json)
+    if not (chosen.run or chosen.deferred or options.as_json):
+        sys.stdout.write("Nothing to run: no entry needs a new pass. --fresh runs them again.\n")
+    if options.only_list or not chosen.run:
+        return []
+    prerequisites.prepare([stages.METAL if x.entry.is_metal else stages.LONG for x in chosen.run])
+    reports = REPORTS / (stages.STALE if mode == stages.STALE else stages.LONG)
+    sys.stdout.write(f"Logs: {reports}\n")
+    python = Path(sys.executable)
+    in_place = LongQueue(CHECKOUT, python, reports, _environment(), CHECKOUT, options.pytest)
+    with long_run.queue_for(mode, in_place) as queue:
+        return queue.run(chosen.run)
 
 
 def run_stages(wanted: Sequence[Stage], reports: Path) -> list[Outcome]:
@@ -167,4 +198,4 @@ def _result(outcome: Outcome) -> Text:
         return Text("no test selected", style="yellow")
     if outcome.skips:
         return Text(f"passed, {len(outcome.skips)} skipped", style="yellow")
-    return Text("passed earlier" if outcome.cached else "passed", style="green")
+    return Text("passed", style="green")

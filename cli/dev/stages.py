@@ -1,14 +1,11 @@
 """The stages of `./muster test`: which commands they run, what is retried, and the verdict."""
 
-import re
 import sys
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from cli.dev import shards
 from cli.dev.junit import Skip
-from fleet.errors import InvalidRequest
 
 LINT = "lint"
 UNIT = "unit"
@@ -19,6 +16,10 @@ REST = "rest"
 LONG = "long"
 # Whole installations take hours: run only if named, or if the setting test_metal is on.
 METAL = "metal"
+# These two choose among the entries of `long` and `metal`.
+CHANGED = "changed"
+STALE = "stale"
+QUEUED = (CHANGED, STALE, LONG, METAL)
 DEFAULT = (LINT, CORE)
 FULL = (*DEFAULT, REST)
 
@@ -41,9 +42,6 @@ _PYTEST = {
 # How many failed tests one run may retry, once each. They run again with their whole file, because
 # they may need the tests before them. Core, long and property tests are never retried.
 MAX_RETRIES = 3
-FRESH = "--fresh"
-# pytest's options that leave no test out of a passing run, and need no terminal.
-_QUEUE_OPTION = re.compile(r"-[lqvx]+|-r\w+|--exitfirst|--(color|durations|maxfail|tb)=.+")
 
 
 @dataclass(frozen=True)
@@ -53,9 +51,6 @@ class Stage:
     name: str
     command: tuple[str, ...]
     paths: tuple[str, ...] = ()
-    queued: bool = False
-    alone: bool = False
-    """In the queue of long tests, nothing runs beside it."""
 
 
 # Runs last, and only after `rest` without arguments for pytest.
@@ -72,46 +67,30 @@ class Outcome:
     skips: tuple[Skip, ...] = ()
     flaky: tuple[str, ...] = ()
     empty: bool = False
-    cached: bool = False
-    """It passed earlier on this commit, and did not run again."""
 
 
 def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Split the arguments into leading stage names (default: DEFAULT) and pytest's arguments."""
     names: list[str] = []
     rest = list(arguments)
-    while rest and rest[0] in (LINT, "full", *_PYTEST):
+    while rest and rest[0] in (LINT, "full", *_PYTEST, *QUEUED):
         name = rest.pop(0)
         names += FULL if name == "full" else [name]
     return tuple(names) or DEFAULT, tuple(rest)
 
 
-def make_stages(names: Sequence[str], pytest_arguments: Sequence[str]) -> list[Stage]:
+def make_stages(
+    names: Sequence[str], pytest_arguments: Sequence[str], files: Sequence[str] = ()
+) -> list[Stage]:
     """Build the named stages: linters first, then the tests from quick to slow.
 
-    `long` becomes one queued stage for each file, unless pytest's arguments may select tests.
+    `files` narrow `long` and `metal`.
     """
-    chosen, arguments = shards.choose(pytest_arguments)
-    if chosen and LONG not in names:
-        raise InvalidRequest(
-            "Only the long tests have shards.",
-            remedy=f"Run: ./muster test long --shard {chosen[0]}",
-        )
-    if LONG in names:
-        arguments = tuple(word for word in arguments if word != FRESH)
     made = [*_lint_stages()] if LINT in names else []
     for name in filter(names.__contains__, _PYTEST):
         paths, options = _PYTEST[name]
-        command = (_binary("pytest"), "--durations=10", *options, *arguments)
-        if name == LONG and all(map(_QUEUE_OPTION.fullmatch, arguments)):
-            made += [
-                Stage(entry, (*command, "-n0"), files, queued=True, alone=shards.runs_alone(entry))
-                for entry, files in shards.entries_of(chosen or shards.SHARDS).items()
-            ]
-        elif name == LONG and chosen:
-            made += [Stage(f"{LONG}-{each}", command, shards.files_of(each)) for each in chosen]
-        else:
-            made.append(Stage(name, command, paths))
+        command = (_binary("pytest"), "--durations=10", *options, *pytest_arguments)
+        made.append(Stage(name, command, tuple(files) if files and name in QUEUED else paths))
     return made
 
 
@@ -135,11 +114,6 @@ def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) ->
         return False, f"FAILED: {skips} tests were skipped, and CI may skip none.{retried}"
     if skips:
         return True, f"PASSED, but {skips} tests could not run here.{retried}"
-    if cached := sum(outcome.cached for outcome in outcomes):
-        return (
-            True,
-            f"PASSED, {cached} of them earlier on this commit; {FRESH} reruns all.{retried}",
-        )
     return True, f"PASSED: everything ran.{retried}"
 
 
@@ -153,7 +127,7 @@ def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:
     # After these options, a failure leaves other tests that never ran.
     stopped = any(word.startswith(("-x", "--exitfirst", "--maxfail")) for word in stage.command)
     with_servers = all(test.startswith(("integration/", "e2e/")) for test in failures)
-    is_strict = stage.queued or stage.name.startswith((CORE, LONG))
+    is_strict = stage.name.startswith((CORE, LONG))
     return not is_strict and with_servers and not stopped and 0 < len(failures) <= retries
 
 

@@ -14,15 +14,21 @@ def test(context: typer.Context) -> None:
     Other arguments go to pytest: ./muster test unit -k names. Tests that cannot run here are
     skipped and listed at the end; with CI=true such a skip is a failure.
 
-    `./muster test long` runs tests that take minutes each: control node setup by the playbook,
-    frozen packages, killed runs and PC boots. `--shard NAME` runs one part;
-    cli/dev/shards.py says which shard covers which folders. Files that have passed on this commit
-    do not run again, unless you add `--fresh`.
+    `./muster test long` runs the entries that take minutes each, such as clusters, control nodes
+    and PC boots. `./muster test metal` installs PCs in QEMU from empty disks: an estimated six
+    hours without KVM. With MUSTER_TEST_METAL=true, `./muster test` includes it. Name entries, or
+    `--shard NAME`, to run a part. tests/entries.yaml lists the paths that each entry covers. Its
+    pass holds until those paths, its tests or the pins change, or until you add `--fresh`.
 
-    `./muster test metal` installs PCs in QEMU from empty disks, also on the whole journey from a
-    new control node to a spoken answer (-k journey): an estimated six hours without KVM. It runs
-    only when named or, with MUSTER_TEST_METAL=true, whenever something that installations depend on
-    has changed since it last passed on this host.
+    `./muster test changed` runs the cheapest entries that together cover your change, within
+    `--budget MINUTES` (45), and names the ones that it defers. The change is all that is not
+    pushed, else your edits, else the last commit; or all `--since COMMIT`.
+
+    `./muster test stale` runs every entry whose pass no longer holds, oldest first, from a snapshot
+    of the checkout. After Ctrl-C, it resumes. With `--since RELEASE`, it runs those without a pass
+    since that commit.
+
+    `--list` or `--json` shows the entries that would run.
     """
     from cli.dev.runner import run
 

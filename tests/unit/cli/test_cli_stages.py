@@ -1,14 +1,12 @@
 """Which stages `./muster test` runs, and its verdict."""
 
-import fnmatch
 import os
-import re
 import sys
 from pathlib import Path
 
 import pytest
 
-from cli.dev import metal_stamp, prerequisites, shards
+from cli.dev import prerequisites
 from cli.dev.junit import Skip, read_skips
 from cli.dev.runner import run_stage, run_stages
 from cli.dev.stages import (
@@ -23,8 +21,6 @@ from cli.dev.stages import (
     verdict,
     with_files_of,
 )
-from fleet.errors import InvalidRequest
-from fleet.settings import CHECKOUT
 from tests import conftest
 
 UNIT = Stage("unit", ("pytest",), ("tests/unit",))
@@ -163,46 +159,6 @@ def test_a_property_test_is_never_retried(tmp_path: Path):
     assert "x" == (tmp_path / "e2e/runs").read_text()
 
 
-def test_every_long_test_is_in_exactly_one_shard():
-    sharded = [CHECKOUT / file for name in shards.SHARDS for file in shards.files_of(name)]
-    long = [p for p in conftest.TESTS.rglob("test_*.py") if re.search(r"mark\.long", p.read_text())]
-    assert long
-    assert [] == [path for path in long if sharded.count(path) != 1]
-    queued = [CHECKOUT / path for stage in make_stages(["long"], []) for path in stage.paths]
-    assert sorted(long) == sorted(queued)
-
-
-def test_the_queue_takes_a_shards_files():
-    stages = make_stages(["long"], ["--shard", "boot", "--fresh", "-x"])
-    expected = [("e2e/test_pc_boot.py", True), ("integration/tasks/test_assets_build.py", False)]
-    assert expected == [(stage.name, stage.alone) for stage in stages]
-    assert all(s.queued and "-x" in s.command and "--fresh" not in s.command for s in stages)
-    entries = shards.entries_of(shards.SHARDS)
-    assert [] == [pattern for pattern in shards.ALONE if not fnmatch.filter(entries, pattern)]
-    assert {"e2e/page", "integration/flows"} == {name for name in entries if entries[name][1:]}
-
-
-@pytest.mark.parametrize(
-    "words", ["-k a", "-xka", "-m root", "--lf", "--co", "--deselect=a", "a.py"]
-)
-def test_a_selection_bypasses_the_queue_and_so_is_no_pass(words: str):
-    assert [False] == [stage.queued for stage in make_stages(["long"], words.split())]
-
-
-@pytest.mark.parametrize("name", shards.SHARDS)
-def test_a_shard_has_tests(name: str):
-    assert all(any(conftest.TESTS.glob(pattern)) for pattern in shards.SHARDS[name])
-
-
-def test_shards_are_chosen_by_name():
-    stages = make_stages(["long"], ["--shard", "boot,api", "-s", "--shard=page"])
-    assert ["long-boot", "long-api", "long-page"] == [stage.name for stage in stages]
-    assert ("-s", shards.files_of("boot")) == (stages[0].command[-1], stages[0].paths)
-    for stage, arguments in (("long", ["--shard"]), ("unit", ["--shard", "api"])):
-        with pytest.raises(InvalidRequest):
-            make_stages([stage], arguments)
-
-
 def test_the_stages_share_the_three_retries(tmp_path: Path):
     stages = [stage_with(tmp_path / name, 2, 2) for name in ("integration", "e2e")]
     assert [True, False] == [outcome.passed for outcome in run_stages(stages, tmp_path)]
@@ -264,20 +220,6 @@ def test_whole_installations_run_when_they_are_named():
     assert "long" == stage.command[stage.command.index("-m") + 1]
     [stage] = make_stages(("metal",), ("-x",))
     assert (("tests/metal",), "-x") == (stage.paths, stage.command[-1])
-
-
-def test_installations_are_due_again_when_an_input_changes(tmp_path: Path):
-    """The stamp of the inputs holds until a file that decides an installation is another."""
-    checkout, cache = tmp_path / "checkout", tmp_path / "cache"
-    (checkout / "netboot" / "seed").mkdir(parents=True)
-    template = checkout / "netboot" / "seed" / "preseed.cfg.j2"
-    template.write_text("one")
-    assert not metal_stamp.is_current(cache, checkout)
-    metal_stamp.keep(cache, metal_stamp.digest_inputs(checkout))
-    (checkout / "README.md").write_text("a text")
-    assert metal_stamp.is_current(cache, checkout)
-    template.write_text("two")
-    assert not metal_stamp.is_current(cache, checkout)
 
 
 def test_arguments_go_to_pytest_alone():

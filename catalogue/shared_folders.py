@@ -6,13 +6,14 @@ from typing import Any
 
 from catalogue.operation import Disturbance, refusal
 from fleet import data_disk
-from fleet.cluster.volumes import overlap
+from fleet.cluster.volumes import Volume, overlap
 from fleet.compose import sharing
 from fleet.compose.application import Application
 from fleet.compose.sharing import Route, User
 from fleet.messages import Text
 from fleet.models import Machine
 from fleet.remote_text import sanitize
+from fleet.settings import Settings
 
 
 def of_deployment(users: Sequence[User], application: Application, machine: str) -> list[Text]:
@@ -59,6 +60,15 @@ class Placing:
     target: str
     only: str = ""
     is_move: bool = False
+
+    @classmethod
+    def of(
+        cls, settings: Settings, volume: Volume, target: str, *, only: str, is_move: bool
+    ) -> "Placing":
+        """A move takes the volume's companions along."""
+        users = sharing.read(settings)
+        names = (volume.name, *sharing.companions(users, volume.name) * is_move)
+        return cls(users, names, volume.machine, target, only, is_move)
 
     def route(self, name: str) -> Route:
         along = self.names if self.is_move else {*self.names} - {name}

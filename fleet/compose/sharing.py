@@ -13,6 +13,7 @@ from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume, overlap
 from fleet.compose import privileges, records
 from fleet.compose.application import Application
+from fleet.compose.fit import SET_ASIDE
 from fleet.compose.privileges import place_of
 from fleet.messages import Text
 from fleet.remote_text import sanitize
@@ -195,18 +196,18 @@ def route(users: Sequence[User], name: str, target: str, along: Collection[str] 
     return Route(folders, written, brought, foreign)
 
 
-def left_on(users: Sequence[User], machine: str, names: Collection[str]) -> dict[str, list[str]]:
-    """The paths that these applications may have used on a former machine, with their names.
+def left_on(users: Sequence[User], machine: str, name: str) -> dict[str, tuple[str, ...]]:
+    """Where a machine may have earlier files of an application's outside paths, and who used them.
 
-    Leaves out those that an application uses there now.
+    That is the path itself while nothing there uses it, or beside it once the application is back.
     """
-    moved = {x.name: {*x.paths, *x.joined} for x in users if x.name in names}
-    paths, there = set[str]().union(*moved.values()), [x for x in users if x.machine == machine]
-    return {
-        path: sorted(name for name, own in moved.items() if any(is_in(x, [path]) for x in own))
-        for path in sorted(paths)
-        if not (is_in(path, paths - {path}) or users_of(path, there))
-    }
+    there = [each for each in users if each.machine == machine]
+    gone = [x._replace(paths=(*x.paths, *x.joined)) for x in users if machine in x.former]
+    found = {x.path + SET_ASIDE: x.users for x in shared_by(there, name) if x.keeper}
+    for path in (path for each in gone if each.name == name for path in each.paths):
+        if not users_of(path, there):
+            found[path] = users_of(path, gone)
+    return found
 
 
 def unsaved_on(users: Sequence[User], machine: str | None) -> dict[str, list[str]]:

@@ -13,7 +13,6 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from catalogue.operation import Disturbance
-from catalogue.volume_placing import disturbance
 from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
@@ -22,6 +21,8 @@ from clients.cluster.volume_jobs import Mount
 from fleet.cluster import volumes
 from fleet.cluster.job_history import history_of
 from fleet.cluster.volumes import Volume
+from fleet.compose import records
+from fleet.compose.privileges import machine_bound
 from fleet.errors import BackupFailed, DeadlineExceeded, MusterError
 from fleet.failure_output import cause_in
 from fleet.host import locks
@@ -53,7 +54,10 @@ class VolumeJobs:
     def disturbances(self, after: Volume | None = None) -> dict[str, Disturbance]:
         """What `stopped` does, for the guard. `after` is the volume in its new place."""
         before, jobs = self.volume, (each.job for each in self.mounts())
-        return {before.machine: disturbance(self.settings, before, after or before, jobs)}
+        moves = after and after.machine != before.machine
+        record = moves and records.read(self.settings.home, before.name)
+        left = machine_bound(record.present.application.config) if record else ()
+        return {before.machine: Disturbance(interrupts=tuple(jobs), abandons=left)}
 
     def holders(self) -> list[Machine]:
         """The machines with a volume of this name. Nomad cannot tell their volumes apart."""

@@ -14,6 +14,7 @@ sharing-left = { $job } kommt nicht dorthin und nutzt ihn nicht mehr mit. So fol
 sharing-along = Damit die Ordner gemeinsam bleiben, ziehen auch diese um: { $names }.
 sharing-not-saved = { $path } (genutzt von { $users }) ist in keiner Sicherung und kommt nicht nach { $target }.
 sharing-unsaved = { $source } (genutzt von { $users }) vollständig, da es in keiner Sicherung ist
+sharing-left-over = Sieh dort auch in { $path } nach: Darin liegen die damaligen Dateien von { $users }, und die letzten Änderungen sind in keiner Sicherung.
 sharing-has-backup = { $job } kann { $path } nicht sichern, denn { $kept } ist schon in der Sicherung von { $keeper }.
 sharing-has-backup-remedy = Ein gemeinsamer Ordner braucht nur eine Sicherung. Lass --back-up { $path } weg, oder stelle zuerst { $keeper } ohne diese Option bereit.
 sharing-has-files = Der gemeinsame Ordner { $path } kann nicht nach { $machine }, weil dort andere Dateien liegen.

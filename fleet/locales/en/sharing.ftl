@@ -14,6 +14,7 @@ sharing-left = { $job } does not go there, and no longer shares it. To let it fo
 sharing-along = These move too, so that their folders stay shared: { $names }.
 sharing-not-saved = { $path } (used by { $users }) is in no backup, and does not go to { $target }.
 sharing-unsaved = all of { $source } (used by { $users }), which is in no backup
+sharing-left-over = Look in { $path } there too: it has the files that { $users } had then, and no backup has its last changes.
 sharing-has-backup = { $job } cannot back up { $path }, because { $kept } is already in the backup of { $keeper }.
 sharing-has-backup-remedy = A shared folder needs only one backup. Leave --back-up { $path } out, or first deploy { $keeper } without its own.
 sharing-has-files = The shared folder { $path } cannot go to { $machine }, which has other files there.

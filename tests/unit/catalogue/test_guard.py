@@ -13,6 +13,7 @@ from catalogue.entries import deployed, operations
 from catalogue.guard import Situation
 from catalogue.operation import Disturbance
 from catalogue.parameters import values_in
+from catalogue.shared_folders import Placing
 from catalogue.subjects.commands import disturbance_of
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import CommandResult
@@ -26,7 +27,6 @@ from fleet.run_effects import Effects, in_words
 from fleet.settings import CHECKOUT
 from flows.steps.playbook_report import Reporter
 from tasks.ansible.events import EventReader
-from tasks.volumes.jobs import VolumeJobs
 
 OFF, REBOOT = Disturbance("off"), Disturbance("reboot")
 
@@ -232,11 +232,7 @@ def test_the_table_has_every_operation_and_every_kind_of_loss():
 
 
 def volume_on(machine, *jobs):
-    mounts = [SimpleNamespace(job=job) for job in jobs]
-    fake = SimpleNamespace(
-        settings=None, volume=SimpleNamespace(machine=machine), mounts=lambda: mounts
-    )
-    return VolumeJobs.disturbances(fake)
+    return Placing([], ["data"], machine, machine).disturbances(jobs)
 
 
 def check_mode(action, host="a", stdout="", **arguments):

@@ -1,0 +1,148 @@
+"""Restore an application's volume without taking its shared folders from the others.
+
+Such a folder never goes into the volume. It is either left alone, or replaced at its own path,
+with its earlier files set aside next to it.
+"""
+
+import subprocess
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import replace
+
+from pydantic import BaseModel, ValidationError
+
+from clients.ssh.shell import Shell
+from fleet.backup import volume_status
+from fleet.backup.volume_backups import VolumeBackup
+from fleet.cluster.volumes import Volume, overlap
+from fleet.compose import sharing
+from fleet.compose.privileges import place_of
+from fleet.compose.sharing import Route, is_in
+from fleet.errors import BackupFailed, InvalidRequest
+from fleet.failure_output import cause_in
+from fleet.messages import localized, translate
+from fleet.remote_text import sanitize
+from tasks.volumes.applications import release_in
+from tasks.volumes.folder import RemoteFolder
+from tasks.volumes.repository import PartlyRestored, VolumeRepository
+
+
+class _Release(BaseModel):
+    joined: dict[str, str] = {}
+
+
+def require_room(volume: Volume, target: RemoteFolder, along: Collection[str]) -> None:
+    """Raise InvalidRequest if a shared folder would replace files that no preview has named."""
+    machine = target.machine.name
+    route = sharing.route(sharing.read(target.settings), volume.name, machine, along)
+    for path, users in route.written.items():
+        is_expected = users or machine in volume.former
+        if not is_expected and replace(target, path=path).state() == "used":
+            raise localized(InvalidRequest, "sharing-has-files", path=path, machine=machine)
+
+
+def if_lost(folder: RemoteFolder, route: Route) -> Route:
+    """For a restore that nobody has previewed: it fills only shared folders without files."""
+    written = {path: users for path, users in route.written.items() if _is_empty(folder, path)}
+    return route._replace(written=written)
+
+
+def roll_back(
+    repository: VolumeRepository, backup: VolumeBackup, folder: RemoteFolder, name: str
+) -> str:
+    """Restore an application's own data, and none of its shared folders."""
+    route = sharing.route(sharing.read(folder.settings), name, folder.machine.name)
+    return restore(repository, backup, folder, route._replace(written={}))
+
+
+def restore(
+    repository: VolumeRepository,
+    backup: VolumeBackup,
+    folder: RemoteFolder,
+    route: Route,
+    only: str = "",
+) -> str:
+    """Like `repository.restore`. The applications that the route disturbs must be stopped."""
+    if not (route.written or route.brought or route.foreign):
+        return repository.restore(backup, folder, only)
+    joined, layout = _joined_in(repository, backup, folder), folder.layout()
+    outside = {place_of(path): _direct(folder, path) for path in route.written}
+    for path in {*joined, *(x.path for x in route.folders)} - {*route.written}:
+        place = place_of(path)
+        # If its place has files of its own, a move has put the path into the volume.
+        is_theirs = any(overlap(path, each) for each in route.foreign) and (
+            place in layout.inner or _is_empty(folder, f"{folder.path}/{place}")
+        )
+        if is_theirs or is_in(path, route.brought):
+            outside[place] = ""
+    if only:
+        return repository.restore(backup, folder, only, outside)
+    with _then_joined(backup, folder, outside, [x for x in joined if place_of(x) in outside]):
+        return repository.restore(backup, folder, only, outside)
+
+
+def left_over(shell: Shell, name: str) -> list[str]:
+    """Sentences about the machine's folders that an application used before it was replaced."""
+    users, machine = sharing.read(shell.settings), shell.machine.name
+    return [
+        translate("sharing-left-over", "en", path=sanitize(path, 200), users=", ".join(names))
+        for path, names in sharing.left_on(users, machine, name).items()
+        if not shell.run(["test", "-d", path]).exit_code
+    ]
+
+
+def _joined_in(
+    repository: VolumeRepository, backup: VolumeBackup, folder: RemoteFolder
+) -> list[str]:
+    """The version in a backup may have backed up other folders than the present one."""
+    try:
+        release = _Release.model_validate_json(release_in(folder.settings, repository, backup))
+    except ValidationError:
+        return []
+    return [path for path in release.joined if path.startswith("/") and path.isprintable()]
+
+
+def _direct(folder: RemoteFolder, path: str) -> str:
+    """A container may have put a link into the path, which root must not follow."""
+    if replace(folder, path=path).layout().root != path:
+        raise localized(BackupFailed, "sharing-is-link", path=path, machine=folder.machine.name)
+    return path
+
+
+def _is_empty(folder: RemoteFolder, path: str) -> bool:
+    return replace(folder, path=path).state() in {"missing", "empty"}
+
+
+@contextmanager
+def _then_joined(
+    backup: VolumeBackup, folder: RemoteFolder, places: Mapping[str, str], joined: Collection[str]
+) -> Iterator[None]:
+    """Once the files are in place, let the next backup take and expect the `joined` paths."""
+
+    def join() -> None:
+        for path in joined:
+            _join(folder, path)
+        layout = folder.layout()
+        ended = [f"{layout.root}/{x}" for x in {*places} - {*map(place_of, joined)}]
+        last = volume_status.read(folder.settings).get(backup.volume, volume_status.Latest())
+        mounts = sorted(x for x in {*last.mounts, *layout.mounts} if not is_in(x, ended))
+        volume_status.update(folder.settings, backup.volume, mounts=tuple(mounts))
+
+    try:
+        yield
+    except PartlyRestored:
+        join()
+        raise
+    join()
+
+
+def _join(folder: RemoteFolder, path: str) -> None:
+    command, seconds = folder.command("join", place_of(path), path), folder.settings.run_timeout
+    try:
+        subprocess.run(command, input=b"", capture_output=True, timeout=seconds, check=True)
+    except (subprocess.CalledProcessError, subprocess.TimeoutExpired) as error:
+        cause = cause_in((error.stderr or b"it did not answer").decode(errors="replace"))
+        raise BackupFailed(
+            f"{path} is restored on {folder.machine.name}, but cannot join its backup: {cause}",
+            remedy="Run the command again.",
+        ) from error

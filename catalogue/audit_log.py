@@ -18,10 +18,9 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
 from fleet.audit_spool import DEFERRED, AuditSpool
-from fleet.configuration.secrets import forms_of, read_secrets
-from fleet.errors import MusterError, SetupFailed
+from fleet.errors import MusterError
+from fleet.known_secrets import redactor
 from fleet.operations.models import MachineResult
-from fleet.redaction import Redactor
 from fleet.registry import audit
 from fleet.registry.database import Registry
 from fleet.settings import Settings
@@ -40,7 +39,7 @@ class AuditLog:
 
     def store(self, report: AuditReport, results: Sequence[MachineResult] = ()) -> None:
         """Store a report without its secrets. Raises the database's errors."""
-        redact = _redactor(self.settings)
+        redact = redactor(self.settings)
         results = [each.model_copy(update={"detail": redact(each.detail)}) for each in results]
         with self.registry.write() as session:
             audit.record(session, report.cleaned(redact), datetime.now(UTC), results)
@@ -98,17 +97,11 @@ def defer(settings: Settings, report: AuditReport) -> None:
     """Keep a report for the log without opening the registry. Raises OSError."""
     if settings.home.stat().st_uid != os.geteuid():  # its owner could not read the file
         raise PermissionError("Muster's home belongs to another user")
-    _spool(settings).add(report.cleaned(_redactor(settings)))
+    _spool(settings).add(report.cleaned(redactor(settings)))
 
 
 def _spool(settings: Settings) -> AuditSpool:
     return AuditSpool(settings.home / DEFERRED)
-
-
-def _redactor(settings: Settings) -> Redactor:
-    with suppress(SetupFailed, OSError):
-        return Redactor(forms_of(read_secrets(settings.secrets_file)))
-    return Redactor()
 
 
 def _is_requested_change(run: FlowRun) -> bool:

@@ -14,7 +14,7 @@ from catalogue.parameters import as_arguments, values_in
 from catalogue.situation import observe
 from catalogue.state import Host, Record, State
 from clients.prefect.client import AsyncPrefect, Prefect
-from clients.prefect.failures import PREVIEW
+from clients.prefect.failures import PREVIEW, WATCHED
 from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
 from fleet import active
@@ -220,6 +220,7 @@ def launch(
     name = (exact.get("machine") or exact.get("limit", ""))[:200]
     is_check = parameters.get("check") is True and "machines" not in parameters
     tags = (PREVIEW,) if is_check else machine_tags(parameters.get("machines", ()))
+    tags = (*tags, WATCHED) if deployment.startswith("run-command/") else tags
     return prefect.create_run(deployment, parameters, idempotency_key=key, name=name, tags=tags)
 
 

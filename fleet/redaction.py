@@ -1,19 +1,28 @@
 """Removes secrets from text before it goes to a log, an artifact, TODO.md or an error body."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
 MASK = "[redacted]"
 
 _PRIVATE_KEY = re.compile(
     r"-----BEGIN [A-Z0-9 ]*PRIVATE KEY-----.*?(?:-----END [A-Z0-9 ]*PRIVATE KEY-----|\Z)", re.DOTALL
 )
-_BEARER = re.compile(r"\b(Bearer|Basic)\s+[A-Za-z0-9._~+/=-]{8,}", re.IGNORECASE)
+# Not "Basic authentication enabled": credentials in Base64 are no plain word.
+_BEARER = re.compile(
+    r"""(?x)
+    \b( (?i:Bearer) (?!\s+ (?i:authentication|authorization|credentials) \b)
+      | (?i:Basic) (?!\s+ [A-Za-z][a-z-]+ \.? (?![\w.~+/=-])) )
+    \s+ [A-Za-z0-9._~+/=-]{8,}
+    """
+)
+_KEYWORD = re.compile(r"password|passwd|secret|token|apikey")
 # The match starts at the keyword and is limited in length, so that even a hostile text of one
 # endless word takes linear time.
 _NAMED = re.compile(
     r"""(?ix)
-    (?P<name> (?:password|passwd|passphrase|secret|token|api[_-]?key) [\w.-]{0,100} ["']?)
+    (?P<name> (?:password|passwd|passphrase|secret|token|api[_-]?key) [\w.-]{0,100} ["']?
+        | (?:temporary|initial|generated) [ ] password (?: [ ] \w{1,20} ){1,6} )
     (?P<sign> \s* [:=] \s*)
     (?! muster [ ] machine [ ] token [ ] )  # the command in our own remedies
     (?! \?\} )  # the end of ${PASSWORD:?}
@@ -28,23 +37,48 @@ _MASKED = re.compile(r"\[redacted(:[\d.]+)?\]?")
 VARIABLE = re.compile(r"\$\{[A-Za-z_]\w*(:?[?-])?\}")
 # Shorter values would blank out ordinary words.
 _SHORTEST_SECRET = 4
+_everywhere: list[Callable[[str], str]] = []
+
+
+def hide_everywhere(hide: Callable[[str], str]) -> None:
+    """Make every redactor of this process apply `hide` first, before a text can be cut."""
+    _everywhere[:] = [hide]
 
 
 class Redactor:
-    """Masks known secrets, and text that looks like a secret."""
+    """Masks known secrets, and text that looks like a secret.
 
-    def __init__(self, secrets: Iterable[str] = ()) -> None:
+    `words` are secrets that are masked only where they stand alone. `first` masks further ones.
+    """
+
+    def __init__(
+        self,
+        secrets: Iterable[str] = (),
+        *,
+        words: Iterable[str] = (),
+        first: Callable[[str], str] = str,
+    ) -> None:
         lines = {line for secret in secrets for line in (secret, *secret.splitlines())}
-        known = sorted((s for s in lines if len(s) >= _SHORTEST_SECRET), key=len, reverse=True)
-        self._known = re.compile("|".join(map(re.escape, known))) if known else None
+        # Without its keyword, `password: x` would no longer be recognised.
+        alone = (rf"\b{re.escape(w)}\b" for w in _long_first(words) if not _KEYWORD.fullmatch(w))
+        pattern = "|".join([*map(re.escape, _long_first(lines)), *alone])
+        self._known, self._first = re.compile(pattern) if pattern else None, first
+
+    def hide_known(self, text: str) -> str:
+        text = self._first(text)
+        return self._known.sub(MASK, text) if self._known else text
 
     def __call__(self, text: str) -> str:
-        if self._known is not None:
-            text = self._known.sub(MASK, text)
+        for hide in (*_everywhere, self.hide_known):
+            text = hide(text)
         text = _PRIVATE_KEY.sub(MASK, text)
         text = _BEARER.sub(rf"\1 {MASK}", text)
         text = _URL_CREDENTIALS.sub(MASK, text)
         return _NAMED.sub(_mask_value, text)
+
+
+def _long_first(secrets: Iterable[str]) -> list[str]:
+    return sorted((s for s in secrets if len(s) >= _SHORTEST_SECRET), key=len, reverse=True)
 
 
 def _mask_value(match: re.Match[str]) -> str:

@@ -8,7 +8,7 @@ from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet import todo
+from fleet import known_secrets, todo
 from fleet.conditions import current
 from fleet.conditions.rules import muster
 from fleet.health import alerts
@@ -70,6 +70,7 @@ class Notifier(WorkerThread):
         """Update the alerts once and queue the notifications that are due."""
         self._follow_settings()
         found, known = self._read(now)
+        redact = known_secrets.redactor(self._settings)
         by_id = {each.id: each for each in found.findings}
         shown = {alerts.key_of(by_id[c.id]): c for c in found.conditions() if not c.muted_until}
         # What is muted, not due or a consequence gets no new alert, but is not resolved either.
@@ -88,7 +89,14 @@ class Notifier(WorkerThread):
             link = self._settings.flow_run_url if self._settings.shared_page_url else None
             has_lasted = partial(self._timing.has_lasted, now=now)
             news = alerts.news(
-                self._alerts, due, own, by_id, self._language, link, has_lasted=has_lasted
+                self._alerts,
+                due,
+                own,
+                by_id,
+                self._language,
+                link,
+                has_lasted=has_lasted,
+                redact=redact,
             )
             for sender in self.senders:
                 sender.queue(news)
@@ -96,7 +104,7 @@ class Notifier(WorkerThread):
         try:
             new, staying = alerts.todo_entries(advanced, shown, now, self._timing)
             gone = todo.no_longer_found(alerts.HEALTH, staying, now)
-            todo.update(self._settings.todo_file, new, gone)
+            todo.update(self._settings.todo_file, new, gone, redact)
         except OSError as error:
             logger.warning("cannot update TODO.md: %s", error)
         self._worked_at = None if muster.is_blind(found.findings, now) else time.monotonic()

@@ -6,6 +6,7 @@ import re
 import stat
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from itertools import filterfalse
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -14,6 +15,8 @@ from pydantic import BaseModel, SecretStr
 from agent_app.control_node import ssh_key
 from agent_app.llm.connected import read_servers, servers_file
 from agent_app.llm.experts import bare_key, parse_experts
+from fleet import known_secrets
+from fleet.cluster import job_secrets
 from fleet.configuration import written
 from fleet.configuration.secrets import values_of
 from fleet.editable import store
@@ -51,11 +54,13 @@ class AgentRedactor:
         """Reload the secrets if any of their files has changed."""
         settings = self._settings
         watched = (*_files(settings), store.path_in(settings.home), servers_file(settings))
-        signature = tuple(_signature(path) for path in watched)
+        signature = (*map(_signature, watched), job_secrets.changed_at(settings.home))
         if signature == self._seen:
             return
         forms = {form for value in secrets_of(self._settings) for form in _forms(value)}
-        self._redact = Redactor(forms)
+        # Masking a plain word would garble the agent's own texts, and so give it away.
+        of_jobs = filterfalse(known_secrets.WORD.fullmatch, known_secrets.of_jobs(settings.home))
+        self._redact = Redactor({*forms, *(form for text in of_jobs for form in _forms(text))})
         self._values = frozenset(form for form in forms if len(form) >= _UNMISTAKABLE)
         self._seen = signature
 

@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 NOT_RECORDED = frozenset({"record-failure"})
 PREVIEW = "preview"
 """The tag of a dry run, whose failure is not recorded in TODO.md."""
+WATCHED = "watched"
+"""The tag of a command whose requester sees its result, so only a crash is recorded."""
 STEP_FAILED = "Step failed: "
 _EXCERPT_LINES = 20
 _MOST_STARTS = 3
@@ -119,6 +121,7 @@ def entries_of(
         )
         for number, state in failed
         if state.timestamp >= newest.timestamp - LATE
+        if not (WATCHED in run.tags and state.type == "FAILED")
     ]
 
 

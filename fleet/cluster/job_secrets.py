@@ -16,7 +16,7 @@ from fleet.host.atomic_files import atomic_write
 from fleet.messages import localized
 from fleet.models import Frozen
 from fleet.redaction import MASK, VARIABLE, Redactor
-from fleet.state.reading import DamagedFile, read_json, warn_once
+from fleet.state.reading import DamagedFile, read_json, read_or_warn, warn_once
 
 Hide = Callable[[str], str]
 
@@ -89,25 +89,40 @@ def hide(home: Path, job: str, secrets: Secrets) -> None:
 
 def hide_in_output(home: Path, text: str) -> str:
     """Mask all jobs' secrets in what a job has printed; all of it while some are unreadable."""
-    folder = home / "jobs" / "secrets"
     try:
-        return _hider_of_all(home, folder, folder.stat().st_mtime_ns)(text)
-    except FileNotFoundError:
-        return text
+        return _hider_of_all(home, changed_at(home))(text)
     except DamagedFile as error:
         return text and f"{MASK} {error.detail}"
 
 
+def changed_at(home: Path) -> int:
+    """When any job's secrets last changed, in nanoseconds; 0 if there are none."""
+    try:
+        return _folder(home).stat().st_mtime_ns
+    except FileNotFoundError:
+        return 0
+
+
+def read_all(home: Path) -> tuple[list[Secrets], bool]:
+    """The secrets in the readable files, and whether those are all."""
+    found = [read_or_warn(home, each, Secrets) for each in _folder(home).glob("*.json")]
+    return [each for each in found if each], all(found)
+
+
 @lru_cache(maxsize=1)
-def _hider_of_all(home: Path, folder: Path, _changed: int) -> Hide:
-    found = filter(None, (read_json(home, each, Secrets) for each in folder.glob("*.json")))
+def _hider_of_all(home: Path, _changed: int) -> Hide:
+    found = filter(None, (read_json(home, each, Secrets) for each in _folder(home).glob("*.json")))
     texts = (text for each in found for text in each.texts if len(text) >= _DISTINCT)
     return Secrets(texts=tuple(texts)).hider()
 
 
+def _folder(home: Path) -> Path:
+    return home / "jobs" / "secrets"
+
+
 def _path(home: Path, job: str) -> Path:
     name = hashlib.sha256(job.encode(errors="replace")).hexdigest()[:32]
-    return home / "jobs" / "secrets" / f"{name}.json"
+    return _folder(home) / f"{name}.json"
 
 
 def disguised(value: str) -> str:

@@ -16,7 +16,7 @@ from fleet.names import near_names
 _PREFIX = "NOMAD_VAR_"
 _SECRET_NAME = re.compile(
     r"(password(_hash)?|passwd|passphrase|secret|token|credentials?|(?<!by)(?<!com)pass"
-    r"|[_-](pwd?|psk|salt|key|key_base)|(api|app|access|master|secret|private|encryption)key)$",
+    r"|^salt|[_-](pwd?|psk|salt|key|key_base)|(api|app|access|master|secret|private|encryption)key)$",
     re.IGNORECASE,
 )
 _PLAIN_KEY = re.compile(

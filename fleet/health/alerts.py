@@ -134,12 +134,13 @@ def news(
     run_url: Callable[[str], str] | None = None,
     *,
     has_lasted: Callable[[Finding], bool] = lambda _: True,
+    redact: Callable[[str], str] = Redactor(),  # noqa: B008 - it has no state
 ) -> News:
     """What every target should know. `alerts` are marked, and `conditions` are in `language`.
 
     With `run_url`, a failed run comes with its link. A consequence is news once it `has_lasted`.
     """
-    announced, redact = frozenset(id_of(e.key) for e in alerts if e.notified), Redactor()
+    announced = frozenset(id_of(e.key) for e in alerts if e.notified)
     notices = dict[str, Notice]()
     for each in conditions:
         finding = findings[each.id]

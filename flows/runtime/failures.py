@@ -10,10 +10,9 @@ from typing import Any
 
 from clients.prefect import failures
 from clients.prefect.models import FAILED_STATES
-from fleet.configuration.secrets import forms_of, read_secrets
-from fleet.errors import SetupFailed, UnknownJob, UnknownMachine
+from fleet.errors import UnknownJob, UnknownMachine
+from fleet.known_secrets import redactor
 from fleet.models import Frozen
-from fleet.redaction import Redactor
 from fleet.settings import Settings
 from fleet.states import JobState
 
@@ -62,18 +61,6 @@ def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
     with closing(RetryingPrefect(settings)) as prefect:
         prefect.settle_children(flow_run_id, "CRASHED", message)
         return prefect.run(flow_run_id).state_type
-
-
-def redactor(settings: Settings) -> Redactor:
-    """A redactor for the operator's secrets.
-
-    An unreadable secrets file is ignored, so that the failure it caused can still be recorded.
-    Ansible's output is already redacted.
-    """
-    try:
-        return Redactor(forms_of(read_secrets(settings.secrets_file)))
-    except SetupFailed:
-        return Redactor()
 
 
 def work_of(parameters: Mapping[str, Any]) -> Work:

@@ -24,6 +24,7 @@ from fleet.host import processes
 from fleet.settings import Settings, load_settings
 from fleet.states import JobState
 from flows.runtime import failures
+from flows.runtime.masking import masked, masked_errors
 from flows.runtime.runs import entered, flow_run_id, now
 from tasks.ansible import playbook_runs
 
@@ -48,8 +49,8 @@ def lifecycle_flow(
     def decorate(body: Callable[P, R]) -> Flow[P, R]:
         @wraps(body)
         def run(*args: P.args, **kwargs: P.kwargs) -> R:
-            with entered(flow_run_id(), is_fenced=is_fenced):
-                return body(*args, **kwargs)
+            with masked_errors(), entered(flow_run_id(), is_fenced=is_fenced):
+                return masked(body(*args, **kwargs))
 
         return prefect.flow(
             name=name,

@@ -20,6 +20,7 @@ from fleet.host import locks, processes
 from fleet.models import Machine
 from fleet.settings import Settings, load_settings
 from fleet.todo import Entry
+from flows.runtime.masking import mask_process
 from flows.runtime.watchdog import watched
 from tasks.retry import Log
 
@@ -90,6 +91,7 @@ def entered(flow_run_id: str, *, is_fenced: bool = True) -> Iterator[Run]:
         yield run
         return
     settings = load_settings()
+    mask_process(settings)
     lock = locks.run_lock_path(settings.locks_dir, flow_run_id)
     _held_for_life.enter_context(
         locks.hold(lock, what=f"flow run {flow_run_id}", timeout=settings.lost_run_grace)

@@ -13,6 +13,7 @@ from tenacity import stop_after_attempt
 from clients.prefect.failures import STEP_FAILED
 from fleet import active
 from fleet.host import progress
+from flows.runtime.masking import masked_errors
 from flows.runtime.runs import current_run
 from tasks.retry import LONGEST_DELAY, TRANSIENT, retry_transient
 
@@ -50,7 +51,8 @@ def run_step(name: str, call: Callable[[], R], *, retry: bool = False, as_task: 
         retry_condition_fn=is_transient,
     )
     def body() -> R:
-        return call()
+        with masked_errors():
+            return call()
 
     with logged_as_step(name):
         return body()

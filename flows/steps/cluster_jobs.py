@@ -7,8 +7,8 @@ from pydantic import Field
 
 from clients.cluster import workload
 from clients.cluster.nomad_jobs import Jobs
+from fleet import known_secrets
 from fleet.cluster.deployments import JobReport
-from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.redaction import Redactor
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
@@ -35,5 +35,5 @@ def report_job(run: Run, log: Log, name: str) -> JobReport:
 
 
 def redactor(run: Run) -> Redactor:
-    """A redactor that removes the operator's secrets from a job's output."""
-    return Redactor(forms_of(read_secrets(run.settings.secrets_file)))
+    """A redactor that removes the known secrets from a job's output."""
+    return known_secrets.redactor(run.settings)

@@ -19,7 +19,7 @@ from prefect.runtime import flow_run
 from catalogue.deployments import PREFECT_USER
 from clients.cluster.workload import control_node
 from clients.prefect.client import RetryingPrefect
-from clients.prefect.failures import attempts
+from clients.prefect.failures import WATCHED, attempts
 from fleet import todo
 from fleet.errors import (
     ConfigurationFailed,
@@ -30,7 +30,7 @@ from fleet.errors import (
 from fleet.groups import without_groups
 from fleet.operations.models import RESULTS, MachineResult
 from fleet.remote_text import sanitize
-from flows.runtime.failures import redactor
+from flows.runtime.masking import masked
 from flows.runtime.runs import current_run, label_run, machines_held, now
 from flows.steps.target import Target
 from tasks.ssh import pin_host_keys
@@ -51,8 +51,7 @@ class Batch:
         self.operation, self._sets = operation, sets
         self.pending: list[Target] = []
         self.results: dict[str, MachineResult] = {}
-        self._redact = redactor(self.run.settings)
-        self._title = sanitize(self._redact(f"{operation} {subject}"), 200)
+        self._title = sanitize(masked(f"{operation} {subject}"), 200)
         # Only a success with the same packages, service or command resolves a TODO.md entry.
         self._work = self._title.replace(" ", ":")
 
@@ -112,13 +111,7 @@ class Batch:
 
     def record(self, target: Target, result: MachineResult) -> None:
         """Store a result without secrets. A success resolves the machine's TODO.md entries."""
-        clean = {
-            "detail": sanitize(self._redact(result.detail), 800),
-            "stdout": self._redact(result.stdout),
-            "stderr": self._redact(result.stderr),
-            "notes": {key: sanitize(self._redact(v), 800) for key, v in result.notes.items()},
-        }
-        result = self.results[target.name] = result.model_copy(update=clean)
+        result = self.results[target.name] = _cleaned(result)
         data: dict[str, object] = {"result": result.model_dump()}
         if self._sets and result.ok:
             data |= {"sets": self._sets, "due": flow_run.scheduled_start_time.timestamp()}
@@ -135,7 +128,8 @@ class Batch:
         failed = [each for _, each in sorted(self.results.items()) if each.status == "failed"]
         if not failed:
             return
-        if not self.run.step:  # a plan gets one entry, from the failure hook
+        # A plan gets one entry, from the failure hook.
+        if not self.run.step and WATCHED not in flow_run.tags:
             self._write_entries(failed)
         names = sanitize(", ".join(each.machine for each in failed), 200)
         raise ConfigurationFailed(f"Failed on {names}: {failed[0].detail}")
@@ -207,8 +201,21 @@ def log_result(result: MachineResult) -> None:
 
 def publish(results: Iterable[MachineResult]) -> None:
     step = {"step": current_run().step}
-    rows = [each.model_dump() | step for each in sorted(results, key=lambda each: each.machine)]
+    rows = [
+        _cleaned(each).model_dump() | step
+        for each in sorted(results, key=lambda each: each.machine)
+    ]
     create_table_artifact(rows, key=RESULTS, description="The result for each machine")
+
+
+def _cleaned(result: MachineResult) -> MachineResult:
+    clean = {
+        "detail": sanitize(masked(result.detail), 800),
+        "stdout": masked(result.stdout),
+        "stderr": masked(result.stderr),
+        "notes": {key: sanitize(masked(note), 800) for key, note in result.notes.items()},
+    }
+    return result.model_copy(update=clean)
 
 
 def _failure(name: str, error: MusterError, outcome: str = "failed") -> MachineResult:

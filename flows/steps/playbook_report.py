@@ -14,6 +14,7 @@ from catalogue.requests import assess
 from fleet.host.progress import report as report_progress
 from fleet.messages import LANGUAGES
 from fleet.run_effects import EFFECTS, Effects, in_words, total
+from flows.runtime.masking import masked
 from flows.runtime.runs import Run
 from tasks.ansible.diffs import Change, changes_markdown, changes_summary
 from tasks.ansible.events import Event, log_line, progress
@@ -140,6 +141,8 @@ def show_changes(
 
 def _keep(text: str, key: str, summary: str, log: Log) -> None:
     try:
-        create_markdown_artifact(text, key=key, description=summary)
+        create_markdown_artifact(
+            text if key == EFFECTS else masked(text), key=key, description=summary
+        )
     except Exception as error:  # the result of the run counts even without it
         log.warning("the artifact %s could not be saved: %s", key, error)

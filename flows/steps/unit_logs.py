@@ -5,12 +5,11 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from clients.ssh.shell import Shell
-from fleet.configuration.secrets import forms_of, read_secrets
+from fleet import known_secrets
 from fleet.errors import DeadlineExceeded, MusterError
 from fleet.failure_output import cause_in
 from fleet.models import Machine
 from fleet.operations import units
-from fleet.redaction import Redactor
 from fleet.settings import Settings
 from flows.runtime.runs import Run
 from tasks.ansible.results import PlaybookResult
@@ -24,7 +23,7 @@ def quote(settings: Settings, machine: Machine, unit: str) -> str:
     """A sentence with the cause in a unit's last log lines; empty if they cannot be read."""
     try:
         log = Shell(settings, machine).output(units.last_log_lines(unit), seconds=_SECONDS)
-        cause = cause_in(Redactor(forms_of(read_secrets(settings.secrets_file)))(log), 300)
+        cause = cause_in(known_secrets.redactor(settings)(log), 300)
     except MusterError:
         return ""
     return cause and f"{unit} on {machine.name} logged: {cause}"

@@ -1,0 +1,53 @@
+"""The secrets that a home knows: the operator's, and those of its applications and other jobs."""
+
+import re
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import lru_cache
+from pathlib import Path
+
+from fleet.cluster import job_secrets
+from fleet.configuration.secrets import forms_of, read_secrets
+from fleet.errors import SetupFailed
+from fleet.redaction import Redactor
+from fleet.settings import Settings
+
+# A password like `root` or `1234` is also a part of other words and numbers.
+WORD = re.compile(r"[a-z]{1,9}|\d{1,7}")
+
+
+def redactor(settings: Settings) -> Redactor:
+    """A redactor for all known secrets, also those of jobs that are deployed later.
+
+    An unreadable secrets file is ignored, so that the failure it caused can still be recorded.
+    """
+    secrets = {}
+    with suppress(SetupFailed, OSError):
+        secrets = read_secrets(settings.secrets_file)
+    return Redactor(forms_of(secrets), first=_hider(settings.home))
+
+
+def _hider(home: Path) -> Callable[[str], str]:
+    """A function that masks the secrets that the jobs have when it is called."""
+    return lambda text: _of_jobs(home, job_secrets.changed_at(home)).hide_known(text)
+
+
+def of_jobs(home: Path) -> Iterator[str]:
+    """Each line of the jobs' secrets. An application's record stands in for a damaged file."""
+    readable, is_complete = job_secrets.read_all(home)
+    if not is_complete:
+        from fleet.cluster import job_names  # noqa: PLC0415 - rarely needed
+
+        with suppress(SetupFailed):
+            for name in job_names.applications(home):
+                with suppress(SetupFailed):
+                    readable.append(job_secrets.read(home, name))
+    lines = (line for each in readable for text in each.texts for line in text.splitlines())
+    return map(str.strip, lines)
+
+
+@lru_cache(maxsize=1)
+def _of_jobs(home: Path, _changed: int) -> Redactor:
+    texts = set(of_jobs(home))
+    words = set(filter(WORD.fullmatch, texts))
+    return Redactor(forms_of([*texts - words]), words=words)

@@ -96,6 +96,8 @@ def subject(run: FlowRun, language: str, machines: str | None = None) -> dict[st
         return {"deployment": "titled", "machine": one_line(titled, 200)}
     named = (run.parameters.get(key) for key in ("name", "limit", "machine"))
     machines = machines or (run.machine if run.machine != todo.SEVERAL else None)
+    if run.deployment == "deploy-expert":  # its tags name the machine that it prepared
+        machines = None
     names = machines or next((each for each in named if isinstance(each, str)), "")
     listed = one_line(join_and(names.split(","), language), 80)
     return {

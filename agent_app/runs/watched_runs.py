@@ -1,7 +1,7 @@
 """Follows flow runs: reports progress, and posts each outcome once in the conversation.
 
 Watched runs are stored, and the message is committed before it is posted, so no outcome is lost
-when the agent restarts or the user is away.
+when the agent restarts or the user is away. A failed run that Prefect retries is watched again.
 """
 
 import asyncio
@@ -10,7 +10,7 @@ import sqlite3
 import time
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from agent_app.approvals.rows import KEPT_FOR, moment
@@ -38,6 +38,10 @@ POLL_SECONDS = 1.0
 LONGEST_BACKOFF = 30.0
 PROGRESS_SECONDS = 2.0
 GONE_AFTER = 5
+# How often to look for a retry in Prefect's UI, by the age of the newest failure.
+_RETRY_POLLS = ((timedelta(hours=1), 3.0), (timedelta(days=7), 60.0))
+_MOST_FAILED = 50
+_RETRYABLE = (*FAILED_STATES, "CANCELLED")
 
 
 class Watched(Frozen):
@@ -55,6 +59,7 @@ class Watched(Frozen):
     language: str
     notice: str | None
     origin: Origin = Origin.CHAT
+    ended_at: datetime | None = None
 
 
 @dataclass
@@ -78,6 +83,7 @@ class RunWatcher:
         self._missing: dict[str, int] = {}
         self._looked: dict[str, float] = {}
         self._waiting: set[str] = set()
+        self._retries_due = 0.0
         self.reachable = True
         self.reports: dict[str, Callable[[Watched, Ending], Awaitable[str]]] = {}
         """By deployment: what writes the message about its runs' ends, instead of `ending_text`."""
@@ -152,8 +158,11 @@ class RunWatcher:
         backoff = POLL_SECONDS
         while True:
             self._woken.clear()
+            idle = None
             try:
-                left = await self.look()
+                if not (left := await self.look()) or time.monotonic() >= self._retries_due:
+                    idle = await self.look_for_retries()
+                    self._retries_due = time.monotonic() + (idle or 0)
                 self.reachable, backoff = True, POLL_SECONDS
             except MusterError as error:
                 if self.reachable:
@@ -163,7 +172,33 @@ class RunWatcher:
             except Exception:
                 log.exception("watching runs failed")
                 left, backoff = 1, min(backoff * 2, LONGEST_BACKOFF)
-            await wait_at_most(self._woken, backoff if left else None)
+            await wait_at_most(self._woken, backoff if left else idle)
+
+    async def look_for_retries(self) -> float | None:
+        """Watch the failed runs that have begun again; return the seconds until the next look."""
+        now, marks = datetime.now(UTC), ", ".join("?" * len(_RETRYABLE))
+        query = (
+            f"SELECT * FROM watched_runs WHERE told = 1 AND state IN ({marks}) "  # noqa: S608 - ours
+            "AND ended_at > ? ORDER BY ended_at DESC LIMIT ?"
+        )
+        values = (*_RETRYABLE, moment(now - _RETRY_POLLS[-1][0]), _MOST_FAILED)
+        failed = [Watched(**dict(row)) for row in await self.store.execute(query, values)]
+        if not failed:
+            return None
+        runs = await self.prefect.runs(known.id for known in failed)
+        for known in failed:
+            if (run := runs.get(known.id)) and await self._was_retried(run, known.ended_at or now):
+                asker = {"requester": known.requester, "language": known.language}
+                await self.watch(run, known.conversation, origin=known.origin, **asker)
+        age = now - (failed[0].ended_at or now)
+        return next((seconds for oldest, seconds in _RETRY_POLLS if age <= oldest), None)
+
+    async def _was_retried(self, run: FlowRun, ended_at: datetime) -> bool:
+        """A newer state alone proves nothing, because a worker may report one crash twice."""
+        if run.state is None or run.state.timestamp <= ended_at:
+            return False
+        history = await self.prefect.history(run.id)
+        return any(e.timestamp > ended_at and e.type not in _RETRYABLE for e in history)
 
     async def look(self) -> int:
         """Check all watched runs once; returns how many are left.
@@ -203,7 +238,7 @@ class RunWatcher:
             ending = await self._ending(run)
             report = self.reports.get(run.deployment)
             text = await report(known, ending) if report else ending_text(ending, known.language)
-            await self._end(known, run.state_type, text)
+            await self._end(known, run.state_type, text, run.state.timestamp if run.state else None)
             return
         progress = known.progress
         now = time.monotonic()
@@ -239,13 +274,16 @@ class RunWatcher:
             text = translate("run-gone", known.language)
             await self._end(known, "GONE", text)
 
-    async def _end(self, known: Watched, state: str, notice: str) -> None:
+    async def _end(
+        self, known: Watched, state: str, notice: str, at: datetime | None = None
+    ) -> None:
+        """`at` is by Prefect's clock, like the states of a retry."""
         progress = 100.0 if state == "COMPLETED" else known.progress
         query = (
             "UPDATE watched_runs SET state = ?, progress = ?, ended_at = ?, notice = ? "
             "WHERE id = ? AND notice IS NULL"
         )
-        values = (state, progress, moment(datetime.now(UTC)), notice, known.id)
+        values = (state, progress, moment(at or datetime.now(UTC)), notice, known.id)
         await self.store.execute(query, values)
         self._missing.pop(known.id, None)
         self._looked.pop(known.id, None)

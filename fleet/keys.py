@@ -59,7 +59,8 @@ class KeyRole(StrEnum):
 class Key(Frozen):
     """A key without its secret. Keys from the settings are not `revocable`.
 
-    `outside` means that its requests may go to servers outside the house.
+    `outside` means that its requests may go to servers outside the house. Without `logs`, a
+    viewer reads no logs, nor the lines that errors quote from them.
     """
 
     id: str
@@ -69,6 +70,7 @@ class Key(Frozen):
     created_by: str | None = None
     revocable: bool = False
     outside: bool = False
+    logs: bool = True
 
     @property
     def requester(self) -> str:
@@ -104,6 +106,11 @@ def is_operator(requester: str) -> bool:
 def outside_denied() -> MusterError:
     """The error for a key that may not use servers outside the house."""
     return localized(Forbidden, "model-server-outside-denied")
+
+
+def logs_denied() -> MusterError:
+    """The error for a key that may not read logs."""
+    return localized(Forbidden, "key-logs-denied")
 
 
 def digest_of(secret: str) -> str:
@@ -172,6 +179,10 @@ class Keyring:
             return self._stored().with_permission(Key(id=self._owners_digest[:8], name=OWNER))
         raise localized(UnknownKey, "change-unknown-key", name=name[:60])
 
+    def reads_logs(self, requester: str) -> bool:
+        """Whether the key with this `Key.requester` may read logs."""
+        return all(key.logs for key in self._stored().keys.values() if key.requester == requester)
+
     def set_outside(self, name: str, *, allowed: bool) -> Key:
         """Allow or deny a key the servers outside the house. Raises UnknownKey."""
         with self._editing() as stored:
@@ -198,9 +209,11 @@ class Keyring:
             )
         return name
 
-    def create(self, name: str, role: KeyRole, *, by: str) -> NewKey:
+    def create(self, name: str, role: KeyRole, *, by: str, logs: bool = True) -> NewKey:
         """Add a named key. Raises InvalidRequest if the name is invalid or in use."""
         name = self.check_new(name)
+        if role is KeyRole.OPERATOR and not logs:
+            raise localized(InvalidRequest, "key-operator-reads-logs")
         secret = secrets.token_urlsafe(32)
         # A random id: a later key of this name must not inherit sessions or conversations.
         key = Key(
@@ -210,6 +223,7 @@ class Keyring:
             created_at=datetime.now(UTC),
             created_by=by,
             revocable=True,
+            logs=logs,
         )
         with self._editing() as stored:
             self.check_new(name)  # again, under the lock

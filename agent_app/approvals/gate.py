@@ -47,7 +47,7 @@ from catalogue.plans import PLAN_TOOL
 from clients.muster_api import on_behalf_of
 from fleet.errors import MusterError
 from fleet.host.async_tasks import cancel_all
-from fleet.keys import Forbidden, KeyRole
+from fleet.keys import Forbidden, Keyring, KeyRole, logs_denied
 from fleet.messages import localized, translate
 from fleet.operations.output import visible_to
 from fleet.settings import Settings
@@ -106,6 +106,7 @@ class Gate:
         self.policy = policy
         self.policy_file = policy_file
         self.redact = redact or AgentRedactor(settings)
+        self._keys = Keyring(settings)
         self.audit = Audit(store, self.redact)
         self.outbox = AuditOutbox(self.redact, settings.agent_dir / "audit-outbox.jsonl")
         approval_queue.on_change = self.outbox.decided
@@ -160,6 +161,8 @@ class Gate:
             tool = self.tool(name)
             if name not in VIEWER_TOOLS:
                 _require_operator(caller)
+            if name == "cluster_logs" and not self._reads_logs(caller):
+                raise logs_denied()
             if tool.by_hand and (caller.by_model or caller.origin is Origin.MCP):
                 raise localized(ToolRefused, "call-by-hand")
             given = await self.settled(tool, validate_arguments(tool, arguments))
@@ -238,9 +241,8 @@ class Gate:
         try:
             with on_behalf_of(requester):
                 ran = await self._within(tool, given, caller)
-            result = shown(
-                visible_to(caller.role, ran), self.redact, self._settings.tool_output_limit
-            )
+            visible = visible_to(caller.role, ran, logs=self._reads_logs(caller))
+            result = shown(visible, self.redact, self._settings.tool_output_limit)
         except MusterError as failure:
             error = self.clean(translated(failure, caller.language))
         if risk is not Risk.READ and (end := result or error):
@@ -260,6 +262,9 @@ class Gate:
         if result is None:
             raise error or ToolFailed("The action gave no result.")
         return result
+
+    def _reads_logs(self, caller: Caller) -> bool:
+        return caller.role is KeyRole.OPERATOR or self._keys.reads_logs(caller.requester)
 
     async def own(self, work: Coroutine[Any, Any, T]) -> T:
         """Run `work` in the gate's own task, which continues if the caller is cancelled."""

@@ -19,6 +19,7 @@ from clients.muster_api import MusterApi
 from fleet.conditions.model import Status
 from fleet.errors import MusterError
 from fleet.models import Machine
+from fleet.operations.output import without_logs
 
 _MOST_NAMES, _MOST_CONDITIONS = 20, 8
 _RECENT_MESSAGES = 6
@@ -53,6 +54,7 @@ class Briefer:
             async with asyncio.timeout(_FLEET_SECONDS):
                 notes.append(fleet_summary(await self.api.machines()))
                 conditions = open_conditions(await self.api.status())
+            conditions = conditions if turn.by_operator else without_logs(conditions)
             notes.append(f"Open conditions: {self._quoted(turn, conditions) or 'none.'}")
         except (MusterError, TimeoutError):
             notes.append("Muster's API has not answered, so do not say that all is well.")

@@ -27,6 +27,7 @@ from agent_app.tools.memory import recalled_text
 from fleet.conditions.model import Condition, Status
 from fleet.errors import MusterError
 from fleet.messages import has_message, translate
+from fleet.operations.output import without_logs
 
 _MOST_MEMORIES, _MOST_CONDITIONS, _LONGEST_CONDITION = 2, 5, 200
 _STATUS_SECONDS = 2.0
@@ -83,7 +84,8 @@ class Doubt:
             return f"{translate('doubt-cannot', language)}\n\n{menu(choices, language)}", choices
         if conditions and choices:
             turn.tainted = True  # machines supply parts of these texts
-            lines = [one_line(calls.gate.redact(c.line), _LONGEST_CONDITION) for c in conditions]
+            causes = (calls.gate.redact(without_logs(each.line)) for each in conditions)
+            lines = [one_line(each, _LONGEST_CONDITION) for each in causes]
             parts.append("\n- ".join([translate("doubt-conditions", language), *lines]))
         if has_message(key := f"meaning-{meaning.verdict}"):
             parts.append(translate(key, language, words=quoted(turn, meaning.ignored)))

@@ -115,9 +115,9 @@ class Feeds:
 class Subscription:
     """The paths that one client watches. End it with `watch(())`."""
 
-    def __init__(self, feeds: Feeds, role: KeyRole = KeyRole.VIEWER) -> None:
+    def __init__(self, feeds: Feeds, role: KeyRole = KeyRole.VIEWER, *, logs: bool = True) -> None:
         self._feeds = feeds
-        self._role = role
+        self._role, self._logs = role, logs
         self._watched: dict[str, _Feed] = {}
         self._sent: dict[str, object] = {}
         self._pending: dict[str, None] = {}
@@ -158,6 +158,6 @@ class Subscription:
             self._sent[path] = feed.response
             if next_page:
                 head += f',"next":{json.dumps(next_page)}'
-            body = json_visible_to(self._role, body)
+            body = json_visible_to(self._role, body, logs=self._logs)
             # The body is JSON already; splicing it in avoids encoding it once per client.
             return f'{{{head},"{"data" if ok else "problem"}":{body}}}'

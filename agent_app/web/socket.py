@@ -25,7 +25,7 @@ from agent_app.web import problems
 from agent_app.web.api.chat import MAIN
 from agent_app.web.api.status import VERSION
 from agent_app.web.auth.access import key_of
-from agent_app.web.auth.roles import as_seen_by, require, role_for, stored_name
+from agent_app.web.auth.roles import as_seen_by, require, require_route, stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
 from agent_app.web.live import MAX_PATHS, Subscription, url_of
@@ -132,7 +132,7 @@ class Connection:
         self._web = web
         self._key = key
         self._requester = key.requester
-        self._subscription = Subscription(web.feeds, key.role)
+        self._subscription = Subscription(web.feeds, key.role, logs=key.logs)
         self._conversation = conversation
         self._speaks_rtvi = False
         self._sent_at = 0.0
@@ -264,7 +264,7 @@ class Connection:
         match message:
             case Watch():
                 for path in message.paths:
-                    require(self._key, role_for("GET", url_of(path).path))
+                    require_route(self._key, "GET", url_of(path).path)
                 self._subscription.watch(message.paths)
                 return {}
             case Chat():

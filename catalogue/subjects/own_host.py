@@ -43,12 +43,14 @@ def create_key(
     name: Name,
     role: Annotated[Literal["models", "viewer", "operator"], Arg("Its role.")],
     by: Found = "command line",
+    logs: Annotated[bool, Arg("Whether a viewer reads logs, which can show passwords.")] = True,
 ) -> HostSteps:
     """Create a key for the agent."""
     from fleet.keys import Keyring, KeyRole
 
     (keys := Keyring(host.settings)).check_new(name)
-    return _steps(Text("state-plan-key"), partial(keys.create, name, KeyRole(role), by=by))
+    create = partial(keys.create, name, KeyRole(role), by=by, logs=logs)
+    return _steps(Text("state-plan-key"), create)
 
 
 @local("key revoke", needs_registry=False)

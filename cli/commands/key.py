@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
 Name = Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")]
+_READS_LOGS = "It reads logs, which can show passwords. For a key that cannot, add --no-logs."
 
 
 @app.command("new")
@@ -34,6 +35,9 @@ def new_key(
     ] = None,
     as_json: AsJson = False,
     *,
+    logs: Annotated[
+        bool, typer.Option(help="Whether a viewer reads logs, which can show passwords.")
+    ] = True,
     plan: Plan = False,
     yes: Yes = False,
 ) -> None:
@@ -42,20 +46,23 @@ def new_key(
     Without NAME, only print an operator's key and its SHA-256 digest, for the settings.
     """
     if name is None:
-        if role is not None:
+        if role is not None or not logs:
             raise typer.BadParameter(
-                f"A key with a role needs a name: muster key create NAME --role {role}"
+                f"A key with a role needs a name: muster key create NAME --role {role or 'viewer'}"
             )
         _print_unnamed_key(as_json)
         return
     settings = _settings()
-    key = change(own_host.create_key, {"name": name, "role": role or "viewer"}, plan, yes, as_json)
+    given = {"name": name, "role": role or "viewer", "logs": logs}
+    key = change(own_host.create_key, given, plan, yes, as_json)
     if as_json:
         print_json(key)
     else:
         typer.echo(f"Created the {key.role} key {key.name}. It is shown only once:\n")
         typer.echo(f"  {key.key}\n")
         typer.echo("Use it as a client's API key, or to sign in to the page.")
+        if key.role == "viewer":
+            typer.echo(_READS_LOGS if key.logs else "It cannot read logs.")
         typer.echo(f"To let it use servers outside the house: muster key allow-outside {key.name}")
     if settings.agent_open_on_loopback and not settings.agent_keys:
         typer.echo("MUSTER_AGENT_OPEN_ON_LOOPBACK is set: local programs need no key.", err=True)
@@ -73,7 +80,7 @@ def list_keys(as_json: AsJson = False) -> None:
         rows = [
             (
                 key.name,
-                key.role,
+                key.role if key.logs else f"{key.role}, no logs",
                 key.created_at,
                 key.created_by or "settings",
                 "allowed" if key.outside else "denied",

@@ -5,14 +5,25 @@ from collections.abc import Iterable, Sequence
 
 import typer
 
+from catalogue.audit_log import AuditLog
+from cli.auditing import requester
+from cli.registry import registry
 from clients.cluster.nomad_logs import LogReader
 from clients.cluster.shared_connection import SharedConnection
 from clients.errors import ServiceUnreachable
 from fleet.cluster.deployments import TaskLog
+from fleet.messages import translations
 from fleet.models import Machine
 from fleet.settings import Settings
 
 _POLL_SECONDS = 1.0
+
+
+def audit_reveal(settings: Settings, job: str) -> None:
+    """Record in the audit log that this user is about to read a job's log without masks."""
+    report = requester().asks("reveal_log", translations("log-revealed", job=job))
+    with registry(settings) as opened:
+        AuditLog(settings, opened).record(report.ended("ok"))
 
 
 def print_logs(logs: Iterable[TaskLog], *, as_json: bool = False) -> None:

@@ -1,7 +1,8 @@
 // One Nomad job: where it runs and its log, and the tabs with its details.
 
+import { api, path } from "../api/http.js";
 import { useJob, useJobLogs } from "../api/queries.js";
-import { isOperator } from "../api/session.js";
+import { isOperator, session } from "../api/session.js";
 import { ApplicationCommand } from "../components/application_command.js";
 import { applicationFacts } from "../components/application_facts.js";
 import { ApplicationFiles } from "../components/application_files.js";
@@ -11,7 +12,7 @@ import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from
 import { LogViewer, linesOf } from "../components/log_viewer.js";
 import { jobActions } from "../components/operations.js";
 import { table } from "../components/table.js";
-import { div, h, span } from "../lib/dom.js";
+import { div, h, span, useState } from "../lib/dom.js";
 import { bytes, dotted } from "../lib/format.js";
 import { setQuery } from "../lib/router.js";
 import { label, t } from "../lib/texts.js";
@@ -23,12 +24,16 @@ const sourceOf = log => dotted(log.machine, log.task, log.stream, log.allocation
 /** @param {{name: string, source?: string}} props */
 function JobLog({ name, source }) {
   const resource = useJobLogs(name);
-  return loaded(resource, logs => {
+  const [revealed, setRevealed] = useState(/** @type {Maybe<Get<"/api/cluster/logs">>} */ (null));
+  const reveal = async () => setRevealed(await api("POST", path`api/cluster/logs/reveal?job=${name}`));
+  return loaded(resource, masked => {
+    const logs = revealed ?? masked;
     const named = logs.filter(each => source === sourceOf(each) || source === each.task);
     const among = named.length ? named : logs;
     const log = among.find(each => each.text) ?? among.at(0);
     return [
       errorNote(log?.error),
+      revealed && h("p", { class: "note warn" }, t("logs.revealed")),
       h(
         LogViewer,
         { lines: linesOf(log?.text ?? "") },
@@ -39,7 +44,8 @@ function JobLog({ name, source }) {
             logs.map(sourceOf).map(each => [each, each]),
             value => setQuery({ source: value }),
           ),
-        updated(resource),
+        isOperator() && (revealed ? button(t("logs.hide"), () => setRevealed(null)) : button(t("logs.reveal"), reveal)),
+        !revealed && updated(resource),
       ),
     ];
   });
@@ -91,7 +97,7 @@ function Instances({ name, source }) {
           updated(report),
         ),
     !!report.data?.containers.length && containers(report.data.containers),
-    h(JobLog, { name, source }),
+    session.value.me?.logs ? h(JobLog, { key: name, name, source }) : h("p", { class: "dim" }, t("logs.denied")),
   ];
 }
 

@@ -18,6 +18,10 @@ import { Limits } from "./settings_limits.js";
 import { Notifications } from "./settings_notifications.js";
 import { Update } from "./settings_update.js";
 
+/** @param {Api["Key"]} key */
+const logAccess = ({ role, logs }) =>
+  role === "viewer" && div("", h("small", null, logs ? t("logs.reads") : t("logs.reads-not")));
+
 const createKey = () =>
   dialog.set({
     title: t("new-key"),
@@ -28,12 +32,21 @@ const createKey = () =>
         "role",
         ["viewer", "operator", "models"].map(role => [role, `${label("role", role)}: ${label("role-help", role)}`]),
       ),
+      choice(t("logs.of-viewer"), "logs", [
+        ["yes", t("logs.reads")],
+        ["no", t("logs.reads-not")],
+      ]),
     ],
     async onSubmit(fields) {
-      const { name, key } = await mutate("POST", "api/keys", fields);
+      const made = await mutate("POST", "api/keys", { ...fields, logs: fields.logs !== "no" });
       dialog.set({
-        title: t("key-for", { name }),
-        body: [h("p", null, t("key-once")), h(Copyable, { text: key }), h("small", null, t("outside.new-key"))],
+        title: t("key-for", { name: made.name }),
+        body: [
+          h("p", null, t("key-once")),
+          h(Copyable, { text: made.key }),
+          logAccess(made),
+          h("small", null, t("outside.new-key")),
+        ],
       });
     },
   });
@@ -70,6 +83,7 @@ const Keys = () =>
             title: t("role"),
             cell: row => [
               twoLines(label("role", row.role), span("optional", label("role-help", row.role))),
+              logAccess(row),
               outsideAccess(row),
             ],
           },

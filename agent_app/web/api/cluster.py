@@ -3,9 +3,10 @@
 import asyncio
 from typing import Annotated
 
-from fastapi import APIRouter, Query
+from fastapi import APIRouter, Query, Request
 
-from agent_app.web.context import Use, UseWeb, Web
+from agent_app.web.api.audit import audited
+from agent_app.web.context import Requester, Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
@@ -15,11 +16,14 @@ from fleet.cluster.job_history import History
 from fleet.cluster.status import Member
 from fleet.compose import overview
 from fleet.configuration import job_files
+from fleet.messages import translations
 from fleet.models import Frozen
 
 router = APIRouter(tags=["cluster"])
 # A query parameter, because the names of periodic jobs' runs contain a slash.
 JobName = Annotated[str, Query(min_length=1, max_length=200)]
+Lines = Annotated[int, Query(ge=1, le=1_000)]
+MachineName = Annotated[str | None, Query(max_length=253)]
 
 
 class Cluster(Frozen):
@@ -102,15 +106,22 @@ async def volumes(web: UseWeb) -> dict[str, list[str]]:
 
 @router.get("/api/cluster/logs")
 async def logs(
-    job: JobName,
-    web: UseWeb,
-    lines: Annotated[int, Query(ge=1, le=1_000)] = 200,
-    machine: Annotated[str | None, Query(max_length=253)] = None,
+    job: JobName, web: UseWeb, lines: Lines = 200, machine: MachineName = None
 ) -> list[TaskLog]:
-    """The last lines of stdout and stderr of each of a job's tasks."""
+    """The last lines of stdout and stderr of each of a job's tasks, with secrets masked."""
     kept = history(web)
     reader = LogReader(job, kept.redact, lines=lines, machine=machine, history=kept)
     return await web.cluster.on_nomad(reader.read)
+
+
+@router.post("/api/cluster/logs/reveal")
+async def reveal_logs(
+    job: JobName, web: UseWeb, by: Requester, request: Request, lines: Lines = 1_000
+) -> list[TaskLog]:
+    """The same lines with their passwords. The audit log records who has read them."""
+    with audited(request, by, "reveal_log", translations("log-revealed", job=job)):
+        reader = LogReader(job, str, lines=lines, history=history(web))
+        return await web.cluster.on_nomad(reader.read)
 
 
 @router.get("/api/cluster/templates")

@@ -14,10 +14,11 @@ router = APIRouter(tags=["keys"])
 
 
 class KeyRequest(StrictBody):
-    """The name and role of a new API key."""
+    """The name and role of a new API key. A viewer reads logs, unless `logs` is false."""
 
     name: str
     role: KeyRole
+    logs: bool = True
 
 
 class KeyChange(StrictBody):

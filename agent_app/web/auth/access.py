@@ -18,7 +18,7 @@ from starlette.websockets import WebSocketDisconnect
 
 from agent_app.web import problems
 from agent_app.web.auth.hosts import is_own_host, refusal_page
-from agent_app.web.auth.roles import require, role_for
+from agent_app.web.auth.roles import require_route
 from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
 from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
@@ -185,7 +185,7 @@ class Access:
             return
         try:
             if key := self._admit(scope):
-                require(key, role_for(scope.get("method", "WEBSOCKET"), scope["path"]))
+                require_route(key, scope.get("method", "WEBSOCKET"), scope["path"])
                 scope[KEY] = key
         except MusterError as error:
             if isinstance(error, WrongPlace) and _is_opening_a_page(scope):

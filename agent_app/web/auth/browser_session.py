@@ -46,6 +46,7 @@ class Me(BaseModel):
     requester: str
     owner_id: str | None
     role: KeyRole
+    logs: bool
     voice: bool
     vision: bool
     prefect_url: str
@@ -61,6 +62,7 @@ async def me(services: Use, web: UseWeb, key: UseKey) -> Me:
         requester=key.requester,
         owner_id=web.keys.owner_id,
         role=key.role,
+        logs=key.logs,
         voice=bool(settings.voice) and key.role.includes(KeyRole.VIEWER),
         vision=any(tool.name == "vision" for tool in services.gate.tools_for(key.role)),
         prefect_url=settings.prefect_url,

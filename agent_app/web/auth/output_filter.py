@@ -1,10 +1,10 @@
-"""Removes the output of commands from the JSON that viewers read over HTTP."""
+"""Removes the output of commands, and logs if need be, from the JSON that viewers read."""
 
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from agent_app.web.auth.access import KEY
-from fleet.keys import KeyRole
+from fleet.keys import Key, KeyRole
 from fleet.operations.output import json_visible_to
 
 
@@ -20,7 +20,7 @@ class OutputFilter:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         key = scope.get(KEY)
         if key and key.role is not KeyRole.OPERATOR and _reads_fleet_data(scope):
-            send = _filtering(send, key.role)
+            send = _filtering(send, key)
         await self._app(scope, receive, send)
 
 
@@ -30,7 +30,7 @@ def _reads_fleet_data(scope: Scope) -> bool:
     return scope.get("method") == "GET" and path.startswith("/api/") and not is_own
 
 
-def _filtering(send: Send, role: KeyRole) -> Send:
+def _filtering(send: Send, key: Key) -> Send:
     """Wrap `send`, so that it holds a JSON response back until its body is complete."""
     start: Message = {}
     body = bytearray()
@@ -44,7 +44,7 @@ def _filtering(send: Send, role: KeyRole) -> Send:
         else:
             body.extend(message.get("body", b""))
             if not message.get("more_body"):
-                visible = json_visible_to(role, body.decode()).encode()
+                visible = json_visible_to(key.role, body.decode(), logs=key.logs).encode()
                 MutableHeaders(scope=start)["content-length"] = str(len(visible))
                 await send(start)
                 await send({"type": "http.response.body", "body": visible})

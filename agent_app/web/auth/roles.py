@@ -5,7 +5,7 @@ from typing import Any
 
 from agent_app.llm.location import is_outside
 from agent_app.models import Signal
-from fleet.keys import Forbidden, Key, KeyRole
+from fleet.keys import Forbidden, Key, KeyRole, logs_denied
 
 # Patterns for "METHOD /path". Everything else needs an operator, so a new route starts closed.
 _ROUTES = {
@@ -42,6 +42,13 @@ def require(key: Key, role: KeyRole) -> None:
             f"The key {key.name} has the role {key.role}, and this needs the role {role}.",
             remedy=f"An operator can create such a key: muster key create NAME --role {role}",
         )
+
+
+def require_route(key: Key, method: str, path: str) -> None:
+    """Raise Forbidden unless the API key may use this route."""
+    require(key, role_for(method, path))
+    if not key.logs and path.startswith("/api/cluster/logs"):
+        raise logs_denied()
 
 
 def may_reach(key: Key, *urls: str | None) -> bool:

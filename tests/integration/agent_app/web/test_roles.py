@@ -67,6 +67,7 @@ ROUTES = {
         GET /api/update | POST /api/update/check
         GET /api/stick | GET /api/support-bundle | POST /api/enrolment-lines/{}
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
+        POST /api/cluster/logs/reveal
         POST /api/notifications/test | GET /api/a-route-of-the-future""",
 }
 TABLE = {

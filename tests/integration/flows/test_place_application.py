@@ -87,7 +87,7 @@ def shop(tmp_path_factory):
 @pytest.fixture
 def fake_jobs(shop):
     jobs = MagicMock(settings=shop.settings, fleet=FLEET)
-    jobs.mounts.return_value = [SimpleNamespace(status="running")]
+    jobs.mounts.return_value = [SimpleNamespace(job="shop", status="running")]
     return jobs
 
 

@@ -1,6 +1,6 @@
 """The cluster's secrets, made once and kept in `<home>/cluster`, which only its owner can read.
 
-- `ca.crt`, `ca.key`: the cluster's own certificate authority
+- `ca.crt`, `ca.key`: the cluster's own certificate authority, which excludes revoked names
 - `consul.gossip`, `nomad.gossip`: encrypt what the members tell each other
 - `consul.token`: may do everything in Consul; its servers have it too
 - `nomad.token`: may do everything in Nomad; no member has it
@@ -28,7 +28,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from fleet.cluster import servers
+from fleet.cluster import certificate_names, servers
 from fleet.errors import SetupFailed
 from fleet.health.models import Watched
 from fleet.host.atomic_files import atomic_write
@@ -36,11 +36,10 @@ from fleet.models import Machine
 from fleet.settings import Settings
 from fleet.state.reading import intact, warn_if_damaged
 
-DATACENTER = "muster"
+DATACENTER = certificate_names.DATACENTER
 PROGRAMS = ("consul", "nomad")
-# Names that only servers may show, and that everybody asks them for.
-_SERVER_NAMES = (f"server.{DATACENTER}.consul", "server.global.nomad")
 _GOSSIP_BYTES = 32
+_KNOWS_REVOKED = "role-revocations"
 # One marker for each change of the roles that the hourly check must bring to existing members.
 _ROLE_CHANGES = (
     "pinned",
@@ -50,6 +49,7 @@ _ROLE_CHANGES = (
     "dns-for-compose",
     "role-start-check",
     "catalog-pruned",
+    _KNOWS_REVOKED,
 )
 _SHARED = (
     "ca.crt",
@@ -215,20 +215,37 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
     Raises SetupFailed.
     """
     # Its library is slow to import, and most who look for a token need no certificate.
-    from fleet.pki.authority import Authority, Pair, ensure  # noqa: PLC0415
+    from fleet.pki.authority import Authority, Pair, ensure, excluded_names  # noqa: PLC0415
 
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for program in PROGRAMS:
         _once(settings, folder / f"{program}.gossip", _gossip_key)
         _once(settings, folder / f"{program}.token", _token)
-    renewed = False
+    renewed, revoked = False, excluded_names(Authority(folder))
     for machine in members:
         node_token(settings, machine)
         own = folder / machine.id
         pair = Pair(own / "node.crt", own / "node.key", subject=machine.name, as_client=True)
-        renewed |= ensure(Authority(folder), names_of(machine, rebuilds(settings)), now, pair)
+        names = certificate_names.of(machine, rebuilds(settings), revoked)
+        renewed |= ensure(Authority(folder), names, now, pair)
     return renewed
+
+
+def has_certificate(settings: Settings, machine: Machine) -> bool:
+    return (folder_of(settings) / machine.id / "node.crt").exists()
+
+
+def revoke(settings: Settings, machine: Machine) -> None:
+    """Revoke a former member's certificate. Each member refuses it once it is configured again."""
+    from fleet.pki.authority import Authority, exclude, read_facts  # noqa: PLC0415
+
+    folder, names = folder_of(settings), (machine.name,)
+    with suppress(SetupFailed):  # an earlier release has retired it, and deleted the file
+        names = read_facts(folder / machine.id / "node.crt").names
+    if exclude(Authority(folder), certificate_names.own(names)):
+        for marker in folder.glob(f"*/{_KNOWS_REVOKED}"):
+            marker.unlink()
 
 
 def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
@@ -261,14 +278,6 @@ def restore_missing(settings: Settings, secrets: Mapping[str, bytes]) -> None:
 def forget(settings: Settings, machine: Machine) -> None:
     """Delete the secrets of a member that has left."""
     shutil.rmtree(folder_of(settings) / machine.id, ignore_errors=True)
-
-
-def names_of(machine: Machine, rebuild: int = 0) -> tuple[str, ...]:
-    """Return the subject alternative names for a member's certificate."""
-    names = (machine.name, "client.global.nomad", "localhost", "127.0.0.1")
-    # roles/consul/files/check_replaced.py reads this one.
-    rebuilt = [f"rebuild-{rebuild}.{DATACENTER}"] if rebuild else []
-    return (*_SERVER_NAMES, *names, *rebuilt) if servers.is_server(machine) else names
 
 
 def _read(settings: Settings, path: Path) -> str:

@@ -10,7 +10,7 @@ import contextlib
 import ipaddress
 import socket
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -161,7 +161,30 @@ def read_facts(path: Path) -> CertificateFacts:
     return CertificateFacts(_names(certificate), certificate.not_valid_after_utc, ":".join(pairs))
 
 
-def _make_authority(authority: Authority) -> None:
+def excluded_names(authority: Authority) -> set[str]:
+    """The DNS names that the CA's certificate excludes."""
+    if not authority.certificate.exists():
+        return set()
+    extensions = (each.value for each in load_certificate(authority.certificate).extensions)
+    constraints = (each for each in extensions if isinstance(each, x509.NameConstraints))
+    return {name.value for each in constraints for name in each.excluded_subtrees or ()}
+
+
+def exclude(authority: Authority, names: Collection[str]) -> bool:
+    """Revoke the certificates that have one of these DNS names, or a name below it.
+
+    This is for programs that read no CRL: the CA's certificate gets name constraints (RFC 5280,
+    4.2.1.10). It keeps its key, so all other certificates work with the old and the new one.
+    Returns whether it changed.
+    """
+    with locked(authority):
+        if {*names} <= (before := excluded_names(authority)):
+            return False
+        _make_authority(authority, before.union(names))
+        return True
+
+
+def _make_authority(authority: Authority, excluded: Collection[str] = ()) -> None:
     """Create the CA certificate. An existing key is reused, so that machines that trust a lost
     certificate also trust its replacement.
     """
@@ -170,13 +193,14 @@ def _make_authority(authority: Authority) -> None:
     key = _load_key(authority.key)
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "Muster authority")])
     usage = key_usage(key_cert_sign=True, crl_sign=True)
-    certificate = (
+    builder = (
         certificate_builder(name, name, key.public_key(), AUTHORITY_ENDS)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
         .add_extension(usage, critical=True)
-        .sign(key, hashes.SHA256())
     )
-    atomic_write(authority.certificate, as_pem(certificate), 0o644)
+    if subtrees := [x509.DNSName(each) for each in sorted(excluded)]:
+        builder = builder.add_extension(x509.NameConstraints(None, subtrees), critical=True)
+    atomic_write(authority.certificate, as_pem(builder.sign(key, hashes.SHA256())), 0o644)
 
 
 def _issue(authority: Authority, pair: Pair, names: Sequence[str], now: datetime) -> None:

@@ -9,7 +9,7 @@ from fleet.messages import Text
 from fleet.models import Machine
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step, step
-from flows.steps.join_cluster import form_cluster, play
+from flows.steps.join_cluster import form_cluster, join_cluster, play
 from tasks.retry import Log
 
 _LEAVING = "cluster_leaving.yaml"
@@ -22,6 +22,7 @@ def leave_cluster(run: Run, leaving: Machine, log: Log) -> None:
     here = asyncio.run(asked.present(run.settings, members))
     if servers.is_server(leaving) and not any(map(servers.is_server, here)):
         log.warning("no server answers, so the cluster does not learn that %s left", leaving.name)
+        credentials.revoke(run.settings, leaving)
     elif leaving.id in {each.id for each in here}:
         _leave(run, leaving, members, here, log)
     else:
@@ -53,13 +54,21 @@ def _leave(
 
 
 def _forget(run: Run, leaving: Machine, here: Sequence[Machine], log: Log) -> None:
-    """Remove an unreachable member, and replace it if it was a server."""
+    """Remove an unreachable member, and replace it if it was a server.
+
+    Its disk keeps its settings, with which it would join again, so its certificate is revoked.
+    """
     # Servers cannot change while a dead one still has a vote.
     _remove_member(run, here, leaving)
+    credentials.revoke(run.settings, leaving)
     if servers.is_server(leaving):
         run.records.label({leaving.id: servers.CLIENT})
         with machines_held(run, here, log):
             form_cluster(run, _choose(run, here), log)
+    else:  # the hourly check configures the clients
+        with machines_held(run, deciding := list(filter(servers.is_server, here)), log):
+            join_cluster(run, [each.name for each in deciding], log)
+    _remove_member(run, run.records.fleet(), leaving)  # joining has created its tokens again
 
 
 @step("remove member")

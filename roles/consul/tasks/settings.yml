@@ -62,7 +62,7 @@
     mode: "0600"
 
 # Drop-ins, because a changed unit would restart the agents.
-- name: Keep an only server from starting after it was replaced
+- name: Keep a server from starting after it was replaced or retired
   ansible.builtin.copy:
     src: "{{ item.src }}"
     dest: "{{ item.dest }}"
@@ -76,7 +76,7 @@
     - {src: muster-replaced.conf, dest: /etc/systemd/system/nomad.service.d/, mode: "0644"}
   loop_control:
     label: "{{ item.dest }}"
-  when: consul_is_server | bool and consul_servers | length == 1
+  when: consul_is_server | bool
 
 - name: Write the unit
   ansible.builtin.template:

@@ -9,7 +9,7 @@ import pytest
 from clients.cluster.connection import read_status
 from fleet.cluster import credentials, servers
 from fleet.errors import SetupFailed
-from fleet.pki.authority import SERVER_LIFE
+from fleet.pki.authority import SERVER_LIFE, Authority, excluded_names, read_facts
 from fleet.settings import Settings
 from tests.unit.fleet.test_cluster import pc
 
@@ -42,3 +42,21 @@ def test_ended_certificates_are_found_beside_damaged_ones(tmp_path: Path) -> Non
     assert ["a"] == credentials.expired(settings, members, later)
     assert credentials.prepare(settings, members, later)
     assert [] == credentials.expired(settings, members, later)
+
+
+@pytest.mark.parametrize("name", ["a", "nomad", "muster", "localhost"])
+def test_a_revocation_spares_the_next_machine_of_that_name(tmp_path: Path, name: str) -> None:
+    settings = Settings(home=tmp_path)
+    folder, server = credentials.folder_of(settings), {servers.LABEL: servers.SERVER}
+    credentials.prepare(settings, [other := pc("b")], NOW)
+    for machine in (pc(name, labels=server).model_copy(update={"id": id_}) for id_ in "xyz"):
+        credentials.prepare(settings, [machine], NOW)
+        credentials.mark_as_up_to_date(settings, other)
+        names = read_facts(folder / machine.id / "node.crt").names
+        before = excluded_names(Authority(folder))
+        assert not any(f".{each}".endswith(f".{x}") for each in names for x in before)
+        credentials.revoke(settings, machine)
+        (revoked,) = excluded_names(Authority(folder)) - before
+        assert revoked in names
+        assert not credentials.is_up_to_date(settings, other)
+    assert not credentials.prepare(settings, [other], NOW)

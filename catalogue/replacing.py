@@ -7,9 +7,10 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from typing import NamedTuple
 
+from catalogue import older_version
 from catalogue.operation import Change, Cluster, Disturbance, refusal
 from catalogue.restores import shown_time
-from clients.cluster import backups, connection, recovery
+from clients.cluster import backups, connection, recovery, voters
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
@@ -47,6 +48,12 @@ class Outage(NamedTuple):
             return f"rebuild on {self.rebuild.server}"
         return f"recover with {','.join(x.name for x in self.rest.servers)}" if self.rest else ""
 
+    def silent(self, fleet: Sequence[Machine]) -> list[Machine]:
+        """The dead member, and the others that neither answer nor are off on purpose."""
+        here = {each.id for each in self.here}
+        away = (each for each in servers.members(fleet) if each.id not in here)
+        return [each for each in away if each.id == self.dead.id or each.health.status != "off"]
+
 
 def look(cluster: Cluster, name: str) -> Outage:
     """Raises MusterError unless this is a dead member that others can replace."""
@@ -60,6 +67,8 @@ def look(cluster: Cluster, name: str) -> Outage:
     others = [each for each in servers.members(cluster.fleet) if each.id != dead.id]
     if not (here := asyncio.run(connection.present(settings, others))):
         raise refusal("replace-alone", machine=dead.name)
+    if asyncio.run(voters.is_heard(settings, here, dead.name)):
+        raise refusal("replace-alive", machine=dead.name)
     if not any(map(servers.is_server, others)):
         return Outage(dead, here, _rebuild(settings, here))
     begun = replacement.read(settings, dead).rebuild
@@ -71,9 +80,6 @@ def look(cluster: Cluster, name: str) -> Outage:
         if names := ", ".join(each.name for each in resting if servers.is_server(each)):
             raise refusal("replace-servers-off", names=names)
         return Outage(dead, here, rest=rest)
-    status = asyncio.run(connection.read_status(settings, cluster.fleet))
-    if any(each.name == dead.name and each.is_alive for each in status.members):
-        raise refusal("replace-alive", machine=dead.name)
     return Outage(dead, here)
 
 
@@ -124,13 +130,19 @@ def change(cluster: Cluster, name: str) -> Change:
         lost.append(Lost(volume, found[0].time if found else None, _application(settings, volume)))
         warnings += cautions(found[0].id, found, now) if found else []
     hosts = _hosts(cluster, outage, placement) if lost else []
-    fates = list(replacement.assign(lost, placement, {x.name: x for x in outage.here}, hosts))
+    here, silent = {x.name: x for x in outage.here}, outage.silent(cluster.fleet)
+    keeper = _only_keeper(settings, outage.here, silent)
+    fates = list(replacement.assign(lost, placement, here, hosts, keeper))
     going = [each for each in fates if each.target]
     moved = replacement.read(settings, dead).moved(placement, dead.name)
     lines = [*(line for each in fates for line in _of_volume(settings, each)), *warnings]
+    if beside := ", ".join(x.lost.volume.name for x in going if x.target == keeper):
+        lines.append(Text("replace-beside-backups", names=beside, machine=keeper))
+    lines += _also_down(placement, [each for each in silent if each.id != dead.id])
     blocks_backups = surviving_repository(settings, dead) and is_on(repository_of(settings), dead)
     if not (going or moved or outage.repair or blocks_backups):
-        lines.append(Text("replace-nothing", machine=dead.name))
+        key = "replace-no-place" if any(each.saved_at for each in lost) else "replace-nothing"
+        lines.append(Text(key, machine=dead.name))
         return Change(paragraphs(lines), is_needed=False)
     lines += [Text("replace-finishes", volume=x.name, target=x.machine) for x in moved]
     lines += [*_of_cluster(settings, outage), *_of_machine(settings, dead)]
@@ -145,6 +157,12 @@ def change(cluster: Cluster, name: str) -> Change:
     )
 
 
+def _only_keeper(settings: Settings, here: Sequence[Machine], silent: Sequence[Machine]) -> str:
+    """The member that has all the repositories which are left, if there is one."""
+    left = replacement.repositories_besides(settings, silent)
+    return next((m.name for m in here if left and all(is_on(each, m) for each in left)), "")
+
+
 def _application(settings: Settings, volume: volumes.Volume) -> Application | None:
     record = records.read(settings.home, volume.name)
     return record.present.application if record else None
@@ -155,7 +173,9 @@ def _backups(cluster: Cluster, dead: Machine, volume: volumes.Volume) -> Sequenc
     if not (repository := surviving_repository(cluster.settings, dead)):
         return ()
     if not cluster.read_backups:
-        return VolumeBackups(cluster.settings, repository).backups(volume)
+        if keepers(cluster.settings, [dead]):
+            return VolumeBackups(cluster.settings, repository).backups(volume)
+        return VolumeBackups.holding(cluster.settings, volume).backups(volume)
     if (listing := cluster.backups().listing).read_at is None:
         raise InvalidRequest(listing.error) if listing.error else refusal("backup-still-reading")
     return [each for each in listing.backups if each.volume == volume.id]
@@ -186,9 +206,16 @@ def _of_volume(settings: Settings, fate: Fate) -> Iterator[Text]:
     if fate.target and saved_at:
         words = {"volume": volume.name, "machine": volume.machine, "path": volume.path}
         yield Text("replace-goes", target=fate.target, time=shown_time(settings, saved_at), **words)
+        yield from older_version.notes(settings, volume.name, saved_at)
     else:
         yield Text("replace-stays", volume=volume.name)
         yield from fate.obstacles
+
+
+def _also_down(placement: volumes.Placement, others: Sequence[Machine]) -> Iterator[Text]:
+    for other in others:
+        if names := ", ".join(each.name for each in placement.on(other.name)):
+            yield Text("replace-also-down", names=names, machine=other.name)
 
 
 def _of_cluster(settings: Settings, outage: Outage) -> Iterator[Text]:
@@ -204,7 +231,7 @@ def _of_cluster(settings: Settings, outage: Outage) -> Iterator[Text]:
     elif rest := outage.rest:
         yield Text("replace-recovers", names=", ".join(each.name for each in rest.servers))
         if rest.given_up:
-            yield servers.advice("cluster-given-up", [each.name for each in rest.given_up])
+            yield servers.advice("cluster-stay-off", [each.name for each in rest.given_up])
     else:
         yield Text("replace-others-run")
 

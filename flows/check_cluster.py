@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from datetime import UTC, datetime
+from functools import partial
 
 from prefect.logging import get_run_logger
 
@@ -33,6 +34,7 @@ from flows.steps.join_cluster import (
     play,
     wait_for_votes,
 )
+from flows.steps.stray_voters import expel_strays
 from tasks.retry import Log
 from tasks.volumes.applications import certify
 from tasks.volumes.names import shadowing
@@ -56,12 +58,13 @@ def check_cluster() -> str:
     if cluster.is_shut_down(members):
         return "The cluster is switched off."
     findings = _update_runners(run, members)  # first, because a repair can start applications
-    status, problems = _read_status(run, members), list[Finding]()
+    status, problems, differences = _read_status(run, members), list[Finding](), list[Finding]()
     if members and not status.leader:
         problems = _find_leader(run, members, log)
         status = _read_status(run, members)
     if members and status.leader:  # before any member is configured from outdated records
-        findings += run_step("compare with the cluster", lambda: reconcile.adopt(run, members, log))
+        compare = partial(reconcile.compare, run, members, log)
+        differences = run_step("compare with the cluster", compare)
     if status.leader and _join_new_machines(run, log):
         members = cluster.members(run.records.fleet())
         status = _read_status(run, members)
@@ -83,7 +86,8 @@ def check_cluster() -> str:
     failed_repairs.write(run.settings, attempts)
     known = {problem.where for problem in problems}
     broken = [*problems, *(each for each in status.findings if each.where not in known)]
-    texts = [each.text for each in (*broken, *findings)] + (_jobs(run) if status.leader else [])
+    texts = [each.text for each in (*broken, *differences, *findings)]
+    texts += _jobs(run) if status.leader else []
     for text in texts:
         log.warning(text)
     entries = [run.todo_entry(f"{_FLOW}+{f.topic}", f.where, _FLOW, f.text) for f in findings]
@@ -168,6 +172,9 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         status = _read_status(run, members)
         if not status.leader:
             return []
+        strays = expel_strays(run, status, here, log)
+        if strays and not status.has_own_quorum:  # a restart could cut off the votes that it needs
+            return strays
         renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
         if made := asyncio.run(asked.ensure_agent_tokens(run.settings, members)):
             log.info("new tokens for members: %d", made)
@@ -177,7 +184,7 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         changing = {c.machine.name for c in choices if c.is_server != cluster.is_server(c.machine)}
         broken = names & {member.name for member in status.members if not member.is_in}
         if problems := _rejoin(run, members, broken, names, log):
-            return problems
+            return strays + problems
         if changing and changing <= names:
             form_cluster(run, [c for c in choices if c.machine.name in names], log)
         elif renewed:
@@ -189,7 +196,7 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         elif stale := asyncio.run(programs.with_old_signing_key(run.settings, here)):
             log.info("fetching HashiCorp's new signing key on %s", ", ".join(stale))
             join_cluster(run, stale, log)
-    return []
+    return strays
 
 
 def _rejoin(

@@ -3,7 +3,7 @@
 import shutil
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
-from datetime import datetime
+from datetime import UTC, datetime
 from functools import partial
 from typing import Annotated
 
@@ -61,29 +61,32 @@ def replace_machine(
     run, log = current_run(), get_run_logger()
     settings, wanted = run.settings, [each.split() for each in restores or ()]
     label_run([machine])
-    with work.locked(settings), machines_held(run, servers.members(run.records.fleet()), log):
+    with work.urgently(settings), machines_held(run, servers.members(run.records.fleet()), log):
         cluster = Cluster(settings, run.records.fleet())
         outage = run_step("check that it is dead", lambda: replacing.look(cluster, machine))
         if outage.repair not in {"", repair}:
             raise refusal("replace-changed", machine=machine)
         dead, rebuild = outage.dead, _keep_snapshot(run, outage.rebuild)
         names = tuple(sorted({*replacement.read(settings, dead).volumes, *(x[0] for x in wanted)}))
-        replacement.write(settings, dead, Record(volumes=names, rebuild=rebuild))
+        record = Record(volumes=names, at=datetime.now(UTC))
+        replacement.write(settings, dead, record.model_copy(update={"rebuild": rebuild}))
         _promote_second_repository(run, dead, log)
         if rebuild:
             _rebuild(run, dead, rebuild, log)
-            replacement.write(settings, dead, Record(volumes=names))
+            replacement.write(settings, dead, record)
         elif outage.rest:
             recover_cluster.fn()
         failures = _each(_restores(run, dead, wanted, accept or []), log)
         label_run([machine])
     failures |= _each((x for x in _checks(run, outage, repair, log) if x[0] not in failures), log)
-    _report(run, dead, log)
     if failures:
         raise DeploymentFailed(
             " ".join(f"{name} is not back: {error}" for name, error in failures.items()),
             remedy=f"Then retry this run, or run again: muster machine replace {machine}",
         )
+    if left := replacement.aftermath(settings, outage.silent(run.records.fleet())):
+        for text in left.texts:
+            log.info("%s", text.to("en"))
     return f"The cluster works without {machine}."
 
 
@@ -183,10 +186,3 @@ def _checks(run: Run, outage: replacing.Outage, repair: str, log: Log) -> Work:
     for each in here if repair else moved:
         if each.name in started and (record := records.read(run.settings.home, each.name)):
             yield each.name, partial(check, each, url_of(record.present.application))
-
-
-def _report(run: Run, dead: Machine, log: Log) -> None:
-    placement = volumes.read(run.settings)
-    for each in placement.on(dead.name):
-        log.warning("%s is not restored, and waits for %s.", each.name, dead.name)
-    log.info("If %s is gone for good: muster machine retire %s", dead.name, dead.name)

@@ -131,6 +131,7 @@ class Observer:
             jobs=jobs,
             models=models,
             purged=found.purged,
+            voters=found.voters,
             paused=paused_jobs(settings),
             expired=credentials.expired(settings, known, now),
             repairs=failed_repairs.read(settings),

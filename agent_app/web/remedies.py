@@ -58,6 +58,8 @@ def remedies_of(condition: Condition, language: str, control_node: str = "") -> 
 
     `control_node` is the machine on which systemd runs Muster, if there is one.
     """
+    if condition.kind == "offline" and "muster machine show" in condition.remedy:
+        condition = condition.model_copy(update={"kind": "offline_busy"})
     buttons = _buttons(condition, language, control_node)
     is_enough = (buttons or condition.fix) and condition.kind not in _MAY_NEED_A_TERMINAL
     key = f"condition-{condition.kind.replace('_', '-')}-advice"
@@ -101,18 +103,17 @@ def _buttons(
     as_is = call("as-is", "backup_volume_as_is", volume=subject, source=machine)
     configure = call("configure", "provision", machine=machine)
     new_address = call("new-address", "set_address", "address", machine=machine)
+    replace = call("replace", "replace_machine", machine=machine)
+    retire = call("retire", "flow_retire_machine", machine=machine)
     counter = "prometheus-node-exporter-apt"
     # A key lists kinds, or a kind with its subject.
     table: dict[str, Sequence[RemedyCall | RemedyLink]] = {
-        "offline": [
-            call("downtime", "plan_downtime", machine=machine),
-            new_address,
-            call("replace", "replace_machine", machine=machine),
-        ],
+        "offline": [call("downtime", "plan_downtime", machine=machine), new_address, replace],
+        "machine_lost": [replace if "muster machine replace" in condition.remedy else retire],
         "ssh_login_failing": [new_address] if "muster machine address" in condition.remedy else [],
         "todo": [view("todo", "activity", "todo")],
         "failed": [tab("timeline"), configure],
-        "maintenance_overdue": [tab("runs")],
+        "maintenance_overdue offline_busy": [tab("runs")],
         "run_stalled": [view("run", "runs", condition.run or "")],
         "disk_full disk_filling": [view("space", "machines", machine, "look-up")],
         "inodes_full": [command("space", "du", "--inodes", "-x", "-d", "2", subject)],

@@ -7,13 +7,21 @@ Each call opens and closes its own connection, so the client needs no `close`.
 import json
 import uuid
 import warnings
-from collections.abc import AsyncIterator, Mapping, Sequence
+from collections.abc import AsyncIterator, Collection, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from typing import Annotated, Any
+from typing import Annotated, Any, Self
 from urllib.parse import urlsplit
 
-from pydantic import AliasPath, BaseModel, BeforeValidator, ConfigDict, Field, TypeAdapter
+from pydantic import (
+    AliasPath,
+    BaseModel,
+    BeforeValidator,
+    ConfigDict,
+    Field,
+    SecretStr,
+    TypeAdapter,
+)
 
 from clients.errors import Refused, ServiceUnreachable
 from fleet.errors import SetupFailed
@@ -24,7 +32,8 @@ _WAIT_SECONDS = 30
 _SNAPSHOT_SECONDS = 120.0
 _LONGEST_REASON = 200
 _IS_ALIVE = "serfHealth"
-_SERVERS = "/v1/operator/raft/configuration"
+_SERVERS, _PEER = "/v1/operator/raft/configuration", "/v1/operator/raft/peer"
+_MEMBERS, _SERF_ALIVE = "/v1/agent/members", 1
 
 
 @dataclass(frozen=True)
@@ -105,6 +114,12 @@ class Consul:
         self._scheme, self._host, self._port = _parts(url)
         self._where = f"on {machine}" if machine else f"at {url}"
         self._token = settings.consul_token
+
+    @classmethod
+    def on_port(cls, settings: Settings, machine: str, port: int, token: str) -> Self:
+        """The agent at the local end of a tunnel."""
+        address = {"consul_url": f"http://127.0.0.1:{port}", "consul_token": SecretStr(token)}
+        return cls(settings.model_copy(update=address), machine=machine)
 
     async def leader(self) -> str:
         """Return the leader's `host:port`, or an empty string if there is no leader."""
@@ -220,13 +235,29 @@ class Consul:
 
     async def peers(self) -> dict[str, bool]:
         """Whether each Raft voter leads, by name."""
+        found = (await self._get(_SERVERS))["Servers"]
+        return {each["Node"]: each["Leader"] for each in found if each["Voter"]}
+
+    async def remove_peers(self, names: Collection[str]) -> None:
+        """Remove these servers from Raft, the leader last."""
+        from consul.callback import CB  # noqa: PLC0415
+
+        found = [each for each in (await self._get(_SERVERS))["Servers"] if each["Node"] in names]
+        async with self._connected(_TIMEOUT_SECONDS) as consul:
+            for each in sorted(found, key=lambda each: each["Leader"]):
+                token, peer = consul.prepare_headers(), [("id", each["ID"])]
+                await consul.http.delete(CB.boolean(), _PEER, params=peer, headers=token)
+
+    async def heard(self) -> set[str]:
+        """Like `alive`, but this agent's own view, which needs no leader."""
+        return {x["Name"] for x in await self._get(_MEMBERS) or () if x["Status"] == _SERF_ALIVE}
+
+    async def _get(self, path: str) -> Any:
+        """For the requests whose methods in py-consul forget the token."""
         from consul.callback import CB  # noqa: PLC0415
 
         async with self._connected(_TIMEOUT_SECONDS) as consul:
-            # py-consul's own method for this forgets the token.
-            token = consul.prepare_headers()
-            found = await consul.http.get(CB.json(), _SERVERS, headers=token)
-        return {each["Node"]: each["Leader"] for each in found["Servers"] if each["Voter"]}
+            return await consul.http.get(CB.json(), path, headers=consul.prepare_headers())
 
     async def alive(self) -> set[str]:
         """The names of the members that are alive in the gossip pool."""

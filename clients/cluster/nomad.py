@@ -95,6 +95,15 @@ class Nomad:
             found = self.api.operator.get_configuration()["Servers"]
         return {x["Node"].removesuffix(f".{_REGION}"): x["Leader"] for x in found if x["Voter"]}
 
+    def remove_peers(self, names: Collection[str]) -> None:
+        """Remove these servers from Raft, the leader last."""
+        with self.errors():
+            found = self.api.operator.get_configuration()["Servers"]
+            for each in sorted(found, key=lambda each: each["Leader"]):
+                if each["Node"].removesuffix(f".{_REGION}") in names:
+                    peer = {"id": each["ID"]}
+                    self.api.operator.request("raft", "peer", method="delete", params=peer)
+
     def drain(
         self, name: str, seconds: float, report: Callable[[str], object] | None = None
     ) -> None:

@@ -1,17 +1,22 @@
 """Where a dead member's volumes go, and the record of its replacement."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 from typing import NamedTuple
 
-from fleet.cluster.credentials import folder_of
+from fleet.backup import volume_status
+from fleet.backup.repository import Repository, is_on, repository_of
+from fleet.cluster import volumes
+from fleet.cluster.aftermath import Absent, Aftermath
+from fleet.cluster.credentials import folder_of, is_given_up
 from fleet.cluster.volumes import Placement, Volume
 from fleet.compose import fit
 from fleet.compose.application import Application
 from fleet.compose.job import RUNNER_MB
 from fleet.data_disk import moved_folder
-from fleet.errors import InvalidRequest
+from fleet.errors import BackupFailed, InvalidRequest, SetupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.messages import Detail, Text
 from fleet.models import Frozen, Machine
@@ -30,10 +35,14 @@ class Rebuild(Frozen):
 
 
 class Record(Frozen):
-    """`volumes` are the names of those that are restored elsewhere, and have newer data here."""
+    """`volumes` are the names of those that are restored elsewhere, and have newer data here.
+
+    `at` is when the replacement began; it is cleared when the machine is back.
+    """
 
     volumes: tuple[str, ...] = ()
     rebuild: Rebuild | None = None
+    at: datetime | None = None
 
     def moved(self, placement: Placement, machine: str) -> list[Volume]:
         return [x for x in placement.volumes if x.name in self.volumes and machine in x.former]
@@ -68,6 +77,41 @@ def _path(settings: Settings, machine: Machine) -> Path:
     return folder_of(settings) / machine.id / "replacement.json"
 
 
+def aftermath(settings: Settings, silent: Sequence[Machine]) -> Aftermath | None:
+    """None unless the cluster has gone on without one of these members, which do not answer."""
+    with suppress(SetupFailed):  # a damaged record is a condition of its own
+        if any(is_given_up(settings, x) or _is_replaced(settings, x) for x in silent):
+            return Aftermath(absent=tuple(_absent(settings, silent)))
+    return None
+
+
+def _is_replaced(settings: Settings, machine: Machine) -> bool:
+    at, seen = read(settings, machine).at, machine.health.last_seen
+    return at is not None and not (seen and seen > at)
+
+
+def _absent(settings: Settings, silent: Sequence[Machine]) -> Iterator[Absent]:
+    placement, latest = volumes.read(settings), volume_status.read(settings)
+    saved = {key for key, last in latest.items() if last.saved_at or last.saved_in}
+    saved = saved if repositories_besides(settings, silent) else set[str]()
+    for machine in silent:
+        own = placement.on(machine.name)
+        yield Absent(
+            name=machine.name,
+            is_given_up=is_given_up(settings, machine),
+            is_replaced=_is_replaced(settings, machine),
+            restorable=tuple(each.name for each in own if each.id in saved),
+            unsaved=tuple(each.name for each in own if each.id not in saved),
+        )
+
+
+def repositories_besides(settings: Settings, machines: Sequence[Machine]) -> list[Repository]:
+    """The backup repositories that are on none of these machines."""
+    with suppress(BackupFailed):  # none is set up
+        return [x for x in repository_of(settings).both if not any(is_on(x, m) for m in machines)]
+    return []
+
+
 def memory_mb(application: Application | None) -> int:
     return application.memory_mb + RUNNER_MB if application else 0
 
@@ -77,14 +121,22 @@ def assign(
     placement: Placement,
     machines: Mapping[str, Machine],
     hosts: Sequence[fit.Host],
+    keeper: str = "",
 ) -> Iterator[Fate]:
-    """Largest first, each goes where most memory is left; the control node comes last. Pure."""
+    """Largest first, each goes where most memory is left. Pure.
+
+    The control node comes after the others, and the `keeper` of the only backups last.
+    """
+
+    def rank(host: fit.Host) -> tuple[bool, bool, int, str]:
+        return host.name == keeper, host.is_control_node, -host.free_mb, host.name
+
     left = {each.name: each for each in hosts}
     for each in sorted(lost, key=lambda x: (-memory_mb(x.application), x.volume.name)):
         if not each.saved_at:
             yield Fate(each, obstacles=(Text("replace-no-backup"),))
             continue
-        ranked = sorted(left.values(), key=lambda x: (x.is_control_node, -x.free_mb, x.name))
+        ranked = sorted(left.values(), key=rank)
         found = {x.name: _obstacles(each, placement, machines[x.name], x) for x in ranked}
         if host := next((x for x in ranked if not found[x.name]), None):
             left[host.name] = _with(host, each.application)

@@ -70,7 +70,7 @@ class Rest(Frozen):
         key = "cluster-recovery" if self.is_needed else "cluster-recovery-not-needed"
         said = [Text(key, names=_names(self.servers))]
         if given_up:
-            said.append(advice("cluster-given-up", [machine.name for machine in given_up]))
+            said.append(advice("cluster-stay-off", [machine.name for machine in given_up]))
         if missing := [machine.name for machine in self.lost if machine not in given_up]:
             said.append(advice("cluster-missing", missing))
         return [text.to(language) for text in said]
@@ -235,6 +235,15 @@ def _strength(machine: Machine) -> Text:
     if memory is None:
         return Text("cluster-why-healthy")
     return Text("cluster-why-memory", size=round(memory / _GB))
+
+
+def strays(voters: Collection[str], is_server_by_name: Mapping[str, bool]) -> set[str]:
+    """The Raft voters that are not among these members.
+
+    Raft lists a server as "(unknown)" once it has left the gossip pool, but also just after a move.
+    """
+    all_vote = all(name in voters for name, is_one in is_server_by_name.items() if is_one)
+    return {*voters} - {*is_server_by_name} - (set() if all_vote else {"(unknown)"})
 
 
 def leading(machines: Sequence[Machine], peers: Mapping[str, bool], address: str) -> set[str]:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from fleet.cluster.aftermath import Aftermath
 from fleet.cluster.servers import advice, failure_tolerance
 from fleet.messages import Text, translate
 from fleet.models import Frozen
@@ -64,6 +65,9 @@ class ClusterStatus(Frozen):
     """The status of all members, by name. Without a leader, jobs run on but cannot change."""
 
     members: tuple[Member, ...] = ()
+    strays: tuple[str, ...] = ()
+    """The voters that are no members."""
+    aftermath: Aftermath | None = None
 
     @property
     def servers(self) -> list[Member]:
@@ -81,6 +85,11 @@ class ClusterStatus(Frozen):
     def without_vote(self) -> list[Member]:
         """The servers that are alive, but lack their vote in Consul or Nomad."""
         return [server for server in self.servers if server.is_alive and not server.votes]
+
+    @property
+    def has_own_quorum(self) -> bool:
+        """Whether the members' votes would be enough without those of the strays."""
+        return 2 * sum(each.is_alive and each.votes for each in self.servers) > len(self.servers)
 
     @property
     def stuck_leader(self) -> Member | None:
@@ -101,7 +110,7 @@ class ClusterStatus(Frozen):
 
     @property
     def is_healthy(self) -> bool:
-        return self.leader is not None and not self.missing and not self.lacks_nomad
+        return self.leader is not None and not (self.missing or self.lacks_nomad or self.strays)
 
     @property
     def findings(self) -> list[Finding]:
@@ -110,7 +119,7 @@ class ClusterStatus(Frozen):
             text = translate("cluster-no-leader", "en")
             return [Finding(topic="leader", where="cluster", text=text)]
         return [
-            Finding(topic="member", where=member.name, text=_problem(member))
+            Finding(topic="member", where=member.name, text=_problem(member, self.aftermath))
             for member in self.members
             if not member.is_in and not member.is_off
         ]
@@ -120,9 +129,11 @@ class ClusterStatus(Frozen):
         return [text.to(language) for text in _summary(self)]
 
 
-def _problem(member: Member) -> str:
+def _problem(member: Member, aftermath: Aftermath | None) -> str:
     if member.is_alive:
         return f"{member.name} {member.state}. Its log says why: journalctl -u consul -u nomad"
+    if aftermath and member.name in aftermath.machines:
+        return " ".join(each.to("en") for each in aftermath.texts)
     key = "cluster-given-up" if member.is_given_up else "cluster-missing"
     return advice(key, [member.name]).to("en")
 
@@ -136,17 +147,22 @@ def _summary(status: ClusterStatus) -> Iterator[Text]:
         yield Text("cluster-no-nomad")
     else:
         servers, names, leader = len(status.servers), _names(status.servers), status.leader.name
-        clients = len(status.members) - servers
+        clients = sum(each.is_alive and not each.is_server for each in status.members)
         yield Text("cluster-works", servers=servers, names=names, clients=clients, leader=leader)
         key = "cluster-tolerance" if failure_tolerance(servers) else "cluster-too-small"
         yield Text(key, count=status.may_fail)
+    yield from (Text("cluster-stray", name=name) for name in status.strays)
     if off := [member for member in status.members if member.is_off]:
         yield Text("cluster-off-on-purpose", names=_names(off))
-    if down := [member.name for member in status.missing if not member.is_given_up]:
+    covered = status.aftermath.machines if status.aftermath else ()
+    missing = [member for member in status.missing if member.name not in covered]
+    if down := [member.name for member in missing if not member.is_given_up]:
         # Without a leader, no member can be retired.
         yield advice("cluster-missing" if status.leader else "cluster-silent", down)
-    if given_up := [member.name for member in status.missing if member.is_given_up]:
+    if given_up := [member.name for member in missing if member.is_given_up]:
         yield advice("cluster-given-up", given_up)
+    if status.aftermath:
+        yield from status.aftermath.texts
 
 
 def _names(members: Sequence[Member]) -> str:

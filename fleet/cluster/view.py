@@ -82,7 +82,8 @@ class View:
 
     `jobs` is None if Nomad's are unknown, and `models` if Consul's checks are. `purged` has the
     jobs that somebody has just deleted, and `expired` the members with an expired certificate.
-    A backup or a restore has stopped the `paused` jobs.
+    A backup or a restore has stopped the `paused` jobs. `voters` lacks the programs that could not
+    be read.
     """
 
     now: datetime
@@ -95,6 +96,7 @@ class View:
     expired: Sequence[str] = ()
     repairs: Sequence[FailedRepair] = ()
     paused: Collection[str] = ()
+    voters: Mapping[str, Collection[str]] = field(default_factory=dict)
 
     @cached_property
     def by_name(self) -> dict[str, Member]:

@@ -1,6 +1,7 @@
 """The one place where conditions are computed. Every entrance and the notifier ask here."""
 
 from collections import Counter
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
@@ -8,12 +9,13 @@ from sqlalchemy.orm import Session
 
 from fleet import active, todo
 from fleet.backup import problems, volume_problems
-from fleet.cluster import servers
+from fleet.cluster import replacement, servers
 from fleet.conditions.finding import Finding
 from fleet.conditions.model import Condition, Mute, Status, conditions
-from fleet.conditions.rules import muster, requests, silence, units
+from fleet.conditions.rules import absence, muster, requests, silence, units
 from fleet.health.models import Watched
-from fleet.registry import alerts, health, mutes, watches
+from fleet.host import locks
+from fleet.registry import alerts, health, machines, mutes, watches
 from fleet.settings import Settings
 
 
@@ -54,7 +56,7 @@ def snapshot(
         *requests.failed_setups(fleet, failed),
         *failed,
     ]
-    findings = volume_problems.with_restores(settings, findings)
+    findings = _advised(session, settings, volume_problems.with_restores(settings, findings))
     if settings.health_every:
         valid_until = {each.name: each.valid_until for each in watched}
         findings += silence.unwatched(fleet, valid_until, started_at, now)
@@ -85,6 +87,15 @@ def status(
             )
         ),
     )
+
+
+def _advised(session: Session, settings: Settings, findings: Sequence[Finding]) -> list[Finding]:
+    """Fit the advice for offline machines to what Muster does, or has done, about them."""
+    offline = [machines.get(session, x.machine) for x in findings if x.kind == "offline"]
+    paths = {each.name: locks.machine_lock_path(settings.locks_dir, each.id) for each in offline}
+    locked = {name for name, path in paths.items() if locks.is_held(path)}
+    silent = [each for each in servers.members(offline) if each.name not in locked]
+    return absence.lost(absence.busy(findings, locked), replacement.aftermath(settings, silent))
 
 
 def _about(machine: str, finding: Finding) -> Finding:

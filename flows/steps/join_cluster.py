@@ -50,7 +50,7 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
         play(PLAYBOOK, joining, "consul")
     # Nomad asks for Consul when it starts, and again only later, so it needs its token before.
     with unit_logs.quoting_agents(run.settings, joining):
-        _polled_step(
+        polled_step(
             "create Consul tokens", lambda: asked.ensure_agent_tokens(run.settings, members)
         )
     tags = ("all", "rejoin") if restart else ()
@@ -59,8 +59,8 @@ def join_cluster(run: Run, names: Sequence[str], log: Log, *, restart: bool = Fa
         credentials.mark_as_up_to_date(run.settings, machine)
         credentials.mark_as_given_up(run.settings, machine, given_up=False)
     with unit_logs.quoting_agents(run.settings, joining):
-        _polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
-        status = _polled_step("wait for members", lambda: _complete(run, members, names))
+        polled_step("bootstrap Nomad ACLs", lambda: asked.bootstrap_nomad(run.settings, members))
+        status = polled_step("wait for members", lambda: _complete(run, members, names))
     told = " ".join(status.sentences())
     if not is_formed:
         credentials.mark_as_formed(run.settings)
@@ -92,7 +92,7 @@ def wait_for_leader(run: Run) -> None:
     """
     members = servers.members(run.records.fleet())
     if members and credentials.is_formed(run.settings):
-        _polled_step("wait for a leader", lambda: _complete(run, members, ()))
+        polled_step("wait for a leader", lambda: _complete(run, members, ()))
 
 
 def wait_for_votes(run: Run) -> None:
@@ -103,13 +103,13 @@ def wait_for_votes(run: Run) -> None:
         if names := ", ".join(each.name for each in status.without_vote):
             raise ServiceUnreachable(f"Servers without a vote: {names}.")
 
-    _polled_step("wait for the servers' votes", all_vote)
+    polled_step("wait for the servers' votes", all_vote)
 
 
 def verify_consul(run: Run, machines: Sequence[Machine], log: Log) -> None:
     """Run the self-test through these members. The caller holds their locks."""
     members = [run.records.machine(each.id) for each in machines]  # with their new labels
-    log.info("%s", _polled_step("test Consul", lambda: self_test.run(run.settings, members)))
+    log.info("%s", polled_step("test Consul", lambda: self_test.run(run.settings, members)))
 
 
 def play(playbook: str, machines: Sequence[Machine], *tags: str) -> None:
@@ -178,12 +178,12 @@ async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) 
     return status
 
 
-def _polled_step(name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
+def polled_step(name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
+    """A step that is retried while the cluster elects a leader. Raises DeadlineExceeded."""
     return run_step(name, lambda: _poll(call))
 
 
 def _poll(call: Callable[[], Coroutine[Any, Any, T]]) -> T:
-    """Retry a cluster step until it succeeds. Raises DeadlineExceeded."""
     deadline = time.monotonic() + _JOINING_SECONDS
     while True:
         try:

@@ -14,7 +14,7 @@ from fleet.models import Machine
 from fleet.registry import events, health, jobs, machines, provisioning, reboots, variables
 from fleet.registry.database import Registry, open_registry
 from fleet.settings import Settings
-from fleet.states import JobState
+from fleet.states import JobState, MachineState
 
 PLAYBOOK_FINISHED = "playbook-finished"
 _RECENT_EVENTS = 50
@@ -41,6 +41,10 @@ class Records:
         """List all machines that are not retired, sorted by name."""
         with self._registry.read() as session:
             return machines.listing(session)
+
+    def retired(self) -> list[Machine]:
+        with self._registry.read() as session:
+            return machines.listing(session, retired=True, state=MachineState.RETIRED)
 
     def label(self, parts: Mapping[str, str]) -> None:
         """Set the cluster role of machines, by id: `server` or `client`."""

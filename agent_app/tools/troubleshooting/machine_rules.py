@@ -10,6 +10,7 @@ from typing import Any
 
 from agent_app.tools.troubleshooting.evidence import Apt, Evidence, FullFilesystem, Process, Unit
 from agent_app.tools.troubleshooting.findings import Finding, call
+from fleet.cluster.aftermath import Aftermath
 from fleet.errors import MusterError, Unreachable
 from fleet.health.readings import BUSY_PERCENT
 from fleet.host.ssh_options import moved_server
@@ -41,12 +42,17 @@ def from_records(machine: Machine, events: Sequence[Event]) -> Iterator[Finding]
         )
 
 
-def from_failure(machine: Machine, error: MusterError, last_seen: str) -> Finding:
+def from_failure(
+    machine: Machine, error: MusterError, last_seen: str, aftermath: Aftermath | None = None
+) -> Finding:
     """The finding for a machine that SSH cannot reach or log in to."""
     name, downtime, evidence = machine.name, machine.health.downtime, [error.detail]
     if not isinstance(error, Unreachable) or moved_server(name, error.detail):
         remedy = Text("why-quote", text=error.remedy)
         return Finding("unreachable", Text("why-no-login", machine=name), evidence, remedy)
+    if aftermath and name in aftermath.machines:
+        cause, step = aftermath.texts
+        return Finding("unreachable", cause, evidence, step)
     cause = Text("why-offline", machine=name, seen=last_seen)
     if downtime and machine.health.status != "offline":
         cause = Text("why-downtime", machine=name, kind=downtime.kind, by=downtime.by)

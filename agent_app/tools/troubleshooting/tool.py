@@ -25,6 +25,7 @@ from clients.cluster.task_failures import task_failures
 from clients.errors import NotFound
 from clients.muster_api import MusterApi
 from clients.ssh.client import CommandInterrupted
+from fleet.cluster import replacement, servers
 from fleet.cluster.deployments import JobState
 from fleet.cluster.job_history import History
 from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
@@ -209,7 +210,10 @@ class _Investigation:
                 translate("query-word", language, word="unknown"),
             )
             seen = moment(at, now, language) if at else unknown
-            report.findings.append(machine_rules.from_failure(machine, error, seen))
+            members = servers.members(await self.api.machines())
+            silent = [each for each in members if each.health.status == "offline"]
+            aftermath = replacement.aftermath(self.settings, silent)
+            report.findings.append(machine_rules.from_failure(machine, error, seen, aftermath))
         else:
             report.findings += machine_rules.ProbeRules(name, found).findings()
             report.running += [u.name for u in found.units if u.asked and u.state == "active"]

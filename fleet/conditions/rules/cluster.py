@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from datetime import timedelta
 
+from fleet.cluster.servers import strays
 from fleet.cluster.view import CONSUL, DOWN, NOMAD, Member, View
 from fleet.conditions.finding import Finding, Fix, id_of
 from fleet.conditions.rule import Before, rule
@@ -201,6 +202,18 @@ def wrong_vote(view: View, before: Before) -> Iterator[Finding]:
                 )
 
 
+@rule("critical", hold=HOLD)
+def stray_voter(view: View, before: Before) -> Iterator[Finding]:
+    """A machine that is no member, such as a retired one, has a vote. Ends when it has none."""
+    roles, earlier = {m.name: m.is_server for m in view.members}, {x.subject: x for x in before}
+    names = {name for voters in view.voters.values() for name in strays(voters, roles)}
+    if view.members and view.leaders.keys() - view.voters.keys():
+        names |= earlier.keys()
+    for name in sorted(names):
+        evidence = "\n".join(failed_repairs(view, earlier.get(name), [name]))
+        yield Finding(subject=name, evidence=evidence, fix=_CHECK)
+
+
 @rule("warning", hold=20 * 60)
 def maintenance_overdue(view: View, _: Before) -> Iterator[Finding]:
     """Work on a member has kept an agent or a job down for 20 minutes. Ends with either."""
@@ -222,7 +235,8 @@ def member_away(view: View, _: Before) -> Iterator[Finding]:
     for member in view.members:
         is_well = all(state == "up" for state in member.agents.values()) and not member.is_drained
         if member.presence != "here" or not is_well or is_just_back(member, view):
-            yield Finding(machine=member.name)
+            is_heard = member.agents.get(CONSUL) == "up"
+            yield Finding(machine=member.name, values={"heard": int(is_heard)})
 
 
 RULES = (
@@ -231,6 +245,7 @@ RULES = (
     agent_down,
     member_drained,
     wrong_vote,
+    stray_voter,
     maintenance_overdue,
     member_away,
     *cluster_jobs.RULES,

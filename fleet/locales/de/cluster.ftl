@@ -51,7 +51,17 @@ cluster-servers-missing = Server haben neue Adressen, und der Cluster wartet auf
 cluster-servers-missing-remedy = Schalte ihn ein oder gib seine Adresse an: muster machine address { $first } ADRESSE. Ist er für immer verloren: muster cluster recover
 cluster-recovery = Der Cluster arbeitet mit seinen Daten auf { $names } weiter.
 cluster-recovery-not-needed = Der Cluster hat einen Leader, es gibt also nichts wiederherzustellen. Nichts wurde geändert.
-cluster-given-up = { $names } { $count ->
+cluster-stay-off = { $names } { $count ->
         [one] muss
        *[other] müssen
-    } aus bleiben: Aufgegebene Server könnten mit ihren alten Daten einen zweiten Cluster bilden. Neu installieren oder entfernen: muster machine retire { $first }
+    } aus bleiben: Aufgegebene Server könnten mit ihren alten Daten einen zweiten Cluster bilden.
+cluster-given-up = { cluster-stay-off } Installiere { $count ->
+        [one] ihn neu oder entferne ihn
+       *[other] sie neu oder entferne sie
+    }: muster machine retire { $first }
+
+## Voters that are no members
+
+cluster-stray = { $name } ist kein Mitglied, hat aber eine Stimme. So entfernst du sie: muster cluster repair
+cluster-stray-needed = { $name } behält seine Stimme, weil zu wenige eigene Server des Clusters laufen. Bring diese zurück und führe dann aus: muster cluster repair
+cluster-stray-unknown = { $name } behält seine Stimme, weil er läuft und Muster ihn nicht entfernt hat. Wenn er zum Cluster gehört: muster machine add { $name }. Sonst schalte ihn aus und führe dann aus: muster cluster repair

@@ -41,6 +41,13 @@ condition-wrong-vote = { $votes ->
        *[0] ist Server, hat aber keine Stimme im Quorum von { cluster-program }
     }
 condition-wrong-vote-remedy = Repariere das: muster cluster repair
+condition-stray-voter = { $subject } ist kein Mitglied, hat aber eine Stimme, daher kann der Cluster ohne ihn seinen Leader verlieren
+condition-stray-voter-remedy = So entfernst du seine Stimme: muster cluster repair
+condition-machine-lost = offline. { cluster-aftermath }
+condition-machine-lost-remedy = { cluster-next-step }
+condition-offline-remedy-busy = Muster arbeitet gerade daran, und vielleicht ist der Rechner nur langsam. Warte, bis dieser Lauf endet: muster machine show { $machine }
+condition-offline-remedy-heard = Der Cluster hört den Rechner noch, er läuft also. Vielleicht ist er überlastet, oder SSH ist gesperrt. Siehe: muster machine show { $machine }
+condition-offline-busy-advice = Vielleicht ist der Rechner nur langsam: Muster arbeitet daran, oder der Cluster hört ihn noch. Warte ein paar Minuten.
 condition-maintenance-overdue = geplante Arbeiten sind nach 20 Minuten nicht fertig
 condition-maintenance-overdue-remedy = Was dort arbeitet, zeigt: muster machine show { $machine }
 condition-member-away = zurzeit nicht im Cluster
@@ -77,3 +84,20 @@ condition-job-failed-consequence = { $subject } kann nicht laufen{ cluster-job-d
 condition-model-down = { cluster-model-down }; { cluster-job-why }
 condition-model-down-remedy = Den Grund zeigt: muster job status { $subject }. Neu starten: muster job restart { $subject }
 condition-model-down-consequence = { cluster-model-down }
+
+## After a recovery or a replacement
+
+cluster-aftermath = Der Cluster läuft ohne { $lost } weiter.{ $off_count ->
+        [0] { "" }
+       *[other] { " " }Lass { $off } bis zum Entfernen aus: Server mit alten Daten könnten einen zweiten Cluster bilden.
+    }{ $down_count ->
+        [0] { "" }
+       *[other] { " " }Noch ausgefallen: { $down }.
+    }{ $unsaved_count ->
+        [0] { "" }
+       *[other] { " " }Ausgefallen und in keiner erreichbaren Sicherung: { $unsaved }. Bewahre die Festplatte auf, denn sie hat die einzige Kopie.
+    }
+cluster-next-step = { $verb ->
+        [replace] Nächster Schritt, wenn { $machine } defekt ist: muster machine replace { $machine }
+       *[retire] Nächster Schritt, wenn { $machine } nicht zurückkommt: muster machine retire { $machine }
+    }

@@ -2,6 +2,7 @@
 
 operation-replace-machine = Den defekten Rechner { $machine } ersetzen
 remedy-replace = Defekten Rechner ersetzen
+remedy-retire = Rechner entfernen
 page-action_replace-machine = Rechner ersetzen
 replace-goes = { $volume } kommt auf { $target }, mit der Sicherung vom { $time }. Alle späteren Änderungen FEHLEN dort; sie bleiben in { $path } auf { $machine }.
 replace-stays = { $volume } lässt sich NICHT wiederherstellen und bleibt aus.
@@ -10,6 +11,9 @@ replace-no-host = Kein anderer Rechner nimmt Jobs an.
 replace-obstacle = { $reason }
 replace-finishes = { $volume } ist schon auf { $target } und behält seine Dateien. Muster prüft, ob es läuft.
 replace-nothing = Der Cluster läuft ohne { $machine }, und es gibt kein Volume, das sich wiederherstellen lässt. Wenn der Rechner nicht zurückkommt: muster machine retire { $machine }
+replace-no-place = Noch lässt sich nichts wiederherstellen. Schaffe Platz auf einem anderen Rechner und wiederhole dann: muster machine replace { $machine }
+replace-beside-backups = WARNUNG: Auf { $machine } liegen auch die einzigen Sicherungen von { $names }; mit ihm ginge beides verloren. Kein anderer Rechner passt. Richte danach ein zweites Repository ein: muster backup setup --second
+replace-also-down = Danach weiter ausgefallen, weil auch { $machine } nicht antwortet: { $names }.
 replace-rebuilds = { $machine } war der einzige Server, daher wird der Cluster auf { $server } neu aufgebaut. ALLE Jobs werden für einige Minuten unterbrochen.
 replace-snapshot = Anwendungen behalten ihre jetzige Version. Andere Jobs, Variablen und Tokens kehren zum Stand vom { $time } zurück.
 replace-no-snapshot = Es gibt keine Sicherung des Clusters. Anwendungen kommen zurück; andere Jobs, Variablen und Tokens gehen VERLOREN.

@@ -55,7 +55,17 @@ cluster-servers-missing = Servers have new addresses, and the cluster waits for 
 cluster-servers-missing-remedy = Switch it on, or set its address: muster machine address { $first } ADDRESS. If it is lost for good: muster cluster recover
 cluster-recovery = The cluster goes on with its data on { $names }.
 cluster-recovery-not-needed = The cluster has a leader, so there is nothing to recover. Nothing was changed.
-cluster-given-up = { $names } must stay off: servers that a recovery gives up could form a second cluster with their old data. Reinstall or retire { $count ->
+cluster-stay-off = { $names } must stay off: { $count ->
+        [one] a server that a recovery gives up could form a second cluster with its
+       *[other] servers that a recovery gives up could form a second cluster with their
+    } old data.
+cluster-given-up = { cluster-stay-off } Reinstall or retire { $count ->
         [one] it
        *[other] them
     }: muster machine retire { $first }
+
+## Voters that are no members
+
+cluster-stray = { $name } is no member, but has a vote. Remove it: muster cluster repair
+cluster-stray-needed = { $name } keeps its vote, because too few of the cluster's own servers work. Bring those back, then run: muster cluster repair
+cluster-stray-unknown = { $name } keeps its vote, because it runs and Muster has not retired it. If it belongs to the cluster: muster machine add { $name }. If not, switch it off, then run: muster cluster repair

@@ -41,6 +41,13 @@ condition-wrong-vote = { $votes ->
        *[0] is a server, but has no vote in { cluster-program }'s quorum
     }
 condition-wrong-vote-remedy = Repair it: muster cluster repair
+condition-stray-voter = { $subject } is no member, but has a vote, so the cluster may lose its leader without it
+condition-stray-voter-remedy = Remove its vote: muster cluster repair
+condition-machine-lost = offline. { cluster-aftermath }
+condition-machine-lost-remedy = { cluster-next-step }
+condition-offline-remedy-busy = Muster is working on it, and it may only be slow. Wait until that run ends: muster machine show { $machine }
+condition-offline-remedy-heard = The cluster still hears it, so it runs. It may be overloaded, or SSH may be blocked. See: muster machine show { $machine }
+condition-offline-busy-advice = It may only be slow: Muster is working on it, or the cluster still hears it. Wait a few minutes.
 condition-maintenance-overdue = planned work has not finished after 20 minutes
 condition-maintenance-overdue-remedy = See what works on it: muster machine show { $machine }
 condition-member-away = away from the cluster
@@ -77,3 +84,20 @@ condition-job-failed-consequence = { $subject } cannot run{ cluster-job-data }
 condition-model-down = { cluster-model-down }; { cluster-job-why }
 condition-model-down-remedy = See why: muster job status { $subject }. To restart it: muster job restart { $subject }
 condition-model-down-consequence = { cluster-model-down }
+
+## After a recovery or a replacement
+
+cluster-aftermath = The cluster goes on without { $lost }.{ $off_count ->
+        [0] { "" }
+       *[other] { " " }{ $off } must stay off until retired: servers with old data could form a second cluster.
+    }{ $down_count ->
+        [0] { "" }
+       *[other] { " " }Still down: { $down }.
+    }{ $unsaved_count ->
+        [0] { "" }
+       *[other] { " " }Down, and in no backup that can be reached: { $unsaved }. Keep the disk, which has the only copy.
+    }
+cluster-next-step = { $verb ->
+        [replace] Next, if { $machine } is dead: muster machine replace { $machine }
+       *[retire] Next, if { $machine } is gone for good: muster machine retire { $machine }
+    }

@@ -2,6 +2,7 @@
 
 operation-replace-machine = Replace the dead machine { $machine }
 remedy-replace = Replace dead machine
+remedy-retire = Retire machine
 page-action_replace-machine = Replace machine
 replace-goes = { $volume } goes to { $target }, with its backup of { $time }. All later changes are LOST to it; they stay in { $path } on { $machine }.
 replace-stays = { $volume } CANNOT be restored, and stays down.
@@ -10,6 +11,9 @@ replace-no-host = No other machine takes jobs.
 replace-obstacle = { $reason }
 replace-finishes = { $volume } is already on { $target }, and keeps its files. Muster checks that it runs.
 replace-nothing = The cluster works without { $machine }, and no volume of it can be restored. If it is gone for good: muster machine retire { $machine }
+replace-no-place = Nothing can be restored yet. Make room on another machine, then run again: muster machine replace { $machine }
+replace-beside-backups = WARNING: { $machine } also keeps the only backups of { $names }, and would take both with it if it died. No other machine fits. Add a second repository afterwards: muster backup setup --second
+replace-also-down = Still down afterwards, because { $machine } does not answer either: { $names }.
 replace-rebuilds = { $machine } was the only server, so the cluster is rebuilt on { $server }. ALL its jobs are interrupted for some minutes.
 replace-snapshot = Applications keep their present versions. Other jobs, variables and tokens return to their state of { $time }.
 replace-no-snapshot = There is no backup of the cluster. Applications come back; other jobs, variables and tokens are LOST.

@@ -140,6 +140,7 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
     if tool == "replace_machine":
         patch("catalogue.replacing.control_node", lambda _: None)
         patch("catalogue.replacing._answers", lambda *_: False)
+        patch("clients.cluster.voters.is_heard", AsyncMock(return_value=False))
         patch("clients.cluster.connection.answering", AsyncMock(return_value={"node-1"}))
     origins = [Origin.PAGE, *([] if entry.by_hand else [Origin.CHAT, Origin.VOICE, Origin.MCP])]
     callers = [ME.model_copy(update={"origin": each}) for each in origins]

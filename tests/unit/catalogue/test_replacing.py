@@ -1,28 +1,29 @@
 """The decision, the preview and the flow's retry. SSH, restic and the flow's parts are fakes."""
 
 import inspect
+import re
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
-from unittest.mock import Mock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from catalogue import replacing
 from catalogue.requests import examine, flow_parameters
 from catalogue.subjects.members import replace_machine
+from fleet.backup import volume_status
 from fleet.backup.choice import Dated
 from fleet.backup.repository import Repository, own_kit, repository_of, write_kit
 from fleet.cluster import credentials, volumes
 from fleet.cluster.replacement import Lost, assign
-from fleet.cluster.status import ClusterStatus
 from fleet.compose import records
 from fleet.compose.application import Application
 from fleet.compose.fit import Host
 from fleet.configuration.job_files import JobFile
 from fleet.errors import BackupFailed, DeploymentFailed, InvalidRequest
 from flows import replace_machine as flow
-from flows.steps import reconcile
+from flows.steps import differences
 from tests.support.cluster import ready_machine
 
 SAVED = datetime(2026, 3, 1, 12, 0, 0, 500, tzinfo=UTC)
@@ -82,16 +83,13 @@ def house(settings, monkeypatch):
     async def answering(*_):
         return alive
 
-    async def status(*_):
-        return ClusterStatus()
-
     def backups(_, repository):
         assert second.address == repository.address
         return Mock(backups=lambda _: [Dated(id="0a1b", time=SAVED)])
 
     for name, fake in {
         "clients.cluster.connection.answering": answering,
-        "clients.cluster.connection.read_status": status,
+        "clients.cluster.voters.is_heard": AsyncMock(return_value=False),
         "clients.cluster.recovery.answering": answering,
         "clients.cluster.recovery._is_led": answering,
         "clients.cluster.backups.verify": Mock(),
@@ -129,7 +127,7 @@ def test_what_cannot_be_replaced_is_refused(house, monkeypatch):
 @pytest.fixture
 def parts(house, settings, monkeypatch):
     def label(roles):
-        house.fleet[:] = [member(each.name, roles[each.id]) for each in house.fleet]
+        house.fleet[:] = [member(each.name, roles.get(each.id, "client")) for each in house.fleet]
 
     def restore(name, to, **_):
         if name in fakes.failing:
@@ -191,9 +189,11 @@ def test_no_more_is_lost_than_was_approved(parts, settings):
 
 def test_a_returned_machines_remaining_data_is_named(parts, house, settings, monkeypatch):
     parts.run()
-    shell = Mock(run=lambda command: Mock(exit_code=int("/srv/photos" in command)))
-    monkeypatch.setattr(reconcile, "Shell", lambda *_: shell)
-    (found,) = reconcile._newer_copies(settings, volumes.read(settings), house.fleet[0])
+    runner = Mock(describe=lambda path: Mock(exists=path != "/srv/photos"))
+    monkeypatch.setattr(differences, "Shell", Mock())
+    monkeypatch.setattr(differences, "Runner", lambda _: runner)
+    monkeypatch.setattr(differences, "_in_use", lambda *_: ())
+    (found,) = differences.left_over(Mock(settings=settings), house.fleet[0])
     assert "a is back. /srv/notes" in found.text
 
 
@@ -211,3 +211,25 @@ def test_a_rebuild_does_not_bring_back_a_removed_application(parts, settings):
     parts.run()
     parts.jobs.purge.assert_called_once_with("photos")
     assert ["notes"] == [x.args[0].application.name for x in parts.jobs.parse.mock_calls]
+
+
+def test_applications_avoid_the_machine_with_the_only_backups(house, monkeypatch):
+    warning = "WARNING: b also keeps the only backups of notes, photos"
+    assert warning in house.look().preview()
+    house.fleet.append(member("c"))
+    house.alive.add("c")
+    preview = house.look().preview()
+    assert ["c", "c"] == re.findall(r"goes to (\w+)", preview)
+    assert "WARNING" not in preview
+
+
+def test_a_replacement_names_what_stays_down_and_ends_with_the_next_step(parts, house, settings):
+    house.fleet.append(member("c"))
+    volumes.set_given(settings, "c", {"ledger": volumes.Folder(path="/srv/ledger")})
+    ledger = volumes.read(settings).choose("ledger")
+    volume_status.record(settings, ledger, volume_status.Latest(saved_at=SAVED))
+    assert "because c does not answer either: ledger." in house.look().preview()
+    parts.run()
+    *_, situation, step = (x.args[-1] for x in parts.get_run_logger().info.mock_calls)
+    assert "The cluster goes on without a. Still down: ledger (c)." == situation
+    assert "Next, if c is dead: muster machine replace c" == step

@@ -167,6 +167,15 @@ def test_a_server_without_a_vote_is_an_item():
     assert ["c: is a server, but has no vote in Nomad's quorum"] == lines((70, view))[-1]
 
 
+def test_a_voter_that_is_no_member_is_an_item_until_both_programs_lack_it():
+    stray = seen(voters={"consul": {*"abc"}, "nomad": {*"abcx"}})
+    item = ["x is no member, but has a vote, so the cluster may lose its leader without it"]
+    assert item == lines((40, stray), (20, seen(voters={"consul": {*"abc"}})))[-1]
+    assert [] == lines((40, stray), (10, seen(voters={"consul": {*"abc"}, "nomad": {*"abc"}})))[-1]
+    has_moved = {"a", "b", "(unknown)"}
+    assert [] == lines((40, seen(voters={"consul": has_moved, "nomad": has_moved})))[-1]
+
+
 def back(after, **more):
     return {"back_at": START + timedelta(seconds=after)} | more
 

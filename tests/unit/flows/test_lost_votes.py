@@ -32,6 +32,9 @@ class FakeFleet:
     def fleet(self):
         return self.machines
 
+    def retired(self):
+        return []
+
     def note(self, *_):
         pass
 

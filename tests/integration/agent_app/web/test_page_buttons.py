@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agent_app.web.remedies import remedies_of
+from fleet.cluster.aftermath import Absent, Aftermath
 from fleet.conditions.finding import Finding, Fix
 from fleet.conditions.model import conditions
 from fleet.local_expert import ModelOffer
@@ -222,6 +223,20 @@ def show_conditions(page: Page, *findings: Finding, language: str = "en") -> Non
         for each in conditions(findings, [], datetime.now(UTC), language)
     ]
     edit_documents(page, {"/api/conditions": lambda real: real | {"attention": shown}})
+
+
+def test_a_lost_machine_has_one_next_step_and_a_busy_one_none(page: Page) -> None:
+    lost = Aftermath(absent=(Absent(name="attic-1", is_given_up=True, unsaved=("notes",)),))
+    show_conditions(
+        page,
+        Finding(kind="machine_lost", machine="attic-1", values=lost.values),
+        Finding(kind="offline", machine="attic-2", remedy_variant="busy"),
+    )
+    expect(needs_you(page, "attic-1")).to_contain_text("must stay off")
+    expect(needs_you(page, "attic-2")).to_contain_text("may only be slow")
+    take_screenshot(page, "views/lost-machine")
+    assert [] == re.findall("muster |Replace|Wake|power", page.inner_text("#todo"))
+    assert {"machine": "attic-1"} == sent_by(page, "flow_retire_machine", "Retire machine")
 
 
 def test_remedies_are_buttons_without_commands_or_raw_errors(open_page) -> None:

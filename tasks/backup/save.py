@@ -77,7 +77,13 @@ def _save(settings: Settings, step: work.Steps, *, prunes: bool) -> Saved:
         with step(f"store them in {repository.name}") as progress:
             store = partial(restic.store, folder, latest.home_id, progress)
             stored = prune.with_room(settings, repository, store)
-    is_apart = any(is_on_second_disk(settings, each) for each in repository.both)
+    # A disk that is unplugged counts as it did at the last backup.
+    is_apart = any(
+        latest.is_on_second_disk
+        if each.folder and not os.path.exists(each.folder)
+        else is_on_second_disk(settings, each)
+        for each in repository.both
+    )
     _record(settings, repository, began, is_apart=is_apart)
     if prunes:
         with step("delete old backups"):

@@ -1,8 +1,8 @@
 ## Folders that several applications share
 
 sharing-folder = { $path } wird von { $users } gemeinsam genutzt und ist in { $is_saved ->
-        [true] der Sicherung von { $keeper }
-       *[false] keiner Sicherung
+        [1] der Sicherung von { $keeper }
+       *[0] keiner Sicherung
     }. { $fate }
 sharing-used = Jede Anwendung sieht, was die anderen dort speichern.
 sharing-untouched = Der Ordner bleibt, wie er ist, mit allen jetzigen Dateien.

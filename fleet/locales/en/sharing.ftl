@@ -1,8 +1,8 @@
 ## Folders that several applications share
 
 sharing-folder = { $path } is shared by { $users }, and is in { $is_saved ->
-        [true] the backup of { $keeper }
-       *[false] no backup
+        [1] the backup of { $keeper }
+       *[0] no backup
     }. { $fate }
 sharing-used = Each of them sees what the others write there.
 sharing-untouched = It stays as it is, with all its present files.

@@ -322,7 +322,8 @@ def share_folder(house: House) -> None:
     """One application writes, and another serves it and has it in its backup. Neither is root."""
     remove(house, "scanner", "archive")
     disk = data_disk.MOUNT
-    house.on(KEEPER, f"mkdir -p {disk}; mountpoint -q {disk} || mount --bind {disk} {disk}")
+    for pc in (KEEPER, house.control):
+        house.on(pc, f"mkdir -p {disk}; mountpoint -q {disk} || mount --bind {disk} {disk}")
     house.muster(*_deployment(house, "scanner", SCANNER, KEEPER))
     scan = partial(house.muster, "job", "exec", "scanner", "--", "sh", "-c")
     scan("printf paid >/scans/bill")
@@ -337,8 +338,10 @@ def share_folder(house: House) -> None:
     house.muster("volume", "move", "archive", "--to", NAME, "--yes", "--force")
     house.on(house.control, "printf due >reminder; muster job cp reminder archive:/media/")
     assert [b"paid", b"due"] == [_read(house, "archive", NAME, x) for x in ("bill", "reminder")]
+    assert (NAME, "due") == (_volumes(house)["scanner"]["machine"], scan("cat /scans/reminder"))
     remove(house, "scanner", "archive")
-    house.on(KEEPER, f"rm -r {_SHARED}; umount {disk}")
+    for pc in (KEEPER, house.control):
+        house.on(pc, f"rm -r {_SHARED} {_SHARED}.muster-restore; umount {disk}")
 
 
 def _deployment(house: House, name: str, files: Mapping[str, str], machine: str) -> list[str]:

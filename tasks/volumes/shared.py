@@ -75,7 +75,7 @@ def restore(
         )
         if is_theirs or is_in(path, route.brought):
             outside[place] = ""
-    if only:
+    if only or not outside:
         return repository.restore(backup, folder, only, outside)
     with _then_joined(backup, folder, outside, [x for x in joined if place_of(x) in outside]):
         return repository.restore(backup, folder, only, outside)

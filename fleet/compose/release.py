@@ -10,7 +10,6 @@ from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import normpath
 from typing import Any
-from urllib.parse import quote
 
 from fleet.compose import dialect, privileges
 from fleet.compose.application import Application
@@ -96,10 +95,7 @@ def release_of(
 def _outside_folders(application: Application) -> dict[str, Any]:
     """For the runner's outside.py. Empty keys are left out, since any change means a restart."""
     shared = {x.source for x in privileges.mounts(application.config) if x.is_shared}
-    places = {
-        path: "outside/" + quote(path[1:]).replace("-", "%2D").replace("/", "-")
-        for path in privileges.joined(application.config)
-    }
+    places = {path: privileges.place_of(path) for path in privileges.joined(application.config)}
     found = {"joined": places, "shared": sorted(each.replace("$$", "$") for each in shared)}
     return {key: each for key, each in found.items() if each}
 

@@ -46,7 +46,7 @@ from flows.steps.join_cluster import play_again
 from tasks.backup import second, work
 from tasks.nomad.deployment import deploy
 from tasks.retry import Log
-from tasks.volumes import first_backup
+from tasks.volumes import first_backup, shared
 from tasks.volumes.applications import certify, complete
 from tasks.volumes.backup import holder_of, save_volume
 from tasks.volumes.folder import RemoteFolder
@@ -136,7 +136,7 @@ class Lifecycle:
         """Restore the backup from before the last change, which pins the images of that time."""
         settings = self.run.settings
         restoring = differences.changing(self.run, self.name, "restoring", self.log.info)
-        with self._locked(), work.locked(settings), restoring:
+        with self._locked(), work.urgently(settings), restoring:
             record, volume = self._record(), self._volume()
             if not (way := record.way_back):
                 raise refusal("job-no-earlier-version", job=self.name)
@@ -149,7 +149,8 @@ class Lifecycle:
             self._stop()
             try:
                 with machines_held(self.run, [machine], self.log):
-                    kept = run_step("restore the data", lambda: repository.restore(backup, folder))
+                    restore = partial(shared.roll_back, repository, backup, folder, self.name)
+                    kept = run_step("restore the data", restore)
             except BackupFailed:
                 self._start(record.present, detach=True)
                 raise

@@ -24,10 +24,11 @@ from fleet.models import Machine
 from fleet.settings import Settings
 from flows.runtime.runs import Run
 from flows.steps.cluster_jobs import on_jobs
+from tasks.volumes import shared
 
 _CHECK = "check-volumes"
 _STEP = "check-cluster"
-_ASKED_AGAIN = ("newer-copy", "set-aside", "other-version")
+_ASKED_AGAIN = ("newer-copy", "newer-folders", "set-aside", "other-version")
 
 
 @contextmanager
@@ -102,11 +103,13 @@ def left_over(run: Run, machine: Machine) -> list[Finding]:
             kept[each.name] = "set-aside", path
     replacement.write(settings, machine, replacement.Record(volumes=tuple(kept)))
     used = _in_use(run, runner, placement) if kept else ()
-    return [
-        adoption.finding(problem, machine.name, name, path=path)
-        for name, (problem, path) in kept.items()
-        if not any(PurePosixPath(each).is_relative_to(path) for each in used)
-    ]
+    findings = list[Finding]()
+    for name, (problem, path) in kept.items():
+        if not any(PurePosixPath(each).is_relative_to(path) for each in used):
+            findings.append(adoption.finding(problem, machine.name, name, path=path))
+        if problem == "newer-copy" and (more := " ".join(shared.left_over(shell, name))):
+            findings.append(adoption.finding("newer-folders", machine.name, name, folders=more))
+    return findings
 
 
 def _in_use(run: Run, runner: Runner, placement: volumes.Placement) -> set[str]:

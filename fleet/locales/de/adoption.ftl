@@ -13,6 +13,7 @@ adoption-other-secrets-remedy = Nimm sie aus { $path }/release.json auf { $machi
 adoption-will-reschedule = { $job } ist nicht gestoppt, hat aber keine Instanz. Muster plant den Job neu ein.
 adoption-not-offered = { $machine } hat die Daten von { $name } in { $path }, bietet sie den Jobs aber nicht an. Führe aus: muster cluster create
 adoption-other-version = { $name } läuft in einer anderen Version als zuletzt bereitgestellt, wohl aus einer wiederhergestellten Sicherung. Stelle die gewünschte Compose-Datei bereit; der Plan zeigt die Unterschiede: muster job deploy FILE
+adoption-newer-folders = { $machine } ist zurück, mit weiteren alten Daten von { $name }. { $folders }
 adoption-set-aside = { $name } ist wieder auf { $machine }. Die Daten aus der Zeit, bevor { $machine } ersetzt wurde, liegen jetzt in { $path }; dort können Dateien sein, die der Sicherung fehlten. Kein Job nutzt sie. Kopiere, was du brauchst, und lösche den Ordner dann.
 change-other-version = { $job } läuft jetzt in einer anderen Version als zuletzt bereitgestellt. Diese Änderungen gehen von der Version auf { $machine } aus.
 restore-older-version = Diese Sicherung ist älter als die letzte Änderung an { $job } ({ $time }), also kehrt { $job } zu einer ÄLTEREN VERSION der Compose-Datei und der Images zurück. Stelle die Anwendung danach für die jetzige erneut bereit.

@@ -7,8 +7,9 @@ import typer
 
 from cli.commands import cluster_open
 from cli.options import AsJson
+from cli.output.applications import print_wake_hints
 from cli.output.render import print_json, print_table
-from cli.registry import known_machines, on_jobs, settings_for_machines
+from cli.registry import known_machines, settings_for_machines
 
 app = typer.Typer()
 app.add_typer(cluster_open.app)
@@ -28,19 +29,28 @@ def jobs(
     as_json: AsJson = False,
 ) -> None:
     """Show what runs on the cluster, on which machines and at which addresses."""
-    from fleet.compose import overview
+    import asyncio
+    from functools import partial
+
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.job_overview import JobOverview
+    from fleet.cluster.job_history import history_of
+    from fleet.error_details import without_details
 
     loaded = settings_for_machines()
     fleet = known_machines(loaded)
+    overview = JobOverview(loaded, fleet, history_of(loaded), partial(on_nomad, loaded, fleet))
     if name:
-        report = overview.reported(loaded, fleet, on_jobs(loaded, lambda jobs: jobs.report(name)))
+        report = asyncio.run(overview.report(name))
         if as_json:
             print_json(report)
         else:
             typer.echo("\n".join(report.sentences))
+            print_wake_hints([report.state])
         return
-    found = on_jobs(loaded, lambda jobs: jobs.listing(stopped=stopped, containers=True))
-    found = overview.listed(loaded, fleet, found)
+    found = asyncio.run(overview.listing(stopped=stopped))
+    for note in overview.notes:
+        typer.echo(without_details(note.to("en")), err=True)
     if as_json:
         print_json(found)
     else:
@@ -49,8 +59,9 @@ def jobs(
             (j.name, j.type, j.health, j.running, j.waiting, "\n".join(j.places)) for j in found
         ]
         print_table(columns, rows)
-        for each in (each for each in found if each.application):
+        for each in (each for each in found if each.application or each.health == "setting_up"):
             typer.echo(each.sentence)
+        print_wake_hints(found)
         if job := next((j for j in found if j.is_failing or j.health == "pending"), None):
             typer.echo(f"To see why a job does not run: muster job status {job.name}", err=True)
 
@@ -72,20 +83,25 @@ def logs(
     as_json: Annotated[
         bool, typer.Option("--json", help="Print JSON; with --follow, one object per line.")
     ] = False,
+    *,
+    reveal: Annotated[
+        bool, typer.Option("--reveal", help="Show passwords too. The audit log records this.")
+    ] = False,
 ) -> None:
     """Show what a job writes to stdout and stderr, on all its machines."""
     import asyncio
 
-    from cli.output.job_logs import follow_logs, print_logs
+    from cli.output.job_logs import audit_reveal, follow_logs, print_logs
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad_logs import LogReader
     from fleet.cluster.job_history import history_of
 
     loaded = settings_for_machines()
     history = history_of(loaded)
-    reader = LogReader(
-        name, history.redact, lines=lines, machine=machine, history=history, task=task
-    )
+    if reveal:
+        audit_reveal(loaded, name)
+    redact = str if reveal else history.redact
+    reader = LogReader(name, redact, lines=lines, machine=machine, history=history, task=task)
     if follow:
         with suppress(KeyboardInterrupt):
             asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))

@@ -33,11 +33,13 @@ def status(
     from cli.output.render import print_json
     from cli.registry import settings
 
-    found = _ask(settings(), None if everything or as_json else _MAX_MACHINES)
+    loaded = settings()
+    found = _ask(loaded, None if everything or as_json else _MAX_MACHINES)
     if as_json:
         print_json(found)
     else:
         _print_conditions(found, everything)
+        _print_applications(loaded, found)
         _print_fleet(found)
     if not found.ok:
         raise typer.Exit(NEEDS_ATTENTION)
@@ -105,6 +107,25 @@ def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool
         if everything:
             typer.secho(f"    {item.severity} · {item.id} · {item.evidence}".rstrip(" ·"), dim=True)
     _print_rest(len(items) - len(shown))
+
+
+def _print_applications(loaded: "Settings", found: "Status") -> None:
+    """Those that do not run for a reason that needs no attention by itself."""
+    from fleet.compose import activity
+
+    if not (
+        found.counts.keys() & {"off", "offline"} or activity.current(loaded)
+    ):  # spares the slow imports
+        return
+    from cli.output.applications import print_wake_hints
+    from fleet.compose import overview
+
+    if jobs := overview.not_running(loaded, found.machines):
+        typer.secho("Applications", bold=True)
+        for each in jobs:
+            typer.echo(f"  {each.headline('en')}")
+        print_wake_hints(jobs)
+        typer.echo()
 
 
 def _print_fleet(found: "Status") -> None:

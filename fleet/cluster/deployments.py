@@ -28,7 +28,13 @@ Health = Literal[
     "starting",
     "paused",
     "unknown",
+    "setting_up",
+    "restoring",
+    "moving",
+    "machine_off",
 ]
+EXPLAINED = ("setting_up", "restoring", "moving", "machine_off")
+"""The states that say why an application does not run. Nomad's reasons would mislead."""
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
 HEALTH_PORT, CONTAINERS_CHECK = "muster_health", "containers"
@@ -213,6 +219,12 @@ class JobState(Frozen):
         return self.type in {"service", "system"} and is_wanted and not self.allocations
 
     @property
+    def machine_to_wake(self) -> str:
+        """Empty unless switching a machine on is the way to make the application run."""
+        facts = self.application if self.health == "machine_off" else None
+        return facts.machine if facts and not facts.must_stay_off else ""
+
+    @property
     def has_runs(self) -> bool:
         """Whether the job only starts other jobs: by its schedule, or when it is dispatched."""
         return self.status == "scheduled" or self.is_parameterized
@@ -242,11 +254,11 @@ class JobState(Frozen):
 
     def describe(self, language: str) -> str:
         """Describe whether the job is running, and on which machines."""
-        counts = {"running": self.running, "waiting": self.waiting, "wanted": self.wanted}
-        texts = [translate(f"nomad-job-{self._wording()}", language, job=self.name, **counts)]
+        texts = [self.headline(language)]
         if self.application:
-            places = ", ".join(self.places) or self.application.machine
-            texts.append(translate("nomad-job-on", language, places=places))
+            if self.health != "machine_off":
+                places = ", ".join(self.places) or self.application.machine
+                texts.append(translate("nomad-job-on", language, places=places))
             return " ".join([*texts, *(each.to(language) for each in self.application.texts())])
         if self.places:
             texts.append(translate("nomad-job-on", language, places=", ".join(self.places)))
@@ -261,8 +273,14 @@ class JobState(Frozen):
             texts.append(translate("nomad-job-failed-on", language, machines=machines))
         return " ".join(texts)
 
+    def headline(self, language: str) -> str:
+        words = {"running": self.running, "waiting": self.waiting, "wanted": self.wanted}
+        words |= {"job": self.name, "machine": self.application.machine if self.application else ""}
+        return translate(f"nomad-job-{self._wording()}", language, **words)
+
     def _wording(self) -> str:
-        if self.is_application and self.health in {"failed", "starting", "paused", "unknown"}:
+        own = {"failed", "starting", "paused", "unknown", *EXPLAINED}
+        if self.is_application and self.health in own:
             return self.health
         if self.waiting:
             return "waiting"

@@ -22,6 +22,8 @@ class ApplicationFacts(Frozen):
     newer_images: tuple[str, ...]
     images_error: str
     images_checked_at: datetime | None
+    must_stay_off: bool = False
+    """A recovery of the cluster went on without its machine."""
 
     def texts(self) -> Iterator[Text]:
         if self.size_bytes is not None:

@@ -1,42 +1,91 @@
-"""Add the home's facts to applications, for the page, the command line and the chat alike."""
+"""Add the home's facts and states to applications, for all views alike."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
+from typing import cast
 
 from fleet.backup import volume_status
 from fleet.backup.repository import is_configured
-from fleet.cluster import volumes
-from fleet.cluster.deployments import JobReport, JobState
-from fleet.compose import addresses, checks, records
+from fleet.cluster import credentials, job_names, volumes
+from fleet.cluster.deployments import EXPLAINED, Health, JobReport, JobState
+from fleet.cluster.job_history import History
+from fleet.compose import activity, addresses, checks, records
 from fleet.compose.facts import ApplicationFacts
 from fleet.compose.release import web_port
+from fleet.compose.state import explained
 from fleet.errors import MusterError
+from fleet.health.models import MachineHealth
 from fleet.models import Machine
 from fleet.settings import Settings
 
+Fleet = Sequence[Machine | MachineHealth]
 
-def listed(
-    settings: Settings, fleet: Sequence[Machine], jobs: Sequence[JobState]
-) -> list[JobState]:
+
+def listed(settings: Settings, fleet: Fleet, jobs: Sequence[JobState]) -> list[JobState]:
+    """Nomad's jobs, and the applications that it lacks because Muster is working on them."""
+    doing, applications = activity.current(settings), job_names.applications(settings.home)
+    coming = {name for name, what in doing.items() if what == "deploying" or name in applications}
+    present = {each.name for each in jobs}
+    for name, record in _records(settings, set(applications) - present):
+        if record.present.file.awaits_data and not record.is_removed:
+            coming.add(name)
+    added = [_absent(name, "setting_up") for name in sorted(coming - present)]
+    return [_completed(settings, fleet, each, doing.get(each.name)) for each in (*added, *jobs)]
+
+
+def reported(settings: Settings, fleet: Fleet, report: JobReport) -> JobReport:
+    doing = activity.current(settings).get(report.state.name)
+    state = _completed(settings, fleet, report.state, doing)
+    if state.health in EXPLAINED:
+        return JobReport(state=state)
+    return report.model_copy(update={"state": state})
+
+
+def deployed(settings: Settings) -> list[JobState]:
+    """The applications that should have a job, for when Nomad is not asked."""
+    stopped = {each.get("ID") for each in History(settings.home, str).stopped()}
+    return [
+        _absent(name, "dead" if name in stopped else "unknown")
+        for name, record in _records(settings, job_names.applications(settings.home))
+        if record.present.revision and not record.is_removed
+    ]
+
+
+def not_running(settings: Settings, fleet: Fleet) -> list[JobState]:
+    """The applications whose state is known without Nomad."""
+    return [x for x in listed(settings, fleet, deployed(settings)) if x.health in EXPLAINED]
+
+
+def _completed(
+    settings: Settings, fleet: Fleet, job: JobState, doing: activity.Activity | None
+) -> JobState:
     """A missing or damaged record must not hide a state; `doctor` reports it."""
-
-    def with_facts(job: JobState) -> JobState:
-        with suppress(MusterError):
-            if job.is_application and (record := records.read(settings.home, job.name)):
-                facts = _facts(settings, fleet, record.present)
-                return job.model_copy(update={"application": facts})
+    if not job.is_application:
         return job
+    facts = None
+    with suppress(MusterError):
+        if record := records.read(settings.home, job.name):
+            facts = _facts(settings, fleet, record.present)
+    own = (each for each in fleet if facts and each.name == facts.machine)
+    is_off = any(each.health.status in {"off", "offline"} for each in own)
+    return explained(job.model_copy(update={"application": facts}), doing, is_off=is_off)
 
-    return list(map(with_facts, jobs))
+
+def _absent(name: str, health: Health) -> JobState:
+    is_stopped = health == "dead"
+    status = "dead" if is_stopped else "pending"
+    job = JobState(name=name, status=status, running=0, waiting=0, is_application=True)
+    return job.model_copy(update={"health": health, "is_stopped": is_stopped})
 
 
-def reported(settings: Settings, fleet: Sequence[Machine], report: JobReport) -> JobReport:
-    return report.model_copy(update={"state": listed(settings, fleet, [report.state])[0]})
+def _records(settings: Settings, names: Iterable[str]) -> Iterator[tuple[str, records.Record]]:
+    for name in sorted(names):
+        with suppress(MusterError):
+            if record := records.read(settings.home, name):
+                yield name, record
 
 
-def _facts(
-    settings: Settings, fleet: Sequence[Machine], present: records.Version
-) -> ApplicationFacts:
+def _facts(settings: Settings, fleet: Fleet, present: records.Version) -> ApplicationFacts:
     volume = volumes.read(settings).choose(present.application.name)
     last = volume_status.read(settings).get(volume.id, volume_status.Latest())
     known = checks.read(settings.home).get(volume.name, checks.Checks())
@@ -56,10 +105,13 @@ def _facts(
         "failed": check and check.error,
     }
     has_page = web_port(present.application)
-    address = next((each.address for each in fleet if each.name == volume.machine), None)
+    machine = next((each for each in fleet if each.name == volume.machine), None)
+    address = machine and machine.address
+    is_given_up = machine and credentials.is_given_up(settings, cast("Machine", machine))  # by id
     return ApplicationFacts.model_validate(
         {
             "machine": volume.machine,
+            "must_stay_off": bool(is_given_up),
             "url": addresses.url(volume.name, settings.domain) if has_page else "",
             "plain_url": addresses.plain_url(present.application, address or ""),
             "size_bytes": newest and newest[1],

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from fleet.cluster.deployments import Health, JobState
 from fleet.cluster.job_details import Usage
+from fleet.compose.activity import Activity
 
 
 def judged(
@@ -28,3 +29,18 @@ def judged(
         return job.model_copy(update={"health": health})
     failed_on = tuple({each.machine for each in troubled})
     return job.model_copy(update={"health": health, "running": 0, "failed_on": failed_on})
+
+
+def explained(job: JobState, activity: Activity | None, *, is_off: bool) -> JobState:
+    """Add what Muster is doing to it, and whether its machine is off.
+
+    Containers that have just reported prove that the machine is on, however busy it is.
+    """
+    if activity == "restoring" or activity == "moving":  # noqa: PLR1714 - for the type checker
+        return job.model_copy(update={"health": activity, "failed_on": ()})
+    if is_off and not job.is_stopped and job.health not in {"running", "paused"}:
+        gone = {"running": 0, "allocations": (), "failed_on": ()}
+        return job.model_copy(update={"health": "machine_off"} | gone)
+    if activity and job.health == "failed" and not (job.allocations or job.failed_on):
+        return job.model_copy(update={"health": "starting"})  # Nomad has yet to place it
+    return job

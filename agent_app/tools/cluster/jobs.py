@@ -8,13 +8,13 @@ from agent_app.models import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from clients.cluster.connection import on_nomad
+from clients.cluster.job_overview import JobOverview
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.muster_api import MusterApi
-from fleet.cluster.deployments import Capacity
+from fleet.cluster.deployments import EXPLAINED, Capacity, JobState
 from fleet.cluster.job_history import History
-from fleet.compose import overview
 from fleet.compose.portable import label_of
 from fleet.messages import Text, translate
 from fleet.settings import Settings
@@ -44,22 +44,23 @@ class JobTools(ToolSet):
         does not run.
         """
         language, history = caller.language, await self._history()
-        known = self._settings, await self._api.machines()
+        overview = JobOverview(self._settings, await self._api.machines(), history, self._on_nomad)
         if name := given.get("job"):
-            report = await self._on_nomad(lambda nomad: Jobs(nomad, history).report(name))
-            report = await asyncio.to_thread(overview.reported, *known, report)
+            jobs = [(report := await overview.report(name)).state]
             lines, data = report.describe(language), report.model_dump(mode="json")
         else:
-            jobs = await self._on_nomad(lambda n: Jobs(n, history).listing(containers=True))
-            jobs = await asyncio.to_thread(overview.listed, *known, jobs)
+            jobs = await overview.listing()
             nothing = translate("nomad-jobs-none", language)
             if "machine" in given:
                 machine = (await self._api.machine(given["machine"])).name
-                jobs = [job for job in jobs if any(a.machine == machine for a in job.allocations)]
+                jobs = [job for job in jobs if machine in _machines_of(job)]
                 nothing = translate("nomad-jobs-none-on", language, machine=machine)
             lines = [job.describe(language) for job in jobs] or [nothing]
+            lines += [each.to(language) for each in overview.notes]
             data = {"jobs": [job.model_dump(mode="json") for job in jobs]}
-        return ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
+        result = ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
+        off = sorted({job.machine_to_wake for job in jobs} - {""})
+        return result.suggesting(("wake_machine", {"machine": each}) for each in off)
 
     @tool(takes({"job": APPLICATION, "lines": _COUNT}, "job"), timeout=_SECONDS)
     async def cluster_logs(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -103,6 +104,12 @@ class JobTools(ToolSet):
             details="\n".join(f"{m.machine}: {_free([m], caller.language)}" for m in machines),
             data={"machines": [each.model_dump() for each in machines]},
         )
+
+
+def _machines_of(job: JobState) -> set[str]:
+    if job.application and job.health in EXPLAINED:
+        return {job.application.machine}
+    return {each.machine for each in job.allocations}
 
 
 def _free(machines: Sequence[Capacity], language: str) -> str:

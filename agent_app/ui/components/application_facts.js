@@ -1,6 +1,7 @@
 import { div, h, span } from "../lib/dom.js";
 import { bytes } from "../lib/format.js";
 import { t } from "../lib/texts.js";
+import { action } from "./actions.js";
 import { link } from "./controls.js";
 import { applicationLink, urlLink } from "./jobs.js";
 import { Age, facts } from "./layout.js";
@@ -18,6 +19,14 @@ const images = ({ images: state, newer_images, images_error, images_checked_at: 
   at && h("small", null, h(Age, { at, text: "apps.checked" })),
 ];
 
+/** @param {Api["ApplicationFacts"]} known */
+const wakeOffer = ({ machine, must_stay_off }) =>
+  div(
+    "note warn row",
+    span("grow", t("apps.machine-off", { machine })),
+    !must_stay_off && action("wake_machine", { machine }, "primary"),
+  );
+
 /** Without a record in Muster's home, only the address is known. @param {ClusterJob} job */
 export function applicationFacts(job) {
   const known = job.application;
@@ -26,6 +35,7 @@ export function applicationFacts(job) {
   const shown = `${others.slice(0, 6).join(", ")}${others.length > 6 ? " …" : ""}`;
   return div(
     "application",
+    known && job.health === "machine_off" && wakeOffer(known),
     facts([
       [t("address"), applicationLink(job)],
       [t("apps.for-tvs"), urlLink(known?.plain_url)],

@@ -10,9 +10,15 @@ import { table } from "./table.js";
 /** @param {ClusterJob} job */
 const active = job => (job.allocations ?? []).filter(({ status }) => ["running", "pending"].includes(status));
 
+/** @type {Partial<Record<ClusterJob["health"], string>>} */
+const TONES = { running: "good", setting_up: "info", restoring: "info", moving: "info", machine_off: "warn" };
+
 /** @param {ClusterJob} job */
 export const jobBadge = ({ health, waiting }) =>
-  badge(health, health === "running" ? "good" : waiting && health !== "failed" ? "warn" : undefined);
+  badge(health, TONES[health] ?? (waiting && health !== "failed" ? "warn" : undefined));
+
+/** @param {Maybe<ClusterJob>} job */
+export const hasLog = job => job?.health !== "setting_up" && job?.health !== "machine_off";
 
 /** @param {ClusterJob} job */
 export const jobPath = job => [job.is_application ? "applications" : "cluster", job.name];

@@ -1,6 +1,7 @@
 """The cluster: its members, capacity, jobs and their logs."""
 
 import asyncio
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Query, Request
@@ -8,13 +9,14 @@ from fastapi import APIRouter, Query, Request
 from agent_app.web.api.audit import audited
 from agent_app.web.context import Requester, Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
+from clients.cluster.job_overview import JobOverview
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
+from fleet.cluster import job_names
 from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog, is_musters
 from fleet.cluster.job_details import TaskEvent, Usage
 from fleet.cluster.job_history import History
 from fleet.cluster.status import Member
-from fleet.compose import overview
 from fleet.configuration import job_files
 from fleet.messages import translations
 from fleet.models import Frozen
@@ -62,28 +64,25 @@ async def capacity(web: UseWeb) -> list[Capacity]:
 @router.get("/api/cluster/jobs")
 async def jobs(web: UseWeb, stopped: bool = False) -> list[ListedJob]:
     """List the Nomad jobs with their machines and addresses; with `stopped`, those too."""
-    found = await web.cluster.on_nomad(
-        lambda nomad: Jobs(nomad, history(web)).listing(stopped=stopped, containers=True),
-        without_cluster=[],
-    )
-    found = await _with_facts(web, found)
+    found = await (await _overview(web, without_cluster=[])).listing(stopped=stopped)
     return [ListedJob(**dict(job), is_musters=is_musters(job.name)) for job in found]
 
 
 @router.get("/api/cluster/job")
 async def job(name: JobName, web: UseWeb) -> JobReport:
     """Return one Nomad job, with the reason if it is not running."""
-    report = await web.cluster.on_nomad(lambda nomad: Jobs(nomad, history(web)).report(name))
-    troubles = tuple(map(history(web).redact, report.troubles))
-    [state] = await _with_facts(web, [report.state])
-    return report.model_copy(update={"troubles": troubles, "state": state})
+    report = await (await _overview(web)).report(name)
+    return report.model_copy(update={"troubles": tuple(map(history(web).redact, report.troubles))})
 
 
-async def _with_facts(web: Web, found: list[JobState]) -> list[JobState]:
-    if not any(each.is_application for each in found):
-        return found
-    fleet = await web.services.on_main(web.services.api.machines())
-    return await asyncio.to_thread(overview.listed, web.services.settings, fleet, found)
+async def _overview(web: Web, without_cluster: list[JobState] | None = None) -> JobOverview:
+    settings, ask = (
+        web.services.settings,
+        partial(web.cluster.on_nomad, without_cluster=without_cluster),
+    )
+    has_applications = await asyncio.to_thread(job_names.applications, settings.home)
+    fleet = await web.services.on_main(web.services.api.machines()) if has_applications else []
+    return JobOverview(settings, fleet, history(web), ask)
 
 
 @router.get("/api/cluster/job/events")

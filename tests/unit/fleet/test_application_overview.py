@@ -1,5 +1,6 @@
 """An application's state, its facts, and the weekly check. SSH is a fake."""
 
+from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from unittest.mock import Mock
 
@@ -8,8 +9,9 @@ import pytest
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from fleet.backup import volume_status
-from fleet.cluster.deployments import JobState
-from fleet.compose import overview
+from fleet.cluster import credentials
+from fleet.cluster.deployments import JobReport, JobState
+from fleet.compose import activity, overview
 from fleet.compose.state import judged
 from fleet.errors import ConfigurationFailed
 from fleet.settings import Settings
@@ -40,6 +42,34 @@ def test_the_containers_decide_the_state(job, containers, flags, expected):
     given = {"is_new": "new" in flags, "is_paused": "paused" in flags}
     state = judged(JOB.model_copy(update=job), rows, **given)
     assert (expected, expected == "running") == (state.health, "films runs." in state.sentence)
+
+
+@pytest.mark.parametrize(
+    ("job", "doing", "status", "expected"),
+    [
+        ({"health": "failed"}, "restoring", "online", "restoring"),
+        ({"health": "dead", "is_stopped": True}, "restoring", "online", "restoring"),
+        ({"health": "failed"}, "moving", "offline", "moving"),
+        ({"health": "failed"}, "deploying", "online", "starting"),
+        ({"health": "failed", "failed_on": ("nas",)}, "deploying", "online", "failed"),
+        ({"health": "unknown"}, None, "offline", "machine_off"),
+        ({"health": "failed"}, None, "off", "machine_off"),
+        ({"health": "running"}, None, "offline", "running"),
+        ({"health": "dead", "is_stopped": True}, None, "off", "dead"),
+    ],
+)
+def test_the_home_explains_why_it_does_not_run(tmp_path, job, doing, status, expected):
+    record(settings := Settings(home=tmp_path), "films", "nas")
+    health = FLEET[0].health.model_copy(update={"status": status})
+    fleet, found = [FLEET[0].model_copy(update={"health": health})], JOB.model_copy(update=job)
+    with activity.during(settings, "films", doing) if doing else nullcontext():
+        [listed] = overview.listed(settings, fleet, [found])
+        report = overview.reported(settings, fleet, JobReport(state=found, obstacles=("full",)))
+    assert (expected, listed) == (listed.health, report.state)
+    assert (expected in {"restoring", "moving", "machine_off"}) == (not report.obstacles)
+    assert "nas" * (expected == "machine_off") == listed.machine_to_wake
+    credentials.mark_as_given_up(settings, fleet[0])
+    assert "" == overview.listed(settings, fleet, [found])[0].machine_to_wake
 
 
 @pytest.fixture

@@ -1,0 +1,60 @@
+"""The jobs as every view shows them. Applications stay listed while the cluster is unreachable."""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from clients.cluster.nomad import Nomad
+from clients.cluster.nomad_jobs import Jobs
+from clients.errors import NotFound, ServiceUnreachable
+from fleet.cluster.deployments import JobReport, JobState
+from fleet.cluster.job_history import History
+from fleet.compose import overview
+from fleet.errors import InvalidRequest, MusterError
+from fleet.messages import Detail, Text
+from fleet.models import Machine
+from fleet.settings import Settings
+
+
+@dataclass
+class JobOverview:
+    """`notes` says why a listing has only the applications."""
+
+    settings: Settings
+    fleet: Sequence[Machine]
+    history: History
+    on_nomad: Callable[[Callable[[Nomad], Any]], Awaitable[Any]]
+    notes: list[Text] = field(default_factory=list)
+
+    async def listing(self, *, stopped: bool = False) -> list[JobState]:
+        try:
+            found = await self._ask(lambda jobs: jobs.listing(stopped=stopped, containers=True))
+        except (ServiceUnreachable, InvalidRequest) as error:
+            if not (known := await self._from_home(error)):
+                raise
+            if all(each.health != "setting_up" for each in known):  # that may make the cluster
+                self.notes.append(Text("applications-only", reason=Detail(error)))
+            return [each for each in known if stopped or not each.is_stopped]
+        return await asyncio.to_thread(overview.listed, self.settings, self.fleet, found)
+
+    async def report(self, name: str) -> JobReport:
+        try:
+            found = await self._ask(lambda jobs: jobs.report(name))
+        except (ServiceUnreachable, InvalidRequest, NotFound) as error:
+            known = await self._from_home(error)
+            if not (state := next((each for each in known if each.name == name.lower()), None)):
+                raise
+            return JobReport(state=state, obstacles=(str(error),) * (state.health == "unknown"))
+        return await asyncio.to_thread(overview.reported, self.settings, self.fleet, found)
+
+    async def _ask(self, work: Callable[[Jobs], Any]) -> Any:
+        return await self.on_nomad(lambda nomad: work(Jobs(nomad, self.history)))
+
+    async def _from_home(self, error: MusterError) -> list[JobState]:
+        def read() -> list[JobState]:
+            is_silent = isinstance(error, ServiceUnreachable)
+            deployed = overview.deployed(self.settings) if is_silent else []
+            return overview.listed(self.settings, self.fleet, deployed)
+
+        return await asyncio.to_thread(read)

@@ -7,21 +7,28 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from catalogue import older_version
 from catalogue.operation import Change, Cluster, Disturbance, refusal
 from catalogue.restores import shown_time
+from clients.backup_search import paths_in
 from clients.cluster import volume_jobs
 from clients.cluster.connection import on_nomad
+from clients.ssh.compose import Runner
+from clients.ssh.shell import Shell
+from clients.ssh.volume_paths import is_missing
 from fleet.backup import volume_status
 from fleet.backup.overview import BackupOverview, Listing, StoredBackup
 from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import inner_path
+from fleet.backup.volume_history import History, deleted, deleted_among, history_of
 from fleet.backup.volume_problems import is_only_on
+from fleet.backup.volume_repositories import volume_ids
 from fleet.cluster import servers
 from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
 from fleet.compose import records
 from fleet.compose.privileges import machine_bound
-from fleet.data_disk import moved_folder
-from fleet.errors import BackupFailed, InvalidRequest
+from fleet.data_disk import moved_folder, volume_folder
+from fleet.errors import BackupFailed, InvalidRequest, MusterError
 from fleet.messages import Text, paragraphs
 from fleet.models import Machine
 from fleet.names import did_you_mean
@@ -39,16 +46,36 @@ class Wanted:
     newer_images: bool = False
 
 
-def chosen(state: BackupOverview, name: str, source: str) -> tuple[Placement, Volume]:
-    """Raises InvalidRequest."""
+def history(
+    state: BackupOverview, name: str, source: str, ids: Iterable[str] = ()
+) -> tuple[Placement, History]:
+    """`ids` are volumes with backups, besides the listing's. Raises InvalidRequest."""
     placement = Placement(moves=tuple(each.volume for each in state.volumes))
     if state.problem and not state.volumes:
         raise InvalidRequest(state.problem)
-    if name not in (names := {each.name for each in placement.moves}):
+    ids = {*ids, *(each.volume for each in state.listing.backups if each.volume)}
+    names = {each.name for each in (*placement.moves, *deleted_among(placement, ids))}
+    if name not in names:
         error = refusal("restore-volume-unknown", volume=name[:200])
         error.remedy = did_you_mean(name, names)
         raise error
+    return placement, history_of(placement, ids, name, source or None)
+
+
+def chosen(state: BackupOverview, name: str, source: str) -> tuple[Placement, Volume]:
+    """A volume that exists. Raises InvalidRequest."""
+    placement, _ = history(state, name, source)
     return placement, placement.choose(name, source or None)
+
+
+def revived(
+    settings: Settings, placement: Placement, gone: Volume, target: Machine, path: str | None
+) -> Volume:
+    """A deleted volume in its new place. It keeps its id, and so its backups."""
+    path = path or volume_folder(target, gone.name)
+    refuse_system_folder(settings, path)
+    placed = placement.destination(gone.model_copy(update={"machine": ""}), target.name, path)
+    return placed.model_copy(update={"former": {}})
 
 
 def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> Change:
@@ -57,7 +84,12 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     Without it, the API's list of backups and the last health check stand in.
     """
     state, only = cluster.backups(), inner_path(wanted.only)
-    before, after, target = _route(cluster, state, wanted)
+    ids = volume_ids(cluster.settings) if plan else ()
+    placement, known = history(state, wanted.volume, wanted.source, ids)
+    if not known.present:
+        backup = plan().backup if plan else _listed(known, state.listing, wanted)
+        return _revival(cluster, placement, wanted, backup)
+    before, after, target = _route(cluster, placement, known.present, wanted)
     if only and after != before:
         raise refusal("restore-volume-only-here")
     cluster.repository()
@@ -69,10 +101,17 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     if plan and plan().is_there:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
         return Change(paragraphs([said, *notes]), pins=pins | {"is_there": True})
-    if backup := plan().backup if plan else _listed(before, state.listing, wanted.backup):
+    if backup := plan().backup if plan else _listed(known, state.listing, wanted):
         pins |= {"backup": backup.id, "time": shown_time(cluster.settings, backup.time)}
+        notes += _about(cluster.settings, before, backup, only)
     if not plan and target.health.status in {"off", "offline"}:
         raise refusal("restore-volume-machine-down", machine=target.name)
+    shell = Shell(cluster.settings, target, is_preview=True)
+    if only and plan:
+        pins["only"] = plan().only
+    if only and (shown := _if_missing(shell, before, only, plan)):
+        said = Text("restore-volume-brings-back", shown=shown, time=pins["time"])
+        return Change(paragraphs([said, *notes]), pins=pins | {"if_missing": True})
     keys = ["replaces-only" if only else "replaces", "keeps"]
     if after != before:
         pins |= {"to": target.name, "path": after.path, "machines": [before.machine]}
@@ -98,14 +137,49 @@ def disturbance(
     return Disturbance(interrupts=tuple(jobs), abandons=left, machine=before.machine)
 
 
+def _about(settings: Settings, volume: Volume, backup: Any, only: str) -> Iterable[Text]:
+    if backup.volume != volume.id:
+        return [Text("restore-volume-of-deleted", volume=volume.name)]
+    return () if only else older_version.notes(settings, volume.name, backup.time)
+
+
+def _if_missing(shell: Shell, volume: Volume, only: str, plan: Callable[[], Any] | None) -> str:
+    """The path as the application sees it; empty if it exists, or if the machine cannot tell."""
+    if plan:
+        return plan().shown * plan().is_missing
+    with suppress(MusterError):
+        if is_missing(shell, volume.path, only):
+            return paths_in(Runner(shell).release(volume.path)).in_container(only) or only
+    return ""
+
+
+def _revival(cluster: Cluster, placement: Placement, wanted: Wanted, backup: Any) -> Change:
+    """No job uses a deleted volume, so nothing is disturbed."""
+    gone = deleted(backup.volume)
+    if wanted.only:
+        raise refusal("restore-volume-deleted-only", volume=gone.name)
+    target = _target(cluster, gone, wanted)
+    if not servers.members([target]):
+        raise refusal("restore-volume-no-member", machine=target.name)
+    volume = revived(cluster.settings, placement, gone, target, wanted.path)
+    pins = {"source": gone.origin, "machine": target.name, "machine_id": target.id}
+    pins |= {"to": target.name, "path": volume.path, "backup": backup.id}
+    pins |= {"time": shown_time(cluster.settings, backup.time)}
+    lines = [Text("restore-volume-revives", volume=gone.name, **pins)]
+    return Change(paragraphs([*lines, Text("restore-volume-deploy-again")]), pins=pins)
+
+
+def _target(cluster: Cluster, volume: Volume, wanted: Wanted) -> Machine:
+    if not wanted.machine and all(each.name != volume.machine for each in cluster.fleet):
+        raise refusal("restore-volume-retired", volume=volume.name, machine=volume.machine)
+    return cluster.named(wanted.machine or volume.machine)
+
+
 def _route(
-    cluster: Cluster, state: BackupOverview, wanted: Wanted
+    cluster: Cluster, placement: Placement, before: Volume, wanted: Wanted
 ) -> tuple[Volume, Volume, Machine]:
     """The volume as it is and as it will be, and its machine then."""
-    placement, before = chosen(state, wanted.volume, wanted.source)
-    if not wanted.machine and all(each.name != before.machine for each in cluster.fleet):
-        raise refusal("restore-volume-retired", volume=before.name, machine=before.machine)
-    target = cluster.named(wanted.machine or before.machine)
+    target = _target(cluster, before, wanted)
     if target.name != before.machine and not servers.members([target]):
         raise refusal("restore-volume-no-member", machine=target.name)
     after = placement.destination(before, target.name, wanted.path or moved_folder(before, target))
@@ -114,17 +188,18 @@ def _route(
     return before, after, target
 
 
-def _listed(volume: Volume, listing: Listing, wanted: str) -> StoredBackup:
+def _listed(known: History, listing: Listing, request: Wanted) -> StoredBackup:
+    wanted = request.backup
     # A backup that was listed before will do: the flow wakes a backup machine that sleeps.
     if listing.error and all(each.id != wanted for each in listing.backups):
         raise InvalidRequest(listing.error)
     if listing.read_at is None:
         raise refusal("backup-still-reading")
     for each in listing.backups:
-        if each.volume == volume.id and wanted in {"", each.id}:
+        if each.volume in (known.ids if wanted else known.default) and wanted in {"", each.id}:
             return each
     key = "restore-volume-unknown-backup" if wanted else "restore-volume-no-backup"
-    raise refusal(key, volume=volume.name, backup=wanted)
+    raise refusal(key, volume=request.volume, backup=wanted)
 
 
 def _is_beside_backup(settings: Settings, volume: Volume, machine: Machine) -> bool:

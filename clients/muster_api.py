@@ -316,11 +316,17 @@ class MusterApi(Async):
         )
 
     async def backup_files(
-        self, backup: str, path: str, search: str = "", *, recursive: bool = False
+        self,
+        backup: str,
+        path: str,
+        search: str = "",
+        *,
+        recursive: bool = False,
+        older: bool = False,
     ) -> BackupFolder:
         """A folder of a volume's backup, or the file at the path."""
         url = f"/api/v1/backups/{quote(backup, safe='')}/files"
-        query = {"path": path, "search": search, "recursive": recursive}
+        query = {"path": path, "search": search, "recursive": recursive, "older": older}
         return await self.run_steps(
             self.ask(_BACKUP_FOLDER, "GET", url, params=query, timeout=_RESTIC_SECONDS)
         )

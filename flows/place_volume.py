@@ -8,17 +8,23 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
+from clients.backup_search import release_in
 from clients.cluster import connection, volume_jobs
 from clients.ssh.compose import RELEASE, Runner
 from clients.ssh.shell import Shell
+from fleet.backup import volume_status
+from fleet.backup.volume_backups import VolumeBackup
+from fleet.backup.volume_history import deleted
 from fleet.cluster import credentials, servers, volumes
 from fleet.compose import records
 from fleet.errors import BackupFailed, ConfigurationFailed, MusterError
 from fleet.models import Machine
+from fleet.settings import Settings
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import logged_as_step, run_step, step
+from flows.steps import differences
 from flows.steps.join_cluster import PLAYBOOK, play_again
 from flows.steps.perform import check
 from tasks.backup import work
@@ -30,6 +36,7 @@ from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
 from tasks.volumes.repository import PartlyRestored, VolumeRepository
 from tasks.volumes.restore import Plan, Request, plan, source_of
+from tasks.volumes.revival import revive
 
 VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
 
@@ -44,6 +51,7 @@ def restore_volume(
     accept: list[str] | None = None,
     only: str | None = None,
     newer_images: bool = False,
+    if_missing: bool = False,
 ) -> str:
     """Stop the jobs that use a volume, restore it, and start them with the restored files.
 
@@ -56,8 +64,11 @@ def restore_volume(
         accept: The kinds of loss to accept, such as `job`.
         only: One file or folder in the volume; all of it if left out.
         newer_images: Use its tag's present image for an image that the registry has deleted.
+        if_missing: Restore `only` just if it is missing. No job stops, and nothing is overwritten.
     """
     request = Request(name=name, source=source, to=to, path=path, backup=backup, only=only)
+    if only and if_missing:
+        return _bring_back(request)
     return _place(request, accept or (), newer_images=newer_images)
 
 
@@ -84,10 +95,27 @@ def move_volume(
     return _place(request, accept or (), newer_images=newer_images)
 
 
+def _bring_back(request: Request) -> str:
+    run, log = current_run(), get_run_logger()
+    with work.urgently(run.settings):
+        fleet = run.records.fleet()
+        planned = run_step("plan", lambda: plan(run.settings, fleet, request))
+        target = holder_of(planned.after, fleet)
+        label_run([target.name])
+        if planned.is_missing:
+            with machines_held(run, [target], log):
+                if damage := _copy(run, planned, fleet, log, only_adds=True):
+                    raise BackupFailed(damage)
+    outcome = "is back" if planned.is_missing else "is there already, and stays as it is"
+    log.info("%s %s.", planned.shown, outcome)
+    return f"{planned.shown} {outcome}."
+
+
 def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> str:
     """Carry out the request. Until a move is recorded, a failure leaves the volume where it was."""
     run, log = current_run(), get_run_logger()
-    with work.locked(run.settings), ExitStack() as held:
+    lock = work.locked if request.is_move else work.urgently
+    with lock(run.settings), ExitStack() as held:
         fleet = run.records.fleet()
         planned = run_step("plan", lambda: plan(run.settings, fleet, request))
         volume, jobs = planned.after, VolumeJobs(run.settings, fleet, planned.before)
@@ -98,6 +126,8 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
         held.enter_context(machines_held(run, list(involved.values()), log))
         if not planned.is_there:
             run_step("guard", lambda: check(run, jobs.disturbances(volume), accept))
+        kind = "moving" if request.is_move else "restoring"
+        held.enter_context(differences.changing(run, volume.name, kind, log.info))
         runner, damage = Runner(Shell(run.settings, target), log.info), None
         substitutes = _pull_first(runner, planned, jobs, log, newer_images=newer_images)
         with ExitStack() as paused:
@@ -109,10 +139,11 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
                 damage = _copy(run, planned, fleet, log)
             applications.repin(runner, volume, substitutes)
             _offer(run, jobs, target, former, log)
-            with logged_as_step("check the certificate and images"):
-                applications.complete(run.settings, target, volume, log.info)
+            if not planned.is_deleted:  # its next deployment does that
+                with logged_as_step("check the certificate and images"):
+                    applications.complete(run.settings, target, volume, log.info)
         jobs.release(involved.values())
-        if volume.former:
+        if volume.former or planned.is_deleted:
             _save_home(run, log)
         names = jobs.ask(lambda nomad: volume_jobs.services(nomad, volume.name))
         log.info("The volume %s is in %s on %s.", volume.name, volume.path, volume.machine)
@@ -135,7 +166,7 @@ def _pull_first(
     if not runner.survey().is_prepared:
         play_again("compose.yaml", [runner.shell.machine])
     if backup and planned.only in {"", RELEASE}:
-        release = applications.release_in(settings, source_of(settings, before, backup.id), backup)
+        release = release_in(_holding(settings, backup), backup)
     else:
         release = Runner(Shell(settings, holder_of(before, jobs.fleet))).release(before.path)
     application, pins = record.present.application, applications.pins_in(release)
@@ -151,11 +182,13 @@ def _pull_first(
 
 
 @step("copy the files")
-def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | None:
+def _copy(
+    run: Run, planned: Plan, fleet: Sequence[Machine], log: Log, *, only_adds: bool = False
+) -> str | None:
     """Return which files are missing, if the backup is damaged."""
     before, after, backup = planned.before, planned.after, planned.backup
     repository = (
-        source_of(run.settings, before, backup.id) if backup else VolumeRepository(run.settings)
+        _holding(run.settings, backup) if backup else VolumeRepository.reachable(run.settings)
     )
     target = holder_of(after, fleet)
     if backup is None:
@@ -163,7 +196,7 @@ def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | 
         source = RemoteFolder(run.settings, holder_of(before, fleet), before.path)
         backup = store(repository, before, source)
     log.info("Unpacking backup %s on %s.", backup.id, target.name)
-    folder, damage = RemoteFolder(run.settings, target, after.path), None
+    folder, damage = RemoteFolder(run.settings, target, after.path, only_adds=only_adds), None
     try:
         kept = repository.restore(backup, folder, planned.only)
     except PartlyRestored as error:
@@ -172,6 +205,10 @@ def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | 
         kept, damage = error.kept, str(error)
     if kept:
         log.info("The replaced files are in %s, until you delete them.", kept)
+    if planned.is_deleted:
+        revive(VolumeJobs(run.settings, fleet, after), target, log)
+    elif backup.volume != after.id and not planned.only:  # so that it does not count as shrunk
+        volume_status.update(run.settings, after.id, size=backup.size, files=backup.files)
     if after != before:
         volumes.record_move(run.settings, after)
         log.info("The old copy stays in %s on %s, unused.", before.path, before.machine)
@@ -181,6 +218,11 @@ def _copy(run: Run, planned: Plan, fleet: Sequence[Machine], log: Log) -> str | 
     note = f"{text} on {target.name}"
     run.records.note("volume-restored", [(m.id, note, {"flow_run_id": run.id}) for m in noted])
     return damage
+
+
+def _holding(settings: Settings, backup: VolumeBackup) -> VolumeRepository:
+    """The backup may be of a deleted volume."""
+    return source_of(settings, deleted(backup.volume), backup.id)
 
 
 def _offer(

@@ -5,14 +5,16 @@ import threading
 import time
 from contextlib import suppress
 from datetime import UTC, datetime
+from itertools import dropwhile
 
+from clients.backup_search import MOST_ENTRIES, BackupSearch
 from clients.restic import NoRepository, answering
 from clients.volume_backups import VolumeBackups
 from fleet.backup import contents, status, volume_status
 from fleet.backup.choice import best_first
 from fleet.backup.overview import BackupContents, Listing, StoredBackup
 from fleet.backup.repository import Repository, repository_of
-from fleet.backup.volume_backups import BackupFolder
+from fleet.backup.volume_backups import BackupFolder, inner_path
 from fleet.backup.volume_repositories import volume_ids
 from fleet.errors import BackupFailed, MusterError, SetupFailed
 from fleet.host import locks
@@ -23,7 +25,7 @@ _LARGEST_ARCHIVE = 500_000_000
 _FRESH_SECONDS = 900.0
 _RETRY_SECONDS = 120.0
 _WAIT_SECONDS = 2.0
-_MOST_ENTRIES = 500
+_SEARCH_SECONDS = 25.0
 
 
 class BackupIndex:
@@ -81,25 +83,35 @@ class BackupIndex:
             return self._contents[backup]
 
     def folder(
-        self, settings: Settings, backup: str, path: str, search: str, *, recursive: bool = False
+        self,
+        settings: Settings,
+        backup: str,
+        path: str,
+        search: str,
+        *,
+        recursive: bool = False,
+        older: bool = False,
     ) -> BackupFolder:
         """A folder of a volume's backup. Raises BackupFailed, InvalidRequest or SetupFailed."""
         volume = next((b.volume for b in self.listing(settings).backups if b.id == backup), None)
         with self._one_manifest:
             stored = _readable(settings)
-            chosen = (
-                [each for each in stored.backups(volume) if each.id == backup] if volume else []
-            )
-            if not chosen:
+            ranked = best_first(stored.backups(volume) if volume else (), datetime.now(UTC))
+            if not (chosen := list(dropwhile(lambda each: each.id != backup, ranked))):
                 raise BackupFailed(f"The repository has no backup {backup} of a volume.")
-            if not chosen[0].root and stored.size_of(chosen[0]) > _LARGEST_ARCHIVE:
+            quick = [b for b in chosen if b.root or stored.size_of(b) <= _LARGEST_ARCHIVE]
+            if chosen[0] not in quick:
                 raise BackupFailed(
                     f"Backup {backup} is one large archive, which takes minutes to list.",
                     remedy=f"Run: muster volume files VOLUME --backup {backup}",
                 )
-            entries = stored.contents(chosen[0], path, recursive=recursive)
+            files = BackupSearch(settings, stored, quick)
+            if older and search:
+                return files.find(search, inner_path(path), _SEARCH_SECONDS)
+            entries = files.folder(path, recursive=recursive)
+            mounted = () if path else tuple(files.mounted())
         found = [e for e in entries if search.casefold() in e.path.rpartition("/")[2].casefold()]
-        return BackupFolder(entries=tuple(found[:_MOST_ENTRIES]), count=len(found))
+        return BackupFolder(entries=tuple(found[:MOST_ENTRIES]), count=len(found), mounted=mounted)
 
     def _read(self, settings: Settings, repository: Repository) -> None:
         try:

@@ -23,6 +23,10 @@ def _copies(exact: Values) -> bool:
     return not exact.get("is_there")
 
 
+def _replaces(exact: Values) -> bool:
+    return _copies(exact) and not (exact.get("only") and exact.get("if_missing"))
+
+
 @flow_entry(
     "volume backup",
     "source",
@@ -50,10 +54,11 @@ def backup_volume(
     *_PLACED,
     "backup",
     "only",
+    "if_missing",
     flow={"name": "volume"},
     tool="restore_volume",
     risk=Risk.DESTRUCTIVE,
-    risk_for=lambda exact: Risk.DESTRUCTIVE if _copies(exact) else Risk.WRITE,
+    risk_for=lambda exact: Risk.DESTRUCTIVE if _replaces(exact) else Risk.WRITE,
     asks=_copies,
     by_hand=True,
 )
@@ -72,19 +77,21 @@ def restore_volume(
     to: Pinned = "",
     time: Pinned = "",
     is_there: PinnedFlag = False,
+    if_missing: PinnedFlag = False,
     plan: FromCommand = None,
 ) -> Change:
     """Replace a host volume's files with a backup, on its own machine or on another."""
-    from catalogue.volume_placing import Wanted, change, chosen  # noqa: PLC0415 - slow
+    from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
     from fleet.backup.choice import cautions  # noqa: PLC0415
 
-    del machine_id, machines, to, time, is_there
+    del machine_id, machines, to, time, is_there, if_missing
     found = change(cluster, Wanted(volume, source, machine, path, backup, only, newer_images), plan)
     if plan:
         choices = plan().choices
     else:
-        _, known = chosen(state := cluster.backups(), volume, source)
-        choices = [each for each in state.listing.backups if each.volume == known.id]
+        listed = cluster.backups().listing.backups
+        own = {each.volume for each in listed if each.id == found.pins["backup"]}
+        choices = [each for each in listed if each.volume in own]
     warnings = cautions(found.pins.get("backup", ""), choices, datetime.now(UTC))
     return replace(found, preview=paragraphs([*warnings, found.preview]))
 

@@ -12,22 +12,30 @@ from cli.groups import Group
 from cli.options import AsJson, Force, Plan, Yes
 from cli.output.render import print_json, print_table
 from cli.registry import known_machines, settings_for_machines
+from fleet.error_details import details_last
 from fleet.errors import MusterError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from fleet.backup.choice import Dated
+    from fleet.backup.volume_backups import BackupEntry, VolumeBackup
+    from fleet.backup.volume_history import History
     from fleet.settings import Settings
     from tasks.volumes.restore import Plan as Placing
 
 app = typer.Typer(
     cls=Group,
-    help="Jobs' host volumes: list, add, remove, back up, restore, move.",
+    help="Jobs' host volumes: list, add, remove, back up, find files, restore, move.",
     no_args_is_help=True,
 )
 
-_TITLES = {"saved_at": "last backup", "verified_at": "verified"}
+_TITLES = {"saved_at": "last backup", "verified_at": "verified", "deleted": "of the deleted"}
+_ENTRY = ("path", "kind", "size", "changed")
+_ONLY = (
+    "Only this file or folder, from the newest backup that has it: its path in a container or in "
+    "the volume, or a part of its name."
+)
 
 Name = Annotated[str, typer.Argument(metavar="VOLUME", help="The volume.", show_default=False)]
 Source = Annotated[
@@ -57,20 +65,29 @@ def list_volumes(
     source: Source = None,
     as_json: AsJson = False,
     second: Second = False,
+    deleted: Annotated[
+        bool, typer.Option("--deleted", help="List the backups of all deleted volumes instead.")
+    ] = False,
 ) -> None:
     """List the volumes with their machines and last backups."""
+    from fleet.backup.volume_history import deleted_among
+    from fleet.backup.volume_repositories import volume_ids
     from fleet.cluster import volumes
-    from tasks.backup.fetch import opened
-    from tasks.volumes.repository import VolumeRepository
 
     loaded = settings_for_machines()
-    if name:
-        volume = volumes.read(loaded).choose(name, source)
-        stored = VolumeRepository(loaded, opened(loaded, None, second=second).repository)
+    gone = {each.id: each.name for each in deleted_among(volumes.read(loaded), volume_ids(loaded))}
+    if name or deleted:
+        ids = _history(loaded, name, source).ids if name else gone
+        backups = _backups(loaded, ids, second=second)
         now = datetime.now(UTC)
-        found = [each.model_dump() | {"flaw": each.flaw(now)} for each in stored.backups(volume)]
+        found = [
+            each.model_dump() | {"flaw": each.flaw(now), "deleted": gone.get(each.volume)}
+            for each in backups
+        ]
         columns = ("id", "time", "machine", "size", "files", "flaw")
-        none = f"{volume} has no backup yet: muster backup create"
+        columns += ("deleted",) * any(each["deleted"] for each in found)
+        none = f"{name} has no backup yet: muster backup create"
+        none = none if name else "No deleted volume has a backup."
     else:
         found = _overview(loaded)
         columns = ("name", "machine", "path", "state", "saved_at", "size", "verified_at")
@@ -86,34 +103,92 @@ def list_volumes(
                 typer.secho(f"{each['name']}: {failure}", fg="yellow", err=True)
     else:
         typer.echo(none)
+    if gone and not (name or deleted or as_json):
+        names = ", ".join(sorted({*gone.values()}))
+        typer.echo(f"Deleted: {names}. See their backups: muster volume list --deleted", err=True)
 
 
 @app.command("files")
 def files(
     name: Name,
-    path: Annotated[str, typer.Argument(help="A folder in the volume.", show_default=False)] = "",
+    path: Annotated[
+        str, typer.Argument(help="A folder in a container or in the volume.", show_default=False)
+    ] = "",
     backup: Backup = None,
     source: Source = None,
     as_json: AsJson = False,
 ) -> None:
     """List a folder of a volume's backup."""
-    from fleet.cluster import volumes
-    from fleet.remote_text import sanitize
-    from tasks.volumes.restore import source_of
+    from clients.backup_search import BackupSearch
+    from tasks.volumes.restore import readable
 
     loaded = settings_for_machines()
-    volume = volumes.read(loaded).choose(name, source)
-    repository = source_of(loaded, volume, backup)
-    chosen = repository.choose(volume, backup)
-    _warn_of_flaws(chosen, repository.backups(volume))
-    found = repository.contents(chosen, path)
+    repository, (chosen, *_) = readable(loaded, _history(loaded, name, source), backup)
+    _warn_of_flaws(chosen, repository.backups(chosen.volume))
+    search = BackupSearch(loaded, repository, [chosen])
+    mounted = [] if path or as_json else search.mounted()
+    found = mounted or search.folder(path.removeprefix(f"{name}:"))
     if as_json:
         print_json(found)
     elif found:
-        rows = [(sanitize(e.path, 4096), e.kind, _size(e.size), e.changed_at) for e in found]
-        print_table(("path", "kind", "size", "changed"), rows)
+        print_table(_ENTRY, list(map(_row, found)))
     else:
         typer.echo("This folder is empty.")
+    if mounted:
+        typer.echo(f"For the volume's own folder: muster volume files {name} .", err=True)
+
+
+@app.command("find")
+def find(
+    name: Name,
+    text: Annotated[str, typer.Argument(help="A part of a file's name, or its path.")],
+    source: Source = None,
+    as_json: AsJson = False,
+) -> None:
+    """Find a file in all of a volume's backups, and show the newest backup that has it."""
+    from clients.backup_search import BackupSearch
+    from tasks.volumes.restore import readable
+
+    loaded = settings_for_machines()
+    repository, backups = readable(loaded, _history(loaded, name, source), with_others=True)
+    found = BackupSearch(loaded, repository, backups).find(text.removeprefix(f"{name}:"))
+    times = {each.id: each.time for each in backups}
+    if as_json:
+        print_json(found.entries)
+    elif found.entries:
+        rows = [(*_row(each), each.backup, times[str(each.backup)]) for each in found.entries]
+        print_table((*_ENTRY, "backup", "backed up"), rows)
+        typer.echo(f"To get one back: muster volume restore {name} --only PATH", err=True)
+    else:
+        typer.echo(f"No backup of {name} has such a file.")
+    if found.count > len(found.entries):
+        typer.echo("There are more matches. Give more of the name.", err=True)
+
+
+def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "list[VolumeBackup]":
+    """The backups of these volumes, oldest first."""
+    from fleet.backup.volume_history import deleted
+    from tasks.backup.fetch import opened
+    from tasks.volumes.repository import VolumeRepository
+    from tasks.volumes.restore import source_of
+
+    copies = second and VolumeRepository(settings, opened(settings, None, second=True).repository)
+    found = (b for x in ids for b in (copies or source_of(settings, deleted(x))).backups(x))
+    return sorted(found, key=lambda each: each.time)
+
+
+def _history(settings: "Settings", name: str, source: str | None) -> "History":
+    from fleet.backup.volume_history import history_of
+    from fleet.backup.volume_repositories import volume_ids
+    from fleet.cluster import volumes
+
+    return history_of(volumes.read(settings), volume_ids(settings), name, source)
+
+
+def _row(entry: "BackupEntry") -> tuple[object, ...]:
+    from fleet.remote_text import sanitize
+
+    return sanitize(entry.shown, 4096), entry.kind, _size(entry.size), entry.changed_at
 
 
 @app.command("backup")
@@ -148,9 +223,9 @@ def _save(name: str, source: str | None, *, as_is: bool, as_json: bool) -> None:
     copied = copy_volume(loaded, outcome.volume, outcome.machine, step) if outcome.backup else None
     if as_json:
         print_json(outcome.model_dump() | {"second": copied})
-    typer.echo(outcome.sentence(), err=as_json or not outcome.backup)
+    typer.echo(details_last(outcome.sentence()), err=as_json or not outcome.backup)
     if copied:
-        typer.echo(copied.text, err=as_json or not copied.succeeded)
+        typer.echo(details_last(copied.text), err=as_json or not copied.succeeded)
     if not outcome.backup:
         raise typer.Exit(1)
 
@@ -165,7 +240,8 @@ def restore(
     ] = None,
     backup: Backup = None,
     only: Annotated[
-        str | None, typer.Option(metavar="PATH", help="Only this file or folder in the volume.")
+        str | None,
+        typer.Option(metavar="PATH", help=_ONLY),
     ] = None,
     source: Source = None,
     path: NewPath = None,
@@ -175,7 +251,10 @@ def restore(
     plan: Plan = False,
     as_json: AsJson = False,
 ) -> None:
-    """Restore a volume from a backup, also when its machine is dead. Its jobs follow."""
+    """Restore a volume from a backup, also when its machine is dead, or after it was deleted.
+
+    Its jobs stop, and follow it. For a file that is missing, they keep running.
+    """
     given = {"name": name, "source": source, "to": to, "path": path, "backup": backup, "only": only}
     _place("restore-volume", given, newer_images, plan=plan, yes=yes, force=force, as_json=as_json)
 
@@ -230,6 +309,9 @@ def _preview(plan: "Placing") -> str:
             f"{after.name} is already on {after.machine}, and keeps its files. Checking its jobs."
         )
     where = f"{PurePosixPath(after.path, plan.only)} on {after.machine}"
+    if plan.backup and (plan.is_missing or plan.is_deleted):
+        time = f"{plan.backup.time.astimezone():%F %R}"
+        return f"{plan.shown or after} comes back from the backup of {time}. No job stops."
     if plan.backup is None:
         return f"The jobs that use {before} stop, and start again with its files in {where}."
     return (

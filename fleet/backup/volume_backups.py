@@ -41,6 +41,14 @@ class BackupEntry(Frozen):
     kind: Literal["folder", "file", "link", "other"]
     size: int | None
     changed_at: datetime
+    container_path: str | None = None
+    """Where an application's container sees it."""
+    backup: str | None = None
+    """The id of the backup that it is in."""
+
+    @property
+    def shown(self) -> str:
+        return self.container_path or self.path
 
 
 class BackupFolder(Frozen):
@@ -48,6 +56,10 @@ class BackupFolder(Frozen):
 
     entries: tuple[BackupEntry, ...]
     count: int
+    mounted: tuple[BackupEntry, ...] = ()
+    """For the top of an application's volume, what its containers mount."""
+    unsearched: int = 0
+    """How many of the oldest backups a search has left out, because it was cut short."""
 
 
 class Survey(Frozen):

@@ -30,6 +30,7 @@ register_url_convertor("hex", _Hexadecimal())
 router = APIRouter(prefix="/api/v1/backups", tags=["backups"], dependencies=[ForOperators])
 
 _ALWAYS = (401, 408, 413, 422, 429, 500)
+_OLDER = "Search its subfolders and the older backups too. A `search` with a slash is a path."
 
 
 class KitRequest(BaseModel):
@@ -57,10 +58,12 @@ def backup_files(
     search: Annotated[str, Query(max_length=255)] = "",
     *,
     recursive: Annotated[bool, Query(description="Include its subfolders.")] = False,
+    older: Annotated[bool, Query(description=_OLDER)] = False,
 ) -> BackupFolder:
     """A folder of a volume's backup: the first 500 entries whose names contain `search`."""
+    depth = {"recursive": recursive, "older": older}
     try:
-        return services.backups.folder(services.settings, backup, path, search, recursive=recursive)
+        return services.backups.folder(services.settings, backup, path, search, **depth)
     except BackupFailed as error:
         raise InvalidRequest(error.detail, remedy=error.remedy) from None
 

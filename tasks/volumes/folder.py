@@ -8,11 +8,12 @@ import tempfile
 import zipfile
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Literal, TypeVar
 
 from clients.ssh.client import error_output
+from fleet.backup import interruption
 from fleet.backup.volume_backups import SuspectFolder
 from fleet.errors import BackupFailed
 from fleet.failure_output import cause_in
@@ -62,6 +63,8 @@ class RemoteFolder:
     settings: Settings
     machine: Machine
     path: str
+    only_adds: bool = field(default=False, kw_only=True)
+    """`replace` leaves an existing path as it is, so jobs may keep running."""
 
     @property
     def cache(self) -> str:
@@ -79,7 +82,8 @@ class RemoteFolder:
         """Run the package `member` on the machine, answer its questions, and parse its result."""
         action, seconds = request["action"], self.settings.run_timeout
         with tempfile.TemporaryFile() as errors:
-            with dialogue(self.command(action, _LOADER), seconds, errors) as (ssh, stream):
+            talk = dialogue(self.command(action, _LOADER), seconds, errors)
+            with talk as (ssh, stream), interruption.kills(ssh):
                 try:
                     last = _converse(stream, request | {"folder": self.path}, answers)
                     if last.get("what") == "done":
@@ -103,7 +107,7 @@ class RemoteFolder:
 
     def replace(self, only: str = "") -> str:
         """Put the unpacked files in place; return the folder with the earlier ones, if any."""
-        request = {"action": "replace", "only": only}
+        request = {"action": "replace", "only": only, "only_adds": self.only_adds}
         kept = self.run_restic(request, _no_answers, lambda done: str(done.get("kept")))
         return sanitize(kept, _MAX_OUTPUT)
 

@@ -4,23 +4,31 @@ from collections.abc import Sequence
 from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
+from typing import Any
 
 from pydantic import Field
 
 from catalogue.application_placing import require_fit
-from catalogue.operation import Cluster
-from clients.restic import answering
+from catalogue.operation import Cluster, refusal
+from catalogue.volume_placing import revived
+from clients.backup_search import BackupSearch, release_in
+from clients.ssh import volume_paths
+from clients.ssh.shell import Shell
 from fleet.backup import volume_status
 from fleet.backup.choice import best_first
 from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
+from fleet.backup.volume_history import History, history_of
 from fleet.backup.volume_problems import is_only_on
+from fleet.backup.volume_repositories import volume_ids
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
+from fleet.compose import records
 from fleet.data_disk import moved_folder
 from fleet.errors import BackupFailed, InvalidRequest, UnknownMachine, Unreachable
 from fleet.models import Frozen, Machine
 from fleet.names import did_you_mean
+from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from tasks.backup import work
 from tasks.backup.waking import wake_keepers
@@ -50,6 +58,12 @@ class Plan(Frozen):
     backup: VolumeBackup | None = None
     is_there: bool = False
     only: str = ""
+    shown: str = ""
+    """`only`, as the application sees it."""
+    is_missing: bool = False
+    """The machine has nothing at `only`."""
+    is_deleted: bool = False
+    """The volume has no record, and `before` is already its new place."""
     is_beside_backup: bool = False
     choices: tuple[VolumeBackup, ...] = Field(default=(), exclude=True)
 
@@ -57,34 +71,34 @@ class Plan(Frozen):
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
     """Check a request against the machines and the repository. Raises MusterError."""
     placement = volumes.read(settings)
-    before = placement.choose(request.name, request.source)
+    history = history_of(placement, volume_ids(settings), request.name, request.source)
+    if not (history.present or request.is_move):
+        return _plan_revival(settings, fleet, history, request)
+    before = None if request.is_move else history.present
+    before = before or placement.choose(request.name, request.source)
     target = _member(fleet, request.to) if request.to else holder_of(before, fleet)
     after = placement.destination(before, target.name, request.path or moved_folder(before, target))
     if after.path != before.path and not before.is_old_copy(target.name, after.path):
         volumes.refuse_system_folder(settings, after.path)
-    if (only := inner_path(request.only or "")) and request.to:
+    if inner_path(request.only or "") and request.to:
         raise InvalidRequest("--only restores into the volume where it is.", remedy="Omit --to.")
     elsewhere = f"If it is dead: muster volume restore {before.name} --to MACHINE"
     folder = RemoteFolder(settings, target, after.path)
     state = _state(folder, elsewhere * (after == before))
     # Repeating a command must not overwrite what the job has written since.
     if request.to and after == before and state in {"used", "restored"}:
-        if request.backup:
+        if request.backup or before.id not in history.default:
             raise InvalidRequest(f"The volume is already on {target.name}.", remedy="Omit --to.")
         return Plan(before=before, after=after, is_there=True)
     if after != before:
         _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
         require_fit(Cluster(settings, list(fleet)), before.name, target, is_move=request.is_move)
-    repository = source_of(settings, before, request.backup)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
     is_beside = is_only_on(repository_of(settings), last.copied_to, target)
     planned = partial(Plan, before=before, after=after, is_beside_backup=is_beside)
     if not request.is_move:
-        backup = repository.choose(before, request.backup)
-        if only and backup.root:
-            repository.contents(backup, only)  # stop no job for a misspelt path
-        repository.check_restore(backup, folder, only)
-        return planned(backup=backup, only=only, choices=tuple(repository.backups(before)))
+        return planned(**_plan_restore(history, request, folder))
+    repository = source_of(settings, before)
     if after != before:
         repository.check_restore(None, folder)
     remedy = f"To use its newest backup: muster volume restore {before.name} --to {target.name}"
@@ -93,18 +107,73 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
     return planned(is_there=after == before)
 
 
+def _plan_restore(history: History, request: Request, folder: RemoteFolder) -> dict[str, Any]:
+    """The plan's fields for its backup: with `only`, the newest that has that file."""
+    settings, typed = folder.settings, (request.only or "").removeprefix(f"{request.name}:")
+    is_part = bool(inner_path(typed))
+    repository, backups = readable(settings, history, request.backup, with_others=is_part)
+    backup, found = backups[0], dict[str, Any]()
+    if is_part:
+        entry, is_guess = BackupSearch(settings, repository, backups).one(typed)
+        backup = next(each for each in backups if each.id == entry.backup)
+        shown = sanitize(entry.shown, 4096)
+        is_missing = volume_paths.is_missing(
+            Shell(settings, folder.machine), folder.path, entry.path
+        )
+        if is_guess and not is_missing:  # a misspelt path must not replace another file
+            raise refusal("restore-volume-guess-exists", text=typed, path=shown)
+        found = {"only": entry.path, "shown": shown, "is_missing": is_missing}
+    elif history.is_deleted(backup.volume):
+        is_application = records.read(settings.home, request.name)
+        if is_application and not release_in(repository, backup):
+            raise refusal("restore-volume-no-application", backup=backup.id, volume=request.name)
+    repository.check_restore(backup, folder, str(found.get("only", "")))
+    return found | {"backup": backup, "choices": tuple(repository.backups(backup.volume))}
+
+
+def _plan_revival(
+    settings: Settings, fleet: Sequence[Machine], history: History, request: Request
+) -> Plan:
+    if request.only:
+        raise refusal("restore-volume-deleted-only", volume=request.name)
+    repository, (backup, *_) = readable(settings, history, request.backup)
+    gone = history.volume(backup.volume)
+    target = _member(fleet, request.to) if request.to else holder_of(gone, fleet)
+    volume = revived(settings, volumes.read(settings), gone, target, request.path)
+    folder = RemoteFolder(settings, target, volume.path)
+    _check_target(VolumeJobs(settings, fleet, volume), target, volume.path, folder.state())
+    repository.check_restore(backup, folder)
+    choices = tuple(repository.backups(backup.volume))
+    return Plan(before=volume, after=volume, backup=backup, is_deleted=True, choices=choices)
+
+
+def readable(
+    settings: Settings, history: History, wanted: str | None = None, *, with_others: bool = False
+) -> tuple[VolumeRepository, list[VolumeBackup]]:
+    """The backup with the id `wanted`, or else all, best first; and a repository to read them in.
+
+    Raises BackupFailed without any.
+    """
+    errors, now = list[BackupFailed](), datetime.now(UTC)
+    for volume in map(history.volume, history.ids if wanted or with_others else history.default):
+        try:
+            repository = source_of(settings, volume, wanted)
+            chosen = repository.choose(volume, wanted)
+        except BackupFailed as error:
+            errors.append(error)
+            continue
+        if wanted:
+            return repository, [chosen]
+        groups = (history.default, history.others * with_others)
+        found = ([b for each in group for b in repository.backups(each)] for group in groups)
+        return repository, [each for group in found for each in best_first(group, now)]
+    raise errors[0]
+
+
 def source_of(settings: Settings, volume: Volume, backup: str | None = None) -> VolumeRepository:
-    """Where to read a volume's backup: in the second repository if the first fails or lacks it."""
+    """Where to read a volume's backup: in the repository that has it, or has the best one."""
     wake_keepers(settings)
-    repository = answering(settings, repository_of(settings))
-    flawed = None
-    for each in (repository, repository.swapped()) if repository.second else ():
-        with suppress(BackupFailed):
-            chosen = (source := VolumeRepository(settings, each)).choose(volume, backup)
-            if backup or not chosen.flaw(datetime.now(UTC)):
-                return source
-            flawed = flawed or source
-    return flawed or VolumeRepository(settings, repository)
+    return VolumeRepository.holding(settings, volume, backup)
 
 
 def _check_target(jobs: VolumeJobs, target: Machine, path: str, state: str) -> None:
@@ -129,7 +198,7 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
     consistent backup are left alone, so it can be repeated. Raises MusterError.
     """
     restored = list[Volume]()
-    with work.locked(settings):
+    with work.urgently(settings):
         for volume in volumes.read(settings).on(machine.name):
             repository = source_of(settings, volume)
             folder = RemoteFolder(settings, machine, volume.path)

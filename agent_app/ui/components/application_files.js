@@ -10,6 +10,7 @@ import { button, checkbox, field, pickFile } from "./controls.js";
 import { card, errorNote, loaded } from "./layout.js";
 import { toast } from "./overlays.js";
 import { table } from "./table.js";
+import { FileBackButton } from "./volume_backups.js";
 
 /** The running upload. It goes on while another view is open. */
 const sending = new Store(/** @type {{file: File, sent: number, request: XMLHttpRequest} | null} */ (null));
@@ -125,6 +126,7 @@ function Folder({ name, service, mount, path }) {
       cut && h("p", { class: "note warn" }, t("files.too-many", { count: entries.length })),
       path && h(Upload, { name, service, path, entries }),
     ]),
+    h(FileBackButton, { name }),
     path && h("a", { href: href(route.value.path, parent) }, t("files.up")),
   );
 }

@@ -1,79 +1,80 @@
-// Browse a volume's backups, and restore all or a part of one.
+// Restore all or a part of a volume's backup, also of a deleted volume.
 
-import { api, messageOf, path } from "../api/http.js";
+import { api } from "../api/http.js";
 import { useBackups, useCluster } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
-import { control, div, h, useEffect, useState } from "../lib/dom.js";
-import { ago, bytes, dotted, moment, visible } from "../lib/format.js";
+import { div, h, useEffect } from "../lib/dom.js";
+import { dotted, moment, visible } from "../lib/format.js";
 import { route, setQuery } from "../lib/router.js";
 import { useStore } from "../lib/store.js";
 import { label, t } from "../lib/texts.js";
 import { act, choice } from "./actions.js";
+import { backupChoice, filesAddress, openFiles } from "./backup_files.js";
 import { button, field } from "./controls.js";
-import { errorNote, loaded, twoLines } from "./layout.js";
+import { card, errorNote, twoLines } from "./layout.js";
 import { dialog } from "./overlays.js";
 import { table } from "./table.js";
 
 /** @typedef {Get<"/api/backups">} State */
-/** @typedef {State["volumes"][number]} VolumeRow */
-/** @typedef {{volume: VolumeRow["volume"], backups: Api["StoredBackup"][]}} Props */
+/** @typedef {import("./backup_files.js").Props} Props */
+/** @typedef {{id: string, volume: Props["volume"]}} VolumeRow */
 /** @typedef {{backup?: string, only?: string}} Filled */
-
-const TYPING_MS = 400;
-// As in fleet/backup/choice.py.
-const CLOCK_SKEW_MS = 600_000;
-
-/** @param {string} at */
-export const isFuture = at => new Date(at).getTime() > Date.now() + CLOCK_SKEW_MS;
-
-/** @param {Api["StoredBackup"]} backup */
-export function flawOf({ time, is_inconsistent: isInconsistent }) {
-  if (isInconsistent) return t("backups.inconsistent");
-  return isFuture(time) ? label("status", "future") : "";
-}
 
 /** @param {State} state @param {string | null} volume an id, or null for the home */
 export const backupsOf = (state, volume) => state.listing.backups.filter(each => each.volume === volume);
 
-/** @param {Props["backups"]} backups @param {string} [first] */
-const backupChoice = (backups, first) =>
-  choice(
-    t("backups.backup"),
-    "backup",
-    backups.map(each => [
-      each.id,
-      dotted(moment(each.time), flawOf(each) || ago(each.time), bytes(each.size), visible(each.machine)),
-    ]),
-    first,
-  );
+/** The volumes of which only backups remain. A new volume of the same name receives their restores.
+ * @param {State} state @returns {VolumeRow[]} */
+function deletedVolumes({ listing, volumes }) {
+  const ids = new Set(listing.backups.flatMap(each => each.volume ?? []));
+  return [...ids]
+    .filter(id => volumes.every(row => row.id !== id))
+    .map(id => {
+      const name = id.slice(id.indexOf("/") + 1);
+      return { id, volume: volumes.find(row => row.volume.name === name)?.volume ?? { name, machine: "", path: "" } };
+    });
+}
 
 /** @param {Props & Filled} props */
 function RestoreForm({ volume, backups, backup, only }) {
   const members = useCluster().data?.members ?? [];
   const others = members.filter(each => each.is_alive && each.name !== volume.machine).map(({ name }) => [name, name]);
-  const own = [volume.machine, t("backups.own-machine", { machine: volume.machine })];
+  const own = volume.machine ? [[volume.machine, t("backups.own-machine", { machine: volume.machine })]] : [];
   const isDead = members.some(each => each.name === volume.machine && !each.is_alive);
+  const words = { volume: visible(volume.name), machine: volume.machine };
   return [
-    h("p", null, t("backups.restore-help", { volume: visible(volume.name), machine: volume.machine })),
+    h("p", null, t(volume.machine ? "backups.restore-help" : "backups.revive-help", words)),
     backupChoice(backups, backup),
-    field(t("backups.only"), "only", { required: false, defaultValue: only }),
+    volume.machine && field(t("backups.only"), "only", { required: false, defaultValue: only }),
     div(
       "row",
       button(t("backups.files"), () => openFiles({ volume, backups })),
     ),
-    choice(t("backups.restore-on"), "machine", isDead ? [...others, own] : [own, ...others]),
+    choice(t("backups.restore-on"), "machine", isDead ? [...others, ...own] : [...own, ...others]),
     others.length > 0 && field(t("backups.other-folder"), "path", { required: false, placeholder: volume.path }),
   ];
 }
 
+/** The file with this path or name, in this backup or else in the newest one before it.
+ * @param {string} backup @param {string} text */
+async function located(backup, text) {
+  /** @type {Get<"/api/backups/{backup}/files">} */
+  const { entries } = await api("GET", filesAddress(backup, "", text));
+  const entry = entries.length === 1 ? entries[0] : entries.find(each => each.path === text);
+  if (!entry) throw new Error(t(entries.length ? "backups.several-matches" : "backups.no-match"));
+  return { backup: entry.backup, only: entry.path };
+}
+
 /** @param {Props & Filled} props */
 function openRestore(props) {
-  const which = { volume: props.volume.name, source: props.volume.machine };
+  const which = { volume: props.volume.name, ...(props.volume.machine && { source: props.volume.machine }) };
   dialog.set({
     title: label("action", "restore_volume"),
     body: h(RestoreForm, props),
-    onSubmit: ({ backup, machine, path: folder, only }) =>
-      act("restore_volume", { ...which, backup, machine, ...(folder && { path: folder }), ...(only && { only }) }),
+    onSubmit: async ({ backup, machine, path, only }) => {
+      const what = only ? await located(backup, only) : { backup };
+      await act("restore_volume", { ...which, ...what, machine, ...(path && { path }) });
+    },
   });
 }
 
@@ -86,7 +87,7 @@ export function restoreButton(state, { id, volume }, text = label("action", "res
 /** Opens the form that a link of the tool `prepare_restore` describes. @param {{state: State}} props */
 export function LinkedRestore({ state }) {
   const { restore, backup, only } = useStore(route).query;
-  const volume = state.volumes.find(each => each.id === restore)?.volume;
+  const volume = [...state.volumes, ...deletedVolumes(state)].find(each => each.id === restore)?.volume;
   const backups = backupsOf(state, restore);
   const exists = !!volume && backups.some(each => each.id === backup);
   useEffect(() => {
@@ -106,85 +107,43 @@ export function RestoreButtons({ machine, name }) {
     .map(row => restoreButton(state, row, t("backups.restore-named", { volume: visible(row.volume.name) })));
 }
 
-/** A backup never changes and is slow to read, so it is fetched once.
- * @param {string} backup @param {string} folder @param {string} search */
-function useFolder(backup, folder, search) {
-  const address = path`api/backups/${backup}/files?path=${folder}&search=${search}`;
-  const [found, setFound] = useState(/** @type {Record<string, Loaded<Get<"/api/backups/{backup}/files">>>} */ ({}));
-  useEffect(() => {
-    if (found[address]?.data) return;
-    const fetchIt = async () => {
-      const result = await api("GET", address).then(
-        data => ({ data }),
-        error => ({ error: messageOf(error) }),
-      );
-      setFound(others => ({ ...others, [address]: result }));
-    };
-    const timer = setTimeout(fetchIt, search ? TYPING_MS : 0);
-    return () => clearTimeout(timer);
-  }, [address]);
-  return found[address] ?? {};
+/** @param {State} state @param {VolumeRow} row */
+export function filesButton(state, { id, volume }, text = t("backups.files")) {
+  const backups = backupsOf(state, id);
+  return isOperator() && backups.length > 0 && button(text, () => openFiles({ volume, backups }));
 }
 
-/** @param {Props} props */
-function Files({ volume, backups }) {
-  const [backup, setBackup] = useState(backups[0].id);
-  const [{ folder, search }, setPlace] = useState({ folder: "", search: "" });
-  const [error, setError] = useState("");
-  /** @param {string} text @param {string} target */
-  const opens = (text, target) => button(`${visible(text)}/`, () => setPlace({ folder: target, search: "" }), "quiet");
-  /** @param {string} only */
-  const restore = only =>
-    act("restore_volume", { volume: volume.name, source: volume.machine, backup, only }).then(
-      () => dialog.set(null),
-      failure => setError(messageOf(failure)),
-    );
-  /** @param {Api["BackupEntry"]} entry */
-  const describe = ({ path: whole, kind, size, changed_at: at }) => {
-    const name = whole.slice(whole.lastIndexOf("/") + 1);
-    return kind === "folder" ? opens(name, whole) : twoLines(visible(name), dotted(bytes(size), moment(at)));
-  };
-  const parts = folder.split("/").filter(Boolean);
-  return [
-    h(
-      "div",
-      { onChange: event => setBackup(/** @type {HTMLSelectElement} */ (event.target).value) },
-      backupChoice(backups),
-    ),
-    field(t("backups.find"), "search", {
-      required: false,
-      value: search,
-      onInput: (/** @type {Event} */ event) => setPlace({ folder, search: control(event).value }),
-      // Enter would close the dialog.
-      onKeyDown: (/** @type {KeyboardEvent} */ event) => event.key === "Enter" && event.preventDefault(),
-    }),
-    div(
-      "row",
-      [volume.name, ...parts].map((name, depth) => opens(name, parts.slice(0, depth).join("/"))),
-    ),
-    errorNote(error),
-    loaded(useFolder(backup, folder, search), ({ entries, count }) => [
+/** Opens an application's backups. @param {{name: string}} props */
+export function FileBackButton({ name }) {
+  const state = useBackups().data;
+  const row = state?.volumes.find(each => each.volume.name === name);
+  return state && row && filesButton(state, row, t("backups.file-back"));
+}
+
+/** @param {State} state */
+export function deletedCard(state) {
+  const rows = deletedVolumes(state);
+  /** @param {VolumeRow} row */
+  function describe({ id, volume }) {
+    const [{ time, machine }] = backupsOf(state, id);
+    const last = t("backups.deleted-last", { time: moment(time), machine: visible(machine) });
+    return twoLines(visible(volume.name), dotted(last, volume.machine && t("backups.name-taken")));
+  }
+  return (
+    rows.length > 0 &&
+    card(
+      t("backups.deleted"),
       table({
-        rows: entries,
-        rowKey: row => row.path,
-        empty: t("backups.no-files"),
+        rows,
+        rowKey: row => row.id,
+        empty: "",
         columns: [
-          { title: t("name"), cell: describe },
-          { title: "", class: "fit", cell: row => button(t("backups.restore"), () => restore(row.path)) },
+          { title: t("name"), class: "wraps", cell: describe },
+          { title: t("backups.stored"), class: "optional", cell: row => backupsOf(state, row.id).length },
+          { title: "", class: "fit", cell: row => filesButton(state, row) },
+          { title: "", class: "fit", cell: row => restoreButton(state, row) },
         ],
       }),
-      count > entries.length && h("small", null, t("backups.more-files", { count })),
-    ]),
-  ];
-}
-
-/** @param {Props} props */
-function openFiles(props) {
-  dialog.set({ title: t("backups.files-of", { volume: visible(props.volume.name) }), body: h(Files, props) });
-}
-
-/** @param {State} state @param {VolumeRow} row */
-export function filesButton(state, { id, volume }) {
-  const backups = backupsOf(state, id);
-  return isOperator() && backups.length > 0 && button(t("backups.files"), () => openFiles({ volume, backups }));
+    )
+  );
 }

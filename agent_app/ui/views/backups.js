@@ -7,6 +7,7 @@ import { useBackupRuns, useBackups, useCluster } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { on } from "../api/socket.js";
 import { action } from "../components/actions.js";
+import { flawOf, isFuture } from "../components/backup_files.js";
 import { button, Copyable, link } from "../components/controls.js";
 import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, updated } from "../components/layout.js";
 import { dialog, toast } from "../components/overlays.js";
@@ -15,8 +16,7 @@ import { table } from "../components/table.js";
 import {
   backupsOf,
   filesButton,
-  flawOf,
-  isFuture,
+  deletedCard,
   LinkedRestore,
   restoreButton,
 } from "../components/volume_backups.js";
@@ -345,6 +345,7 @@ export function Backups() {
       h(LinkedRestore, { state }),
       state.repository ? summary(state) : notSetUp(),
       (state.repository || state.volumes.length > 0) && volumes(state),
+      deletedCard(state),
       losses(state),
       div(
         "columns",

@@ -58,6 +58,10 @@ async def files(
     services: Use,
     path: Annotated[str, Query(max_length=4096)] = "",
     search: Annotated[str, Query(max_length=255)] = "",
+    older: bool = False,
 ) -> BackupFolder:
-    """A folder of a volume's backup: the first 500 entries whose names contain `search`."""
-    return await services.on_main(services.api.backup_files(backup, path, search))
+    """A folder of a volume's backup: the first 500 entries whose names contain `search`.
+
+    With `older`, the search covers its subfolders and the older backups, and also takes a path.
+    """
+    return await services.on_main(services.api.backup_files(backup, path, search, older=older))

@@ -13,7 +13,7 @@ from .backup import Backup
 from .link import Failed, Link, Message, receive
 from .mounts import layout
 from .relay import Relay
-from .replace import replace
+from .replace import add, replace
 from .restic import Restic, ensure_installed
 from .restore import unpack
 
@@ -33,7 +33,8 @@ def _perform(link: Link, request: Message) -> Message:
         return layout(folder)
     if request["action"] == "replace":
         with link.uninterrupted:
-            return replace(folder, Path(sys.argv[1]), request["only"])
+            put = add if request["only_adds"] else replace
+            return put(folder, Path(sys.argv[1]), request["only"])
     ensure_installed(link)
     state = Path(request["state"])
     with _spool(state) as spool:

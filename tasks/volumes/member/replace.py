@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Collection
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from . import mounts
@@ -27,6 +28,30 @@ def replace(folder: Path, work: Path, only: str) -> Message:
         old.rmdir()
     _run("sync", "--file-system", folder)
     return {"kept": str(old) if old.exists() else ""}
+
+
+def add(folder: Path, work: Path, only: str) -> Message:
+    """Put a missing path in place while jobs run. This overwrites nothing, and follows no link."""
+    new = work / "new"
+    try:
+        path = _with_missing_parents(folder, new, Path(only))
+        _run("sync", "--file-system", work)
+        with ExitStack() as opened:
+            at = -1  # ignored for the first part, which is absolute
+            for name in (folder / path.parent).parts:
+                at = os.open(name, os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=at)
+                opened.callback(os.close, at)
+            target = Path(f"/proc/{os.getpid()}/fd/{at}", path.name)
+            if not os.path.lexists(target):
+                _run("mv", "--no-clobber", "--no-target-directory", new / path, target)
+        if os.path.lexists(new / path):
+            raise Failed(f"{only} is there again, and stays as it is")
+        _run("sync", "--file-system", folder)
+    finally:
+        shutil.rmtree(new, ignore_errors=True)
+        with suppress(OSError):
+            work.rmdir()
+    return {"kept": ""}
 
 
 def _with_missing_parents(folder: Path, new: Path, path: Path) -> Path:

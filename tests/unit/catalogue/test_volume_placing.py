@@ -1,6 +1,7 @@
 """What `volume restore` and `volume move` pass to their flows. Nomad and the plan are fakes."""
 
 from datetime import UTC, datetime
+from functools import partial
 from types import SimpleNamespace
 from unittest.mock import AsyncMock
 
@@ -8,7 +9,7 @@ import pytest
 
 from catalogue.requests import examine, flow_parameters
 from catalogue.subjects.volume_data import move_volume, restore_volume
-from fleet.backup.choice import Dated
+from fleet.backup.volume_backups import VolumeBackup
 from fleet.cluster import servers
 from fleet.cluster.credentials import folder_of
 from fleet.compose import records
@@ -17,7 +18,7 @@ from fleet.configuration.job_files import JobFile
 from fleet.settings import Settings
 from tests.support.cluster import ready_machine
 
-BACKUP = SimpleNamespace(id="0a1b", time=datetime(2026, 1, 1, tzinfo=UTC))
+BACKUP = SimpleNamespace(id="0a1b", volume="a/data", time=datetime(2026, 1, 1, tzinfo=UTC))
 
 
 @pytest.mark.parametrize(
@@ -35,6 +36,7 @@ def test_the_flow_gets_the_named_machine(entry, machine, backup, is_there, passe
     plan = SimpleNamespace(backup=backup, is_there=is_there, choices=())
     request = look(entry, {"volume": "data", "machine": machine, "plan": lambda: plan})
     usual = {"name": "data", "source": "a", "newer_images": False}
+    usual |= {"if_missing": False} if entry is restore_volume else {}
     assert usual | passed == flow_parameters(entry, request.exact, "")
     assert f" on {machine or 'a'}" in request.preview()
 
@@ -71,9 +73,10 @@ def test_newer_images_are_shown_and_passed(entry, look):
 
 
 def test_the_preview_names_a_flawed_backup_that_is_chosen_or_skipped(look):
-    good = Dated(id="good", time=datetime(2020, 1, 1, tzinfo=UTC))
-    torn = Dated(id="torn", time=datetime(2020, 1, 2, tzinfo=UTC), is_inconsistent=True)
-    ahead = Dated(id="ahead", time=datetime(2200, 1, 1, tzinfo=UTC))
+    dated = partial(VolumeBackup, machine="a", volume="a/data")
+    good = dated(id="good", time=datetime(2020, 1, 1, tzinfo=UTC))
+    torn = dated(id="torn", time=datetime(2020, 1, 2, tzinfo=UTC), is_inconsistent=True)
+    ahead = dated(id="ahead", time=datetime(2200, 1, 1, tzinfo=UTC))
 
     def preview(*choices):
         plan = SimpleNamespace(backup=choices[0], is_there=False, choices=choices)

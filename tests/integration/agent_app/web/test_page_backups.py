@@ -125,7 +125,10 @@ def test_a_restore_needs_the_machines_name(site: Site, page: Page) -> None:
     type_to_approve(page, "attic-2")
     approve(page)
     expected = {"name": "photos", "source": "attic-2", "backup": backup}
-    assert expected | {"newer_images": False} == started(site, "restore-volume").parameters
+    assert (
+        expected | {"newer_images": False, "if_missing": False}
+        == started(site, "restore-volume").parameters
+    )
     assert not page.evaluate("window.pwned")
 
 
@@ -141,7 +144,7 @@ def test_one_file_of_a_backup_is_found_and_restored(site: Site, page: Page) -> N
     expect(files).to_contain_text("cake.jpg")
     take_screenshot(page, "backups-files")
     assert [] == serious_violations(page)
-    files.get_by_label("Find in this folder").fill("BEACH #")
+    files.get_by_label("Find a file").fill("BEACH #")
     expect(files).not_to_contain_text("cake.jpg")
     press(files, "Restore")
     expect(page.get_by_label("Approvals")).to_contain_text("The rest of the volume stays")

@@ -4,15 +4,16 @@ import asyncio
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
 from typing import Any
 
 from catalogue import older_version
-from catalogue.operation import Change, Cluster, Disturbance, refusal
+from catalogue.operation import Change, Cluster, refusal
 from catalogue.restores import shown_time
+from catalogue.shared_folders import Placing
 from clients.backup_search import paths_in
 from clients.cluster import volume_jobs
 from clients.cluster.connection import on_nomad
+from clients.cluster.nomad import Nomad
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from clients.ssh.volume_paths import is_missing
@@ -25,8 +26,6 @@ from fleet.backup.volume_problems import is_only_on
 from fleet.backup.volume_repositories import volume_ids
 from fleet.cluster import servers
 from fleet.cluster.volumes import Placement, Volume, refuse_system_folder
-from fleet.compose import records
-from fleet.compose.privileges import machine_bound
 from fleet.data_disk import moved_folder, volume_folder
 from fleet.errors import BackupFailed, InvalidRequest, MusterError
 from fleet.messages import Text, paragraphs
@@ -117,24 +116,23 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
         pins |= {"to": target.name, "path": after.path, "machines": [before.machine]}
         keys = ["moves", "leaves"] if backup else ["present-files"]
         keys += ["beside-backup"] * _is_beside_backup(cluster.settings, before, target)
-    read = partial(volume_jobs.mounts, machine=before.machine, volume=before.name)
-    jobs = sorted({m.job for m in asyncio.run(on_nomad(cluster.settings, cluster.fleet, read))})
+    shared = Placing.of(
+        cluster.settings, before, target.name, only=pins.get("only", ""), is_move=not backup
+    )
+    jobs = _jobs(cluster, before.machine, shared.names)
     words = pins | {"path": after.path, "old_path": before.path}
     words |= {"count": len(jobs), "jobs": ", ".join(jobs)}
-    return Change(
-        paragraphs([Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")] + notes),
-        disturbance(cluster.settings, before, after, jobs),
-        pins=pins,
-    )
+    lines = [Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")]
+    disturbs = shared.disturbances(jobs)
+    own = disturbs.pop(before.machine)
+    return Change(paragraphs([*lines, *shared.lines(), *notes]), own, pins=pins, others=disturbs)
 
 
-def disturbance(
-    settings: Settings, before: Volume, after: Volume, jobs: Iterable[str]
-) -> Disturbance:
-    """The jobs stop, and an application that changes machines leaves its outside data behind."""
-    record = before.machine != after.machine and records.read(settings.home, before.name)
-    left = machine_bound(record.present.application.config) if record else ()
-    return Disturbance(interrupts=tuple(jobs), abandons=left, machine=before.machine)
+def _jobs(cluster: Cluster, machine: str, names: Iterable[str]) -> list[str]:
+    def read(nomad: Nomad) -> list[volume_jobs.Mount]:
+        return [each for name in names for each in volume_jobs.mounts(nomad, machine, name)]
+
+    return sorted({m.job for m in asyncio.run(on_nomad(cluster.settings, cluster.fleet, read))})
 
 
 def _about(settings: Settings, volume: Volume, backup: Any, only: str) -> Iterable[Text]:

@@ -3,11 +3,13 @@
 import asyncio
 from collections.abc import Sequence
 from contextlib import ExitStack
+from functools import partial
 from typing import Annotated
 
 from prefect.logging import get_run_logger
 from pydantic import Field
 
+from catalogue.shared_folders import Placing
 from clients.backup_search import release_in
 from clients.cluster import connection, volume_jobs
 from clients.ssh.compose import RELEASE, Runner
@@ -16,7 +18,7 @@ from fleet.backup import volume_status
 from fleet.backup.volume_backups import VolumeBackup
 from fleet.backup.volume_history import deleted
 from fleet.cluster import credentials, servers, volumes
-from fleet.compose import records
+from fleet.compose import records, sharing
 from fleet.errors import BackupFailed, ConfigurationFailed, MusterError
 from fleet.models import Machine
 from fleet.settings import Settings
@@ -30,7 +32,7 @@ from flows.steps.perform import check
 from tasks.backup import work
 from tasks.backup.save import save
 from tasks.retry import Log
-from tasks.volumes import applications
+from tasks.volumes import applications, shared
 from tasks.volumes.backup import holder_of, store
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
@@ -52,6 +54,7 @@ def restore_volume(
     only: str | None = None,
     newer_images: bool = False,
     if_missing: bool = False,
+    along: list[VolumeName] | None = None,
 ) -> str:
     """Stop the jobs that use a volume, restore it, and start them with the restored files.
 
@@ -65,8 +68,10 @@ def restore_volume(
         only: One file or folder in the volume; all of it if left out.
         newer_images: Use its tag's present image for an image that the registry has deleted.
         if_missing: Restore `only` just if it is missing. No job stops, and nothing is overwritten.
+        along: With `to`, applications that share its folders and are restored there too.
     """
     request = Request(name=name, source=source, to=to, path=path, backup=backup, only=only)
+    request = request.model_copy(update={"along": tuple(along if along and to else ())})
     if only and if_missing:
         return _bring_back(request)
     return _place(request, accept or (), newer_images=newer_images)
@@ -104,7 +109,8 @@ def _bring_back(request: Request) -> str:
         label_run([target.name])
         if planned.is_missing:
             with machines_held(run, [target], log):
-                if damage := _copy(run, planned, fleet, log, only_adds=True):
+                route = _placing(run.settings, request, planned).route(request.name)
+                if damage := _copy(run, planned, route, fleet, log, only_adds=True):
                     raise BackupFailed(damage)
     outcome = "is back" if planned.is_missing else "is there already, and stays as it is"
     log.info("%s %s.", planned.shown, outcome)
@@ -116,44 +122,82 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
     run, log = current_run(), get_run_logger()
     lock = work.locked if request.is_move else work.urgently
     with lock(run.settings), ExitStack() as held:
-        fleet = run.records.fleet()
-        planned = run_step("plan", lambda: plan(run.settings, fleet, request))
-        volume, jobs = planned.after, VolumeJobs(run.settings, fleet, planned.before)
-        target = holder_of(volume, fleet)
-        former = [each for each in servers.members(fleet) if each.name in volume.former]
+        settings, fleet = run.settings, run.records.fleet()
+        planned = run_step("plan", lambda: plan(settings, fleet, request))
+        plans, volume = (planned, *planned.along), planned.after
+        users = [VolumeJobs(settings, fleet, each.before) for each in plans]
+        target, placing = holder_of(volume, fleet), _placing(settings, request, planned)
+        beside = [volumes.read(settings).choose(name) for name in placing.disturbed]
+        former = [m for m in servers.members(fleet) if any(m.name in x.after.former for x in plans)]
         label_run([target.name])
-        involved = {each.id: each for each in (target, *former, *jobs.holders())}
+        holders = (machine for jobs in users for machine in jobs.holders())
+        involved = {each.id: each for each in (target, *former, *holders)}
         held.enter_context(machines_held(run, list(involved.values()), log))
         if not planned.is_there:
-            run_step("guard", lambda: check(run, jobs.disturbances(volume), accept))
+            stopping = [each.job for jobs in users for each in jobs.mounts()]
+            run_step("guard", lambda: check(run, placing.disturbances(stopping), accept))
         kind = "moving" if request.is_move else "restoring"
-        held.enter_context(differences.changing(run, volume.name, kind, log.info))
-        runner, damage = Runner(Shell(run.settings, target), log.info), None
-        substitutes = _pull_first(runner, planned, jobs, log, newer_images=newer_images)
+        for each in plans:
+            held.enter_context(differences.changing(run, each.after.name, kind, log.info))
+        runner, damage = Runner(Shell(settings, target), log.info), ""
+        substitutes = [
+            _pull_first(runner, each, jobs, log, newer_images=newer_images)
+            for each, jobs in zip(plans, users, strict=True)
+        ]
         with ExitStack() as paused:
             if not planned.is_there:
-                if request.is_move:
-                    run_step("run the jobs' commands", lambda: jobs.run_commands(jobs.mounts()))
-                log.info("Stopping the jobs that use %s.", planned.before)
-                paused.enter_context(jobs.stopped())
-                damage = _copy(run, planned, fleet, log)
-            applications.repin(runner, volume, substitutes)
-            _offer(run, jobs, target, former, log)
-            if not planned.is_deleted:  # its next deployment does that
-                with logged_as_step("check the certificate and images"):
-                    applications.complete(run.settings, target, volume, log.info)
-        jobs.release(involved.values())
+                for jobs in users * request.is_move:
+                    run_step("run the jobs' commands", partial(jobs.run_commands, jobs.mounts()))
+                for jobs in (*users, *(VolumeJobs(settings, fleet, each) for each in beside)):
+                    log.info("Stopping the jobs that use %s.", jobs.volume)
+                    paused.enter_context(jobs.stopped())
+                damage = _copy_all(run, plans, placing, fleet, log)
+            for each, pins in zip(plans, substitutes, strict=True):
+                applications.repin(runner, each.after, pins)
+            _offer(run, users[0], target, former, log)
+            _complete(runner, plans, log)
+        users[0].release(involved.values())
         if volume.former or planned.is_deleted:
             _save_home(run, log)
-        names = jobs.ask(lambda nomad: volume_jobs.services(nomad, volume.name))
-        log.info("The volume %s is in %s on %s.", volume.name, volume.path, volume.machine)
         if damage:
             raise BackupFailed(damage)
-        if names and not jobs.is_drained(target):
-            arrived = VolumeJobs(run.settings, fleet, volume)
-            run_step("wait until the jobs stay healthy", lambda: arrived.wait_until_healthy(names))
-            log.info("Running and healthy: %s.", ", ".join(names))
+        for arrived in (*(each.after for each in plans), *beside):
+            _wait_until_healthy(VolumeJobs(settings, fleet, arrived), target, log)
     return f"The volume {volume.name} is on {volume.machine}."
+
+
+def _placing(settings: Settings, request: Request, planned: Plan) -> Placing:
+    names = [each.before.name for each in (planned, *planned.along)]
+    users = [] if planned.is_there else sharing.read(settings)
+    source, target = planned.before.machine, planned.after.machine
+    return Placing(users, names, source, target, planned.only, request.is_move)
+
+
+def _copy_all(
+    run: Run, plans: Sequence[Plan], placing: Placing, fleet: Sequence[Machine], log: Log
+) -> str:
+    """No move is recorded before all files have arrived, so that none parts from the others."""
+    damage = [_copy(run, each, placing.route(each.before.name), fleet, log) for each in plans]
+    for each in (x for x in plans if x.after != x.before):
+        volumes.record_move(run.settings, each.after)
+        log.info("The old copy stays in %s on %s, unused.", each.before.path, each.before.machine)
+    return " ".join(filter(None, damage))
+
+
+def _complete(runner: Runner, plans: Sequence[Plan], log: Log) -> None:
+    settings, machine = runner.shell.settings, runner.shell.machine
+    for each in plans:
+        if not each.is_deleted:  # its next deployment does that
+            with logged_as_step("check the certificate and images"):
+                applications.complete(settings, machine, each.after, log.info)
+        log.info("The volume %s is in %s on %s.", each.after.name, each.after.path, machine.name)
+
+
+def _wait_until_healthy(jobs: VolumeJobs, machine: Machine, log: Log) -> None:
+    names = jobs.ask(lambda nomad: volume_jobs.services(nomad, jobs.volume.name))
+    if names and not jobs.is_drained(machine):
+        run_step("wait until the jobs stay healthy", lambda: jobs.wait_until_healthy(names))
+        log.info("Running and healthy: %s.", ", ".join(names))
 
 
 def _pull_first(
@@ -183,7 +227,13 @@ def _pull_first(
 
 @step("copy the files")
 def _copy(
-    run: Run, planned: Plan, fleet: Sequence[Machine], log: Log, *, only_adds: bool = False
+    run: Run,
+    planned: Plan,
+    route: sharing.Route,
+    fleet: Sequence[Machine],
+    log: Log,
+    *,
+    only_adds: bool = False,
 ) -> str | None:
     """Return which files are missing, if the backup is damaged."""
     before, after, backup = planned.before, planned.after, planned.backup
@@ -198,7 +248,7 @@ def _copy(
     log.info("Unpacking backup %s on %s.", backup.id, target.name)
     folder, damage = RemoteFolder(run.settings, target, after.path, only_adds=only_adds), None
     try:
-        kept = repository.restore(backup, folder, planned.only)
+        kept = shared.restore(repository, backup, folder, route, planned.only)
     except PartlyRestored as error:
         if planned.backup is None:  # a move, whose source has every file
             raise
@@ -209,9 +259,6 @@ def _copy(
         revive(VolumeJobs(run.settings, fleet, after), target, log)
     elif backup.volume != after.id and not planned.only:  # so that it does not count as shrunk
         volume_status.update(run.settings, after.id, size=backup.size, files=backup.files)
-    if after != before:
-        volumes.record_move(run.settings, after)
-        log.info("The old copy stays in %s on %s, unused.", before.path, before.machine)
     text = f"volume {after.name} restored from backup {backup.id} of {before.machine}"
     text = f"a part of {text}" if planned.only or damage else text
     noted = [each for each in fleet if each.name in {before.machine, after.machine}]

@@ -23,7 +23,7 @@ from fleet.backup.volume_problems import is_only_on
 from fleet.backup.volume_repositories import volume_ids
 from fleet.cluster import servers, volumes
 from fleet.cluster.volumes import Volume
-from fleet.compose import records
+from fleet.compose import records, sharing
 from fleet.data_disk import moved_folder
 from fleet.errors import BackupFailed, InvalidRequest, UnknownMachine, Unreachable
 from fleet.models import Frozen, Machine
@@ -32,6 +32,7 @@ from fleet.remote_text import sanitize
 from fleet.settings import Settings
 from tasks.backup import work
 from tasks.backup.waking import wake_keepers
+from tasks.volumes import shared
 from tasks.volumes.backup import holder_of
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.jobs import VolumeJobs
@@ -48,6 +49,8 @@ class Request(Frozen):
     backup: str | None = None
     only: str | None = None
     is_move: bool = False
+    along: tuple[str, ...] = ()
+    """Applications that share its folders, and go to the same machine."""
 
 
 class Plan(Frozen):
@@ -66,10 +69,23 @@ class Plan(Frozen):
     """The volume has no record, and `before` is already its new place."""
     is_beside_backup: bool = False
     choices: tuple[VolumeBackup, ...] = Field(default=(), exclude=True)
+    along: tuple["Plan", ...] = ()
 
 
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
     """Check a request against the machines and the repository. Raises MusterError."""
+    along = sharing.companions(sharing.read(settings), request.name) * request.is_move
+    names, plans = (request.name, *(along or request.along)), list[Plan]()
+    for name in names:
+        other = Request(name=name, to=request.to, is_move=request.is_move)
+        own = request if name == request.name else other
+        plans.append(_plan_one(settings, fleet, own, [x for x in names if x != name]))
+    return plans[0].model_copy(update={"along": tuple(plans[1:])})
+
+
+def _plan_one(
+    settings: Settings, fleet: Sequence[Machine], request: Request, along: Sequence[str]
+) -> Plan:
     placement = volumes.read(settings)
     history = history_of(placement, volume_ids(settings), request.name, request.source)
     if not (history.present or request.is_move):
@@ -92,7 +108,9 @@ def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan
         return Plan(before=before, after=after, is_there=True)
     if after != before:
         _check_target(VolumeJobs(settings, fleet, before), target, after.path, state)
-        require_fit(Cluster(settings, list(fleet)), before.name, target, is_move=request.is_move)
+        cluster = Cluster(settings, list(fleet))
+        require_fit(cluster, before.name, target, is_move=request.is_move, along=along)
+        shared.require_room(before, folder, along)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
     is_beside = is_only_on(repository_of(settings), last.copied_to, target)
     planned = partial(Plan, before=before, after=after, is_beside_backup=is_beside)
@@ -209,7 +227,8 @@ def restore_missing(settings: Settings, machine: Machine) -> list[Volume]:
                     repository.backups(volume) if is_lost else (), datetime.now(UTC)
                 )
                 if backups and not backups[0].is_inconsistent:
-                    repository.restore(backups[0], folder)
+                    route = sharing.route(sharing.read(settings), volume.name, machine.name)
+                    shared.restore(repository, backups[0], folder, shared.if_lost(folder, route))
                     restored.append(volume)
     return restored
 

@@ -109,7 +109,11 @@ function Files({ volume, backups, backup: first = backups[0].id, text = "" }) {
           { title: "", class: "fit", cell: row => volume.machine && button(t("backups.restore"), () => restore(row)) },
         ],
       }),
-      isTop && div("row", button(own.text, () => open([...trail, own]), "quiet")),
+      isTop &&
+        div(
+          "row",
+          button(own.text, () => open([...trail, own]), "quiet"),
+        ),
       count > entries.length && h("small", null, t("backups.more-files", { count })),
       !!unsearched && h("small", null, t("backups.unsearched", { count: unsearched })),
     ];

@@ -13,13 +13,7 @@ import { Age, badge, card, empty, errorNote, heading, loaded, stat, twoLines, up
 import { dialog, toast } from "../components/overlays.js";
 import { runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
-import {
-  backupsOf,
-  filesButton,
-  deletedCard,
-  LinkedRestore,
-  restoreButton,
-} from "../components/volume_backups.js";
+import { backupsOf, deletedCard, filesButton, LinkedRestore, restoreButton } from "../components/volume_backups.js";
 import { div, h } from "../lib/dom.js";
 import { bytes, dotted, MISSING, moment, number, percent, visible } from "../lib/format.js";
 import { label, t } from "../lib/texts.js";
@@ -218,12 +212,16 @@ const volumes = state =>
   );
 
 /** @param {Api["MachineLoss"]} loss */
-function lost({ data, has_only_backups: hasOnlyBackups }) {
+function lost({ data, has_only_backups: hasOnlyBackups, unsaved = [] }) {
   const lines = data.map(({ volume, extent, since }) => {
     const what = volume ? visible(volume) : t("backups.loss-home");
     if (since) return div("", t("backups.loss-changes", { what, time: moment(since) }));
     return div("", h("strong", null, t(extent === "all" ? "backups.loss-all" : "backups.loss-unknown", { what })));
   });
+  for (const { source, applications } of unsaved) {
+    const words = { what: visible(source), names: applications.map(visible).join(", ") };
+    lines.push(div("", h("strong", null, t("backups.loss-unsaved", words))));
+  }
   if (hasOnlyBackups) lines.push(div("", t("backups.loss-backups")));
   return lines.length ? lines : t("backups.loss-none");
 }

@@ -93,9 +93,10 @@ page-backups_loss-home = Musters Daten
 page-backups_loss-changes = { $what }: Änderungen seit { $time }
 page-backups_loss-all = { $what }: alles. Kein anderer Computer hat eine Sicherung.
 page-backups_loss-unknown = { $what }: unbekannt. Die übrige Sicherung ist fehlerhaft, oder ihr Alter ist unbekannt.
+page-backups_loss-unsaved = { $what }, genutzt von { $names }: alles. Es ist in keiner Sicherung.
 page-backups_loss-backups = Alle Sicherungen
 page-backups_loss-none = Kein Volume
-page-backups_loss-help = Dateien außerhalb von Volumes werden nicht gesichert und gehen mit ihrem Rechner verloren.
+page-backups_loss-help = Dateien, die keine Anwendung nutzt, fehlen in der Liste. Sie werden nicht gesichert und gehen mit ihrem Rechner verloren.
 
 page-backups_of-cluster = Sicherungen des Clusters
 page-backups_cluster-help = Jobs, Variablen, Einstellungen und Tokens. Jede Nacht erstellt und 14 Tage in Musters Datenordner aufbewahrt. Musters letzte drei Sicherungen fügen je eine hinzu.

@@ -93,9 +93,10 @@ page-backups_loss-home = Muster's home
 page-backups_loss-changes = { $what }: changes since { $time }
 page-backups_loss-all = { $what }: everything. It has no backup on another computer.
 page-backups_loss-unknown = { $what }: unknown. Its backup elsewhere failed its check or is of unknown age.
+page-backups_loss-unsaved = { $what }, used by { $names }: everything. It is in no backup.
 page-backups_loss-backups = All backups
 page-backups_loss-none = No volume
-page-backups_loss-help = Files outside of volumes are not backed up, and are lost with their machine.
+page-backups_loss-help = Files that no application uses are not listed. They are not backed up, and are lost with their machine.
 
 page-backups_of-cluster = Backups of the cluster
 page-backups_cluster-help = Jobs, variables, settings and tokens. Made every night, and kept in Muster's home for 14 days. Muster's last three backups each add one.

@@ -74,7 +74,7 @@ class BackupSearch:
     def folder(self, typed: str, *, recursive: bool = False) -> list[BackupEntry]:
         """The entries of a folder in the first backup, or the file at the path."""
         backup = self._backups[0]
-        path = self._meant(typed, self._at(backup, typed)).path if typed.strip("/.") else ""
+        path = _meant(typed, self._at(backup, typed), [backup]).path if typed.strip("/.") else ""
         found = self._repository.contents(backup, path, recursive=recursive)
         return [self._placed(each, backup) for each in found]
 
@@ -98,7 +98,7 @@ class BackupSearch:
         """The only entry with this path, or else with this in its name; and whether by name."""
         exact = self.at_path(typed)
         found = exact or ([] if "/" in typed else self.named(typed).entries)
-        return self._meant(typed, found), not exact
+        return _meant(typed, found, self._backups), not exact
 
     def find(self, text: str, below: str = "", seconds: float | None = None) -> BackupFolder:
         """Look for a path if the text has a slash, and else for a part of a name."""
@@ -162,18 +162,20 @@ class BackupSearch:
         shown = self.paths.in_container(entry.path)
         return entry.model_copy(update={"container_path": shown, "backup": backup.id})
 
-    def _meant(self, typed: str, found: Sequence[BackupEntry]) -> BackupEntry:
-        if len(found) == 1:
-            return found[0]
-        first = self._backups[0]
-        words = {"path": sanitize(typed, 200), "volume": first.volume.partition("/")[2]}
-        if not found:
-            key = "backups-lack-path" if self._backups[1:] else "backup-lacks-path"
-            raise localized(InvalidRequest, key, backup=first.id, **words)
-        is_clear = len({each.shown for each in found}) == len(found)
-        names = [sanitize(each.shown if is_clear else each.path, 200) for each in found]
-        listed = ", ".join(names[:_MOST_LISTED] + ["…"] * bool(names[_MOST_LISTED:]))
-        raise localized(InvalidRequest, "backup-several-paths", paths=listed, **words)
+
+def _meant(
+    typed: str, found: Sequence[BackupEntry], searched: Sequence[VolumeBackup]
+) -> BackupEntry:
+    if len(found) == 1:
+        return found[0]
+    words = {"path": sanitize(typed, 200), "volume": searched[0].volume.partition("/")[2]}
+    if not found:
+        key = "backups-lack-path" if searched[1:] else "backup-lacks-path"
+        raise localized(InvalidRequest, key, backup=searched[0].id, **words)
+    is_clear = len({each.shown for each in found}) == len(found)
+    names = [sanitize(each.shown if is_clear else each.path, 200) for each in found]
+    listed = ", ".join(names[:_MOST_LISTED] + ["…"] * bool(names[_MOST_LISTED:]))
+    raise localized(InvalidRequest, "backup-several-paths", paths=listed, **words)
 
 
 def _entry_of(node: dict, root: str) -> BackupEntry:

@@ -55,7 +55,7 @@ def backup_files(
     backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$", examples=["4f2a9c1e"])],
     services: Use,
     path: Annotated[str, Query(max_length=4096)] = "",
-    search: Annotated[str, Query(max_length=255)] = "",
+    search: Annotated[str, Query(max_length=4096)] = "",
     *,
     recursive: Annotated[bool, Query(description="Include its subfolders.")] = False,
     older: Annotated[bool, Query(description=_OLDER)] = False,

@@ -12,7 +12,7 @@ from agent_app.plain_text import one_line
 from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.query.history import time_of
 from catalogue.restores import shown_time
-from catalogue.volume_placing import chosen
+from catalogue.volume_placing import history
 from clients.muster_api import MusterApi
 from fleet.backup.choice import cautions
 from fleet.backup.overview import StoredBackup
@@ -75,8 +75,12 @@ class RestoreTools(ToolSet):
         volume, backups = await self._backups(given)
         language, now = caller.language, datetime.now(self.settings.zone)
         backup = pick(backups, given.get("backup", ""), now)
+        if (path := inner_path(given.get("path", ""))) and not given.get("backup"):
+            found = await self.api.backup_files(backup.id, "", f"./{path}", older=True)
+            having = {each.backup for each in found.entries}
+            backup = next((each for each in backups if each.id in having), backup)
         form = {"restore": volume.id, "backup": backup.id}
-        if path := inner_path(given.get("path", "")):
+        if path:
             await self.api.backup_files(backup.id, path)  # raises if the backup lacks it
             form["only"] = path
         words = {"name": volume.name, "backup": self._named(backup), "path": one_line(path)}
@@ -92,12 +96,13 @@ class RestoreTools(ToolSet):
         if state.repository is None:
             unset = localized(ToolRefused, "backup-unset")
             raise ToolRefused(state.problem) if state.problem else unset
-        _, volume = chosen(state, given["application"], given.get("machine", ""))
         for _ in range(_LISTING_SECONDS):  # the API reads the repository in the background
             if state.listing.read_at or state.listing.error:
                 break
             await asyncio.sleep(1)
             state = await self.api.backups()
+        _, known = history(state, given["application"], given.get("machine", ""))
+        volume = known.volume(known.default[0])
         if found := [each for each in state.listing.backups if each.volume == volume.id]:
             return volume, found
         if state.listing.error:

@@ -57,7 +57,7 @@ async def files(
     backup: Annotated[str, Path(pattern=r"^[0-9a-f]{8}$")],
     services: Use,
     path: Annotated[str, Query(max_length=4096)] = "",
-    search: Annotated[str, Query(max_length=255)] = "",
+    search: Annotated[str, Query(max_length=4096)] = "",
     older: bool = False,
 ) -> BackupFolder:
     """A folder of a volume's backup: the first 500 entries whose names contain `search`.

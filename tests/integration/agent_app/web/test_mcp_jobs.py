@@ -158,10 +158,11 @@ def test_restore_yesterdays_file(mcp: Mcp) -> None:
     assert "3 backups" in mcp("browse_backups", **wiki)
     assert LOST not in mcp("browse_backups", path=folder, **wiki)
     assert LOST in mcp("browse_backups", path=folder, backup="yesterday", **wiki)
-    assert "has no" in mcp("prepare_restore", path=LOST, fails=True, **wiki)
+    assert "has no" in mcp("prepare_restore", path=LOST, backup="newest", fails=True, **wiki)
     assert "No backup matches" in mcp("prepare_restore", backup="9d", fails=True, **wiki)
     mcp("use_tool", name="restore_volume", arguments={"volume": "wiki"}, fails=True)
     link = mcp("prepare_restore", path=LOST, backup="yesterday", **wiki).split()[-1]
+    assert link == mcp("prepare_restore", path=LOST, **wiki).split()[-1]
     with browser_page() as page:
         page.goto(mcp.api("POST", "sign-in-links", {})["url"])
         page.wait_for_selector("#state.good")

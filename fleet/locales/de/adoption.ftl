@@ -19,3 +19,4 @@ change-other-version = { $job } läuft jetzt in einer anderen Version als zuletz
 restore-older-version = Diese Sicherung ist älter als die letzte Änderung an { $job } ({ $time }), also kehrt { $job } zu einer ÄLTEREN VERSION der Compose-Datei und der Images zurück. Stelle die Anwendung danach für die jetzige erneut bereit.
 restore-version-of = Das ist die Version vom { $time }.
 restore-older-images = Images, die zu dieser Version zurückkehren: { $images }
+update-other-version = { $job } läuft jetzt in einer anderen Version als zuletzt bereitgestellt. Das Update bringt auch die Compose-Datei jener Bereitstellung zurück.

@@ -19,3 +19,4 @@ change-other-version = { $job } now runs another version than the one you last d
 restore-older-version = This backup is older than the last change to { $job } ({ $time }), so { $job } returns to an OLDER VERSION of its Compose file and images. Deploy it again afterwards for the present one.
 restore-version-of = That is the version of { $time }.
 restore-older-images = Images that return to that version: { $images }
+update-other-version = { $job } now runs another version than the one you last deployed. The update also brings back the Compose file of that deployment.

@@ -5,10 +5,11 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import UTC, datetime
+from functools import partial
 from typing import NamedTuple
 
-from catalogue import older_version
-from catalogue.operation import Change, Cluster, Disturbance, refusal
+from catalogue import older_version, shared_folders
+from catalogue.operation import Change, Cluster, refusal
 from catalogue.restores import shown_time
 from clients.cluster import backups, connection, recovery, voters
 from clients.cluster.workload import control_node
@@ -22,9 +23,8 @@ from fleet.backup.repository import Repository, is_configured, is_on, keepers, r
 from fleet.cluster import replacement, servers, volumes
 from fleet.cluster.job_history import history_of
 from fleet.cluster.replacement import Fate, Lost, Rebuild
-from fleet.compose import fit, records
+from fleet.compose import fit, records, sharing
 from fleet.compose.application import Application
-from fleet.compose.privileges import machine_bound
 from fleet.errors import HostKeysChanged, InvalidRequest, Unreachable, VerificationFailed
 from fleet.messages import Text, paragraphs
 from fleet.models import Machine
@@ -132,10 +132,18 @@ def change(cluster: Cluster, name: str) -> Change:
     hosts = _hosts(cluster, outage, placement) if lost else []
     here, silent = {x.name: x for x in outage.here}, outage.silent(cluster.fleet)
     keeper = _only_keeper(settings, outage.here, silent)
-    fates = list(replacement.assign(lost, placement, here, hosts, keeper))
+    users = sharing.read(settings)
+    groups = sharing.groups(users, [each.volume.name for each in lost])
+    cost = partial(shared_folders.drawbacks, users, dead.name)
+    fates = list(
+        replacement.assign(lost, placement, here, hosts, keeper, groups=groups, drawbacks=cost)
+    )
     going = [each for each in fates if each.target]
     moved = replacement.read(settings, dead).moved(placement, dead.name)
     lines = [*(line for each in fates for line in _of_volume(settings, each)), *warnings]
+    targets = {each.lost.volume.name: each.target for each in going}
+    shared, disturbs = shared_folders.of_replacement(users, dead.name, targets)
+    lines += shared
     if beside := ", ".join(x.lost.volume.name for x in going if x.target == keeper):
         lines.append(Text("replace-beside-backups", names=beside, machine=keeper))
     lines += _also_down(placement, [each for each in silent if each.id != dead.id])
@@ -146,14 +154,13 @@ def change(cluster: Cluster, name: str) -> Change:
         return Change(paragraphs(lines), is_needed=False)
     lines += [Text("replace-finishes", volume=x.name, target=x.machine) for x in moved]
     lines += [*_of_cluster(settings, outage), *_of_machine(settings, dead)]
-    applications = filter(None, (each.lost.application for each in going))
-    left = sorted({path for each in applications for path in machine_bound(each.config)})
     restores = [f"{x.lost.volume.name} {x.target} {x.lost.saved_at:%FT%T%z}" for x in going]
     pins = {"machine": dead.name, "repair": outage.repair, "restores": restores}
     return Change(
         paragraphs(lines),
-        Disturbance(abandons=tuple(left), machine=dead.name),
+        disturbs.pop(dead.name),
         pins={key: value for key, value in pins.items() if value},
+        others=disturbs,
     )
 
 

@@ -18,7 +18,7 @@ from fleet.backup.overview import cluster_folder
 from fleet.backup.repository import own_kit, repository_of, write_kit
 from fleet.cluster import credentials, replacement, servers, volumes
 from fleet.cluster.replacement import Rebuild, Record
-from fleet.compose import records
+from fleet.compose import records, sharing
 from fleet.compose.job import job_of
 from fleet.compose.release import url_of
 from fleet.errors import DeploymentFailed, MusterError
@@ -78,7 +78,8 @@ def replace_machine(
             recover_cluster.fn()
         failures = _each(_restores(run, dead, wanted, accept or []), log)
         label_run([machine])
-    failures |= _each((x for x in _checks(run, outage, repair, log) if x[0] not in failures), log)
+    failed = {name for names in failures for name in names.split(", ")}
+    failures |= _each((x for x in _checks(run, outage, repair, log) if x[0] not in failed), log)
     if failures:
         raise DeploymentFailed(
             " ".join(f"{name} is not back: {error}" for name, error in failures.items()),
@@ -152,17 +153,19 @@ def _restores(run: Run, dead: Machine, wanted: Sequence[Sequence[str]], accept: 
     placement = volumes.read(run.settings)
     # The only jobs that a restore stops are those on the dead machine.
     restore = partial(restore_volume.fn, source=dead.name, accept=[*accept, "job"])
+    remaining = {each.name: each for each in placement.on(dead.name)}
+    targets = {name: target for name, target, _ in wanted if name in remaining}
+    times = {name: datetime.fromisoformat(time) for name, _, time in wanted}
 
-    def from_backup(volume: volumes.Volume, target: str, time: str) -> None:
-        _require_backup(run, volume, datetime.fromisoformat(time))
-        restore(volume.name, to=target)
+    def from_backups(first: str, *along: str) -> None:
+        for name in (first, *along):
+            _require_backup(run, remaining[name], times[name])
+        restore(first, to=targets[first], along=list(along))
 
     for each in replacement.read(run.settings, dead).moved(placement, dead.name):
         yield each.name, partial(restore, each.name, to=each.machine)
-    remaining = {each.name: each for each in placement.on(dead.name)}
-    for name, target, time in wanted:
-        if name in remaining:
-            yield name, partial(from_backup, remaining[name], target, time)
+    for names in sharing.journeys(sharing.read(run.settings), targets):
+        yield ", ".join(names), partial(from_backups, *names)
 
 
 @step("find the backup")

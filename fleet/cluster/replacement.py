@@ -1,8 +1,9 @@
 """Where a dead member's volumes go, and the record of its replacement."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
@@ -122,28 +123,48 @@ def assign(
     machines: Mapping[str, Machine],
     hosts: Sequence[fit.Host],
     keeper: str = "",
+    *,
+    groups: Sequence[Sequence[str]] = (),
+    drawbacks: Callable[[Sequence[str], Machine], int] = lambda *_: 0,
 ) -> Iterator[Fate]:
-    """Largest first, each goes where most memory is left. Pure.
+    """Largest first, each goes where it has the fewest drawbacks and most memory is left. Pure.
 
-    The control node comes after the others, and the `keeper` of the only backups last.
+    The control node comes after the others, and the `keeper` of the only backups last. The volumes
+    of each of the `groups` go to one machine, if any has room for them all.
     """
-
-    def rank(host: fit.Host) -> tuple[bool, bool, int, str]:
-        return host.name == keeper, host.is_control_node, -host.free_mb, host.name
-
     left = {each.name: each for each in hosts}
-    for each in sorted(lost, key=lambda x: (-memory_mb(x.application), x.volume.name)):
-        if not each.saved_at:
-            yield Fate(each, obstacles=(Text("replace-no-backup"),))
-            continue
-        ranked = sorted(left.values(), key=rank)
-        found = {x.name: _obstacles(each, placement, machines[x.name], x) for x in ranked}
-        if host := next((x for x in ranked if not found[x.name]), None):
-            left[host.name] = _with(host, each.application)
-            yield Fate(each, host.name)
+
+    def rank(names: Sequence[str], x: fit.Host) -> tuple[int, bool, bool, int, str]:
+        cost = drawbacks(names, machines[x.name])
+        return cost, x.name == keeper, x.is_control_node, -x.free_mb, x.name
+
+    def place(group: Sequence[Lost]) -> Iterator[Fate]:
+        reasons = list[Text]()
+        for host in sorted(left.values(), key=partial(rank, [x.volume.name for x in group])):
+            found, filled = list[Text](), host
+            for each in group:
+                found += _obstacles(each, placement, machines[host.name], filled)
+                filled = _with(filled, each.application)
+            if not found:
+                left[host.name] = filled
+                yield from (Fate(each, host.name) for each in group)
+                return
+            reasons.append(found[0])
+        if group[1:]:
+            yield from (fate for each in group for fate in place([each]))
         else:
-            reasons = tuple(texts[0] for texts in found.values())[:3]
-            yield Fate(each, obstacles=reasons or (Text("replace-no-host"),))
+            yield Fate(group[0], obstacles=tuple(reasons[:3]) or (Text("replace-no-host"),))
+
+    def size(group: Sequence[Lost]) -> tuple[int, str]:
+        return -sum(memory_mb(each.application) for each in group), group[0].volume.name
+
+    grouped = [[x for x in lost if x.saved_at and x.volume.name in names] for names in groups]
+    single = [[each] for each in lost if not any(each in group for group in grouped)]
+    for group in sorted((each for each in (*grouped, *single) if each), key=size):
+        if group[0].saved_at:
+            yield from place(group)
+        else:
+            yield Fate(group[0], obstacles=(Text("replace-no-backup"),))
 
 
 def _obstacles(lost: Lost, placement: Placement, machine: Machine, host: fit.Host) -> list[Text]:

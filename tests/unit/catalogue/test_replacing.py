@@ -190,7 +190,7 @@ def test_no_more_is_lost_than_was_approved(parts, settings):
 def test_a_returned_machines_remaining_data_is_named(parts, house, settings, monkeypatch):
     parts.run()
     runner = Mock(describe=lambda path: Mock(exists=path != "/srv/photos"))
-    monkeypatch.setattr(differences, "Shell", Mock())
+    monkeypatch.setattr(differences, "Shell", lambda _, on: Mock(settings=settings, machine=on))
     monkeypatch.setattr(differences, "Runner", lambda _: runner)
     monkeypatch.setattr(differences, "_in_use", lambda *_: ())
     (found,) = differences.left_over(Mock(settings=settings), house.fleet[0])

@@ -146,10 +146,11 @@ def _summary(status: ClusterStatus) -> Iterator[Text]:
     elif status.lacks_nomad:
         yield Text("cluster-no-nomad")
     else:
-        servers, names, leader = len(status.servers), _names(status.servers), status.leader.name
-        clients = sum(each.is_alive and not each.is_server for each in status.members)
-        yield Text("cluster-works", servers=servers, names=names, clients=clients, leader=leader)
-        key = "cluster-tolerance" if failure_tolerance(servers) else "cluster-too-small"
+        alive = [each for each in status.members if each.is_alive or each.leads]
+        servers = [each for each in alive if each.is_server]
+        counts = {"servers": len(servers), "clients": len(alive) - len(servers)}
+        yield Text("cluster-works", names=_names(servers), leader=status.leader.name, **counts)
+        key = "cluster-tolerance" if failure_tolerance(len(status.servers)) else "cluster-too-small"
         yield Text(key, count=status.may_fail)
     yield from (Text("cluster-stray", name=name) for name in status.strays)
     if off := [member for member in status.members if member.is_off]:

@@ -44,7 +44,11 @@ def cluster(names: str, *, servers: int, leads: str | None, dead: str = "") -> C
         (
             cluster("abc", servers=3, leads="b", dead="c"),
             False,
-            ("No other server may fail now.", "c does not answer. Switch it on, or retire it"),
+            (
+                "2 servers (a, b).",
+                "No other server may fail now.",
+                "c does not answer. Switch it on, or retire it",
+            ),
             ("Im Moment darf kein Server ausfallen.", "c antwortet nicht. Schalte ihn ein"),
         ),
         (

@@ -48,7 +48,7 @@ def changing(
 def refresh(run: Run, name: str) -> None:
     """Ask the machines again after a change to `name`, which may now use a left-over folder."""
     settings, began, findings = run.settings, time.time(), list[Finding]()
-    with suppress(MusterError):  # the hourly check reports it
+    with suppress(MusterError, OSError):  # the hourly check reports it
         placement, record = volumes.read(settings), records.read(settings.home, name)
         members, names = servers.members(run.records.fleet()), {name}
         for machine in (each for each in members if each.health.status not in {"off", "offline"}):

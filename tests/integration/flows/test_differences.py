@@ -3,28 +3,34 @@
 import logging
 import os
 import shutil
+import sys
 import time
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from types import SimpleNamespace as Fake
+from unittest.mock import Mock
 
 import pytest
 
 from catalogue import deploying, older_version
 from catalogue.operation import Cluster
 from clients.cluster import volume_jobs
+from clients.ssh.compose import Runner
 from fleet import todo
 from fleet.cluster import adoption, replacement, servers, volumes
 from fleet.cluster.deployments import Plan
 from fleet.compose import records
 from fleet.compose.application import Application
+from fleet.compose.changes import Comparison
 from fleet.compose.release import release_of
 from fleet.configuration.job_files import JobFile
+from fleet.errors import InvalidRequest
 from fleet.registry import machines
 from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.settings import CHECKOUT, Settings
 from flows.runtime.runs import Run
-from flows.steps import differences, reconcile
+from flows.steps import applications, differences, reconcile
 from tests.support.loopback_member import loopback_member
 from tests.support.sample_fleet import add_machine
 
@@ -129,6 +135,39 @@ def test_a_restore_reports_other_images_at_once_but_not_the_same_version(house, 
     with differences.changing(house.run, "wiki", "restoring"):
         house.machine_has(restored)
     assert differs == ("another version" in house.needs_owner())
+
+
+@pytest.fixture
+def deploy(house, monkeypatch):
+    """The flow's deployment. The registry, Docker, the backup and the start are fakes."""
+    runner = (sys.executable, "-Bu", str(CHECKOUT / "roles/compose/files/muster-compose"))
+    monkeypatch.setattr("clients.ssh.compose.RUNNER", runner)
+    monkeypatch.setattr(Runner, "compare", lambda *_: Comparison())
+    monkeypatch.setattr(Runner, "pull", lambda _, __, pins: dict.fromkeys(pins.values(), ()))
+    monkeypatch.setattr(Runner, "discard", lambda *_: None)
+    monkeypatch.setattr(applications, "run_step", lambda _, work: work())
+    for name in "certify", "is_configured":
+        monkeypatch.setattr(applications, name, lambda *_: True)
+    fakes = {"_prepare": house.machine, "_back_up": "0" * 8, "_works": True, "_start": None}
+    for name, result in fakes.items():
+        monkeypatch.setattr(applications.Lifecycle, name, Mock(return_value=result))
+    return partial(applications.Lifecycle(house.run, LOG, Mock(), "wiki").deploy, detach=True)
+
+
+@pytest.mark.parametrize("is_home_older", [False, True])
+def test_a_deployment_backs_up_the_version_that_really_runs(house, deploy, is_home_older):
+    house.machine_has(OLD)
+    waiting = OLD.file.model_copy(update={"awaits_data": True})
+    if is_home_older:
+        records.write(house.settings.home, records.Record(present=records.Version(file=waiting)))
+    else:
+        house.check()()
+    with pytest.raises(InvalidRequest, match="already started"):
+        deploy(waiting)
+    deploy(NEW.file)
+    assert OLD == records.read(house.settings.home, "wiki").way_back.version
+    assert '"SIGNUPS": "false"' in (house.folder / "release.json").read_text()
+    assert "" == house.needs_owner()
 
 
 def test_the_advice_to_delete_follows_a_move_back(house):

@@ -81,7 +81,10 @@ class Notifier(WorkerThread):
             if (key := alerts.key_of(finding)) in tracked and finding.kind != "approval"
         }
         advanced = list(alerts.advance(known, present, now, self._timing))
-        audible = [each for each in advanced if each.closed_at or each.key in shown]
+        # The owner has given these machines up: that is no news, and their old advice is void.
+        lost = {key: each for key, each in shown.items() if each.kind == "machine_lost"}
+        void = {alerts.key_of(by_id[name]) for each in lost.values() for name in each.consequences}
+        audible = [each for each in advanced if each.closed_at or each.key in shown.keys() - lost]
         due = alerts.due(audible, now, self._timing)
         self._alerts = alerts.marked(advanced, due, has_targets=bool(self.senders))
         if self.senders:
@@ -102,7 +105,8 @@ class Notifier(WorkerThread):
                 sender.queue(news)
         self._save(known)
         try:
-            new, staying = alerts.todo_entries(advanced, shown, now, self._timing)
+            listed = [each for each in advanced if each.key in shown or each.key not in void]
+            new, staying = alerts.todo_entries(listed, shown, now, self._timing)
             gone = todo.no_longer_found(alerts.HEALTH, staying, now)
             todo.update(self._settings.todo_file, new, gone, redact)
         except OSError as error:

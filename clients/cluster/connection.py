@@ -9,15 +9,13 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 from urllib.parse import urlsplit
 
-from pydantic import SecretStr
-
 from clients.cluster import agent_tokens
 from clients.cluster.consul import Consul
 from clients.cluster.nomad import Node, Nomad
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
-from fleet.cluster import credentials, runners, volumes
+from fleet.cluster import credentials, replacement, runners, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
 from fleet.error_details import quoting, split_details, without_details
@@ -125,7 +123,7 @@ async def read_status(
     async with connect(settings, known) as neighbours:
         if not neighbours.leader:
             here = await answering(settings, known)
-            return ClusterStatus(members=tuple(_leaderless(settings, m, here) for m in known))
+            return _status(settings, known, [_leaderless(settings, m, here) for m in known])
         alive = await neighbours.consul.alive()
         peers = await neighbours.consul.peers()
         voters, nodes = [set(peers)], None
@@ -152,7 +150,20 @@ async def read_status(
             is_draining=any(node.is_drained and node.name == machine.name for node in nodes or ()),
         )
 
-    return ClusterStatus(members=tuple(map(member, known)))
+    return _status(settings, known, list(map(member, known)), voters)
+
+
+def _status(
+    settings: Settings,
+    known: Sequence[Machine],
+    members: Sequence[Member],
+    voters: Sequence[set[str]] = (),
+) -> ClusterStatus:
+    roles = {each.name: each.is_server for each in members}
+    strays = {name for each in voters for name in cluster.strays(each, roles)}
+    missing = {each.name for each in ClusterStatus(members=tuple(members)).missing}
+    aftermath = replacement.aftermath(settings, [each for each in known if each.name in missing])
+    return ClusterStatus(members=tuple(members), strays=tuple(sorted(strays)), aftermath=aftermath)
 
 
 async def ensure_agent_tokens(settings: Settings, machines: Sequence[Machine]) -> int:
@@ -288,7 +299,10 @@ async def _try(
     try:
         async with tunnel(settings, server, _CONSUL_PORT, _NOMAD_PORT) as (consul_port, nomad_port):
             consul = await _authenticated(
-                settings, "consul", tokens.consul, partial(_consul, settings, server, consul_port)
+                settings,
+                "consul",
+                tokens.consul,
+                partial(Consul.on_port, settings, server.name, consul_port),
             )
             url = f"http://127.0.0.1:{nomad_port}"
             nomad = await _authenticated(
@@ -303,11 +317,6 @@ async def _try(
             await asyncio.Event().wait()
     except Exception as error:  # `_best` waits for an answer of each server
         answers.put_nowait(error)
-
-
-def _consul(settings: Settings, server: Machine, port: int, token: str) -> Consul:
-    address = {"consul_url": f"http://127.0.0.1:{port}", "consul_token": SecretStr(token)}
-    return Consul(settings.model_copy(update=address), machine=server.name)
 
 
 async def _authenticated(

@@ -7,7 +7,7 @@ import { ApplicationCommand } from "../components/application_command.js";
 import { applicationFacts } from "../components/application_facts.js";
 import { ApplicationFiles } from "../components/application_files.js";
 import { button, link, select } from "../components/controls.js";
-import { addresses, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
+import { addresses, hasLog, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
 import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { LogViewer, linesOf } from "../components/log_viewer.js";
 import { jobActions } from "../components/operations.js";
@@ -97,7 +97,8 @@ function Instances({ name, source }) {
           updated(report),
         ),
     !!report.data?.containers.length && containers(report.data.containers),
-    session.value.me?.logs ? h(JobLog, { key: name, name, source }) : h("p", { class: "dim" }, t("logs.denied")),
+    hasLog(job) &&
+      (session.value.me?.logs ? h(JobLog, { key: name, name, source }) : h("p", { class: "dim" }, t("logs.denied"))),
   ];
 }
 

@@ -11,8 +11,8 @@ from fleet.errors import MusterError
 from fleet.remote_text import sanitize
 
 _LONGEST_OUTPUT = 400
-# The closing bracket is missing if the text was cut.
-_MARKED = re.compile(r" ?\[Details: ((?:[^\[\]\n]|\[[^\[\]\n]*\]?)*)\]?")
+# The closing bracket is missing if the text was cut. A full stop after it would be a second one.
+_MARKED = re.compile(r" ?\[Details: ((?:[^\[\]\n]|\[[^\[\]\n]*\]?)*)\]?\.?")
 _BRACKETS = re.compile(r"(\[[^\[\]]*\])|[\[\]]")
 
 

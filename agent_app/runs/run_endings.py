@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from fleet.error_details import split_details, with_details
 from agent_app.plain_text import one_line, plain
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
@@ -65,7 +66,8 @@ def results_text(results: Sequence[MachineResult], language: str) -> str:
         if output and result.outcome == "ran" and not result.notes:
             lines.append(bullet + translate("output-of", language, machine=result.machine))
         else:
-            lines.append(bullet + one_line(result.sentence(language), 500))
+            sentence, details = split_details(result.sentence(language))
+            lines.append(bullet + with_details(one_line(sentence, 500), details))
         lines += [code_block(output, SHOWN_CHANGES // len(shown))] if output else []
     if more := len(results) - len(shown):
         lines.append(translate("list-more", language, count=more))

@@ -4,7 +4,7 @@ import { language, t } from "./texts.js";
 
 export const MISSING = "–";
 
-const DETAILS = / ?\[Details: ((?:[^[\]\n]|\[[^[\]\n]*\]?)*)\]?/g;
+const DETAILS = / ?\[Details: ((?:[^[\]\n]|\[[^[\]\n]*\]?)*)\]?\.?/g;
 
 /** An error's text without raw output, and that output. See fleet/error_details.py. @param {string} text */
 export const splitDetails = text => [

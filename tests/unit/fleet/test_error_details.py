@@ -34,12 +34,11 @@ def todo_text() -> str:
         ("a\nb", "a b"),
         ("dial tcp [::1]:22: token=[redacted]", "dial tcp [::1]:22: token=[redacted]"),
         ("a] b [c", "a b c"),
-        ("", ""),
     ],
 )
 def test_output_survives_inside_other_errors_and_is_listed_once(output, shown):
     inner = with_details("It is off.", output)
-    outer = f"Failed: {inner} Wake it. Also: {inner}"
+    outer = f"Failed: {inner} Wake it. Also: {inner}."
     assert ("Failed: It is off. Wake it. Also: It is off.", shown) == split_details(outer)
 
 

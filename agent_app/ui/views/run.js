@@ -3,13 +3,13 @@
 import { useRun } from "../api/queries.js";
 import { action } from "../components/actions.js";
 import { externalLink } from "../components/controls.js";
-import { badge, card, errorNote, heading, loaded, twoLines, updated } from "../components/layout.js";
+import { badge, card, errorNote, explained, heading, loaded, twoLines, updated } from "../components/layout.js";
 import { LogViewer } from "../components/log_viewer.js";
 import { markdown } from "../components/markdown.js";
 import { requester, runTitle } from "../components/runs.js";
 import { table } from "../components/table.js";
 import { div, h } from "../lib/dom.js";
-import { dotted, moment, visible } from "../lib/format.js";
+import { dotted, moment, splitDetails, visible } from "../lib/format.js";
 import { label, local, t } from "../lib/texts.js";
 
 /** @param {number} level of Python's logging */
@@ -34,7 +34,7 @@ const results = rows =>
         {
           title: t("machine"),
           cell: row => [
-            twoLines(row.machine, local(row.texts) ?? dotted(label("status", row.outcome), row.detail)),
+            twoLines(row.machine, explained(local(row.texts) ?? dotted(label("status", row.outcome), row.detail))),
             [row.stdout, row.stderr].map(text => text && h("pre", { tabIndex: 0 }, visible(text))),
           ],
         },
@@ -70,7 +70,8 @@ export function Run({ path: [id] }) {
         run.retryable && action("retry_run", { run: id }, "primary"),
         isActive && action("cancel_run", { run: id }),
       ),
-      errorNote(run.cause),
+      // A machine's result has its own Details.
+      errorNote(run.cause && run.results.length ? splitDetails(run.cause)[0] : run.cause),
       isActive && h("progress", { max: 100, value: run.progress, "aria-label": t("progress") }),
       [...new Set(run.results.map(each => each.step))].map(step =>
         results(run.results.filter(each => each.step === step)),

@@ -92,7 +92,7 @@ function current(messages) {
   // The notice "run-waits:ID" holds until the outcome "run:ID", and likewise for an approval.
   const isOver = (/** @type {string} */ key) => key.includes("-waits:") && keys.has(key.replace("-waits:", ":"));
   // A run that failed here also reports its successful retry here.
-  const failed = new Set(messages.filter(({ meta }) => meta?.button === "failed" && meta.run).map(each => each.meta?.run));
+  const failed = new Set(messages.map(({ meta }) => meta?.button === "failed" && meta.run).filter(Boolean));
   const isQuiet = (/** @type {Api["Message"]} */ { meta }) =>
     meta?.button === "denied" || (meta?.button === "ok" && !failed.has(meta.run));
   return messages.filter(message => !isQuiet(message) && !isOver(String(message.meta?.key)));

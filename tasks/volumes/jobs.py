@@ -12,7 +12,6 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from typing import TypeVar
 
-from catalogue.operation import Disturbance
 from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
@@ -21,8 +20,6 @@ from clients.cluster.volume_jobs import Mount
 from fleet.cluster import volumes
 from fleet.cluster.job_history import history_of
 from fleet.cluster.volumes import Volume
-from fleet.compose import records
-from fleet.compose.privileges import machine_bound
 from fleet.errors import BackupFailed, DeadlineExceeded, MusterError
 from fleet.failure_output import cause_in
 from fleet.host import locks
@@ -50,14 +47,6 @@ class VolumeJobs:
 
     def mounts(self) -> list[Mount]:
         return self.ask(self._mounts)
-
-    def disturbances(self, after: Volume | None = None) -> dict[str, Disturbance]:
-        """What `stopped` does, for the guard. `after` is the volume in its new place."""
-        before, jobs = self.volume, (each.job for each in self.mounts())
-        moves = after and after.machine != before.machine
-        record = moves and records.read(self.settings.home, before.name)
-        left = machine_bound(record.present.application.config) if record else ()
-        return {before.machine: Disturbance(interrupts=tuple(jobs), abandons=left)}
 
     def holders(self) -> list[Machine]:
         """The machines with a volume of this name. Nomad cannot tell their volumes apart."""

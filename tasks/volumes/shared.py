@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from pydantic import BaseModel, ValidationError
 
+from clients.backup_search import release_in
 from clients.ssh.shell import Shell
 from fleet.backup import volume_status
 from fleet.backup.volume_backups import VolumeBackup
@@ -22,7 +23,6 @@ from fleet.errors import BackupFailed, InvalidRequest
 from fleet.failure_output import cause_in
 from fleet.messages import localized, translate
 from fleet.remote_text import sanitize
-from tasks.volumes.applications import release_in
 from tasks.volumes.folder import RemoteFolder
 from tasks.volumes.repository import PartlyRestored, VolumeRepository
 
@@ -65,7 +65,7 @@ def restore(
     """Like `repository.restore`. The applications that the route disturbs must be stopped."""
     if not (route.written or route.brought or route.foreign):
         return repository.restore(backup, folder, only)
-    joined, layout = _joined_in(repository, backup, folder), folder.layout()
+    joined, layout = _joined_in(repository, backup), folder.layout()
     outside = {place_of(path): _direct(folder, path) for path in route.written}
     for path in {*joined, *(x.path for x in route.folders)} - {*route.written}:
         place = place_of(path)
@@ -91,12 +91,10 @@ def left_over(shell: Shell, name: str) -> list[str]:
     ]
 
 
-def _joined_in(
-    repository: VolumeRepository, backup: VolumeBackup, folder: RemoteFolder
-) -> list[str]:
+def _joined_in(repository: VolumeRepository, backup: VolumeBackup) -> list[str]:
     """The version in a backup may have backed up other folders than the present one."""
     try:
-        release = _Release.model_validate_json(release_in(folder.settings, repository, backup))
+        release = _Release.model_validate_json(release_in(repository, backup))
     except ValidationError:
         return []
     return [path for path in release.joined if path.startswith("/") and path.isprintable()]

@@ -38,7 +38,9 @@ def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
     # A restored volume can have other mounts than the last deployment.
     can_compare = runner.survey().is_prepared
     lost = runner.compare(volume.path, present.application).unmounted if can_compare else ()
-    preview = paragraphs([Text("application-will-update", job=name), *lines])
+    is_other = bool(runner.describe(volume.path).other_than(present))
+    notes = [Text("update-other-version", job=name)] * is_other
+    preview = paragraphs([Text("application-will-update", job=name), *lines, *notes])
     actor = yield Change(preview, Disturbance(abandons=lost, machine=volume.machine * bool(lost)))
     actor.application(name).update(new)
     return actor.result(name, "application-updated", detail=", ".join(newer))

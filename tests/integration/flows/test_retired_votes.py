@@ -1,0 +1,138 @@
+"""Machines that were retired get no vote from real Consul and Nomad servers."""
+
+import asyncio
+import inspect
+import runpy
+from contextlib import nullcontext
+from unittest.mock import Mock
+
+import pytest
+
+from catalogue import replacing
+from catalogue.operation import Cluster
+from clients.cluster import connection, voters
+from fleet.cluster import credentials
+from fleet.errors import InvalidRequest
+from fleet.settings import CHECKOUT
+from flows.steps import join_cluster, leave_cluster, stray_voters
+from tests.support.quorum import Quorum
+from tests.support.waiting import wait_for
+
+is_replaced = runpy.run_path(str(CHECKOUT / "roles/consul/files/check_replaced.py"))["is_replaced"]
+SECONDS = 180
+
+
+@pytest.fixture
+def pcs(request, settings, tmp_path, monkeypatch):
+    pcs = Quorum(settings, tmp_path, getattr(request, "param", credentials.PROGRAMS))
+    monkeypatch.setattr(connection, "tunnel", pcs.fake_tunnel)
+    monkeypatch.setattr(voters, "tunnel", pcs.fake_tunnel)
+    monkeypatch.setattr(voters.ssh, "run", pcs.fake_ssh)
+    monkeypatch.setattr(join_cluster, "run_step", lambda _, call: call())
+    fakes = {
+        "machines_held": lambda *_: nullcontext(),
+        "join_cluster": lambda _, names, __: join(pcs, names),
+        "_remove_member": inspect.unwrap(leave_cluster._remove_member),
+    }
+    for name, fake in fakes.items():
+        monkeypatch.setattr(leave_cluster, name, fake)
+    yield pcs
+    pcs.switch_off(*pcs.agents)
+
+
+def run_of(pcs):
+    records = Mock(fleet=lambda: list(pcs.fleet.values()), retired=lambda: pcs.retired)
+    return Mock(settings=pcs.settings, records=records)
+
+
+def status_of(pcs):
+    return asyncio.run(connection.read_status(pcs.settings, list(pcs.fleet.values())))
+
+
+def wait_for_voters(pcs, *names):
+    expected = [{*names}] * len(pcs.programs)
+    wait_for(f"the voters {names}", lambda: expected == pcs.voters("c"), SECONDS)
+
+
+def join(pcs, names):
+    pcs.configure(names)
+    wait_for_voters(pcs, *names)
+
+
+def assert_that_only_a_new_server_gets_a_vote(pcs):
+    """`d` comes last, so its vote shows that the leaders have considered `a` and `b`."""
+
+    def have_joined():
+        return all({"a", "b"} <= pcs.votes("c", each).keys() for each in pcs.programs)
+
+    wait_for("the retired machines to be peers", have_joined, SECONDS)
+    pcs.add(d="server")
+    wait_for("the vote of d", lambda: all("d" in each for each in pcs.voters("c")), SECONDS)
+    wait_for_voters(pcs, "c", "d")
+    pcs.switch_off("a", "b")
+    pcs.switch_on("c")  # a new election
+    wait_for_voters(pcs, "c", "d")
+
+
+def test_servers_that_were_retired_while_dead_return_without_a_vote(pcs):
+    pcs.add(a="server", b="server", c="server")
+    wait_for_voters(pcs, "a", "b", "c")
+    wait_for("the members' metadata", lambda: has_metadata(pcs), SECONDS)
+    pcs.switch_off("a", "b", "c")
+    pcs.label({pcs.fleet[name].id: "client" for name in "ab"})
+    for agent in pcs.agents["c"].values():
+        agent.keep_only_itself()
+    join(pcs, ["c"])
+    for name in "ab":
+        leave_cluster.leave_cluster(run_of(pcs), pcs.fleet[name], Mock())
+        del pcs.fleet[name]
+    pcs.switch_on("a", "b")  # as if they had booted before the others, and could ask nobody
+    assert_that_only_a_new_server_gets_a_vote(pcs)
+    port = pcs.agents["c"]["consul"].rpc
+    refused = [x for x in "abd" if all(is_replaced(p, pcs.folder / x, port) for p in pcs.programs)]
+    assert ["a", "b"] == refused
+
+
+def has_metadata(pcs):
+    async def ask():
+        async with connection.led(pcs.settings, list(pcs.fleet.values())) as neighbours:
+            return any("nomad" in each.meta for each in await neighbours.consul.nodes())
+
+    return asyncio.run(ask())
+
+
+def test_the_repair_takes_the_votes_of_a_retired_majority_but_not_of_strangers(pcs):
+    pcs.add(a="server", b="server", c="server")
+    wait_for_voters(pcs, "a", "b", "c")
+    wait_for("the members' metadata", lambda: has_metadata(pcs), SECONDS)
+    gone, here = [pcs.fleet.pop(name) for name in "ab"], [pcs.fleet["c"]]
+    status = status_of(pcs)
+    assert (("a", "b"), False) == (status.strays, status.is_healthy)
+    assert "a is no member, but has a vote" in " ".join(status.sentences())
+
+    kept = stray_voters.expel_strays(run_of(pcs), status, here, Mock())
+    assert ["a", "b"] == [each.where for each in kept if "muster machine add" in each.text]
+    wait_for_voters(pcs, "a", "b", "c")
+
+    pcs.retired += gone
+    for machine in gone:  # as an earlier release left them
+        credentials.forget(pcs.settings, machine)
+    assert [] == stray_voters.expel_strays(run_of(pcs), status, here, Mock())
+    assert_that_only_a_new_server_gets_a_vote(pcs)
+    assert () == status_of(pcs).strays
+
+
+@pytest.mark.parametrize("pcs", [["consul"]], indirect=True)
+def test_the_only_server_is_not_replaced_while_a_client_hears_it(pcs, monkeypatch):
+    monkeypatch.setattr(replacing, "_answers", lambda *_: False)  # only its SSH is down
+    monkeypatch.setattr(replacing, "control_node", lambda _: None)
+    pcs.add(c="server", d="client")
+    cluster, client = Cluster(pcs.settings, list(pcs.fleet.values())), pcs.agents["d"]["consul"]
+    wait_for(
+        "the client to register", lambda: "Synced node info" in client.log.read_text(), SECONDS
+    )
+    with pytest.raises(InvalidRequest, match="c still answers"):
+        replacing.look(cluster, "c")
+    pcs.switch_off("c")
+    wait_for("the client to miss it", lambda: "MemberFailed: c" in client.log.read_text(), SECONDS)
+    assert "rebuild on d" == replacing.look(cluster, "c").repair

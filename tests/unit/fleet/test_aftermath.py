@@ -41,9 +41,8 @@ def house(settings, make_registry):
         fleet = machines.listing(session)
     credentials.folder_of(settings).mkdir(parents=True, exist_ok=True)
     volumes.set_given(settings, "pc-2", {"ledger": volumes.Folder(path="/srv/ledger")})
-    volume_status.record(
-        settings, *volumes.read(settings).volumes, volume_status.Latest(saved_at=now)
-    )
+    ledger = volumes.read(settings).choose("ledger")
+    volume_status.record(settings, ledger, volume_status.Latest(saved_at=now))
     write_kit(own_kit(settings), Repository(address="sftp:pc-3:/b", password="made-up"))
 
     def items(language="en"):

@@ -8,6 +8,7 @@ import unicodedata
 from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -16,8 +17,9 @@ from clients.ssh.files_member import mounts_of
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.backup.container_paths import ContainerPaths, Mount
 from fleet.backup.volume_backups import BackupEntry, BackupFolder, VolumeBackup
+from fleet.compose import sharing
 from fleet.errors import BackupFailed, InvalidRequest
-from fleet.messages import localized
+from fleet.messages import localized, translate
 from fleet.remote_text import sanitize
 from fleet.settings import Settings
 
@@ -42,6 +44,17 @@ def release_in(repository: VolumeBackups, backup: VolumeBackup) -> str:
         return repository.own(backup.volume).read_file(backup.id, f"{backup.root}/{RELEASE}")
     except BackupFailed:
         return ""
+
+
+def elsewhere(settings: Settings, name: str) -> dict[str, str]:
+    """The folders that an application shares and another backs up, each with that one's name."""
+    shared = sharing.shared_by(sharing.read(settings), name)
+    return {each.path: each.keeper for each in shared if each.keeper not in {"", name}}
+
+
+def hints_to_others(settings: Settings, name: str) -> list[str]:
+    say = partial(translate, "backup-is-elsewhere", "en")
+    return [say(path=sanitize(p), keeper=x) for p, x in elsewhere(settings, name).items()]
 
 
 def paths_in(release: str) -> ContainerPaths:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from itertools import dropwhile
 
-from clients.backup_search import MOST_ENTRIES, BackupSearch
+from clients.backup_search import MOST_ENTRIES, BackupSearch, elsewhere
 from clients.restic import NoRepository, answering
 from clients.volume_backups import VolumeBackups
 from fleet.backup import contents, status, volume_status
@@ -106,12 +106,15 @@ class BackupIndex:
                     remedy=f"Run: muster volume files VOLUME --backup {backup}",
                 )
             files = BackupSearch(settings, stored, quick)
+            shared = {} if path else elsewhere(settings, chosen[0].volume.partition("/")[2])
             if older and search:
-                return files.find(search, inner_path(path), _SEARCH_SECONDS)
+                matches = files.find(search, inner_path(path), _SEARCH_SECONDS)
+                return matches.model_copy(update={"elsewhere": shared})
             entries = files.folder(path, recursive=recursive)
             mounted = () if path else tuple(files.mounted())
         found = [e for e in entries if search.casefold() in e.path.rpartition("/")[2].casefold()]
-        return BackupFolder(entries=tuple(found[:MOST_ENTRIES]), count=len(found), mounted=mounted)
+        first = tuple(found[:MOST_ENTRIES])
+        return BackupFolder(entries=first, count=len(found), mounted=mounted, elsewhere=shared)
 
     def _read(self, settings: Settings, repository: Repository) -> None:
         try:

@@ -27,6 +27,11 @@ def _replaces(exact: Values) -> bool:
     return _copies(exact) and not (exact.get("only") and exact.get("if_missing"))
 
 
+def _file_name(exact: Values) -> Values:
+    """The preview has the path that the owner knows."""
+    return {"only": exact.get("only", "").rpartition("/")[2]} if exact.get("if_missing") else {}
+
+
 @flow_entry(
     "volume backup",
     "source",
@@ -60,6 +65,7 @@ def backup_volume(
     risk=Risk.DESTRUCTIVE,
     risk_for=lambda exact: Risk.DESTRUCTIVE if _replaces(exact) else Risk.WRITE,
     asks=_copies,
+    title_words=_file_name,
     by_hand=True,
 )
 def restore_volume(

@@ -75,6 +75,10 @@ def list_volumes(
     from fleet.cluster import volumes
 
     loaded = settings_for_machines()
+    if deleted:
+        from tasks.volumes.revival import rediscover
+
+        rediscover(loaded)
     gone = {each.id: each.name for each in deleted_among(volumes.read(loaded), volume_ids(loaded))}
     if name or deleted:
         ids = _history(loaded, name, source).ids if name else gone
@@ -146,7 +150,7 @@ def find(
     as_json: AsJson = False,
 ) -> None:
     """Find a file in all of a volume's backups, and show the newest backup that has it."""
-    from clients.backup_search import BackupSearch
+    from clients.backup_search import BackupSearch, hints_to_others
     from tasks.volumes.restore import readable
 
     loaded = settings_for_machines()
@@ -163,6 +167,8 @@ def find(
         typer.echo(f"No backup of {name} has such a file.")
     if found.count > len(found.entries):
         typer.echo("There are more matches. Give more of the name.", err=True)
+    for hint in hints_to_others(loaded, name):
+        typer.echo(hint, err=True)
 
 
 def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "list[VolumeBackup]":

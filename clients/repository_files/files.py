@@ -40,6 +40,10 @@ class FolderFiles:
         found = (self.folder / kind).rglob("[0-9a-f]" * 64)
         return {each.name: each.stat().st_size for each in found}
 
+    def top(self) -> list[str]:
+        """The names in the repository's own folder."""
+        return [each.name for each in self.folder.iterdir()]
+
     def read(self, name: str, start: int = 0, end: int | None = None) -> bytes | None:
         try:
             return read_part(self.folder / path_of(name), start, end)

@@ -55,6 +55,10 @@ class SftpFiles:
             raise OSError(output)
         return found
 
+    def top(self) -> list[str]:
+        """The names in the repository's own folder."""
+        return self._run("ls -1").split()
+
     def read(self, name: str, start: int = 0, end: int | None = None) -> bytes | None:
         file = self._private / "fetched"
         if name != self._fetched:  # sftp gets only whole files

@@ -1,8 +1,9 @@
 """A volume's backups, and the decisions about them. Pure."""
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
+from itertools import groupby
 from typing import Literal
 
 from pydantic import Field
@@ -58,6 +59,8 @@ class BackupFolder(Frozen):
     count: int
     mounted: tuple[BackupEntry, ...] = ()
     """For the top of an application's volume, what its containers mount."""
+    elsewhere: Mapping[str, str] = {}
+    """The shared folders that are in another application's backups, with its name."""
     unsearched: int = 0
     """How many of the oldest backups a search has left out, because it was cut short."""
 
@@ -92,16 +95,23 @@ def refuse_suspect(name: str, last: Latest, now: Survey) -> None:
 
 
 def expired(
-    settings: Settings, backups: Sequence[VolumeBackup], now: datetime | None = None
+    settings: Settings,
+    backups: Sequence[VolumeBackup],
+    now: datetime | None = None,
+    deleted_at: Sequence[datetime] = (),
 ) -> list[VolumeBackup]:
     """The backups past their retention, by the rules of `restic forget`.
 
     restic cannot decide that, because a volume's older backups may be in another repository.
     Backups from the future stay, and displace none. Inconsistent ones displace no consistent one.
+    Nor does a new volume displace those of one with the same id, which was `deleted_at` a time.
     """
     now = now or datetime.now(UTC)
     past = sorted((each for each in backups if not is_future(each.time, now)), key=lambda b: b.time)
-    kept = _kept(settings, past) | _kept(settings, [b for b in past if not b.is_inconsistent])
+    kept = set[str]()
+    for _, group in groupby(past, lambda each: sum(at < each.time for at in deleted_at)):
+        own = list(group)
+        kept |= _kept(settings, own) | _kept(settings, [b for b in own if not b.is_inconsistent])
     return [each for each in past if each.id not in kept]
 
 

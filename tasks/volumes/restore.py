@@ -11,7 +11,7 @@ from pydantic import Field
 from catalogue.application_placing import require_fit
 from catalogue.operation import Cluster, refusal
 from catalogue.volume_placing import revived
-from clients.backup_search import BackupSearch, release_in
+from clients.backup_search import BackupSearch, hints_to_others, release_in
 from clients.ssh import volume_paths
 from clients.ssh.shell import Shell
 from fleet.backup import volume_status
@@ -132,7 +132,11 @@ def _plan_restore(history: History, request: Request, folder: RemoteFolder) -> d
     repository, backups = readable(settings, history, request.backup, with_others=is_part)
     backup, found = backups[0], dict[str, Any]()
     if is_part:
-        entry, is_guess = BackupSearch(settings, repository, backups).one(typed)
+        try:
+            entry, is_guess = BackupSearch(settings, repository, backups).one(typed)
+        except InvalidRequest as error:
+            error.remedy = "\n".join([error.remedy, *hints_to_others(settings, request.name)])
+            raise
         backup = next(each for each in backups if each.id == entry.backup)
         shown = sanitize(entry.shown, 4096)
         is_missing = volume_paths.is_missing(

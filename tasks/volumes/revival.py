@@ -1,13 +1,39 @@
-"""Record a deleted volume again, once a restore has unpacked its files."""
+"""Record a deleted volume again: its backups, and itself once a restore has unpacked one."""
+
+import re
+from contextlib import suppress
 
 from clients.cluster import volume_jobs
+from clients.repository_files.files import FolderFiles
+from clients.repository_files.opening import open_files
+from clients.repository_files.sftp import SftpFiles
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
+from fleet.backup import status, volume_status
+from fleet.backup.losses import repositories
+from fleet.backup.volume_repositories import name_of, volume_ids
 from fleet.cluster import adoption, job_names, job_secrets, volumes
 from fleet.compose import records
+from fleet.errors import BackupFailed, SetupFailed
 from fleet.models import Machine
+from fleet.settings import Settings
+from tasks.backup import work
 from tasks.retry import Log
 from tasks.volumes.jobs import VolumeJobs
+
+
+def rediscover(settings: Settings) -> None:
+    """Record the volumes of which only a repository remains. REST has no list of folders."""
+    prefix = name_of(status.read(settings.home).home_id, "")
+    pattern, names = re.compile(rf"{re.escape(prefix)}([a-z0-9-]+)_([\w.-]+)"), list[str]()
+    for repository in repositories(settings):
+        with suppress(BackupFailed, SetupFailed), open_files(settings, repository) as files:
+            names += files.top() if isinstance(files, FolderFiles | SftpFiles) else ()
+    stored = {"/".join(found.groups()) for found in map(pattern.fullmatch, names) if found}
+    if unknown := stored - {*volume_ids(settings)}:
+        with work.locked(settings):
+            for each in unknown:
+                volume_status.update(settings, each)
 
 
 def revive(jobs: VolumeJobs, machine: Machine, log: Log) -> None:

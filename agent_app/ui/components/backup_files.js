@@ -96,7 +96,7 @@ function Files({ volume, backups, backup: first = backups[0].id, text = "" }) {
     return [button(`${name}/`, enter, "quiet"), from && div("", h("small", null, from))];
   }
   /** @param {Found} found */
-  function listing({ entries, count, mounted = [], unsearched }) {
+  function listing({ entries, count, mounted = [], elsewhere = {}, unsearched }) {
     const isTop = trail.length === 1 && mounted.length > 0;
     const own = { text: t("backups.own-folder"), folder: "" };
     return [
@@ -114,6 +114,9 @@ function Files({ volume, backups, backup: first = backups[0].id, text = "" }) {
           "row",
           button(own.text, () => open([...trail, own]), "quiet"),
         ),
+      Object.entries(elsewhere).map(([folder, keeper]) =>
+        h("small", null, t("backups.elsewhere", { path: visible(folder), keeper })),
+      ),
       count > entries.length && h("small", null, t("backups.more-files", { count })),
       !!unsearched && h("small", null, t("backups.unsearched", { count: unsearched })),
     ];

@@ -4,6 +4,7 @@ backup-lacks-path = Die Sicherung { $backup } enthält „{ $path }“ nicht.
 backup-lacks-path-remedy = In allen Sicherungen suchen: muster volume find { $volume } TEIL_DES_NAMENS
 backups-lack-path = Keine Sicherung von { $volume } enthält „{ $path }“.
 backups-lack-path-remedy = Nach dem Namen suchen: muster volume find { $volume } TEIL_DES_NAMENS
+backup-is-elsewhere = Der gemeinsame Ordner { $path } ist in den Sicherungen von { $keeper }: muster volume find { $keeper } TEIL_DES_NAMENS
 backup-several-paths = „{ $path }“ passt auf mehrere Dateien: { $paths }
 backup-several-paths-remedy = Gib einen dieser Pfade an.
 restore-volume-guess-exists = „{ $text }“ passt auf { $path }, und das fehlt nicht.

@@ -78,6 +78,7 @@ page-backups_found-in = in der Sicherung von { $time }
 page-backups_no-match = Weder diese noch eine ältere Sicherung enthält eine solche Datei.
 page-backups_several-matches = Mehrere Dateien passen. Wähle eine unter Dateien.
 page-backups_unsearched = Nicht durchsuchte ältere Sicherungen: { $count }. Wähle eine ältere Sicherung oder öffne einen Ordner.
+page-backups_elsewhere = Der gemeinsame Ordner { $path } ist in den Sicherungen von { $keeper }. Suche seine Dateien dort.
 page-backups_own-folder = Alle Dateien, auch die von Muster
 page-backups_deleted = Gelöschte Anwendungen und Volumes
 page-backups_deleted-last = Zuletzt gesichert: { $time }, auf { $machine }

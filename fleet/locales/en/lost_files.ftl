@@ -4,6 +4,7 @@ backup-lacks-path = Backup { $backup } has no “{ $path }”.
 backup-lacks-path-remedy = To search all backups: muster volume find { $volume } PART_OF_ITS_NAME
 backups-lack-path = No backup of { $volume } has “{ $path }”.
 backups-lack-path-remedy = To search by name: muster volume find { $volume } PART_OF_ITS_NAME
+backup-is-elsewhere = The shared folder { $path } is in the backups of { $keeper }: muster volume find { $keeper } PART_OF_ITS_NAME
 backup-several-paths = “{ $path }” matches several files: { $paths }
 backup-several-paths-remedy = Give one of these paths.
 restore-volume-guess-exists = “{ $text }” matches { $path }, which is not missing.

@@ -78,6 +78,7 @@ page-backups_found-in = in the backup of { $time }
 page-backups_no-match = Neither this backup nor an older one has such a file.
 page-backups_several-matches = Several files match. Choose one under Files.
 page-backups_unsearched = Older backups that were not searched: { $count }. Choose an older backup, or open a folder.
+page-backups_elsewhere = The shared folder { $path } is in the backups of { $keeper }. Look for its files there.
 page-backups_own-folder = All files, with Muster's own
 page-backups_deleted = Deleted applications and volumes
 page-backups_deleted-last = Last backed up { $time }, on { $machine }

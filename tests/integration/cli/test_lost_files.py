@@ -14,6 +14,7 @@ import pytest
 
 from fleet.cluster import servers, volumes
 from fleet.compose import records
+from fleet.compose.sharing import User
 from fleet.errors import BackupFailed
 from fleet.registry import machines
 from fleet.registry.database import open_registry
@@ -130,6 +131,17 @@ def test_only_a_whole_path_replaces_a_file(member, stops) -> None:
     stops.assert_called_once()
 
 
+def test_a_shared_folder_is_found_in_the_backups_of_its_keeper(member, monkeypatch) -> None:
+    deploy(member, {"entries.txt": ""})
+    back_up(member)
+    photos = ("/srv/photos",)
+    users = [User("wiki", "attic-3", photos), User("scanner", "attic-3", photos, joined=photos)]
+    monkeypatch.setattr("fleet.compose.sharing.read", lambda _: users)
+    for words in ("find", "wiki", "cake"), ("restore", "wiki", "--plan", "--only", "/photos/cake"):
+        said = muster(member.settings, "volume", *words).stderr
+        assert "/srv/photos is in the backups of scanner" in " ".join(said.split())
+
+
 @pytest.mark.parametrize("obstacle", ["file", "link"])
 def test_what_a_running_job_puts_in_the_way_stays(member, tmp_path, obstacle) -> None:
     data = deploy(member, {"post/letter": "saved"})
@@ -157,6 +169,8 @@ def test_a_deleted_application_returns_on_another_member(member, tmp_path) -> No
     assert "Deleted: wiki" in muster(settings, "volume", "list").stderr
     for which in "wiki", "--deleted":
         assert [backup] == [each["id"] for each in muster_json(settings, "volume", "list", which)]
+    (settings.home / "volume-backups.json").unlink()  # now only its repository remains
+    assert [backup] == [each["id"] for each in muster_json(settings, "volume", "list", "--deleted")]
     assert "/data/entries.txt" in muster(settings, "volume", "files", "wiki", "/data").stdout
     assert "--to MACHINE" in failure_of(settings, "volume", "restore", "wiki", "--plan")
 

@@ -79,6 +79,13 @@ def test_retention_keeps_the_newest_of_each_day_week_and_month(settings):
     assert [] == expired(settings, made[-1:]), "the last one stays, however old"
 
 
+def test_a_new_volume_does_not_displace_the_last_backup_of_a_deleted_one(settings):
+    times = [NOW - timedelta(days=5, seconds=n) for n in (3, 1)] + [NOW]
+    last, *newer = (VolumeBackup(id=str(n), time=at, machine="a") for n, at in enumerate(times))
+    assert [last] == expired(settings, [last, *newer], NOW)
+    assert [] == expired(settings, [last, *newer], NOW, [last.time + timedelta(seconds=1)])
+
+
 def test_flawed_backups_displace_no_good_one(settings):
     def made(days, **more):
         return [VolumeBackup(id=str(n), time=NOW + timedelta(n), machine="a", **more) for n in days]

@@ -86,7 +86,8 @@ def test_a_deleted_application_is_listed(site: Site, member: Member, page: Page,
     press(card, "Restore volume")
     page.get_by_label("Restore on").select_option("attic-3")
     take_screenshot(page, "deleted-application")
-    sent = sent_by(page, "restore_volume", "Continue")
+    sent = sent_by(page, "restore_volume", "Continue", page.get_by_role("dialog"))
+    press(page.get_by_role("dialog"), "Cancel")
     assert {"volume": "wiki", "backup": backup, "machine": "attic-3"} == sent
 
     deploy(member, {"entries.txt": "fresh"})

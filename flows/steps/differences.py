@@ -107,7 +107,7 @@ def left_over(run: Run, machine: Machine) -> list[Finding]:
     for name, (problem, path) in kept.items():
         if not any(PurePosixPath(each).is_relative_to(path) for each in used):
             findings.append(adoption.finding(problem, machine.name, name, path=path))
-        if problem == "newer-copy" and (more := " ".join(shared.left_over(shell, name))):
+        if more := " ".join(shared.left_over(shell, name)):
             findings.append(adoption.finding("newer-folders", machine.name, name, folders=more))
     return findings
 

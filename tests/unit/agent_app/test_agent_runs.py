@@ -9,6 +9,7 @@ import pytest
 
 from agent_app.errors import ToolFailed
 from agent_app.events import Hub
+from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.store import Store
 from clients.prefect.models import FlowRun
@@ -78,3 +79,10 @@ def test_runs_that_were_told_of_long_ago_are_forgotten(tmp_path: Path) -> None:
             store.close()
 
     assert ["untold", "new"] == asyncio.run(go())
+
+
+def test_a_deployment_ends_with_the_name_of_its_application() -> None:
+    done = {"type": "COMPLETED", "name": "Completed", "timestamp": "2026-11-24T10:00:00Z"}
+    values = {"deployment": "deploy-expert", "parameters": {"name": "guestbook"}, "state": done}
+    run = FlowRun.model_validate(values | {"id": "1", "name": "", "tags": ["machine:lab-1"]})
+    assert "Deploying “guestbook” is done." == ending_text(Ending(run=run))

@@ -1,11 +1,14 @@
 """An error begins with its cause, and a program's raw output stands under Details, once."""
 
+import asyncio
 from datetime import UTC, datetime
 
 import pytest
 
 from agent_app.conversation.turns import fold_details
 from cli.output.failure import print_failure
+from clients.cluster import connection
+from clients.errors import ServiceUnreachable
 from fleet import todo
 from fleet.conditions.model import conditions
 from fleet.conditions.rules.requests import failed_requests
@@ -78,3 +81,11 @@ def test_a_condition_and_its_notification_have_the_output_last():
     news = alerts.news([alert], [alert], [condition], {finding.id: finding}, "en")
     [line] = outbox.updated(outbox.Outbox(), news, "en").waiting
     assert [condition.line, "See: muster todo", f"Details: {RAW}"] == line.text.splitlines()
+
+
+def test_a_cluster_without_a_server_names_the_server_first():
+    answers = asyncio.Queue()
+    answers.put_nowait(ERROR)
+    with pytest.raises(ServiceUnreachable) as raised:
+        asyncio.run(connection._best(answers, 1))
+    assert (f"{CAUSE} It is the cluster's only server.", RAW) == split_details(raised.value.detail)

@@ -14,6 +14,8 @@ from fleet.redaction import MASK, Redactor
     [
         ("Authorization: Bearer abcdefghijklmnop", "abcdefghijklmnop"),
         ('{"password": "hunter2 with space"}', "hunter2"),
+        ("Authorization: Basic YWRtaW46aHVudGVyMg==", "YWRtaW46"),
+        ("A temporary password is provided for this session: qb2Pugv", "qb2Pugv"),
         ("db_password=hunter2", "hunter2"),
         ("token: s3cr3t-value", "s3cr3t-value"),
         ("postgresql://muster:hunter2@127.0.0.1/x", "hunter2"),
@@ -32,7 +34,16 @@ def test_what_looks_secret_is_masked(text: str, gone: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "text", ["no secret here", "ok: [lab-1] => changed", "password: null", "the token was revoked"]
+    "text",
+    [
+        "no secret here",
+        "ok: [lab-1] => changed",
+        "password: null",
+        "the token was revoked",
+        "Basic authentication enabled",
+        "Using basic configuration.",
+        "Bearer authentication failed",
+    ],
 )
 def test_plain_text_stays(text: str) -> None:
     """Ordinary lines come back as they were."""

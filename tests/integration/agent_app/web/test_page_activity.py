@@ -67,6 +67,30 @@ def test_the_page_shows_a_buttons_progress_and_the_chat_only_failures(
     expect(link).to_have_attribute("href", re.compile("^#/runs/"))
 
 
+def test_a_retry_in_prefect_reaches_the_page_and_the_chat(page: Page, site: Site) -> None:
+    visit(page, "cluster/wiki?chat=retry")
+    shown, chat = page.locator("#actions li"), page.locator("#messages .m")
+    run = restart_wiki(page)
+    site.prefect.set_state(run, "FAILED", "attic-2 is off. [Details: port 22: No route to host]")
+    expect(chat).to_contain_text(["attic-2 is off."])
+    expect(chat.locator(".t")).not_to_contain_text("No route")
+    chat.get_by_text("Details", exact=True).click()
+    expect(chat.locator("pre")).to_have_text("port 22: No route to host")
+    press(shown, "View run")
+    cause = page.locator("main [role=alert]")
+    expect(cause).to_have_text(re.compile(r"^attic-2 is off\.\s*Details$"), use_inner_text=True)
+    cause.get_by_text("Details").click()
+    expect(cause.locator("pre")).to_have_text("port 22: No route to host")
+    take_screenshot(page, "views/error-details")
+
+    site.prefect.set_state(run, "RUNNING")
+    expect(shown.locator("progress")).to_have_count(1)
+    site.prefect.set_state(run, "COMPLETED")
+    expect(shown).to_contain_text(["is done"])
+    expect(shown).not_to_contain_text("Failed")
+    expect(chat).to_contain_text(["attic-2 is off.", "is done"])
+
+
 def test_a_call_that_fails_after_its_approval_is_shown(open_page, site: Site) -> None:
     page = open_page(390, color_scheme="dark")
     post(site.settings, "state/save", name="vanishing")

@@ -7,6 +7,7 @@ import json
 import subprocess
 import sys
 from contextlib import nullcontext
+from datetime import UTC, datetime
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import MagicMock
@@ -15,6 +16,7 @@ import pytest
 
 from clients.ssh.compose import ImageGone, Runner
 from clients.ssh.shell import CommandResult, Shell
+from fleet import todo
 from fleet.backup import status
 from fleet.cluster import servers
 from fleet.cluster.volumes import Volume
@@ -157,6 +159,15 @@ def test_a_dead_applications_data_returns_without_its_images(place, fake_jobs, t
     with pytest.raises(ImageGone):
         place("restore", GONE)
     assert (tmp_path / "shop/release.json").exists()
+
+
+def test_a_move_ends_the_advice_to_delete_before_any_job_stops(place, shop, fake_jobs):
+    file, seen = shop.settings.todo_file, []
+    topic, text = "check-cluster+newer-copy:shop", "Delete that folder."
+    todo.update(file, [todo.Entry(datetime.now(UTC), topic, "b", "", text, "run", 0, "", "")])
+    fake_jobs.stopped.side_effect = lambda: nullcontext(seen.extend(todo.read(file)))
+    place("move", GONE, newer_images=True)
+    assert [False] == [each.open for each in seen]
 
 
 def test_the_survey_reads_the_routes(shop, monkeypatch):

@@ -138,7 +138,10 @@ def _unopened(repository: Repository, lower: str, cause: str) -> BackupFailed | 
     if _UNREACHABLE.search(lower):
         return RepositoryNotReached(
             with_details(is_off(host_of(repository) or name), cause),
-            remedy="Wake it or switch it on, and check its address.",
+            # A server that the cluster has given up must stay off.
+            remedy="Switch it on, unless `muster status` says that it must stay off."
+            if repository.sftp
+            else "Check that it is on, and its address.",
         )
     return None
 

@@ -16,3 +16,4 @@ argument-label-model = Modell
 argument-label-check = Nur prüfen
 argument-label-force = Erzwingen
 argument-label-reboot = Bei Bedarf neu starten
+argument-label-as_copy = Als zweite Kopie

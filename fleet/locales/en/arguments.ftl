@@ -16,3 +16,4 @@ argument-label-model = Model
 argument-label-check = Only check
 argument-label-force = Force
 argument-label-reboot = Reboot if needed
+argument-label-as_copy = As a second copy

@@ -209,6 +209,8 @@ def list_backups(
     else:
         restic = fetch.opened(loaded, kit, second=second, address=address, ask=ask_address)
         found = restic.snapshots()
+        if restic.repository.second:
+            typer.echo(f"These are the backups in {restic.repository.name}.", err=True)
     if as_json:
         print_json(found)
     elif found:

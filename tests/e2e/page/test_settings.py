@@ -73,7 +73,7 @@ def test_a_machine_becomes_the_backup_repository(page: Page, stand: Stand) -> No
     wait_until(ended, "the first backup", WAIT_SECONDS, stand.explain, every=3)
     assert ["COMPLETED"] == ended(), stand.explain()
     assert before != status.read(home).saved_at
-    expect(page.locator("main li")).to_contain_text(repository_of(stand.settings).address)
+    expect(page.locator("main li").first).to_contain_text(repository_of(stand.settings).address)
     assert stand.on_machine(name, "find", "/var/lib/muster-backups", "-path", "*/snapshots/*")
     assert not any(e.paused for e in stand.prefect.deployments() if e.name == "backup-home")
     page.get_by_label("Daily backups to keep").fill("")

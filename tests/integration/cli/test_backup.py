@@ -36,6 +36,7 @@ from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
 from fleet.state.survey import damaged_files
 from tasks.backup import restore, setup, work
+from tasks.backup import second as copies
 from tasks.backup.fetch import InRepository, opened
 from tasks.backup.prune import set_reserve
 from tasks.backup.save import save
@@ -536,15 +537,10 @@ def sftp_folder() -> Iterator[Path]:
         yield Path(name)
 
 
-def test_a_kit_reaches_another_machine_and_gives_no_shell(
-    home: Settings, sftp_folder: Path, tmp_path: Path, request, monkeypatch
-) -> None:
-    """sshd has the role's settings, for an account that exists here."""
-    monkeypatch.setattr(setup, "_USER", "nobody")
-    port, host_key = free_port(), ensure_key(tmp_path / "host_key")
+def start_sshd(request, sftp_folder: Path, port: int, host_key: Path) -> None:
     role = jinja2.Template((CHECKOUT / "roles/backup_target/templates/sshd.conf.j2").read_text())
     limits = role.render(backup_target_folder=sftp_folder).replace("muster-backup", "nobody")
-    config = tmp_path / "sshd_config"
+    config = host_key.with_name("sshd_config")
     own = f"ListenAddress 127.0.0.1:{port}\nHostKey {host_key}\nPidFile none\n"
     own += "AllowUsers anna\nAllowGroups staff\n"
     config.write_text(f"{own}Subsystem sftp /usr/lib/openssh/sftp-server\n{limits}\n")
@@ -552,6 +548,15 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     sshd = subprocess.Popen(["/usr/sbin/sshd", "-D", "-f", config])
     request.addfinalizer(lambda: (sshd.terminate(), sshd.wait()))
     wait_for("sshd", lambda: is_listening(port))
+
+
+def test_a_kit_reaches_another_machine_and_gives_no_shell(
+    home: Settings, sftp_folder: Path, tmp_path: Path, request, monkeypatch
+) -> None:
+    """sshd has the role's settings, for an account that exists here."""
+    monkeypatch.setattr(setup, "_USER", "nobody")
+    port, host_key = free_port(), ensure_key(tmp_path / "host_key")
+    start_sshd(request, sftp_folder, port, host_key)
 
     used, key = changed(home, backup_repository=None), home.home / "keys" / "backup_ed25519"
     with closing(open_registry(used.registry_url)) as registry:
@@ -571,8 +576,10 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     set_reserve(used, second, is_wanted=False)
     assert 1 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
     assert 2 == len(list(sftp_folder.glob("repositories/*/volume_*/snapshots/*")))
+    later = VolumeRepository(used, second).save(volume, folder)  # as if the first were off
+    assert copies.copy(used, prunes=False).succeeded
     shutil.rmtree(folder.path)
-    VolumeRepository(used).restore(VolumeRepository(used).choose(volume), folder)
+    VolumeRepository(used).restore(VolumeRepository(used).choose(volume, later.id), folder)
     assert "saved" == Path(folder.path, "note").read_text()
 
     options = ["-F", "none", "-i", key, "-o", f"Port={port}", "-o", "StrictHostKeyChecking=no"]
@@ -596,6 +603,8 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     assert saved | {"recovery_kit.json": (text.replace(".0.9", ".0.1", 1), mode)} == state_of(used)
     kit["sftp"] |= {"host": "127.0.0.1", "host_keys": [Path(f"{key}.pub").read_text().strip()]}
     (tmp_path / "kit.json").write_text(json.dumps(kit))
+    assert "in sftp:other:" in muster(used, "backup", "list", tmp_path / "kit.json").stderr
+    (tmp_path / "kit.json").write_text(json.dumps(kit | {"second": None}))
     assert "unknown SSH host keys" in failure_of(used, "backup", "list", tmp_path / "kit.json")
 
 

@@ -17,7 +17,7 @@ from fleet.operations.impact import Allocation
 from fleet.operations.models import MachineResult
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step
-from flows.steps import expert_moves
+from flows.steps import differences, expert_moves
 from flows.steps.applications import Lifecycle
 from flows.steps.cluster_jobs import on_jobs, redactor
 from flows.steps.join_cluster import PLAYBOOK, play_again
@@ -121,6 +121,7 @@ class ClusterActor:
             problem = f"Nomad on {machine.name} has not taken up the change of the volume {name}"
             remedy = "The run's log says why. See also: muster volume list"
             run_step("verify", lambda: wait_until(has_arrived, _VOLUME_SECONDS, problem, remedy))
+        differences.refresh(self.run, name)  # it may have taken over a left-over folder
 
     def application(self, name: str) -> Lifecycle:
         return Lifecycle(self.run, self.log, self, name)

@@ -7,13 +7,10 @@ from pydantic import BaseModel, ValidationError
 
 from clients.ssh.compose import RELEASE, ImageGone, Runner
 from clients.ssh.shell import Shell
-from clients.volume_backups import VolumeBackups
-from fleet.backup.volume_backups import VolumeBackup
 from fleet.cluster.volumes import Volume
 from fleet.compose import records
 from fleet.compose.application import Application
 from fleet.compose.release import repinned
-from fleet.errors import BackupFailed
 from fleet.models import Machine
 from fleet.pki.authority import Pair, authority_of, ensure
 from fleet.pki.browser_ca import ensure_chain
@@ -63,14 +60,6 @@ def pins_in(release: str) -> dict[str, str]:
         return _Release.model_validate_json(release).pins
     except ValidationError:
         return {}
-
-
-def release_in(_settings: Settings, repository: VolumeBackups, backup: VolumeBackup) -> str:
-    """Empty if it cannot be read; the restore itself reports damage."""
-    try:
-        return repository.own(backup.volume).read_file(backup.id, f"{backup.root}/{RELEASE}")
-    except BackupFailed:
-        return ""
 
 
 def pull(

@@ -56,6 +56,8 @@ class Latest(Frozen):
     checks: int = 0
     """The number of passed checks, which selects the next share of the data."""
     damage: str | None = None
+    deleted_at: tuple[datetime, ...] = ()
+    """When volumes with this id were deleted. The backups of each expire on their own."""
 
 
 _BY_VOLUME = TypeAdapter(dict[str, Latest])
@@ -82,6 +84,12 @@ def read(settings: Settings) -> dict[str, Latest]:
 def record(settings: Settings, volume: Volume, latest: Latest) -> None:
     """Store an outcome. The caller holds the backup lock."""
     update(settings, volume.id, **dict(latest))
+
+
+def record_deletion(settings: Settings, volume: Volume, now: datetime) -> None:
+    """A new volume in its place starts empty. The caller holds the backup lock."""
+    earlier = read(settings).get(volume.id, Latest()).deleted_at
+    record(settings, volume, Latest(size=0, files=0, deleted_at=(*earlier, now)))
 
 
 def update(settings: Settings, volume_id: str, **changes: Any) -> None:

@@ -276,9 +276,10 @@ class VolumeRepository(VolumeBackups):
         # Earlier releases left these behind.
         archives = [each["backup"] for each in self.listed(f"{_UNFINISHED},home:{self.home_id}")]
         for volume_id in {*volume_ids(self._settings), *(each.volume for each in self.archives)}:
-            is_kept = keep_unfinished and latest.get(volume_id, Latest()).is_interrupted
+            last = latest.get(volume_id, Latest())
+            is_kept = keep_unfinished and last.is_interrupted
             try:
-                old = expired(self._settings, self.backups(volume_id))
+                old = expired(self._settings, self.backups(volume_id), None, last.deleted_at)
                 old = [each for each in old if each.id not in needed]
                 archives += [each.id for each in old if not each.root]
                 with suppress(NoRepository):

@@ -65,6 +65,7 @@ def paths_in(release: str) -> ContainerPaths:
         mounts = {
             Mount(str(each.target), str(Path(place, source.relative_to(path))), each.service)
             for each in mounts_of(parsed["compose"], Path(_VOLUME))
+            if each.is_reachable
             for path, place in places.items()
             if (source := Path(posixpath.normpath(each.source))).is_relative_to(path)
         }

@@ -53,6 +53,7 @@ CHANGE_NOTHING = """
     muster audit, muster doctor, muster env, muster completion, muster settings, muster todo,
     muster assets check, muster cluster jobs, muster cluster open, muster cluster status,
     muster machine disks, muster machine preseed, muster plan experts, muster volume files,
+    muster volume find,
     muster notify test, test_notifications, POST */notifications/test,
     muster job validate, muster self status, POST /api/update/check, POST /api/model-servers/test,
     GET *, HEAD *, POST /v1/{},

@@ -37,6 +37,7 @@ EXCEPTIONS = {
         POST /api/model-servers, DELETE /api/model-servers/{}""",
     "It hands out a secret after an audited approval.": """
         download_recovery_kit, POST /api/recovery-kit/{}, POST /api/v1/backups/recovery-kit""",
+    "It shows an operator a log with its passwords. Audited.": "POST /api/cluster/logs/reveal",
     "Signing in with a key that exists.": """
         muster sign-in, * /session, POST /api/sign-in-links, POST /api/ticket""",
     "Machines and the agent report what has happened.": """

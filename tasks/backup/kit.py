@@ -2,9 +2,11 @@
 
 import logging
 
+from clients.restic import Restic
 from fleet.backup import status, volume_status
 from fleet.backup.keeper_address import is_retired
 from fleet.backup.repository import Repository, own_kit, repository_of, write_kit
+from fleet.errors import BackupFailed
 from fleet.settings import Settings
 
 logger = logging.getLogger(__name__)
@@ -29,16 +31,36 @@ def forget_copies(settings: Settings) -> None:
         volume_status.update(settings, volume_id, copied_to=None, copy_saved_at=None)
 
 
+def is_behind(settings: Settings) -> bool:
+    """Whether one repository may lack backups that the other has."""
+    latest = status.read(settings.home)
+    return "copy" in latest.failures or not latest.copied_at
+
+
 def drop_retired(settings: Settings) -> None:
-    """Go on without a retired machine's repository, unless it is the only one."""
+    """Go on without a retired machine's repository, unless it is the only one.
+
+    One that still answers stays until the other has all its backups.
+    """
     kit = repository_of(settings)
-    left = [each for each in kit.both if not (each.sftp and is_retired(settings, each.sftp))]
+    gone = [each for each in kit.both if each.sftp and is_retired(settings, each.sftp)]
+    if not kit.second or len(gone) != 1 or (is_behind(settings) and _answers(settings, gone[0])):
+        return
+    left = kit.second if gone[0] is kit else kit
     # A setting that names the retired one would bring it back, without its login.
     named = settings.backup_repository and settings.backup_repository.get_secret_value()
-    if kit.second and len(left) == 1 and named in {None, left[0].address}:
+    if named in {None, left.address}:
         own = {"home_id": status.read(settings.home).home_id, "is_swapped": False}
-        write_pair(settings, left[0].model_copy(update=own), None)
-        logger.warning("Backups now go only to %s: the other machine is retired.", left[0].name)
+        write_pair(settings, left.model_copy(update=own), None)
+        logger.warning("Backups now go only to %s: the other machine is retired.", left.name)
+
+
+def _answers(settings: Settings, repository: Repository) -> bool:
+    try:
+        Restic(settings, repository).probe()
+    except BackupFailed:
+        return False
+    return True
 
 
 def _count_only(settings: Settings, repository: str) -> None:

@@ -58,12 +58,13 @@ def save(settings: Settings, step: work.Steps = work.quietly, *, prunes: bool = 
 
     It goes to the second repository if only that answers.
     """
-    for each in repository_of(settings).both:
-        check_source(settings, each)
+    check_source(settings, repository_of(settings))  # the lock would create a missing home
     return work.resumable(settings, partial(_save, settings, step, prunes=prunes))
 
 
 def _save(settings: Settings, step: work.Steps, *, prunes: bool) -> Saved:
+    for each in repository_of(settings).both:  # a restore may have come in between
+        check_source(settings, each)
     began, latest = datetime.now(UTC), status.update(settings.home)  # stores a new home's id
     kit.drop_retired(settings)
     wake_keepers(settings, step)

@@ -66,8 +66,7 @@ def check(settings: Settings, step: work.Steps = work.quietly) -> Outcome | None
 def retire(settings: Settings) -> None:
     """Drop a retired machine's repository. If that answers, the other first gets what it lacks."""
     with work.urgently(settings):
-        latest = status.read(settings.home)
-        if "copy" in latest.failures or not latest.copied_at:
+        if kit.is_behind(settings):
             copy(settings, prunes=False)
         kit.drop_retired(settings)
 

@@ -31,6 +31,7 @@ from fleet.cluster import credentials, servers
 from fleet.cluster.volumes import Volume
 from fleet.errors import BackupFailed
 from fleet.host.namespaces import run_in_namespace
+from fleet.registry import machines
 from fleet.registry.database import open_registry
 from fleet.registry.tables import Base, GrantRow
 from fleet.settings import CHECKOUT, Settings
@@ -606,6 +607,35 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     assert "in sftp:other:" in muster(used, "backup", "list", tmp_path / "kit.json").stderr
     (tmp_path / "kit.json").write_text(json.dumps(kit | {"second": None}))
     assert "unknown SSH host keys" in failure_of(used, "backup", "list", tmp_path / "kit.json")
+
+
+def test_a_retired_machine_that_answers_hands_over_its_backups_first(
+    home: Settings, sftp_folder: Path, tmp_path: Path, request, monkeypatch
+) -> None:
+    monkeypatch.setattr(setup, "_USER", "nobody")
+    port, host_key = free_port(), ensure_key(tmp_path / "host_key")
+    start_sshd(request, sftp_folder, port, host_key)
+    used, first = changed(home, backup_repository=None), recovery_kit(home)
+    with closing(open_registry(used.registry_url)) as registry:
+        pinned = [Path(f"{host_key}.pub").read_text().strip()]
+        machine = add_ready(registry, "shelf", address="127.0.0.1", ssh_host_keys=pinned)
+        with registry.write() as session:
+            machines.retire(session, machine.id, now=datetime.now(UTC))
+    shelf, key = setup.on_machine(used, machine), home.home / "keys/backup_ed25519.pub"
+    assert shelf.sftp is not None
+    shelf = shelf.model_copy(update={"sftp": shelf.sftp.model_copy(update={"port": port})})
+    (sftp_folder / "authorized_keys").write_text(f"restrict {key.read_text()}")
+    write_kit(own_kit(used), first)
+    setup.adopt_second(used, shelf)
+
+    away = (tmp_path / "repository").rename(tmp_path / "away")
+    made = save(used, prunes=False)
+    copies.retire(used)
+    assert repository_of(used).second
+    away.rename(tmp_path / "repository")
+    copies.retire(used)
+    assert repository_of(used).second is None
+    assert made.id == Restic(used, first).snapshots()[-1].id
 
 
 def is_listening(port: int) -> bool:

@@ -6,7 +6,7 @@ from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
-from fleet.cluster import job_secrets
+from fleet.cluster import job_names, job_secrets
 from fleet.configuration.secrets import forms_of, read_secrets
 from fleet.errors import SetupFailed
 from fleet.redaction import Redactor
@@ -33,17 +33,19 @@ def _hider(home: Path) -> Callable[[str], str]:
 
 
 def of_jobs(home: Path) -> Iterator[str]:
-    """Each line of the jobs' secrets. An application's record stands in for a damaged file."""
+    """Each line of the jobs' secrets. An application's record stands in for a damaged file.
+
+    A password that is a job's name is left out: its mask would hide the name, and give it away.
+    """
     readable, is_complete = job_secrets.read_all(home)
     if not is_complete:
-        from fleet.cluster import job_names  # noqa: PLC0415 - rarely needed
-
         with suppress(SetupFailed):
             for name in job_names.applications(home):
                 with suppress(SetupFailed):
                     readable.append(job_secrets.read(home, name))
-    lines = (line for each in readable for text in each.texts for line in text.splitlines())
-    return map(str.strip, lines)
+    lines = (line.strip() for each in readable for text in each.texts for line in text.splitlines())
+    names = set(job_names.deployed(home))
+    return (line for line in lines if line not in names and not job_secrets.has_any(home, line))
 
 
 @lru_cache(maxsize=1)

@@ -95,6 +95,10 @@ def hide_in_output(home: Path, text: str) -> str:
         return text and f"{MASK} {error.detail}"
 
 
+def has_any(home: Path, job: str) -> bool:
+    return _path(home, job).exists()
+
+
 def changed_at(home: Path) -> int:
     """When any job's secrets last changed, in nanoseconds; 0 if there are none."""
     try:

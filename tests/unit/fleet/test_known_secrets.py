@@ -25,6 +25,7 @@ def deploy(settings: Settings, *secrets: str) -> None:
         ("hunter2", "mysql -phunter2", "mysql -p[redacted]"),
         ('a"b,c d', '{"pw": "a\\"b,c d"}', '{"pw": "[redacted]"}'),
         ("root", "chroot refused root", "chroot refused [redacted]"),
+        ("wiki", "wiki is down", "wiki is down"),
         ("password", "password: other", "password: [redacted]"),
     ],
 )

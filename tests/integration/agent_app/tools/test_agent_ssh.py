@@ -373,7 +373,7 @@ def test_a_machine_that_is_off_is_unreachable(site: Site) -> None:
     settings = site.settings.model_copy(
         update={"ssh_proxies": (f"127.0.0.1/32=nc %h {FAKE_PORT}",)}
     )
-    with pytest.raises(Unreachable, match="node-1 did not answer"):
+    with pytest.raises(Unreachable, match=r"^node-1 is off or not on the network"):
         call(settings, site.machine, "uptime")
 
 

@@ -288,7 +288,7 @@ class Lifecycle:
                 run_step("delete the data", partial(shell.output, command, seconds=3600))
                 Runner(shell).discard(self._record().images)
             volumes.forget(settings, volume)
-            volume_status.record(settings, volume, volume_status.Latest(size=0, files=0))
+            volume_status.record_deletion(settings, volume, datetime.now(UTC))
             for machine in holders:
                 self.actor.set_volume(machine, self.name, None)
             asyncio.run(connection.publish_blocked_volumes(settings, fleet, deleted=self.name))

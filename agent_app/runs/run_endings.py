@@ -3,12 +3,12 @@
 import re
 from collections.abc import Sequence
 
-from fleet.error_details import split_details, with_details
 from agent_app.plain_text import one_line, plain
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
 from clients.prefect.models import FlowRun
 from fleet import todo
+from fleet.error_details import split_details, with_details
 from fleet.messages import join_and, translate
 from fleet.models import Frozen
 from fleet.operations.models import MachineResult

@@ -30,7 +30,7 @@ def test_an_update_is_told_with_both_versions(before: str, expected: list[str]):
 
 
 def test_the_changelog_begins_with_this_version():
-    newest = CHANGELOG.read_text().split("\n## ")[1].split()[0]
+    newest = CHANGELOG.read_text().replace("\n## Unreleased\n", "").split("\n## ")[1].split()[0]
     assert product.version().partition("+")[0] == newest
 
 

@@ -35,6 +35,9 @@ class FakeCluster:
             (credentials.folder_of(settings) / machine.id).mkdir(parents=True)
             credentials.mark_as_up_to_date(settings, machine)
 
+    def retired(self):
+        return []
+
     def label(self, parts):
         for machine_id, part in parts.items():
             machine = ready_machine(

@@ -123,14 +123,17 @@ class Restic:
         """Create the repository so that it splits files as `source` does, and copies stay small."""
         self._run_from(source, "init", "--copy-chunker-params")
 
-    def copy_from(self, source: Repository, home_id: str) -> None:
-        """Copy those of a home's backups that are missing here."""
+    def copy_from(self, source: Repository, home_id: str, snapshots: Sequence[str] = ()) -> None:
+        """Copy these snapshots, else all of a home's, unless they are here already."""
         self.probe()
-        self._run_from(source, "copy", f"--tag={_HOME_TAG}{home_id}")
+        self._run_from(source, "copy", *(snapshots or [f"--tag={_HOME_TAG}{home_id}"]))
 
-    def backup_ids(self, home_id: str) -> set[str]:
-        """The ids of the backups that a copy from here would offer."""
-        return {each["backup"] for each in self.listed(f"{_HOME_TAG}{home_id}")}
+    def copyable(self, home_id: str) -> set[Dated]:
+        """The backups that a copy from here would offer."""
+        return {
+            Dated(id=x["backup"], time=x["time"], is_inconsistent="inconsistent" in x["tags"])
+            for x in self.listed(f"{_HOME_TAG}{home_id}")
+        }
 
     def free_space(self) -> None:
         """Delete the data that no backup uses, also on a disk that has no room to repack any."""

@@ -12,10 +12,13 @@ from clients.restic import NoRepository, Restic
 from clients.restic_fencing import Fence
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.backup import status, volume_status
+from fleet.backup.choice import Dated
 from fleet.backup.repository import Repository, repository_of
+from fleet.backup.volume_backups import VolumeBackup, expired
 from fleet.backup.volume_repositories import volume_ids
 from fleet.backup.volume_status import Latest
 from fleet.cluster import volumes
+from fleet.compose.records import kept_backups
 from fleet.errors import BackupFailed, MusterError
 from fleet.models import Frozen
 from fleet.settings import Settings
@@ -51,7 +54,7 @@ def copy_volume(
         last = volume_status.read(settings).get(volume_id, Latest())
         first = repository_of(settings)
         source, target = (second, first) if last.saved_in == second.name else (first, second)
-        if errors := _Transfer(settings, source, target).run([volume_id]):
+        if errors := _Transfer(settings, source, target, is_back=source is second).run([volume_id]):
             raise errors[0]
         return f"The volume {name} has a copy in {target.name}."
 
@@ -110,10 +113,10 @@ def _recorded(
 
 def _copy(settings: Settings, second: Repository, *, prunes: bool) -> str:
     began, first = datetime.now(UTC), repository_of(settings)
-    there, back = _Transfer(settings, first, second), _Transfer(settings, second, first)
+    there = _Transfer(settings, first, second)
     errors = there.run(volume_ids(settings))
     try:
-        if prunes:  # before the copy back, which would return what the first has pruned
+        if prunes:
             pruned = VolumeRepository(settings, second)
             pruned.prune(pruned.home_id)
             pruned.prune_volumes()
@@ -121,7 +124,7 @@ def _copy(settings: Settings, second: Repository, *, prunes: bool) -> str:
     except BackupFailed as error:
         errors.append(error)
     if there.target_has_more:
-        errors += back.run(volume_ids(settings))
+        errors += _Transfer(settings, second, first, is_back=True).run(volume_ids(settings))
     if errors:
         raise errors[0]
     status.update(settings.home, copied_at=began)
@@ -129,10 +132,15 @@ def _copy(settings: Settings, second: Repository, *, prunes: bool) -> str:
 
 
 class _Transfer:
-    """One direction of the copy."""
+    """One direction of the copy.
 
-    def __init__(self, settings: Settings, source: Repository, target: Repository) -> None:
-        self._settings = settings
+    The way back leaves expired backups out: the first may have pruned them to make room.
+    """
+
+    def __init__(
+        self, settings: Settings, source: Repository, target: Repository, *, is_back: bool = False
+    ) -> None:
+        self._settings, self._is_back = settings, is_back
         self._source, self._target = (VolumeBackups(settings, each) for each in (source, target))
         self.target_has_more = False
 
@@ -147,24 +155,36 @@ class _Transfer:
             status.update(settings.home, copy_saved_at=home.saved_at)
         for volume_id in ids:
             try:
-                if self._fill(self._source.own(volume_id), self._target.own(volume_id)):
+                if self._fill(self._source.own(volume_id), self._target.own(volume_id), volume_id):
                     self._record(volume_id)
             except BackupFailed as error:  # one damaged volume must not cost the others
                 errors.append(error)
         return errors
 
-    def _fill(self, source: Restic, target: VolumeRestic) -> bool:
+    def _fill(self, source: Restic, target: VolumeRestic, volume_id: str = "") -> bool:
         """Copy what the target lacks; return whether the source has any backup."""
         home_id = self._source.home_id
-        offered, present = _backup_ids(source, home_id) or set(), _backup_ids(target, home_id)
+        offered, present = _copyable(source, home_id) or set(), _copyable(target, home_id)
         if offered and present is None:
             target.create_like(source.repository)
             target.use_quick_key()
-        if offered.difference(present or ()):
-            transfer = partial(target.copy_from, source.repository, home_id)
+        missing = offered.difference(present or ())
+        retained = self._retained(offered.union(present or ()), volume_id)
+        chosen = [source.snapshot_of(each.id) for each in missing & retained if self._is_back]
+        if chosen if self._is_back else missing:
+            transfer = partial(target.copy_from, source.repository, home_id, chosen)
             prune.with_room(self._settings, self._target.repository, transfer)
-        self.target_has_more |= not offered.issuperset(present or ())
+        self.target_has_more |= bool(retained - offered)
         return bool(offered)
+
+    def _retained(self, backups: set[Dated], volume_id: str) -> set[Dated]:
+        """The home's backups, which have no `volume_id`, expire by the same rules."""
+        settings = self._settings
+        last = volume_status.read(settings).get(volume_id, Latest()) if volume_id else Latest()
+        dated = [VolumeBackup(machine="", **dict(each)) for each in backups]
+        old = {each.id for each in expired(settings, dated, None, last.deleted_at)}
+        old -= kept_backups(settings.home) if old and volume_id else set()
+        return {each for each in backups if each.id not in old}
 
     def _record(self, volume_id: str) -> None:
         update = partial(volume_status.update, self._settings, volume_id)
@@ -175,10 +195,10 @@ class _Transfer:
             update(copy_saved_at=last.saved_at)
 
 
-def _backup_ids(restic: Restic, home_id: str) -> set[str] | None:
+def _copyable(restic: Restic, home_id: str) -> set[Dated] | None:
     """None if the repository does not exist."""
     try:
-        return restic.backup_ids(home_id)
+        return restic.copyable(home_id)
     except NoRepository:
         return None
 

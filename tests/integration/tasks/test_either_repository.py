@@ -186,6 +186,8 @@ def test_a_rollback_finds_its_backup_in_the_second_also_after_pruning(home, tmp_
 
     assert second.copy(home, prunes=False).succeeded
     first.prune_volumes()
+    assert second.copy(home, prunes=False).succeeded
+    assert [needed, *later] == ids_in(home, tmp_path / "a")[1], "the expired one has come back"
     assert second.copy(home).succeeded
     with off(tmp_path / "a"):
         assert "needed" == restored(home, needed)

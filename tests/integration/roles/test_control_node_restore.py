@@ -255,6 +255,7 @@ def test_the_nightly_run_reaches_s3_with_the_kits_keys(recovered: Recovered, tmp
     """The server is on the control node's loopback. The laboratory has no route out."""
     node, keys = recovered.node, [f"{name}={value}" for name, value in s3.KEYS.items()]
     netns = lab_names(node.settings.home).machine_netns(load_record(node.settings, NAME).number)
+    earlier = muster(node, "volume", "list", "notes")  # the second repository copies them back
     with s3.s3_server(netns, tmp_path):
         node.inside("env", *keys, "muster", "backup", "setup", s3.ADDRESS, timeout=_SECONDS)
         muster(node, "backup", "setup", "--second", "--machine", SECOND)
@@ -262,4 +263,4 @@ def test_the_nightly_run_reaches_s3_with_the_kits_keys(recovered: Recovered, tmp
         assert f"The volume notes on {NAME} is in backup" in log
         assert f"All backups have a copy in sftp:{SECOND}" in log
         assert "with the volumes notes" in run_flow(node, "check-backup")
-    assert 3 == len(list(tmp_path.glob("backups/muster/volume_*/snapshots/*")))
+    assert len(earlier) + 3 == len(list(tmp_path.glob("backups/muster/volume_*/snapshots/*")))

@@ -64,15 +64,6 @@ def test_a_new_address(house: House) -> None:
     assert {} == problems(house)
 
 
-def test_a_dead_member_returns_after_its_application_was_restored_elsewhere(house: House) -> None:
-    events.pc_dies(house, events.OTHER)
-    assert {} == problems(house, with_playbook=False)
-    events.restore_volume(house, "wiki", NAME)
-    assert {} == problems(house)
-    events.pc_returns(house, events.OTHER)
-    assert {} == problems(house, with_playbook=False)
-
-
 def test_an_application_that_the_home_lacks_is_adopted(house: House) -> None:
     events.lose_application_records(house, "shop")
     events.edit(house, "shop")

@@ -424,10 +424,6 @@ entries:
     shard: databases
     estimate: 6
     covers: [tasks/volumes/member/, tasks/volumes/backup.py, clients/repository_files/]
-  e2e/test_machine_offline.py:
-    shard: conditions
-    estimate: 2
-    covers: [monitor/collector.py, fleet/conditions/rules/machine.py]
   e2e/test_main_job.py:
     shard: daily
     estimate: 4
@@ -462,10 +458,6 @@ entries:
     shard: replace
     estimate: 18
     covers: [replacement, fencing, volumes, cluster]
-  e2e/test_retry_in_browser.py:
-    shard: page
-    estimate: 3
-    covers: [flows/runtime/hooks.py]
   e2e/test_self_update.py:
     shard: update
     estimate: 20

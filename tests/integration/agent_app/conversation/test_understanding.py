@@ -93,6 +93,7 @@ REQUESTS = {
     # These change nothing.
     **dict.fromkeys(f"POST api/job-files/{path}" for path in ("text", "variables", "plan")),
     "POST api/update/check": None,
+    "POST api/cluster/logs/reveal": None,  # passwords stay out of conversations
     "POST api/backups/refresh": None,
     "PUT api/debug": "debug_on",
     "POST api/approvals": "approve",

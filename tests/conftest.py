@@ -82,7 +82,6 @@ LONGEST = (
     "test_cluster_operations",
     "test_job_environment",
     "test_volumes",
-    "test_cluster_of_two",
     "test_control_laboratory",
     "test_agent_runs_machines",
     "test_stick_boot",

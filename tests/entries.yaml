@@ -339,10 +339,6 @@ entries:
     shard: flows
     estimate: 10
     covers: [runs, call-home, up]
-  e2e/test_cluster_of_two.py:
-    shard: daily
-    estimate: 5
-    covers: [flows/steps/leave_cluster.py, fleet/cluster/servers.py]
   e2e/test_cluster_operations.py:
     shard: operations
     estimate: 18
@@ -531,7 +527,7 @@ entries:
   integration/flows/test_cluster_recovery.py:
     shard: recovery
     estimate: 10
-    covers: [recovery, cluster]
+    covers: [recovery, cluster, flows/steps/leave_cluster.py, fleet/cluster/servers.py]
   integration/netboot/test_schemathesis.py:
     shard: api
     estimate: 2

@@ -5,6 +5,7 @@ import hashlib
 import ipaddress
 import json
 import logging
+import pickle
 import shutil
 import subprocess
 import uuid
@@ -40,8 +41,9 @@ from tasks.ansible.results import Event, PlaybookResult
 from tasks.nomad.deployment import follow
 from tasks.retry import retry_transient
 from tasks.ssh import ensure_operator_key, pin_host_keys
-from tests.support.laboratory import inside
+from tests.support.laboratory import inside, require_laboratory
 from tests.support.laboratory import laboratory as laboratory_of
+from tests.support.originals import copy, original
 from tests.support.waiting import wait_for
 
 if TYPE_CHECKING:
@@ -91,6 +93,10 @@ class Cluster:
 
     def join(self, *names: str) -> None:
         self._flows().join(names)
+
+    def retire(self, name: str) -> Machine:
+        self._flows().leave(name)
+        return self.machines.pop(name)
 
     def choose(self) -> None:
         """Choose the servers among all machines."""
@@ -291,6 +297,31 @@ def three_machines(home: Path) -> Iterator[Cluster]:
         made.boot("a", "b", "c")
         made.form()
         yield made
+
+
+@contextmanager
+def clone_of_three(home: Path) -> Iterator[Cluster]:
+    """A copy of `three_machines`. It starts as if after a power cut."""
+
+    def build(folder: Path) -> None:
+        with three_machines(home.with_name("original")) as made:
+            for name in made.machines:
+                laboratory.crash(made.settings, name)
+                laboratory.stop(made.settings, name)
+            shutil.rmtree(made.settings.site)
+            copy(made.settings.home, folder / "home")
+            (folder / "machines").write_bytes(pickle.dumps(made.machines))
+
+    require_laboratory()
+    with original("three-machines", build) as folder:
+        copy(folder / "home", home)
+        machines = pickle.loads((folder / "machines").read_bytes())
+    with cluster_of(home) as clone:
+        clone.machines = machines
+        for name in machines:
+            laboratory.boot(clone.settings, name)
+        wait_for("the clone to be whole", clone.is_whole)
+        yield clone
 
 
 def make_site(folder: Path, variables: Mapping[str, str | bool]) -> None:

@@ -16,7 +16,7 @@ from fleet.settings import Settings
 from flows import deploy_job, recover_cluster
 from flows.runtime import step
 from flows.runtime.runs import Run
-from flows.steps import join_cluster, standing_schedules
+from flows.steps import join_cluster, leave_cluster, standing_schedules
 from tasks.ansible.results import End, PlaybookResult
 
 _LOG = logging.getLogger(__name__)
@@ -37,6 +37,10 @@ class Flows:
     def join(self, names: Sequence[str]) -> None:
         with self._run() as run:
             join_cluster.join_cluster(run, names, _LOG)
+
+    def leave(self, name: str) -> None:
+        with self._run() as run:
+            leave_cluster.leave_cluster(run, self.machines[name], _LOG)
 
     def recover(self) -> None:
         with self._run():
@@ -72,6 +76,8 @@ class Flows:
         with (
             patch.multiple(step, **runtime),
             patch.multiple(join_cluster, run_step=run_step, play=self._play),
+            patch.multiple(leave_cluster, run_step=run_step, play=self._play),
+            patch.object(leave_cluster, "machines_held", return_value=nullcontext()),
             patch.multiple(recover_cluster, play=self._play, **runtime),
             patch.multiple(deploy_job, **runtime),
             patch.object(recover_cluster, "machines_held", return_value=nullcontext()),

@@ -1,4 +1,7 @@
-"""Accidents after which a cluster cannot go on by itself, and `recover-cluster` helps."""
+"""Accidents after which a cluster cannot go on by itself, and how it loses its servers.
+
+The tests run in order, on three machines and then on two.
+"""
 
 import asyncio
 import shutil
@@ -10,10 +13,10 @@ import pytest
 from clients.cluster import backups
 from clients.cluster.connection import remove_member
 from clients.cluster.nomad import Nomad
-from fleet.cluster import credentials
+from fleet.cluster import credentials, servers
 from fleet.hardware import Disk, Hardware
 from lab import machine as laboratory
-from tests.support.cluster import Cluster, cluster_of, three_machines
+from tests.support.cluster import Cluster, clone_of_three
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for
 
@@ -21,71 +24,79 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1200)]
 
 
 @pytest.fixture(scope="module")
-def three(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    with three_machines(tmp_path_factory.mktemp("cluster") / "home") as made:
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    with clone_of_three(tmp_path_factory.mktemp("cluster") / "home") as made:
         yield made
 
 
-def test_new_addresses_for_everybody(three: Cluster) -> None:
+def voters(cluster: Cluster) -> list[str]:
+    return [member.name for member in cluster.look().members if member.votes]
+
+
+def test_new_addresses_for_everybody(cluster: Cluster) -> None:
     """The same servers agree at their new addresses."""
-    for name in three.machines:
-        three.move(name)
-    three.recover()
-    wait_for("the cluster to be whole again", three.is_whole)
-    for name in three.machines:
-        three.move(name)
-    three.recover()
-    wait_for("the cluster to be whole at its first addresses", three.is_whole)
+    for name in cluster.machines:
+        cluster.move(name)
+    cluster.recover()
+    wait_for("the cluster to be whole again", cluster.is_whole)
+    for name in cluster.machines:
+        cluster.move(name)
+    cluster.recover()
+    wait_for("the cluster to be whole at its first addresses", cluster.is_whole)
 
 
-def test_two_of_three_servers_are_lost(three: Cluster) -> None:
+def test_two_of_three_servers_are_lost(cluster: Cluster) -> None:
     """The third goes on with the cluster's data, and new machines become servers again."""
     for name in ("b", "c"):
-        laboratory.destroy(three.settings, name)
-    wait_for("the leader to be gone", lambda: not three.is_reachable())
-    three.recover()
-    assert ["a"] == [member.name for member in three.look().servers]
-    three.boot("b", "c")
-    three.choose()
-    three.join(*three.machines)
-    assert 3 == len(three.look().servers)
+        laboratory.destroy(cluster.settings, name)
+    wait_for("the leader to be gone", lambda: not cluster.is_reachable())
+    cluster.recover()
+    assert ["a"] == [member.name for member in cluster.look().servers]
+    cluster.boot("b", "c")
+    cluster.choose()
+    cluster.join(*cluster.machines)
+    assert 3 == len(cluster.look().servers)
 
 
-def test_restore_into_a_rebuilt_cluster_with_new_secrets(tmp_path: Path) -> None:
+def test_a_retired_server_of_three_leaves_one(cluster: Cluster) -> None:
+    cluster.retire("c")
+    laboratory.stop(cluster.settings, "c")
+    assert ["a"] == voters(cluster)
+    assert cluster.is_whole()
+
+
+def test_restore_into_a_rebuilt_cluster_with_new_secrets(cluster: Cluster, tmp_path: Path) -> None:
     """The surviving client rejoins, and an interrupted restore leaves a working token."""
-    with cluster_of(tmp_path / "home") as two:
-        two.boot("a", "b")
-        two.form()
-        two.deploy()
-        two.keep("a word")
-        backup = tmp_path / "backup"
-        asyncio.run(backups.save(two.settings, list(two.machines.values()), backup))
-        assert 0o600 == backup.stat().st_mode & 0o777
-        before = two.ask_nomad(Nomad.running_allocations)
+    cluster.deploy()
+    cluster.keep("a word")
+    backup = tmp_path / "backup"
+    asyncio.run(backups.save(cluster.settings, list(cluster.machines.values()), backup))
+    assert 0o600 == backup.stat().st_mode & 0o777
+    before = cluster.ask_nomad(Nomad.running_allocations)
 
-        laboratory.destroy(two.settings, "a")
-        shutil.rmtree(credentials.folder_of(two.settings))
-        labels = two.machines["a"].labels
-        two.boot("a")
-        two.machines["a"] = two.machines["a"].model_copy(update={"labels": labels})
-        two.join("a", "b")
-        assert ["a"] == [member.name for member in two.look().servers]
+    laboratory.destroy(cluster.settings, "a")
+    shutil.rmtree(credentials.folder_of(cluster.settings))
+    labels = cluster.machines["a"].labels
+    cluster.boot("a")
+    cluster.machines["a"] = cluster.machines["a"].model_copy(update={"labels": labels})
+    cluster.join("a", "b")
+    assert ["a"] == [member.name for member in cluster.look().servers]
 
-        _interrupt_restore(two, backup, after_upload=False)
-        assert [] == two.jobs()
-        _interrupt_restore(two, backup, after_upload=True)
-        assert ["web"] == [job.name for job in two.jobs()]
+    _interrupt_restore(cluster, backup, after_upload=False)
+    assert [] == cluster.jobs()
+    _interrupt_restore(cluster, backup, after_upload=True)
+    assert ["web"] == [job.name for job in cluster.jobs()]
 
-        asyncio.run(backups.restore(two.settings, list(two.machines.values()), backup))
-        assert [True, True] == [member.runs_jobs for member in two.look().members]
-        wait_for("the cluster to be whole again", two.is_whole)
-        wait_for("the job to serve again", lambda: two.serving("web") >= 2, 180)
-        assert "a word" == two.kept()
-        wait_for(
-            "replacements",
-            lambda: before.keys().isdisjoint(two.ask_nomad(Nomad.running_allocations)),
-        )
-        wait_for("the catalog to list just what runs", lambda: _is_catalog_current(two))
+    asyncio.run(backups.restore(cluster.settings, list(cluster.machines.values()), backup))
+    assert [True, True] == [member.runs_jobs for member in cluster.look().members]
+    wait_for("the cluster to be whole again", cluster.is_whole)
+    wait_for("the job to serve again", lambda: cluster.serving("web") >= 2, 180)
+    assert "a word" == cluster.kept()
+    wait_for(
+        "replacements",
+        lambda: before.keys().isdisjoint(cluster.ask_nomad(Nomad.running_allocations)),
+    )
+    wait_for("the catalog to list just what runs", lambda: _is_catalog_current(cluster))
 
 
 def _is_catalog_current(cluster: Cluster) -> bool:
@@ -111,38 +122,50 @@ def _interrupt_restore(cluster: Cluster, backup: Path, *, after_upload: bool) ->
             asyncio.run(backups.restore(cluster.settings, machines, backup))
 
 
-def test_the_only_server_is_replaced(tmp_path: Path) -> None:
-    """The other machine takes over the cluster's data. Once that is lost too, the next cluster
-    begins anew with the machine that is left.
-    """
-    with cluster_of(tmp_path / "home") as two:
-        two.boot("a", "b")
-        two.form()
-        two.deploy()
-        two.keep("a word")
-        disk = Disk(name="sda", health="failing")
-        two.machines["a"] = two.machines["a"].model_copy(
-            update={"hardware": Hardware(disks=(disk,))}
-        )
-        two.form()
-        assert ["b"] == [member.name for member in two.look().members if member.votes]
-        assert {"a", "b"} == two.hosts("web")
-        assert "a word" == two.kept()
+def test_the_only_server_hands_over_when_its_disk_fails(cluster: Cluster) -> None:
+    """The other machine takes over the cluster's data."""
+    cluster.deploy(memory=70)  # the restore may have put both instances on one machine
+    assert {"a", "b"} == cluster.hosts("web")
+    disk = Disk(name="sda", health="failing")
+    cluster.machines["a"] = cluster.machines["a"].model_copy(
+        update={"hardware": Hardware(disks=(disk,))}
+    )
+    cluster.form()
+    assert ["b"] == voters(cluster)
+    assert {"a", "b"} == cluster.hosts("web")
+    assert "a word" == cluster.kept()
 
-        settings = "/etc/consul.d/muster/settings.json"
-        inside(two.settings, "a", "touch", settings)  # a run has ended before the restart
-        began = ["systemctl", "show", "--property=ExecMainStartTimestamp", "consul"]
-        before = inside(two.settings, "a", *began)
-        two.join("a")
-        after = inside(two.settings, "a", *began)
-        two.join("a")
-        assert before != after == inside(two.settings, "a", *began)
+    settings = "/etc/consul.d/muster/settings.json"
+    inside(cluster.settings, "a", "touch", settings)  # a run has ended before the restart
+    began = ["systemctl", "show", "--property=ExecMainStartTimestamp", "consul"]
+    before = inside(cluster.settings, "a", *began)
+    cluster.join("a")
+    after = inside(cluster.settings, "a", *began)
+    cluster.join("a")
+    assert before != after == inside(cluster.settings, "a", *began)
 
-        gone = two.machines.pop("b")
-        laboratory.destroy(two.settings, "b")
-        credentials.mark_as_forming(two.settings)
-        two.form()
-        assert ["a"] == [member.name for member in two.look().members if member.votes]
-        # After three days the others have forgotten a machine themselves.
-        asyncio.run(remove_member(two.settings, list(two.machines.values()), gone))
-        assert two.is_whole()
+
+def test_without_its_last_server_the_cluster_begins_anew(cluster: Cluster) -> None:
+    """It does so with the machine that is left."""
+    laboratory.destroy(cluster.settings, "b")
+    gone = cluster.retire("b")
+    assert not credentials.is_formed(cluster.settings)
+    cluster.form()
+    assert ["a"] == voters(cluster)
+    # After three days the others have forgotten a machine themselves.
+    asyncio.run(remove_member(cluster.settings, list(cluster.machines.values()), gone))
+    assert cluster.is_whole()
+
+
+def test_the_only_server_is_retired(cluster: Cluster) -> None:
+    """Its jobs and all that the cluster knows go on, on a machine that was retired before."""
+    cluster.deploy(count=1)
+    cluster.keep("another word")
+    cluster.boot("c")
+    labels = {servers.LABEL: servers.CLIENT}
+    cluster.machines["c"] = cluster.machines["c"].model_copy(update={"labels": labels})
+    cluster.join("c")
+    cluster.retire("a")
+    assert ["c"] == voters(cluster)
+    assert "another word" == cluster.kept()
+    wait_for("the job", lambda: {"c"} == cluster.hosts("web"))

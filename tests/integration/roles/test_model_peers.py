@@ -12,7 +12,7 @@ from fleet.redaction import Redactor
 from lab.proxy_process import ensure_proxy
 from tasks.ansible.results import End
 from tasks.nomad.deployment import deploy
-from tests.support.cluster import Cluster, cluster_of
+from tests.support.cluster import Cluster, clone_of_three
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for
 
@@ -43,33 +43,31 @@ FILES = ("program", "worker", "server", "tokenizer", "model")
 
 
 @pytest.fixture(scope="module")
-def two(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    with cluster_of(tmp_path_factory.mktemp("peers") / "home") as made:
+def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
+    with clone_of_three(tmp_path_factory.mktemp("peers") / "home") as made:
         ensure_proxy(made.settings)
-        made.boot("a", "b")
-        made.form()
         prepare(made)
         yield made
 
 
-def prepare(two: Cluster) -> None:
+def prepare(cluster: Cluster) -> None:
     """Run the playbook, and serve the fake from machine `a`."""
-    result = two.play("model_peers.yaml")
+    result = cluster.play("model_peers.yaml", only=["a", "b"])
     assert End.SUCCESSFUL == result.end, result
     script = (
         'mkdir /srv/files; printf %s "$0" > /srv/files/fake; '
         "systemd-run python3 -m http.server --directory /srv/files 8000"
     )
-    inside(two.settings, "a", "sh", "-c", script, FAKE_PROGRAM)
+    inside(cluster.settings, "a", "sh", "-c", script, FAKE_PROGRAM)
 
 
-def get(two: Cluster, machine: str, address: str) -> str:
-    return inside(two.settings, machine, "sh", "-c", f"curl -sm 10 http://{address} || true")
+def get(cluster: Cluster, machine: str, address: str) -> str:
+    return inside(cluster.settings, machine, "sh", "-c", f"curl -sm 10 http://{address} || true")
 
 
-def api_port(two: Cluster) -> int | None:
-    token = credentials.token_of(two.settings, "consul")
-    found = two.ask("a", "health/service/expert?passing", token)
+def api_port(cluster: Cluster) -> int | None:
+    token = credentials.token_of(cluster.settings, "consul")
+    found = cluster.ask("a", "health/service/expert?passing", token)
     return found[0]["Service"]["Port"] if isinstance(found, list) and found else None
 
 
@@ -77,32 +75,34 @@ def api_port(two: Cluster) -> int | None:
     ("name", "port"), [("primacpp", 18611), ("distributed-llama", 18731)], ids=["prima", "dllama"]
 )
 def test_machines_work_together_and_are_closed_to_others(
-    two: Cluster, name: str, port: int
+    cluster: Cluster, name: str, port: int
 ) -> None:
     """If a worker crashes, the server restarts with it."""
-    a, b = (machine.address for machine in two.machines.values())
+    a, b = (cluster.machines[each].address for each in "ab")
     sha256 = hashlib.sha256(FAKE_PROGRAM.encode()).hexdigest()
     given = {"machines": "a,b", "memory": 128, "disk": 200}
     for each in FILES:
         given |= {each: f"http://{a}:8000/fake", f"{each}_sha256": sha256}
     text = job_templates.render_own(
-        two.settings.site, name, job_templates.with_members(list(two.machines.values()), given)
+        cluster.settings.site,
+        name,
+        job_templates.with_members(list(cluster.machines.values()), given),
     )
-    two.on_nomad(lambda jobs: deploy(jobs, text, Redactor(), logging.getLogger(__name__)))
+    cluster.on_nomad(lambda jobs: deploy(jobs, text, Redactor(), logging.getLogger(__name__)))
 
-    api = wait_for("a healthy expert", lambda: api_port(two))
-    first = get(two, "a", f"127.0.0.1:{api}")
+    api = wait_for("a healthy expert", lambda: api_port(cluster))
+    first = get(cluster, "a", f"127.0.0.1:{api}")
     assert first.startswith("b ")
-    assert first == get(two, "b", f"127.0.0.1:{port}")
+    assert first == get(cluster, "b", f"127.0.0.1:{port}")
     tunnel = f"{b}:{port - 2}"
     assert ["", "", ""] == [
-        get(two, "b", f"{a}:{api}"),
-        get(two, "a", f"{b}:{port}"),
-        get(two, "a", tunnel),
+        get(cluster, "b", f"{a}:{api}"),
+        get(cluster, "a", f"{b}:{port}"),
+        get(cluster, "a", tunnel),
     ]
 
     listener = f"ss -Hltnp 'sport = {port}' | grep -oP 'pid=\\K[0-9]+'"
-    inside(two.settings, "b", "sh", "-c", f"kill -KILL $({listener})")
-    wait_for("a new worker", lambda: get(two, "a", f"127.0.0.1:{api}") not in {"", first})
-    two.on_nomad(lambda jobs: jobs.stop(name))
-    wait_for("the expert to leave Consul", lambda: api_port(two) is None)
+    inside(cluster.settings, "b", "sh", "-c", f"kill -KILL $({listener})")
+    wait_for("a new worker", lambda: get(cluster, "a", f"127.0.0.1:{api}") not in {"", first})
+    cluster.on_nomad(lambda jobs: jobs.stop(name))
+    wait_for("the expert to leave Consul", lambda: api_port(cluster) is None)

@@ -2,6 +2,7 @@
 
 import json
 import logging
+import re
 import time
 import tomllib
 from collections.abc import Callable
@@ -13,6 +14,7 @@ import httpx
 from fleet.state import survey
 from netboot.dispatch.reconciler import LOST
 from tests.support.control_node import NAME
+from tests.support.household import advice, saved_files
 from tests.support.household.house import KEEPER, House
 from tests.support.waiting import wait_for
 
@@ -21,6 +23,8 @@ log.setLevel(logging.INFO)
 _SETTLE_SECONDS = 420
 # No test builds the replacement's boot files.
 _EXPECTED = {"boot_files_missing"}
+# The owner keeps what a replaced PC has come back with.
+_OLD_DATA = re.compile(r"\+(newer-copy|newer-folders|set-aside):")
 
 
 def problems(
@@ -36,9 +40,12 @@ def problems(
         return check.__name__, problem
 
     slow = [backup] * with_backup + [playbook] * with_playbook
-    stages = ((names, choices), (records,), slow, (status, files))
+    stages = ((names, choices), (records, others_files), slow, (status, files), (safe_advice,))
     with ThreadPoolExecutor() as pool:
-        return {name: why for stage in stages for name, why in pool.map(run, stage) if why}
+        found = {name: why for stage in stages for name, why in pool.map(run, stage) if why}
+    if not found:
+        saved_files.save_new(house)  # so the next event meets files that are in no backup
+    return found
 
 
 def names(house: House) -> None:
@@ -60,20 +67,35 @@ def records(house: House) -> None:
         assert not lost, f"{name} has lost {len(lost)} of {len(sent)} records"
 
 
+def others_files(house: House) -> None:
+    """An event takes only the files of applications that its preview has named."""
+    saved_files.require_kept(house)
+
+
+def safe_advice(house: House) -> None:
+    """Following the advice of the status and of TODO.md loses nothing."""
+    with advice.followed(house) as done:
+        if done:
+            log.info("  followed the advice: %s", done)
+            problem = _problem(others_files, house) or _problem(records, house)
+            assert not problem, f"after {done}: {problem}"
+
+
 def status(house: House) -> None:
     """Dead PCs are reported with the applications that are down, and nothing else is."""
     done = house.attempt("status", "--json")
     assert done.stdout, done.stderr
     shown = [each for each in json.loads(done.stdout)["attention"] if each["kind"] not in _EXPECTED]
-    shown = [each for each in shown if "+newer-copy:" not in each["subject"]]  # the owner keeps it
-    if KEEPER in house.dead:
+    shown = [each for each in shown if not _OLD_DATA.search(each["subject"])]
+    if {KEEPER, house.second_repository} & (house.dead | house.retired):
         shown = [each for each in shown if each["kind"] != "volume_backup_same_machine"]
     texts = [(each["kind"], each["machine"], each["text"]) for each in shown]
     if house.may_have_lost_check and ("todo", "cluster", f"check-cluster: {LOST}") in texts:
         # A power cut hit the hourly check. The owner repeats it once, which must close the entry.
         house.may_have_lost_check = False
         _run_despite_dead_pcs(house, "cluster", "repair", "--yes")
-    assert house.dead == {pc for kind, pc, _ in texts if kind == "offline"}, texts
+    ids = [each for item in shown for each in (item["id"], *item["consequences"])]
+    assert house.dead == {each.split(":")[1] for each in ids if each.startswith("offline:")}, texts
     assert all(any(pc in str(each) for pc in house.dead) for each in texts), texts
     for name in house.applications.keys() - house.living:
         assert name in str(texts), f"{name} is down, but not in {texts}"
@@ -100,16 +122,16 @@ def choices(house: House) -> None:
 
 
 def backup(house: House) -> None:
-    """Every volume is in the next backup, or the backup names the dead PC."""
+    """Every volume is in the next backup, unless the PCs with the repositories are dead."""
 
     def saved() -> dict[tuple[str, str], str]:
         listed = house.muster("volume", "list", "--json")
         return {(each["name"], each["machine"]): each["saved_at"] for each in listed}
 
     before = saved()
-    sent = {name: set(each.client.acknowledged) for name, each in house.living.items()}
+    sent = {name: each.data for name, each in house.living.items()}
     _run_despite_dead_pcs(house, "backup", "create", "--yes")
-    if KEEPER in house.dead:
+    if not house.can_back_up:
         return
     new = dict(saved().items() - before.items())
     for name, each in house.living.items():

@@ -34,6 +34,20 @@ services:
 volumes:
   data:
 """
+SHARED_FOLDER = "/srv/photos"
+SHARING = APPLICATION.replace("[data:/seeded]", f"[data:/seeded, {SHARED_FOLDER}:/photos]")
+# Its second container runs on a timer: it ends with 0, and Docker starts it again.
+GALLERY_FILE = SHARING.replace(
+    "services:\n",
+    """services:
+  tick:
+    image: busybox
+    init: true
+    restart: always
+    volumes: [data:/seeded]
+    command: sh -c 'date >>/seeded/ticks; sleep 45'
+""",
+)
 # Each record costs a TLS handshake and a process, so it hurries only while failures count.
 _PAUSE_SECONDS, _WATCHED_PAUSE_SECONDS = 2.0, 0.5
 

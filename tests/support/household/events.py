@@ -1,6 +1,5 @@
 """What happens to a household. Muster is only given the commands of its manual."""
 
-import json
 import re
 import secrets
 import shlex
@@ -23,8 +22,8 @@ from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.control_node import NAME
 from tests.support.household.checks import log
-from tests.support.household.client import APPLICATION
-from tests.support.household.house import KEEPER, OTHER, SPARE, House
+from tests.support.household.client import APPLICATION, GALLERY_FILE, SHARED_FOLDER, SHARING
+from tests.support.household.house import GALLERY, KEEPER, OTHER, SPARE, House
 from tests.support.kernel_machine import INSTALL
 from tests.support.laptop import SECONDS
 from tests.support.mission_control import save_setting
@@ -110,40 +109,74 @@ def set_up(house: House, *backup_options: str) -> None:
 
 
 def deploy(house: House, name: str, machine: str) -> None:
-    port = 8081 + len(house.applications)
+    port = max((each.port for each in house.applications.values()), default=8080) + 1
     _deploy(house, name, machine, port, 1)
-    house.add_application(name, machine, port)
+    house.add_application(name, machine, port).shares = name == GALLERY
 
 
 def edit(house: House, name: str) -> None:
     known = house.applications[name]
     known.edition += 1
     _deploy(house, name, known.machine, known.port, known.edition)
+    # A request from its downtime may still be waiting, and would fail during the next event.
+    sent = set(known.client.acknowledged)
+    wait_for(f"{name} to take a record", lambda: sent < known.client.acknowledged)
 
 
 def _deploy(house: House, name: str, machine: str, port: int, edition: int) -> None:
     file = (Path("/root") if house.control else house.laptop.folder) / name / "compose.yaml"
     seen = house.node.root / file.relative_to("/") if house.control else file
     seen.parent.mkdir(exist_ok=True)
-    seen.write_text(APPLICATION)
-    values = (f"--set=PORT={port}", f"--set=EDITION={edition}", "--generate=PASSWORD")
-    with no_downtime(house, but=name):
+    values = [f"--set=PORT={port}", f"--set=EDITION={edition}", "--generate=PASSWORD"]
+    if name == GALLERY:
+        seen.write_text(GALLERY_FILE)
+    elif name in house.applications and house.applications[name].shares:
+        seen.write_text(SHARING)
+        values.append(f"--back-up={SHARED_FOLDER}")
+    else:
+        seen.write_text(APPLICATION)
+    with no_downtime(house, but=[name]):
         house.muster(
             "job", "deploy", str(file), f"--on={machine}", "--memory=128", "--yes", *values
         )
 
 
 def move_volume(house: House, name: str, machine: str) -> None:
-    with no_downtime(house, but=name):
-        house.muster("volume", "move", name, "--to", machine, "--yes")
-    house.applications[name].machine = machine
+    command = ("volume", "move", name, "--to", machine)
+    with no_downtime(house, but=[name, *announced(house, name, *command)]):
+        house.muster(*command, "--yes")
+    house.locate_applications()
+    assert machine == house.applications[name].machine
 
 
 def restore_volume(house: House, name: str, machine: str) -> None:
-    with no_downtime(house, but=name):
-        house.muster("volume", "restore", name, "--to", machine, "--yes", "--force")
-    house.applications[name].machine = machine
+    """On another machine, those that share its folder follow the one that backs that up."""
+    leaves = machine != house.applications[name].machine
+    for each in sorted([name, *house.sharing_with(name) * leaves], key=GALLERY.__eq__):
+        _restore(house, each, machine)
+
+
+def _restore(house: House, name: str, machine: str) -> None:
+    # With --to, Muster would take it for the repetition of a move, and keep the files.
+    to = ["--to", machine] * (machine != house.applications[name].machine)
+    command = ("volume", "restore", name, *to)
+    others = announced(house, name, *command)
+    with no_downtime(house, but=[name, *others]):
+        house.muster(*command, "--yes", "--force")
+    house.locate_applications()
+    assert machine == house.applications[name].machine
     house.applications[name].accept_loss()
+    for other in others:
+        house.applications[other].accept_loss_of_shared(house.applications[name].backed_up)
+
+
+def announced(house: House, name: str, *command: str) -> list[str]:
+    """The applications that share a folder with this one, and that the preview says it affects."""
+    if not (others := house.sharing_with(name)):
+        return []
+    log.info("%s", preview := house.muster(*command, "--plan"))
+    effects = [line for line in preview.splitlines() if "stays as it is" not in line]
+    return [other for other in others if other in "\n".join(effects)]
 
 
 def move_muster(house: House) -> None:
@@ -200,9 +233,9 @@ def install_checkout(house: House) -> None:
 
 
 @contextmanager
-def no_downtime(house: House, but: str = "") -> Iterator[None]:
+def no_downtime(house: House, but: Sequence[str] = ()) -> Iterator[None]:
     """The previews promise that other jobs keep running."""
-    clients = [each.client for name, each in house.living.items() if name != but]
+    clients = [each.client for name, each in house.living.items() if name not in but]
     for client in clients:
         client.failures.clear()
         client.is_watched = True
@@ -233,19 +266,14 @@ def replace_member(house: House, pc: str) -> None:
     lost = {name: each for name, each in house.applications.items() if each.machine == pc}
     for each in lost.values():
         each.accept_loss()
-    wait_for("the report", lambda: ("offline", pc) in _conditions(house), 420)
+    offer = f"muster machine replace {pc}"
+    wait_for("the offer", lambda: offer in house.attempt("status", "--json").stdout, 420)
     began = time.monotonic()
     with no_downtime(house):
         said = house.muster("machine", "replace", pc, "--yes")
     log.info("%s\nReplacing %s took %d s.", said, pc, time.monotonic() - began)
-    for volume in house.muster("volume", "list", "--json"):
-        house.applications[volume["name"]].machine = volume["machine"]
+    house.locate_applications()
     assert lost.keys() <= house.living.keys()
-
-
-def _conditions(house: House) -> list[tuple[str, str]]:
-    shown = json.loads(house.attempt("status", "--json").stdout)["attention"]
-    return [(each["kind"], each["machine"]) for each in shown]
 
 
 def replaced_member_returns(house: House, pc: str) -> None:
@@ -256,12 +284,11 @@ def replaced_member_returns(house: House, pc: str) -> None:
     named = re.findall(rf"{pc} is back\. (\S+) on it", house.attempt("status", "--json").stdout)
     assert named, "its newer data is not named"
     for folder in named:
-        house.on(pc, f"grep -rq --include=records . {folder}")
+        house.on(pc, f"grep -rq --include=records --include='saved-*' . {folder}")
 
 
-@contextmanager
-def one_notification(house: House) -> Iterator[None]:
-    """The control node dies in this block, and a member tells the owner's server so."""
+def receive_notifications(house: House) -> list[bytes]:
+    """Start the owner's server. The list grows with what it gets."""
     stand, received = house.laptop.stand, list[bytes]()
 
     class Receiver(BaseHTTPRequestHandler):
@@ -270,15 +297,23 @@ def one_notification(house: House) -> Iterator[None]:
             self.send_response_only(200)
             self.end_headers()
 
-    def watchers() -> list[str]:
-        ask = "systemctl is-active muster-watcher.timer || :"
-        return [pc for pc in house.pcs if "active" == house.on(pc, ask)]
-
     place = str(stand.subnet.gateway), 8199
     server = run_in_namespace(stand.netns, lambda: TCPServer(place, Receiver))
     Thread(target=stand.running.enter_context(server).serve_forever).start()
     stand.running.callback(server.shutdown)
     house.muster("settings", "add", "notify_urls", "json://{}:{}".format(*place))
+    return received
+
+
+@contextmanager
+def one_notification(house: House) -> Iterator[None]:
+    """The control node dies in this block, and a member tells the owner's server so."""
+
+    def watchers() -> list[str]:
+        ask = "systemctl is-active muster-watcher.timer || :"
+        return [pc for pc in house.pcs if "active" == house.on(pc, ask)]
+
+    received = receive_notifications(house)
     house.muster("settings", "set", "notify_from_member", "true", "--yes")
     (watcher,) = wait_for("a member to watch", watchers, SECONDS)
     yield

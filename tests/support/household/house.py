@@ -21,6 +21,10 @@ from tests.support.laptop import SECONDS, Laptop
 from tests.support.waiting import wait_for
 
 KEEPER, OTHER, SPARE = "cellar", "loft", "spare"
+OWN, SHARED = "/seeded", "/photos"
+"""Where a container has its volume, and the shared folder."""
+GALLERY = "gallery"
+"""The application that mounts the shared folder without `--back-up`."""
 
 
 @dataclass
@@ -30,11 +34,22 @@ class Application:
     port: int
     edition: int = 1
     password: str = ""
+    shares: bool = False
+    files: set[str] = field(default_factory=set)
     backed_up: set[str] = field(default_factory=set)
+    """The records and files that the last backup has."""
+
+    @property
+    def data(self) -> set[str]:
+        return self.client.acknowledged | self.files
 
     def accept_loss(self) -> None:
         """The owner gives up what came after the last backup."""
         self.client.acknowledged &= self.backed_up
+        self.files &= self.backed_up
+
+    def accept_loss_of_shared(self, kept: set[str]) -> None:
+        self.files = {each for each in self.files if SHARED not in each or each in kept}
 
 
 class House:
@@ -46,6 +61,7 @@ class House:
         self.applications, self.revoked = dict[str, Application](), list[str]()
         self.watts, self.switched_off = 40, set[str]()
         self.may_have_lost_check = False
+        self.second_repository, self.retired = "", set[str]()
 
     @property
     def node(self) -> Node:
@@ -55,12 +71,28 @@ class House:
 
     @property
     def dead(self) -> set[str]:
-        return {KEEPER, OTHER} & self.switched_off - set(self.pcs)
+        return {KEEPER, OTHER} & self.switched_off - set(self.pcs) - self.retired
+
+    @property
+    def can_back_up(self) -> bool:
+        return bool({KEEPER, self.second_repository} & set(self.pcs) - self.retired)
 
     @property
     def living(self) -> dict[str, Application]:
         """The applications whose PC is on."""
         return {name: x for name, x in self.applications.items() if x.machine not in self.dead}
+
+    def sharing_with(self, name: str) -> list[str]:
+        shares = self.applications[name].shares
+        return [
+            other for other, x in self.applications.items() if shares and x.shares and other != name
+        ]
+
+    def locate_applications(self) -> None:
+        """After Muster has chosen their machines."""
+        for volume in self.muster("volume", "list", "--json"):
+            if volume["name"] in self.applications:
+                self.applications[volume["name"]].machine = volume["machine"]
 
     def add_application(
         self, name: str, machine: str, port: int, written: Iterable[str] = ()

@@ -91,7 +91,8 @@ def status(
 
 def _advised(session: Session, settings: Settings, findings: Sequence[Finding]) -> list[Finding]:
     """Fit the advice for offline machines to what Muster does, or has done, about them."""
-    offline = [machines.get(session, x.machine) for x in findings if x.kind == "offline"]
+    names = {each.machine for each in findings if each.kind == "offline"}
+    offline = [each for each in machines.listing(session) if each.name in names] if names else []
     paths = {each.name: locks.machine_lock_path(settings.locks_dir, each.id) for each in offline}
     locked = {name for name, path in paths.items() if locks.is_held(path)}
     silent = [each for each in servers.members(offline) if each.name not in locked]

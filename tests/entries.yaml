@@ -192,8 +192,10 @@ areas:
     - playbooks/cluster_recovery.yaml
   replacement:
     - catalogue/replacing.py
+    - fleet/cluster/aftermath.py
     - fleet/cluster/replacement.py
     - flows/replace_machine.py
+    - flows/steps/differences.py
     - flows/steps/rebuild_cluster.py
     - flows/steps/reconcile.py
   runs:
@@ -205,6 +207,8 @@ areas:
     - prefect.yaml
     - tasks/ansible/
     - tasks/retry.py
+  secrets: [fleet/cluster/job_secrets.py, fleet/known_secrets.py, flows/runtime/masking.py]
+  shared-folders: [catalogue/shared_folders.py, fleet/compose/sharing.py, tasks/volumes/shared.py]
   up: [cli/commands/up.py, cli/up/, muster]
   updater:
     - catalogue/subjects/self_update.py
@@ -217,6 +221,7 @@ areas:
     - catalogue/subjects/volume*.py
     - catalogue/volume_placing.py
     - cli/commands/volume.py
+    - clients/backup_search.py
     - clients/cluster/volume_jobs.py
     - clients/repository_files/
     - clients/volume_backups.py
@@ -226,6 +231,12 @@ areas:
     - roles/backup_target/
     - tasks/volumes/
   voice: [agent_app/voice/, agent_app/web/voice_socket.py]
+  votes:
+    - clients/cluster/voters.py
+    - fleet/cluster/certificate_names.py
+    - flows/steps/leave_cluster.py
+    - flows/steps/stray_voters.py
+    - roles/consul/files/check_replaced.py
 
 # A change to these voids every pass.
 pins: [cli/dev/programs.py, constraints.txt]
@@ -402,6 +413,20 @@ entries:
       - replacement
       - fencing
       - monitor/watcher*.py
+  e2e/test_household_later.py:
+    shard: household
+    estimate: 35
+    covers:
+      - applications
+      - backups
+      - cluster
+      - compose
+      - conditions
+      - replacement
+      - secrets
+      - shared-folders
+      - volumes
+      - votes
   e2e/test_household_seeds.py:
     shard: household
     estimate: 35
@@ -528,6 +553,10 @@ entries:
     shard: recovery
     estimate: 10
     covers: [recovery, cluster, flows/steps/leave_cluster.py, fleet/cluster/servers.py]
+  integration/flows/test_retired_votes.py:
+    shard: recovery
+    estimate: 4
+    covers: [votes]
   integration/netboot/test_schemathesis.py:
     shard: api
     estimate: 2

@@ -11,7 +11,7 @@ import pytest
 
 from tests.support.household import clones, events
 from tests.support.household.checks import problems
-from tests.support.household.sequences import sequence
+from tests.support.household.sequences import happen, sequence
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 SEEDS = [int(each) for each in os.environ.get("MUSTER_TEST_SEEDS", "1").split()]
@@ -28,7 +28,7 @@ def test_the_checks_hold_after_each_event(seed: int) -> None:
     with clones.three_pcs() as house:
         for number, (event, *arguments) in enumerate(steps, 1):
             log.info("seed %d: %s", seed, step := " ".join([event, *arguments]))
-            getattr(events, event)(house, *arguments)
+            happen(house, event, *arguments)
             plays, saves = event in RECONFIGURING or number == len(steps), event not in SMALL
             assert {} == problems(house, with_playbook=plays, with_backup=saves), step
         if house.dead:

@@ -21,6 +21,8 @@ from tests.support.waiting import wait_for
 is_replaced = runpy.run_path(str(CHECKOUT / "roles/consul/files/check_replaced.py"))["is_replaced"]
 SECONDS = 180
 
+pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]
+
 
 @pytest.fixture
 def pcs(request, settings, tmp_path, monkeypatch):
@@ -106,6 +108,7 @@ def test_the_repair_takes_the_votes_of_a_retired_majority_but_not_of_strangers(p
     wait_for_voters(pcs, "a", "b", "c")
     wait_for("the members' metadata", lambda: has_metadata(pcs), SECONDS)
     gone, here = [pcs.fleet.pop(name) for name in "ab"], [pcs.fleet["c"]]
+    wait_for("the catalog to list c as alive", lambda: status_of(pcs).has_own_quorum, SECONDS)
     status = status_of(pcs)
     assert (("a", "b"), False) == (status.strays, status.is_healthy)
     assert "a is no member, but has a vote" in " ".join(status.sentences())

@@ -193,7 +193,7 @@ def test_an_applications_way_back_outlasts_its_retention(
     version = Version(file=JobFile(text="", application=Application(name="shop", config={})))
     way = WayBack(version=version, backup=needed.id, time="")
     records.write(home.home, Record(present=version, way_back=way))
-    monkeypatch.setattr("tasks.volumes.repository.expired", lambda _, every: every)
+    monkeypatch.setattr("tasks.volumes.repository.expired", lambda _, every, *__: every)
     monkeypatch.setattr("tasks.volumes.repository.volume_ids", lambda _: [volume.id])
     repository.prune_volumes()
     assert [needed] == repository.backups(volume)

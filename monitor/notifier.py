@@ -3,7 +3,7 @@
 import logging
 import time
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
@@ -48,8 +48,8 @@ class Notifier(WorkerThread):
     @property
     def _timing(self) -> alerts.Timing:
         return alerts.Timing(
-            delay=timedelta(seconds=self._settings.notify_delay),
-            recovery=timedelta(seconds=self._settings.notify_recovery_delay),
+            delay=self._settings.scaled_wait(self._settings.notify_delay),
+            recovery=self._settings.scaled_wait(self._settings.notify_recovery_delay),
         )
 
     def start(self) -> None:

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 
 from sqlalchemy.orm import Session
 
@@ -41,7 +41,7 @@ def snapshot(
         kind, values = standing.reason()
         return Snapshot(now, fleet, [Finding(kind=kind, values=values)], [])
     failed = requests.failed_requests(todo.read(settings.todo_file))
-    delay = timedelta(seconds=settings.notify_delay)
+    delay = settings.scaled_wait(settings.notify_delay)
     members = {e.name for e in fleet if servers.LABEL in e.labels and not settings.nomad_url}
     findings = [
         *(

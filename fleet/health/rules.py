@@ -195,7 +195,7 @@ def _with_findings(
     seen = Seen(name, health, settings, earlier, found)
     for each in RULES:
         found += apply((each,), seen, earlier, now, machine=name)
-    end = health.first_seen and health.first_seen + timedelta(seconds=settings.grace_period)
+    end = health.first_seen and health.first_seen + settings.scaled_wait(settings.grace_period)
     if end and now < end:
         found = [
             f.model_copy(update={"due": max(end, f.due or end)}) if f.severity == "warning" else f

@@ -27,7 +27,7 @@ _STARTING_SECONDS = 900.0
 _STABLE_SECONDS = 10.0
 # A batch job that runs longer is left to the job watcher.
 _BATCH_SECONDS = 30.0
-_STAYS_UP_SECONDS = 30.0
+STAYS_UP_SECONDS = 30.0
 _CORRECT = "Correct the job, or what it needs, and deploy it again."
 
 
@@ -192,7 +192,7 @@ def await_application(
 
 
 def wait_until_stable(
-    jobs: Jobs, name: str, *, seconds: float = _STAYS_UP_SECONDS, timeout: float = _STARTING_SECONDS
+    jobs: Jobs, name: str, *, seconds: float = STAYS_UP_SECONDS, timeout: float = _STARTING_SECONDS
 ) -> None:
     """Wait until all instances of a service have run for `seconds` without a failure.
 

@@ -26,7 +26,7 @@ from fleet.host import locks
 from fleet.models import Machine
 from fleet.operations import drains
 from fleet.settings import Settings
-from tasks.nomad.deployment import wait_until_stable
+from tasks.nomad.deployment import STAYS_UP_SECONDS, wait_until_stable
 
 T = TypeVar("T")
 
@@ -114,8 +114,9 @@ class VolumeJobs:
             return ", ".join(each.job for each in own if each.job in names and not each.is_healthy)
 
         def wait(nomad: Nomad) -> None:
+            seconds = self.settings.scaled_wait(STAYS_UP_SECONDS).total_seconds()
             for name in names:
-                wait_until_stable(Jobs(nomad, history_of(self.settings)), name)
+                wait_until_stable(Jobs(nomad, history_of(self.settings)), name, seconds=seconds)
             _wait("A job does not pass its health checks", lambda: unhealthy(nomad))
 
         self.ask(wait)

@@ -84,7 +84,9 @@ class Lab:
 def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     folder = tmp_path_factory.mktemp("volumes")
     with settings_of(folder / "home") as base:
-        settings = base.model_copy(update={"agent": False, "site": base.home / "site"})
+        # `notes` must be watched for longer than the 3 s after which it crashes on bad files.
+        changes = {"agent": False, "site": base.home / "site", "wait_scale": 0.3}
+        settings = base.model_copy(update=changes)
         with muster_up(settings, 2) as run:
             client, server = (m.name for m in sorted(known_machines(settings), key=is_server))
             made = Lab(laboratory_settings(settings), run, server, client)

@@ -1,5 +1,6 @@
 """Settings for the laboratory, and installations from the network."""
 
+from datetime import timedelta
 from pathlib import Path
 from typing import Literal
 
@@ -18,6 +19,7 @@ class InstallationSettings(BaseModel, defer_build=True):
     lab_reservations: bool = True
     lab_accelerator: Literal["auto", "kvm", "tcg"] = "auto"
     test_metal: bool = False
+    wait_scale: float = Field(default=1.0, gt=0, le=1)
 
     # installing machines from the network
     boot_url: str | None = None
@@ -45,3 +47,7 @@ class InstallationSettings(BaseModel, defer_build=True):
         web_addresses.url
     )
     _installation_paths = field_validator("dnsmasq_log_path", "nginx_log_path")(absolute)
+
+    def scaled_wait(self, seconds: float) -> timedelta:
+        """How long to watch whether a state lasts. Deadlines are never scaled."""
+        return timedelta(seconds=seconds * self.wait_scale)

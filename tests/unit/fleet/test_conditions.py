@@ -91,12 +91,14 @@ def test_the_end_of_a_mute_is_a_duration_or_a_time():
             parse_until(wrong, NOW)
 
 
-def test_a_new_machine_has_a_grace_period_for_warnings(settings):
+@pytest.mark.parametrize(("scale", "end"), [(1, 300), (0.1, 30)])
+def test_a_new_machine_has_a_grace_period_for_warnings(settings, scale, end):
+    settings = settings.model_copy(update={"wait_scale": scale})
     full = Readings(
         filesystems=[Filesystem(mount="/", size_bytes=1, free_bytes=0, used_percent=99)]
     )
     health, seen = Health(), []
-    for seconds in (0, 290, 300):
+    for seconds in (0, end - 10, end):
         health = after_check(health, Check("id", after(seconds), full), settings, "pc-1")
         seen.append([each.id for each in health.problems if each.kind == "disk_full"])
     assert [[], [], ["disk_full:pc-1:/"]] == seen

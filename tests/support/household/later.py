@@ -66,7 +66,8 @@ def retired_pc_returns(house: House, *pcs: str) -> None:
         for pc in pcs:
             house.switch_on(pc)
         for pc in pcs:
-            house.on(pc, "systemctl is-system-running --wait || :")
+            # Its Consul is refused and starts again, so its boot may never finish.
+            house.on(pc, "timeout 30 systemctl is-system-running --wait || :")
         end = time.monotonic() + _PROMOTION_SECONDS
         wait_for("a minute", lambda: _voters(house) - before or time.monotonic() > end, SECONDS)
         assert before == _voters(house)

@@ -149,8 +149,7 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
                 for jobs in users * request.is_move:
                     run_step("run the jobs' commands", partial(jobs.run_commands, jobs.mounts()))
                 for jobs in (*users, *(VolumeJobs(settings, fleet, each) for each in beside)):
-                    if not planned.is_deleted:
-                        log.info("Stopping the jobs that use %s.", jobs.volume)
+                    log.info("Stopping any jobs that use %s.", jobs.volume)
                     paused.enter_context(jobs.stopped())
                 damage = _copy_all(run, plans, placing, fleet, log)
             for each, pins in zip(plans, substitutes, strict=True):

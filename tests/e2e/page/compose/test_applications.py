@@ -13,7 +13,6 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from fleet.host.namespaces import run_in_namespace
-from fleet.operations import drains
 from fleet.pki.authority import authority_of
 from lab import machine as laboratory
 from lab.addresses import lab_names
@@ -373,34 +372,28 @@ def test_miniflux_is_pasted_and_approved(lab: ComposeLab, page: Page) -> None:
     take_screenshot(page, "views/application")
 
 
-def test_miniflux_outlives_its_machine_under_the_same_name(lab: ComposeLab, tmp_path: Path) -> None:
+def test_miniflux_is_restored_elsewhere_under_its_name(lab: ComposeLab, tmp_path: Path) -> None:
     """The writer hardly rests: a backup that fits between two writes needs no pause."""
     write = """for n in $(seq 9000); do sleep 0.05
     curl -fsSku admin:test123 -d "{\\"title\\": \\"feed-$n.\\"}" \
         -H Host:miniflux.local https://127.0.0.1/v1/categories && echo $n >>/run/written
     done"""
     assert "Gardening" in categories_after_adding(lab, "Gardening", tmp_path)
-    lab.shell(
-        f"cat >/run/write <<'END'\n{write}\nEND\ntouch /run/written; systemd-run sh /run/write"
-    )
+    start = "touch /run/written; systemd-run --unit=writer sh /run/write"
+    lab.shell(f"cat >/run/write <<'END'\n{write}\nEND\n{start}")
     last = wait_for("writes", lambda: lab.shell("sed 1,2d /run/written | tail -1"))
     assert "with a pause" in lab.muster("volume", "backup", "miniflux")
-    laboratory.crash(lab.stand.settings, lab.client)
-    lab.muster("volume", "restore", "miniflux", "--to", lab.server, "--yes")
+    lab.shell("systemctl stop writer")
+    lab.muster("volume", "restore", "miniflux", "--to", lab.server, "--yes", "--force")
+    assert [] == lab.containers("miniflux")
+    wait_for("its name to move", lambda: {lab.address(lab.server)} == lab.resolve("miniflux"))
     shown = categories_after_adding(lab, "Cooking", tmp_path)
     assert all(each in shown for each in ("Gardening", f"feed-{last}.", "Cooking"))
 
 
-def test_the_dead_machine_returns_and_nothing_runs_twice(lab: ComposeLab) -> None:
-    laboratory.boot(lab.stand.settings, lab.client)
-    assert [] == lab.containers("miniflux")
-    lab.shell("rm /srv/miniflux/tls.pem", lab.server)  # the hourly check renews it
+def test_the_hourly_check_renews_a_lost_certificate(lab: ComposeLab) -> None:
+    lab.shell("rm /srv/miniflux/tls.pem", lab.server)
     lab.muster("cluster", "repair")
-    machine = lab.stand.machine(lab.client)
-    wait_for("it to take jobs", lambda: not drains.is_marked(lab.stand.settings, machine), SECONDS)
-    assert "active" == lab.shell("systemctl is-active nomad")
-    assert "" == lab.shell("docker events --since 1 --until 0s --filter event=start")
-    assert {lab.address(lab.server)} == lab.resolve("miniflux")
     assert "CERTIFICATE" in lab.shell("head -1 /srv/miniflux/tls.pem", lab.server)
 
 

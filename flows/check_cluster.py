@@ -70,6 +70,7 @@ def check_cluster() -> str:
         status = _read_status(run, members)
     if members and status.leader:
         problems = _repair(run, members, log)
+        differences = reconcile.repeat_if_failed(run, members, log, differences)
         status = _read_status(run, cluster.members(run.records.fleet()))
         working = {member.name for member in status.members if member.is_in}
         able = [machine for machine in cluster.candidates(members) if machine.name in working]

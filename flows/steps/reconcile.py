@@ -33,6 +33,14 @@ def compare(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     return findings
 
 
+def repeat_if_failed(
+    run: Run, members: Sequence[Machine], log: Log, findings: list[Finding]
+) -> list[Finding]:
+    """Nomad may have been starting, or been repaired. The failure must not be shown for an hour."""
+    has_failed = any(each.topic.startswith("not-compared:") for each in findings)
+    return compare(run, members, log) if has_failed else findings
+
+
 def adopt(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
     """Return what cannot be adopted. This changes no job, and no member's configuration."""
     try:

@@ -5,6 +5,7 @@ import logging
 import shutil
 import sys
 from contextlib import nullcontext
+from functools import partial
 from types import SimpleNamespace as Fake
 
 import pytest
@@ -14,6 +15,7 @@ from catalogue.requests import examine
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.ssh import client, compose
+from fleet import todo
 from fleet.cluster import credentials, job_secrets, volumes
 from fleet.compose import records
 from fleet.compose.application import Application
@@ -21,8 +23,10 @@ from fleet.compose.job import job_of
 from fleet.configuration.job_files import JobFile
 from fleet.host import locks
 from fleet.settings import CHECKOUT, Settings
+from flows.runtime.runs import Run
 from flows.steps import reconcile
 from flows.steps.applications import lock_path
+from tests.conftest import free_port
 from tests.support.cluster import ready_machine
 from tests.support.nomad import dev_nomad
 from tests.support.waiting import wait_for
@@ -148,3 +152,14 @@ def test_a_job_that_is_down_runs_again_unless_it_is_stopped(run, agent, tmp_path
     wait_for("its end", lambda: ["failed", "complete"] == statuses())
     start()
     assert ["failed", "complete"] == statuses()
+
+
+def test_a_comparison_that_failed_is_repeated_and_its_entry_ends(run):
+    run.todo_entry = partial(Run.todo_entry, Fake(settings=run.settings, id="r"))
+    settings = run.settings
+    run.settings = settings.model_copy(update={"nomad_url": f"http://127.0.0.1:{free_port()}"})
+    failed = reconcile.compare(run, MEMBERS, LOG)
+    assert [True] == [each.open for each in todo.read(settings.todo_file)]
+    run.settings = settings
+    assert [] == reconcile.repeat_if_failed(run, MEMBERS, LOG, failed)
+    assert [False] == [each.open for each in todo.read(settings.todo_file)]

@@ -13,6 +13,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
+import psutil
+
 from cli.dev import checkout, passes
 from cli.dev.entries import Entry
 from cli.dev.inputs import Inputs
@@ -27,15 +29,31 @@ def deferred_interrupt() -> Iterator[list[int]]:
     """Collect Ctrl-C in a list, and raise KeyboardInterrupt after the block.
 
     Ctrl-C reaches pytest too. Wait for its teardown, or its servers and machines would stay.
+    SIGTERM counts as Ctrl-C.
     """
     interrupts: list[int] = []
-    handler = signal.signal(signal.SIGINT, lambda number, _: interrupts.append(number))
+
+    def note(number: int, _: object) -> None:
+        interrupts.append(number)
+        if interrupts == [signal.SIGTERM]:  # a second interrupt would end the teardown
+            _interrupt_children()
+
+    handlers = {number: signal.signal(number, note) for number in (signal.SIGINT, signal.SIGTERM)}
     try:
         yield interrupts
     finally:
-        signal.signal(signal.SIGINT, handler)
+        for number, handler in handlers.items():
+            signal.signal(number, handler)
     if interrupts:
         raise KeyboardInterrupt
+
+
+def _interrupt_children() -> None:
+    """Those that a terminal's Ctrl-C would reach."""
+    for child in psutil.Process().children(recursive=True):
+        with suppress(ProcessLookupError):
+            if os.getpgid(child.pid) == os.getpgrp():
+                os.kill(child.pid, signal.SIGINT)
 
 
 @dataclass(frozen=True)

@@ -25,6 +25,7 @@ from fleet.settings import load_settings
 
 # These variables change which tests run, or what they do.
 _OVERRIDES = ("PYTEST_ADDOPTS", "MUSTER_TEST_")
+_HARMLESS = {"MUSTER_TEST_METAL", "MUSTER_TEST_SCREENSHOTS"}
 _SHOWN_FILES = 5
 
 
@@ -59,7 +60,7 @@ def select(root: Path, mode: str, entries: Sequence[Entry], options: LongOptions
 
 
 def is_overridden(environment: Mapping[str, str]) -> bool:
-    return any(name.startswith(_OVERRIDES) for name in environment.keys() - {"MUSTER_TEST_METAL"})
+    return any(name.startswith(_OVERRIDES) for name in environment.keys() - _HARMLESS)
 
 
 def show(chosen: Selection, *, as_json: bool) -> None:

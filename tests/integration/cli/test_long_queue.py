@@ -144,6 +144,12 @@ def test_a_narrowed_run_neither_stores_nor_reuses_a_pass(project: Project, monke
         assert whole_run == project.started("long -x")
 
 
+def test_a_run_that_keeps_screenshots_is_recorded(project, monkeypatch):
+    project.commit(a="pass")
+    monkeypatch.setenv("MUSTER_TEST_SCREENSHOTS", "var")
+    assert ["a", ""] == [project.started("long") for _ in range(2)]
+
+
 def test_an_edit_during_a_test_voids_its_pass_but_not_in_a_snapshot(project: Project) -> None:
     edit = f"assert open('a').read() == 'edited'; open('{project.root}/a', 'w').write('later')"
     project.commit(a=edit)
@@ -161,7 +167,10 @@ def test_each_stale_run_draws_a_seed_beside_the_fixed_one(project: Project) -> N
     assert 2 == len({event for event in project.events() if event.startswith("1,")})
 
 
-def test_ctrl_c_waits_for_teardowns_and_the_next_run_resumes(project: Project) -> None:
+@pytest.mark.parametrize(
+    ("send", "number"), [(os.killpg, signal.SIGINT), (os.kill, signal.SIGTERM)], ids=["^C", "kill"]
+)
+def test_an_interrupt_waits_for_teardowns_and_the_next_run_resumes(project, send, number):
     waits = "until('go')"
     project.commit(a="pass", b=waits, c=waits, d="pass")
     script = (
@@ -174,7 +183,7 @@ def test_ctrl_c_waits_for_teardowns_and_the_next_run_resumes(project: Project) -
         wait_for("two waiting tests", lambda: {"+b", "+c"} <= set(project.events()))
         with pytest.raises(InvalidRequest, match="already runs"):
             project.started("stale")
-        os.killpg(process.pid, signal.SIGINT)
+        send(process.pid, number)
     assert -signal.SIGINT == process.returncode
     assert {"-b", "-c"} == set(project.events()[4:])
     project.root.with_name("events").write_text("go\n")

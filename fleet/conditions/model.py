@@ -120,11 +120,23 @@ def _text(root: Finding, caused: Sequence[Finding], language: str) -> str:
     if same := sorted({e.machine for e in caused if e.kind == root.kind} - {"", root.machine}):
         machines = _listed(same, _MOST_MACHINES, language)
         text = translate("condition-also-on", language, text=text.rstrip("."), machines=machines)
-    told = dict.fromkeys(each.message(language, "consequence") for each in caused)
-    if effects := list(filter(None, told)):
-        listed = _listed(effects, _MOST_CONSEQUENCES, language)
+    if listed := _consequences(caused, language):
         text = translate("condition-so", language, text=text.rstrip("."), consequences=listed)
     return with_details(text, details)
+
+
+def _consequences(caused: Sequence[Finding], language: str) -> str:
+    """Of several, the last clause names the jobs whose data is on the machine."""
+    told = [each for each in caused if each.message(language, "consequence")]
+    if len(told) == 1:
+        return told[0].message(language, "consequence")
+    plain = (each.model_copy(update={"values": {**each.values, "data": 0}}) for each in told)
+    effects = list(dict.fromkeys(each.message(language, "consequence") for each in plain))
+    listed = _listed(effects, _MOST_CONSEQUENCES, language) if effects else ""
+    if not (jobs := list(dict.fromkeys(each.subject for each in told if each.values.get("data")))):
+        return listed
+    names = _listed(jobs, _MOST_CONSEQUENCES, language)
+    return translate("condition-data-there", language, text=listed, jobs=names)
 
 
 def _listed(items: Sequence[str], most: int, language: str) -> str:

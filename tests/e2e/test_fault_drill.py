@@ -257,7 +257,7 @@ ROUNDS = {
     "machine": [
         Fault(
             "machine dead",
-            ["lab-3: offline … notes is down; its data is there"],
+            ["lab-3: offline … notes is down … data … is there"],
             lambda lab: machine.crash(lab.settings, "lab-3"),
             lambda lab: machine.boot(lab.settings, "lab-3"),
         ),

@@ -1,4 +1,5 @@
 condition-so = { $text }; die Folge: { $consequences }
+condition-data-there = { $text }; die Daten von { $jobs } liegen dort
 condition-also-on = { $text } (auch auf { $machines })
 condition-more = { $count } weitere
 

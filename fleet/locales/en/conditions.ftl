@@ -1,5 +1,6 @@
 # A kind has `condition-KIND` and `condition-KIND-remedy`. Its `-consequence` follows "…, so".
 condition-so = { $text }, so { $consequences }
+condition-data-there = { $text }; the data of { $jobs } is there
 condition-also-on = { $text } (also on { $machines })
 condition-more = { $count } more
 

@@ -118,6 +118,10 @@ FAULTS = {
         ["b: offline, so the cluster has no leader"],
     ),
     "data on a dead machine": (seen(NOTES, c=away("offline")), [f"c: offline, {DATA_IS_THERE}"]),
+    "two jobs' data on a dead machine": (
+        seen(NOTES, replace(NOTES, name="wiki"), c=away("offline")),
+        ["c: offline, so notes is down and wiki is down; the data of notes and wiki is there"],
+    ),
     "data on a drained machine": (
         seen(NOTES, c={"is_drained": True, "is_drain_requested": True}),
         [f"c: drained, {DATA_IS_THERE}"],

@@ -152,7 +152,7 @@ def try_faults(lab: Lab, faults: Sequence[Fault]) -> list[str]:
             "not in the status in time": (each.shown or 999) <= BUDGET_SECONDS,
             "not sent in time": (each.sent or 999) <= BUDGET_SECONDS,
             "not printed": any(re.search(each.pattern, line) for line in printed),
-            "without its consequences": each.consequences in each.line,
+            "without its consequences": all(x in each.line for x in each.consequences.split(" … ")),
             "not sent once": _told(lab, each, is_resolved=False) == 1,
             "not resolved once": _told(lab, each, is_resolved=True) == 1,
         }

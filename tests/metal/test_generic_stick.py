@@ -19,7 +19,7 @@ STOPPED = "restarts by itself in 5 minutes"
 FACTS = f"""
 fact() {{ echo "FACT $1=$(echo $2)"; }}
 fact year "$(date +%Y)"
-fact secure-boot "$(dmesg | grep -c 'UEFI Secure Boot is enabled')"
+fact secure-boot "$(dmesg | grep -c 'secureboot: Secure boot enabled')"
 fact unit "$(systemctl is-active muster-setup)"
 fact disk "$(lsblk -no SERIAL "/dev/$(lsblk -no PKNAME "$(findmnt -no SOURCE /)")")"
 fact mirrors "$(apt-get indextargets --no-release-info --format '$(SITE)' | sort -u)"

@@ -36,20 +36,24 @@ _YES = re.compile(rf"{word_pattern('words-agreement')}\b[\s,.!–-]+(?=\w)", re.
 class MachineNames:
     """The machines' names, fetched at most every three seconds. If the API is unreachable or takes
     longer than `patience` seconds, the last known names are used, because every turn waits for
-    them.
+    them. The first list gets `first_patience`: without one, the fleet would seem empty.
     """
 
     ask: Callable[[], Awaitable[Sequence[str]]]
     patience: float = 2.0
+    first_patience: float = 15.0
+    _is_first: bool = True
     _known: tuple[str, ...] = ()
     _asked: float = float("-inf")
 
     async def __call__(self) -> tuple[str, ...]:
         if time.monotonic() - self._asked > _NAMES_SECONDS:
-            # An outdated list is better than none.
-            with suppress(MusterError, TimeoutError):
-                async with asyncio.timeout(self.patience):
-                    self._known = tuple(await self.ask())
+            seconds = self.first_patience if self._is_first else self.patience
+            with suppress(MusterError):  # an API that is still starting has not had its chance
+                with suppress(TimeoutError):
+                    async with asyncio.timeout(seconds):
+                        self._known = tuple(await self.ask())
+                self._is_first = False
             self._asked = time.monotonic()
         return self._known
 

@@ -54,12 +54,30 @@ def test_while_the_registry_is_away_no_machine_is_said_to_be_none(tmp_path):
         return ()
 
     async def work(talk: Talk, calls: Calls) -> None:
-        for names in (MachineNames(away), MachineNames(hangs, patience=0.01)):
+        for names in (MachineNames(away), MachineNames(hangs, 0.01, 0.01)):
             talk.commands = Commands(MATCHER, talk.room.gate, talk.room.approval_queue, names)
             assert "done" == await talk.say("how is node three")
             assert "node-3" == calls.made[-1][0]["machine"]
 
     within(tmp_path, work)
+
+
+def test_only_the_first_list_of_names_is_worth_a_long_wait(monkeypatch):
+    """A busy PC is slow to answer. Without names, a question about the fleet would become talk."""
+    monkeypatch.setattr("agent_app.conversation.commands._NAMES_SECONDS", -1)
+    answers = iter([None, ("lab-1",), ("lab-1", "lab-2")])
+
+    async def slow() -> tuple[str, ...]:
+        if (names := next(answers)) is None:
+            raise ServiceUnreachable("The API is still starting.")
+        await asyncio.sleep(0.01)
+        return names
+
+    async def turns() -> list[tuple[str, ...]]:
+        names = MachineNames(slow, patience=0)
+        return [await names() for _ in range(3)]
+
+    assert [(), ("lab-1",), ("lab-1",)] == asyncio.run(turns())
 
 
 def test_a_question_about_the_machine_is_answered_in_the_next_turn(tmp_path):

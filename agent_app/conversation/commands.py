@@ -41,7 +41,7 @@ class MachineNames:
 
     ask: Callable[[], Awaitable[Sequence[str]]]
     patience: float = 2.0
-    first_patience: float = 15.0
+    first_patience: float = 10.0  # below the client's timeout, which would count as a refusal
     _is_first: bool = True
     _known: tuple[str, ...] = ()
     _asked: float = float("-inf")
@@ -49,7 +49,7 @@ class MachineNames:
     async def __call__(self) -> tuple[str, ...]:
         if time.monotonic() - self._asked > _NAMES_SECONDS:
             seconds = self.first_patience if self._is_first else self.patience
-            with suppress(MusterError):  # an API that is still starting has not had its chance
+            with suppress(MusterError):  # a refusal comes at once, so the long wait is kept
                 with suppress(TimeoutError):
                     async with asyncio.timeout(seconds):
                         self._known = tuple(await self.ask())

@@ -264,7 +264,9 @@ def _application_form(turn: Turn, loose: Match | Ambiguity | None) -> Match | No
 
 
 def _parsed(turn: Turn, site: Site) -> Match | None:
-    """The query for a question whose every word the parser knows."""
-    is_readable = site.machines and len(turn.text) <= LONGEST_TEXT
+    """The query for a question whose every word the parser knows. If no machine is known, the
+    query says whether there is none or the API is away; a model would make one up.
+    """
+    is_readable = len(turn.text) <= LONGEST_TEXT
     query = parse_question(turn.text, site.machines, site.groups) if is_readable else None
     return None if query is None else call_of(turn, "query", "query_fleet", query)

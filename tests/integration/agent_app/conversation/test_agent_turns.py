@@ -77,6 +77,18 @@ def test_a_model_answers_and_the_answer_is_kept(home: Path):
         assert "You are Muster" in json.dumps(expert.requests[0]["messages"][0])
 
 
+def test_a_question_about_the_fleet_is_not_left_to_a_model_while_the_api_is_away(home: Path):
+    """The model would name a machine that it has made up."""
+    with ScriptedExpert() as expert:
+
+        async def scene(stage: Stage) -> None:
+            text, _ = await stage.says("which machine is hottest")
+            assert "API" in text, text
+
+        run_agent(agent_settings(home, f"general={expert.url}"), scene)
+    assert [] == expert.requests
+
+
 def test_a_conversation_goes_on_after_a_restart(home: Path):
     """The model is shown what was said before the agent was stopped."""
     with ScriptedExpert() as expert:

@@ -8,6 +8,7 @@ import os
 import shutil
 import subprocess
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 from cli.console import clock
@@ -21,7 +22,8 @@ _UNIT = "muster-setup.service"
 _SITE = Path("/etc/muster/site")
 _SYNCHRONISED = Path("/run/systemd/timesync/synchronized")
 _NETWORK_ASKED = Path("/run/muster-setup-network")
-_NTP_SECONDS, _DHCP_SECONDS, _NOTICE_SECONDS = 30, 120, 120
+_ROUTES = Path("/proc/net/route")
+_LEASE_SECONDS, _NTP_SECONDS, _DHCP_SECONDS, _NOTICE_SECONDS = 20, 30, 120, 120
 _GATEWAY = 0x2
 _APT = ("apt-get", "--quiet", "--yes", "--option=DPkg::Lock::Timeout=300")
 _UNASKED = {"DEBIAN_FRONTEND": "noninteractive"}
@@ -33,10 +35,21 @@ def has_router(routes: str) -> bool:
     return any(row[1] == row[7] == "00000000" and int(row[3], 16) & _GATEWAY for row in rows)
 
 
+def _happens(condition: Callable[[], bool], seconds: float) -> bool:
+    end = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() >= end:
+            return False
+        time.sleep(0.5)
+    return True
+
+
 def _find_router(progress: Progress) -> None:
-    if has_router(Path("/proc/net/route").read_text()):
+    # DHCP is often slower than the boot, which is no reason to send the owner to the cable.
+    is_first = not _NETWORK_ASKED.exists()
+    if _happens(lambda: has_router(_ROUTES.read_text()), _LEASE_SECONDS if is_first else 0):
         return
-    if not _NETWORK_ASKED.exists():
+    if is_first:
         _NETWORK_ASKED.touch()
     elif abs(time.time() - _NETWORK_ASKED.stat().st_mtime) > _DHCP_SECONDS:
         # A DHCP client that got no answer at the boot may have given up.
@@ -53,12 +66,9 @@ def _set_clock(progress: Progress) -> None:
     """If nobody tells the time, there is no Internet either, which the next step reports."""
     if _SYNCHRONISED.exists() or Path("/run/systemd/container").exists():
         return
-    if progress.run("systemctl", "restart", "systemd-timesyncd.service"):
-        end = time.monotonic() + _NTP_SECONDS
-        while time.monotonic() < end:
-            if _SYNCHRONISED.exists():
-                return
-            time.sleep(0.5)
+    is_asking = progress.run("systemctl", "restart", "systemd-timesyncd.service")
+    if is_asking and _happens(_SYNCHRONISED.exists, _NTP_SECONDS):
+        return
     listed = subprocess.run(
         [*_APT, "update", "--print-uris"], capture_output=True, text=True, check=False
     )

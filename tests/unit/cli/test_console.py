@@ -9,6 +9,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from subprocess import run
 from sys import executable
+from unittest.mock import Mock
 
 import pytest
 from hypothesis import given, settings
@@ -128,6 +129,21 @@ def test_the_set_up_needs_no_python_package() -> None:
 )
 def test_only_a_gateway_counts_as_a_router(row: str, expected: bool) -> None:
     assert expected == setup.has_router(ROUTES + row)
+
+
+def test_a_slow_router_is_no_reason_to_check_the_cable(tmp_path, monkeypatch) -> None:
+    routes = tmp_path / "route"
+    routes.write_text(ROUTES)
+    monkeypatch.setattr(setup, "_ROUTES", routes)
+    monkeypatch.setattr(setup, "_NETWORK_ASKED", tmp_path / "asked")
+    lease = ROUTES + "eth0\t00000000\t0101A8C0\t0003\t0\t0\t0\t00000000"
+    monkeypatch.setattr(setup.time, "sleep", lambda _: routes.write_text(lease))
+    setup.STEPS[0].work(Mock())
+
+    routes.write_text(ROUTES)
+    (tmp_path / "asked").touch()  # once the owner was told, no wait hides the message
+    with pytest.raises(Stuck, match="Connect this PC"):
+        setup.STEPS[0].work(Mock())
 
 
 def test_packages_that_a_power_cut_has_torn_are_found() -> None:

@@ -12,12 +12,14 @@ import pytest
 from playwright.sync_api import Page
 
 from cli.console.setup import BOOT_FILES
+from fleet.data_disk import MOUNT
 from fleet.pki.authority import read_facts
 from fleet.settings import Settings
 from lab.addresses import lab_subnet
 from tests.support import first_steps_page as steps
 from tests.support.console import fingerprint_on
 from tests.support.control_node import NAME, laboratory
+from tests.support.fake_usb_disk import SERIAL, FakeUsbDisk, fake_usb_disk
 from tests.support.first_pc import SECONDS, FirstPc, as_installed, boot_server
 from tests.support.waiting import wait_for
 
@@ -46,7 +48,7 @@ class Home:
     """What the owner has, and learns on the way."""
 
     settings: Settings
-    repository: str
+    disk: FakeUsbDisk
     pc: FirstPc
     kit: Path | None = None
     note: str = ""
@@ -55,12 +57,17 @@ class Home:
 
 @pytest.fixture(scope="module")
 def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Home]:
-    with laboratory(tmp_path_factory.mktemp("first-pc"), "10.214.19.0/24") as settings:
-        yield Home(settings, boot_server(settings), as_installed(settings, NAME, boot_files=True))
+    folder = tmp_path_factory.mktemp("first-pc")
+    with (
+        fake_usb_disk(folder / "usb.img") as disk,
+        laboratory(folder, "10.214.19.0/24") as settings,
+    ):
+        boot_server(settings)
+        yield Home(settings, disk, as_installed(settings, NAME, boot_files=True))
 
 
-def note_on(pc: FirstPc) -> str:
-    ask = f"curl -fs http://{pc.node.address}:8081/ || :"
+def note_on(pc: FirstPc, name: str = "") -> str:
+    ask = f"curl -fs http://{pc.node.address}:8081/{name} || :"
     return wait_for("the application", lambda: pc.shell(ask), SECONDS)
 
 
@@ -116,23 +123,27 @@ def test_the_link_leads_to_an_application_with_a_backup(home: Home) -> None:
     def work(page: Page) -> None:
         steps.set_time_zone(page)
         steps.make_cluster(page)
-        steps.set_up_backups(page, home.repository)
+        steps.use_disk(page, SERIAL)
+        steps.back_up_to_the_disk(page)
         home.kit = steps.download_kit(page, home.settings.home.parent)
         steps.deploy_application(page, _NOTES, "notes")
         home.note = note_on(home.pc)
         steps.back_up_now(page)
 
     home.pc.node.allow_sandbox()
+    home.disk.plug_into(home.pc.node)
     home.pc.on_page(work)
     assert json.loads(home.pc.shell("muster volume list notes --json"))
 
 
-def test_the_kit_brings_it_back_on_another_pc(home: Home) -> None:
+def test_the_kit_and_the_disk_bring_it_back_on_another_pc(home: Home) -> None:
+    home.pc.shell(f"cd {MOUNT}/volumes; echo newer >$(dirname $(find -name index.html))/later")
     home.pc.cut_power()
     home.pc = pc = as_installed(home.settings, "spare", boot_files=False)
     pc.shell("systemctl start muster-setup")
     assert home.fingerprint != fingerprint_on(pc.shows("Muster is ready"))
     pc.node.allow_sandbox()
+    home.disk.plug_into(pc.node)
 
     def restore(page: Page) -> None:
         steps.start_restore(page, home.kit)
@@ -143,3 +154,5 @@ def test_the_kit_brings_it_back_on_another_pc(home: Home) -> None:
     assert home.fingerprint == fingerprint_on(pc.shows("Muster is ready"))
     pc.on_page(steps.expect_restored)
     assert home.note == note_on(pc)
+    assert "newer" == note_on(pc, "later")  # the disk is ahead of its backup
+    pc.on_page(steps.back_up_now)

@@ -27,7 +27,6 @@ from tests.support.browser import browser_page
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.console import last_page, link_on
 from tests.support.control_node import NAME, Node, _copy_checkout
-from tests.support.kernel_machine import INSTALL
 from tests.support.pcs import built_assets
 from tests.support.waiting import wait_for
 
@@ -143,15 +142,13 @@ class FirstPc:
         wait_for("the screen", (self.node.root / "run/screen").exists)
 
 
-def boot_server(settings: Settings) -> str:
-    """A computer that stands for Docker Hub, and keeps backups. Returns a repository there."""
+def boot_server(settings: Settings) -> None:
+    """A computer that stands for Docker Hub."""
     node = Node(settings, machine.boot(settings, _SERVER), settings.home.parent)
     program = Path(compose_images.__file__).read_text()
     script = f"""apt-get -qq update; {SERVE_IMAGES}
-        {shlex.join(["python3", "-c", program, "busybox", "library/busybox:latest"])}
-        {INSTALL} rclone; systemd-run rclone serve restic /srv --addr :8000"""
+        {shlex.join(["python3", "-c", program, "busybox", "library/busybox:latest"])}"""
     node.inside("sh", "-ec", script, timeout=SECONDS)
-    return f"rest:http://{node.address}:8000/muster"
 
 
 def as_installed(settings: Settings, name: str, *, boot_files: bool) -> FirstPc:

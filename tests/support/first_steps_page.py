@@ -9,7 +9,7 @@ from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.mission_control import approve, press, submit, visit
+from tests.support.mission_control import approve, press, row, submit, visit
 
 BRING_BACK = "Bring back an earlier Muster"
 _LONGEST_MS, _POLL_MS = 3_000_000, 2000
@@ -50,6 +50,12 @@ def _run(page: Page, deployment: str) -> Iterator[None]:
     page.wait_for_selector("#state.good")
 
 
+def _approve_by_name(page: Page) -> None:
+    card = page.get_by_label("Approvals")
+    expect(card).to_contain_text(asked := re.compile(r"Type (\S+) to approve"))
+    approve(page, asked.findall(card.inner_text())[0])
+
+
 def set_time_zone(page: Page, zone: str = "Europe/Berlin") -> None:
     """For Muster and its machines."""
     press(step(page, "Set the time zone"), "Set up")
@@ -74,9 +80,21 @@ def enter_server(page: Page, address: str) -> None:
     press(page.get_by_role("dialog"), "Continue")
 
 
-def set_up_backups(page: Page, address: str) -> None:
+def use_disk(page: Page, serial: str, *, erase: bool = False) -> None:
+    press(step(page, "Set up a backup"), "Set up")
+    press(page.get_by_role("dialog"), "Choose the disk")
+    press(row(page, serial), "Use for data")
+    page.get_by_label("Erase and format the disk").set_checked(erase)
+    press(page.get_by_role("dialog"), "Continue")
+    expect(page.get_by_label("Approvals")).to_contain_text(serial)
+    _approve_by_name(page)
+    expect(row(page, "Data disk")).to_contain_text(serial)
+
+
+def back_up_to_the_disk(page: Page) -> None:
     with _run(page, "setup-backup"):
-        enter_server(page, address)
+        press(step(page, "Set up a backup"), "Set up")
+        press(page.get_by_role("dialog"), "Back up to the disk")
         approve(page)
     expect_done(page, "Set up a backup")
 
@@ -122,9 +140,7 @@ def start_restore(page: Page, kit: Path) -> None:
     expect(view.get_by_text("The newest backup").or_(view.get_by_role("alert"))).to_be_visible()
     assert "The newest backup" in view.inner_text(), view.inner_text()
     press(view, "Bring it back")
-    card = page.get_by_label("Approvals")
-    expect(card).to_contain_text(asked := re.compile(r"Type (\S+) to approve"))
-    approve(page, asked.findall(card.inner_text())[0])
+    _approve_by_name(page)
     expect(page.locator("#restore")).to_be_visible()
 
 

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.support.control_node import Node
+from tests.support.kernel_machine import INSTALL
 
 SERIAL = "USB-1"
 _LSBLK = """#!/bin/sh
@@ -30,9 +31,10 @@ class FakeUsbDisk:
         lsblk = node.root / "usr/local/bin/lsblk"
         lsblk.write_text(_LSBLK.format(device=self.device, serial=SERIAL))
         lsblk.chmod(0o755)
-        script = f"""mknod -m 600 {self.device} b {os.major(number)} {os.minor(number)}
+        script = f"""{INSTALL} e2fsprogs fdisk  # as on an installed PC
+            mknod -m 600 {self.device} b {os.major(number)} {os.minor(number)}
             mkdir -p /dev/disk/by-uuid; ln -s {self.device} /dev/disk/by-uuid/{self.filesystem}"""
-        node.inside("sh", "-ec", script)
+        node.inside("sh", "-ec", script, timeout=600)
 
 
 @contextmanager

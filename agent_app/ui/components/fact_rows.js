@@ -16,12 +16,17 @@ import { table } from "./table.js";
 /** @typedef {Api["FactRow"]} Row */
 /** @typedef {{panel: Api["FactPanel"], machine: string, rows: Row[], empty: string}} Props */
 
+/** @param {Api["FactColumn"]} column @param {Row} row @returns {string} */
+function textOf({ name, values }, { cells }) {
+  const value = String(cells[name]);
+  return Object.hasOwn(values, value) ? values[value] : visible(value);
+}
+
 /** @param {Api["FactColumn"]} column @param {Row} row @returns {Children} */
-function shown({ name, kind, values }, { cells, tone }) {
-  const value = cells[name];
+function shown(column, row) {
+  const [{ kind }, value, text] = [column, row.cells[column.name], textOf(column, row)];
   if (value == null || value === "" || value === false) return MISSING;
-  const text = Object.hasOwn(values, String(value)) ? values[String(value)] : visible(String(value));
-  if (kind === "state") return span(`badge ${tone}`, text);
+  if (kind === "state") return span(`badge ${row.tone}`, text);
   if (kind === "code") return h("code", null, text);
   if (kind === "flag") return t("yes");
   if (kind === "time") return moment(text);
@@ -64,7 +69,7 @@ export function FactTable({ panel, machine, rows, empty }) {
     row.calls.map(({ tool, arguments: values }) => {
       const operation = operations?.find(each => each.tool === tool);
       if (!operation) return null;
-      const title = `${panel.buttons[tool]}: ${shown(main, row)}`;
+      const title = `${panel.buttons[tool]}: ${textOf(main, row)}`;
       const start = async () => {
         const from = dialog.value;
         await startOperation({ ...operation, title }, { ...values, machine });
@@ -75,7 +80,7 @@ export function FactTable({ panel, machine, rows, empty }) {
 
   /** On a narrow screen, a dialog has the other columns and the buttons. @param {Row} row */
   function more(row) {
-    const name = visible(String(row.cells[main.name]));
+    const name = textOf(main, row);
     const body = [facts(columns.map(each => [each.label, shown(each, row)])), div("row", buttons(row))];
     const text = [h("span", { "aria-hidden": true }, "…"), span("offscreen", t("fact.row", { name }))];
     return button(text, () => dialog.set({ title: name, body }), "quiet narrow");

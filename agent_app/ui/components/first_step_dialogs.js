@@ -1,7 +1,7 @@
 // The first steps that have no view of their own.
 
 import { api } from "../api/http.js";
-import { useFleet } from "../api/queries.js";
+import { useFirstSteps, useFleet } from "../api/queries.js";
 import { div, h } from "../lib/dom.js";
 import { href } from "../lib/router.js";
 import { t } from "../lib/texts.js";
@@ -70,8 +70,9 @@ function askForServer() {
   askSecret(t("first.on-server"), t("first.server-address"), { name: "backup_repository" }, example);
 }
 
-/** @param {{step: Api["Step"]}} props */
-function Places({ step: { machine: own, has_data_disk: hasDisk } }) {
+/** It follows the checklist, since the disk may become ready while it is open. */
+function Places() {
+  const { machine: own, has_data_disk: hasDisk } = useFirstSteps().data?.find(({ name }) => name === "backup") ?? {};
   const others = (useFleet().data ?? []).filter(({ name, state }) => state === "ready" && name !== own);
   return h(
     "ul",
@@ -102,5 +103,4 @@ function Places({ step: { machine: own, has_data_disk: hasDisk } }) {
   );
 }
 
-/** @param {Api["Step"]} step */
-export const chooseBackupPlace = step => dialog.set({ title: t("first.where"), body: h(Places, { step }) });
+export const chooseBackupPlace = () => dialog.set({ title: t("first.where"), body: h(Places, null) });

@@ -30,7 +30,7 @@ const STEPS = {
   pc: ["machines", ["add-pc"]],
   cluster: ["cluster", ["cluster"]],
   "control-node": ["machines", []],
-  backup: ["backups", async step => (await dialogs()).chooseBackupPlace(step)],
+  backup: ["backups", async () => (await dialogs()).chooseBackupPlace()],
   kit: ["attach", async () => (await import("../views/backups.js")).askForKit()],
   model: ["models", ["models"]],
   room: ["rooms", ["rooms"]],

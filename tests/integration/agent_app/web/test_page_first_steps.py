@@ -28,6 +28,10 @@ from tests.support.page_site import Site, edit_documents, sent_by
 pytestmark = pytest.mark.timeout(900)
 TRUST = "Trust Muster's certificate"
 CERTIFICATE = {"name": "certificate", "state": "open", "fingerprint": ":".join(["AB"] * 32)}
+SET_HIDDEN = """value => {
+    Object.defineProperty(document, "hidden", {value, configurable: true});
+    document.dispatchEvent(new Event("visibilitychange"));
+}"""
 
 
 def with_steps(page: Page, *, reload: bool = True, **changes: dict[str, Any]) -> None:
@@ -87,9 +91,11 @@ def test_backups_go_to_a_pc_a_disk_or_a_server(page: Page) -> None:
     assert page.url.endswith("#/machines/attic-1/disks")
     owner.enter_server(page, "rest:http://127.0.0.1:9/muster")
     press(page.get_by_label("Approvals"), "Deny")
-    backup["has_data_disk"] = True
-    page.reload()
     press(owner.step(page, "Set up a backup"), "Set up")
+    expect(dialog).to_contain_text("Choose the disk")
+    backup["has_data_disk"] = True
+    for is_hidden in True, False:  # a tab that comes back gets its documents again
+        page.evaluate(SET_HIDDEN, is_hidden)
     expect(dialog).to_contain_text("The disk is ready")
     assert [] == serious_violations(page)
     take_screenshot(page, "first-steps-backup")

@@ -13,6 +13,7 @@ from agent_app.web.api.facts import reading_of
 from catalogue.entries import facts
 from catalogue.look import Answer
 from catalogue.subjects.accounts import AuthorizedKey, User
+from catalogue.subjects.disks import Drive
 from catalogue.subjects.journal import Entry
 from catalogue.subjects.system import Service
 from fleet.messages import Text
@@ -36,6 +37,7 @@ ROWS: dict[str, list[Any]] = {
     ],
     "journal": [Entry(datetime.now(UTC), "err", HOSTILE, HOSTILE)],
     "updates": [],
+    "drives": [Drive("sdb", "USB-1", "Elements", 10**12, "ntfs", "unused")],
     "accounts": [
         User("anna", 1000, "/home/anna", sudo=True, keys=1, reserved=False),
         User(HOSTILE, 1001, "/", sudo=False, keys=0, reserved=False),
@@ -141,6 +143,14 @@ def test_each_button_calls_its_tool_with_its_row(page: Page) -> None:
     press(page, "Details and actions for cron")
     expect(page.locator("dialog")).to_contain_text("Regular jobs")
     assert {"stop_service": {"service": "cron"}} == called(page, page.locator("dialog"), "Stop")
+
+
+@pytest.mark.usefixtures("cellar")
+def test_the_form_of_a_rows_button_names_the_row(page: Page) -> None:
+    invent_rows(page)
+    visit(page, f"machines/{OFF}/disks")
+    press(row(page, "USB-1"), "Use for data")
+    expect(page.get_by_role("dialog").get_by_role("heading")).to_have_text("Use for data: USB-1")
 
 
 @pytest.mark.usefixtures("cellar")

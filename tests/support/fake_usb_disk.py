@@ -16,9 +16,9 @@ from tests.support.kernel_machine import INSTALL
 
 SERIAL = "USB-1"
 _LSBLK = """#!/bin/sh
-/usr/bin/lsblk --properties-by blkid "$@" {device} |
-    sed -E 's/"type": ?"loop"/"type": "disk"/; s/"serial": ?null/"serial": "{serial}"/'
+/usr/bin/lsblk "$@" {device} | sed -E 's/"type": ?"loop"/"type": "disk"/'
 """
+_UDEV = "E:ID_SERIAL_SHORT={serial}\nE:ID_FS_TYPE=ext4\nE:ID_FS_UUID_ENC={filesystem}\n"
 
 
 @dataclass(frozen=True)
@@ -28,12 +28,15 @@ class FakeUsbDisk:
 
     def plug_into(self, node: Node) -> None:
         number = os.stat(self.device).st_rdev
-        lsblk = node.root / "usr/local/bin/lsblk"
-        lsblk.write_text(_LSBLK.format(device=self.device, serial=SERIAL))
+        major, minor = os.major(number), os.minor(number)
+        (lsblk := node.root / "usr/local/bin/lsblk").write_text(_LSBLK.format(device=self.device))
         lsblk.chmod(0o755)
+        known = _UDEV.format(serial=SERIAL, filesystem=self.filesystem)
         script = f"""{INSTALL} e2fsprogs fdisk  # as on an installed PC
-            mknod -m 600 {self.device} b {os.major(number)} {os.minor(number)}
-            mkdir -p /dev/disk/by-uuid; ln -s {self.device} /dev/disk/by-uuid/{self.filesystem}"""
+            umask 022; mkdir -p /dev/disk/by-uuid /run/udev/data
+            mknod -m 600 {self.device} b {major} {minor}
+            ln -s {self.device} /dev/disk/by-uuid/{self.filesystem}
+            printf '{known}' >/run/udev/data/b{major}:{minor}"""
         node.inside("sh", "-ec", script, timeout=600)
 
 

@@ -25,6 +25,7 @@ from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(2 * 3600)]
 _NO_INTERNET = "etc/apt/apt.conf.d/99offline"
+_LIVE_BOOT_FILES = "/var/lib/muster/assets/live/manifest.json"
 # It makes up its data once, so only a restore can bring the same back.
 _NOTES = """\
 services:
@@ -63,7 +64,7 @@ def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Home]:
         laboratory(folder, "10.214.19.0/24") as settings,
     ):
         boot_server(settings)
-        yield Home(settings, disk, as_installed(settings, NAME, boot_files=True))
+        yield Home(settings, disk, as_installed(settings, NAME))
 
 
 def note_on(pc: FirstPc, name: str = "") -> str:
@@ -100,7 +101,7 @@ def test_it_is_a_ready_machine_that_gives_out_no_addresses(home: Home) -> None:
     (served,) = pc.shell("grep ^dhcp-range /run/muster-dnsmasq/dnsmasq.conf").splitlines()
     assert ",proxy," in served
     assert "passwordauthentication no" in pc.shell("sshd -T")  # not in the careful mode
-    pc.shell(f"test -e /var/lib/muster/assets/live/manifest.json -a ! -e {BOOT_FILES}")
+    pc.shell(f"test -e {_LIVE_BOOT_FILES} -a ! -e {BOOT_FILES}")
 
 
 def test_the_screens_link_signs_in_once_and_is_in_no_log(home: Home) -> None:
@@ -139,7 +140,7 @@ def test_the_link_leads_to_an_application_with_a_backup(home: Home) -> None:
 def test_the_kit_and_the_disk_bring_it_back_on_another_pc(home: Home) -> None:
     home.pc.shell(f"cd {MOUNT}/volumes; echo newer >$(dirname $(find -name index.html))/later")
     home.pc.cut_power()
-    home.pc = pc = as_installed(home.settings, "spare", boot_files=False)
+    home.pc = pc = as_installed(home.settings, "spare")
     pc.shell("systemctl start muster-setup")
     assert home.fingerprint != fingerprint_on(pc.shows("Muster is ready"))
     pc.node.allow_sandbox()
@@ -155,4 +156,5 @@ def test_the_kit_and_the_disk_bring_it_back_on_another_pc(home: Home) -> None:
     pc.on_page(steps.expect_restored)
     assert home.note == note_on(pc)
     assert "newer" == note_on(pc, "later")  # the disk is ahead of its backup
+    pc.shell(f"test -e {_LIVE_BOOT_FILES}")
     pc.on_page(steps.back_up_now)

@@ -151,7 +151,7 @@ def boot_server(settings: Settings) -> None:
     node.inside("sh", "-ec", script, timeout=SECONDS)
 
 
-def as_installed(settings: Settings, name: str, *, boot_files: bool) -> FirstPc:
+def as_installed(settings: Settings, name: str) -> FirstPc:
     """A running machine whose set-up is enabled, but has not started yet."""
     files = [InjectedFile(path, text.encode()) for path, text in _FILES.items()]
     files += machine_files(NAME, lab_subnet(settings))
@@ -171,7 +171,6 @@ def as_installed(settings: Settings, name: str, *, boot_files: bool) -> FirstPc:
     _copy_checkout(root / _SOURCE)
     (root / _SOURCE / "source.json").write_text("{}")
     pc.shell(f"sh /{_SOURCE}/cli/console/enable.sh")
-    if boot_files:
-        built = Settings(home=built_assets(settings, "test-assets"))
-        export_version(built, str(live_id(built)), Path(f"{root}{BOOT_FILES}"), lambda *_: None)
+    built = Settings(home=built_assets(settings, "test-assets"))
+    export_version(built, str(live_id(built)), Path(f"{root}{BOOT_FILES}"), lambda *_: None)
     return pc

@@ -18,6 +18,7 @@ from agent_app.models import Approval, ApprovalState, Caller, Risk, Role, ToolRe
 from agent_app.tools.model import Arguments, Tool
 from fleet.keys import KeyRole
 from fleet.settings import Settings
+from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import Stage, agent_settings, ended_well, meta_of, run_agent, staged
 from tests.support.scripted_expert import Script, ScriptedExpert
 
@@ -86,6 +87,22 @@ def test_a_question_about_the_fleet_is_not_left_to_a_model_while_the_api_is_away
             assert "API" in text, text
 
         run_agent(agent_settings(home, f"general={expert.url}"), scene)
+    assert [] == expert.requests
+
+
+def test_a_question_about_an_empty_fleet_is_not_left_to_a_model(sqlite_api: Api):
+    served = sqlite_api.settings
+    served.operator_key_file.parent.mkdir(parents=True, exist_ok=True)
+    served.operator_key_file.write_text(OPERATOR_KEY)
+    with ScriptedExpert() as expert:
+
+        async def scene(stage: Stage) -> None:
+            for question in ("which machine is hottest", "which machines are offline"):
+                text, _ = await stage.says(question)
+                assert "There is no computer yet." in text
+
+        settings = agent_settings(served.home, f"general={expert.url}", api_port=served.api_port)
+        run_agent(settings, scene)
     assert [] == expert.requests
 
 

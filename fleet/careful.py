@@ -60,7 +60,8 @@ _SETTINGS = {
     ),
     Setting.MDNS: (
         "whether it answers mDNS, so Muster may not find it at a new address",
-        "Install avahi-daemon (UDP port 5353), and add /etc/avahi/services/muster.service",
+        "Install avahi-daemon (UDP port 5353), restart it after a failure, "
+        "and add /etc/avahi/services/muster.service",
     ),
 }
 PACKAGES = (

@@ -20,6 +20,10 @@
   changed_when: common_cron.rc == 0
   failed_when: common_cron.rc not in [0, 5]
 
+- name: Reload systemd's units
+  ansible.builtin.systemd_service:
+    daemon_reload: true
+
 # A daemon that the owner has stopped or masked stays so.
 - name: Reload Avahi
   ansible.builtin.shell:

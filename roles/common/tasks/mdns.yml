@@ -14,6 +14,27 @@
         group: root
         mode: "0644"
       notify: Reload Avahi
+
+    - name: Make the folder for Avahi's unit settings
+      ansible.builtin.file:
+        path: /etc/systemd/system/avahi-daemon.service.d
+        state: directory
+        owner: root
+        group: root
+        mode: "0755"
+
+    # In a slow boot, systemd can lose its connection to D-Bus, and then times out Avahi's start.
+    - name: Restart Avahi after a failure
+      ansible.builtin.copy:
+        content: |
+          # Written by Muster's role common.
+          [Service]
+          Restart=on-failure
+        dest: /etc/systemd/system/avahi-daemon.service.d/muster.conf
+        owner: root
+        group: root
+        mode: "0644"
+      notify: Reload systemd's units
   rescue:
     - name: Fail on a locked package database, which a retry overcomes
       ansible.builtin.fail:

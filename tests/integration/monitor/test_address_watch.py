@@ -171,6 +171,14 @@ def false_answers(lan: Lan, number: int) -> Iterator[None]:
         link.close()
 
 
+def test_a_machine_answers_again_after_its_avahi_has_failed(lan: Lan) -> None:
+    lan.move(ANNOUNCING, 49)
+    lan.wait_for_answer(49)
+    pid = lan.on(ANNOUNCING, "systemctl show --value --property=MainPID avahi-daemon").strip()
+    lan.on(ANNOUNCING, f"kill -KILL {pid}; tail --pid={pid} --follow /dev/null")
+    lan.wait_for_answer(49)
+
+
 def test_false_answers_change_nothing_and_do_not_hide_the_machine(lan: Lan, logins) -> None:
     lan.enrol(ANNOUNCING, 50)
     lan.move(ANNOUNCING)

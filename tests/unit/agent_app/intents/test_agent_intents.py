@@ -206,7 +206,8 @@ def test_a_negation_anywhere_starts_nothing(
     found = heard(text)
 
     tool = found.tool if found else None
-    assert tool in {None, "machine", "explain_run"}  # "why is node 2 not ready" reads
+    # These only read: "why is node 2 not ready", "what is on the not todo list".
+    assert tool in {None, "machine", "explain_run", "read_list"}
 
 
 @pytest.mark.parametrize("language", ["en", "de"])

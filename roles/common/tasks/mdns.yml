@@ -24,10 +24,15 @@
         mode: "0755"
 
     # In a slow boot, systemd can lose its connection to D-Bus, and then times out Avahi's start.
+    # Eight timeouts of 90 s fit the interval, so a start that never works ends as a failed unit.
     - name: Restart Avahi after a failure
       ansible.builtin.copy:
         content: |
           # Written by Muster's role common.
+          [Unit]
+          StartLimitIntervalSec=15min
+          StartLimitBurst=8
+
           [Service]
           Restart=on-failure
         dest: /etc/systemd/system/avahi-daemon.service.d/muster.conf

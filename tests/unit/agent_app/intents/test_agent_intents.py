@@ -206,8 +206,10 @@ def test_a_negation_anywhere_starts_nothing(
     found = heard(text)
 
     tool = found.tool if found else None
-    # These only read: "why is node 2 not ready", "what is on the not todo list".
-    assert tool in {None, "machine", "explain_run", "read_list"}
+    reads = {"machine", "explain_run"}  # "why is node 2 not ready"
+    if row[1] == "todo":  # "what is on the not todo list" asks for a list of that name
+        reads.add("read_list")
+    assert tool in {None, *reads}
 
 
 @pytest.mark.parametrize("language", ["en", "de"])

@@ -3,6 +3,7 @@
 import sys
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from itertools import takewhile
 from pathlib import Path
 
 from cli.dev.junit import Skip
@@ -84,13 +85,15 @@ def make_stages(
 ) -> list[Stage]:
     """Build the named stages: linters first, then the tests from quick to slow.
 
-    `files` narrow `long` and `metal`.
+    `files` narrow `long` and `metal`. Paths at the start of pytest's arguments narrow any stage.
     """
+    named = tuple(takewhile(lambda word: word.startswith("tests/"), pytest_arguments))
     made = [*_lint_stages()] if LINT in names else []
     for name in filter(names.__contains__, _PYTEST):
         paths, options = _PYTEST[name]
-        command = (_binary("pytest"), "--durations=10", *options, *pytest_arguments)
-        made.append(Stage(name, command, tuple(files) if files and name in QUEUED else paths))
+        command = (_binary("pytest"), "--durations=10", *options, *pytest_arguments[len(named) :])
+        chosen = (*named, *(files if name in QUEUED else ()))
+        made.append(Stage(name, command, chosen or paths))
     return made
 
 

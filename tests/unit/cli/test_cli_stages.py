@@ -222,6 +222,12 @@ def test_whole_installations_run_when_they_are_named():
     assert (("tests/metal",), "-x") == (stage.paths, stage.command[-1])
 
 
+def test_a_named_file_replaces_the_stages_folders():
+    [stage] = make_stages(("integration",), ("tests/integration/a.py", "--ignore", "tests/b.py"))
+    assert ("tests/integration/a.py",) == stage.paths
+    assert ("--no-loadscope-reorder", "--ignore", "tests/b.py") == stage.command[-3:]
+
+
 def test_arguments_go_to_pytest_alone():
     """A linter is not given pytest's options."""
     stages = make_stages(("lint", "unit"), ("-x",))

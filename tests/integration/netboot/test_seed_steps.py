@@ -421,6 +421,22 @@ def test_a_bios_pc_signs_the_approved_disk(
     assert b"\xff" * 440 + bytes.fromhex(written) + b"\xff" * 580 == disk.read_bytes()
 
 
+FSTAB = """\
+# /boot/efi was on /dev/vda1 during installation
+UUID=ee5bee0b /               ext4    errors=remount-ro 0       1
+UUID=CFED-02BA  /boot/efi       vfat    umask=0077      0       1
+"""
+
+
+def test_the_first_boot_does_not_need_the_efi_partition(machine: FakeMachine) -> None:
+    (machine.root / "target/etc/apt/sources.list.d").mkdir(parents=True)
+    (fstab := machine.root / "target/etc/fstab").write_text(FSTAB)
+    fstab.chmod(0o644)
+    assert 0 == machine.run("muster/late_command.sh").returncode
+    assert FSTAB.replace("umask=0077", "umask=0077,nofail") == fstab.read_text()
+    assert 0o644 == fstab.stat().st_mode & 0o777
+
+
 def test_an_installed_pc_gets_the_owners_hashicorp_mirror(machine: FakeMachine) -> None:
     """As the fact that the role hashicorp reads."""
     values = seed_values(hashicorp_mirror="http://192.0.2.1/hashicorp")

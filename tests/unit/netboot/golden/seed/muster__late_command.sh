@@ -64,6 +64,9 @@ choose_archive() {
 install_files || exec sh "$HERE/abort.sh" "the first-boot files could not be put onto the installed system"
 /bin/in-target systemctl enable muster-first-boot.service muster-network-card.service || exec sh "$HERE/abort.sh" "the first-boot unit could not be enabled"
 boot_entry
+# An EFI partition that is late or damaged must not stop the first boots, before any role has run.
+sed -i '/^#/!s|^[^ ]*  */boot/efi  *[^ ]*  *[^ ]*|&,nofail|' "$TARGET/etc/fstab" ||
+    logger -t muster "/etc/fstab could not be changed"
 # The network boot finds this disk among the others by the signature in its MBR.
 printf '\136\355\000\047' | dd bs=1 seek=440 1<> "$(cat "$HERE/chosen")" 2> /dev/null && sync ||
     logger -t muster "the disk signature could not be written"

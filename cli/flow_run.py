@@ -59,6 +59,7 @@ class Progress:
     def __init__(self) -> None:
         self._done = self._changed = 0
         self._shown_at: datetime | None = None
+        self._waits: dict[str, tuple[datetime, int]] = {}
         self._failures: dict[tuple[str, str], LogLine] = {}
         self._warnings: set[str] = set()
         self._hides_origin = False
@@ -96,16 +97,31 @@ class Progress:
             is_retry = "Automatic retry" in line.message
             return (without_details if is_retry else details_last)(shown(line))
         result, machine, task = found.groups()
-        if result == "skipped":
-            return None
-        self._done += result != "retrying"
+        name = named[1] if (named := _TASK_NAME.match(task)) else task
+        if result == "retrying":
+            return self._waiting(line, machine, name)
+        self._waits.pop(machine, None)
+        return None if result == "skipped" else self._counted(line, machine, name, result)
+
+    def _counted(self, line: LogLine, machine: str, name: str, result: str) -> str | None:
+        """A task that has ended is counted, and shown if nothing was for a while."""
+        self._done += 1
         self._changed += result == "changed"
         if self._shown_at and (line.timestamp - self._shown_at).total_seconds() < _PROGRESS_SECONDS:
             return None
         self._shown_at = line.timestamp
-        name = named[1] if (named := _TASK_NAME.match(task)) else task
         message = f"{machine}: {name} (tasks done: {self._done}, changed: {self._changed})"
         return shown(line.model_copy(update={"message": message}))
+
+    def _waiting(self, line: LogLine, machine: str, task: str) -> str | None:
+        """A task that polls is shown when it begins to, and then once a minute."""
+        since, told = self._waits.get(machine, (line.timestamp, -1))
+        minutes = int((line.timestamp - since).total_seconds()) // 60
+        self._waits[machine] = since, minutes
+        if minutes == told:
+            return None
+        state = f"waiting for {minutes} min" if minutes else "waiting"
+        return shown(line.model_copy(update={"message": f"{machine}: {task} ({state})"}))
 
 
 class RunFailed(MusterError):

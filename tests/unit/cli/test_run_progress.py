@@ -35,6 +35,18 @@ def test_routine_results_become_a_line_every_ten_seconds() -> None:
     assert "lab-1: Start it (tasks done: 9, changed: 4)" == lines[1]
 
 
+def test_a_task_that_polls_says_once_a_minute_how_long_it_has_waited() -> None:
+    polls = [result("runner_retry", task="Wait for it")] * 250
+    done = result("runner_on_ok", task="Wait for it")
+    assert printed(*polls, done, polls[0]) == [
+        "lab-1: Wait for it (waiting)",
+        "lab-1: Wait for it (waiting for 1 min)",
+        "lab-1: Wait for it (waiting for 2 min)",
+        "lab-1: Wait for it (tasks done: 1, changed: 0)",
+        "lab-1: Wait for it (waiting)",
+    ]
+
+
 def test_only_warnings_about_the_owners_files_are_printed_and_only_once() -> None:
     texts = ["[WARNING]: Found duplicate mapping key 'a'.", "Origin: playbook.yaml:3"]
     internal = ["[WARNING]: Module remote_tmp /root/.ansible/tmp did not exist", "Origin: x"]

@@ -64,8 +64,8 @@ def _services(settings: Settings, done: Restored) -> Iterator[str]:
     if own := control_node.own_machine(fleet):
         has_keys = own.id == done.plan.manifest.control_node
         yield f"{own.name} as a machine{', with its former SSH host keys' if has_keys else ''}"
-    for volume, exists in _own_volumes(settings):
-        if exists and done.is_new_disk:
+    for volume, _ in _own_volumes(settings):
+        if volume.name in done.volumes:
             yield f"the volume {volume.name} in {volume.path}"
     if counts := Counter(machine.health.status for machine in fleet if machine.ready_at):
         yield f"monitoring: {', '.join(f'{n} {status}' for status, n in counts.most_common())}"
@@ -92,6 +92,11 @@ def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
     for volume, exists in _own_volumes(settings):
         if not exists:
             yield f"The volume {volume} has no backup, so its jobs wait. See: muster volume list"
+        elif done.is_new_disk and volume.name not in done.volumes:
+            yield (
+                f"The volume {volume.name} was already in {volume.path}, and was left as it is. "
+                f"If you prefer its backup: muster volume restore {volume.name}"
+            )
     if credentials.is_formed(settings) and not done.is_new_disk:
         yield "Jobs and volumes were not touched. To restore them too, see docs/guides/backup.md."
     for job in done.down:

@@ -52,6 +52,8 @@ class Restored(Frozen):
     """Whether a control node had lost its data as a member of the cluster."""
     down: tuple[str, ...] = Field(default=(), exclude=True)
     """The jobs that should run, but still have no instance."""
+    volumes: tuple[str, ...] = Field(default=(), exclude=True)
+    """The control node's own volumes whose files this attempt has taken from a backup."""
 
     @property
     def previous(self) -> Path:

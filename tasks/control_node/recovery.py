@@ -101,7 +101,7 @@ def finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     The caller holds the backup lock. Raises BackupFailed.
     """
     try:
-        down = _finish(settings, done, frontend)
+        done = _finish(settings, done, frontend)
     except MusterError as error:
         raise BackupFailed(
             f"The home and the databases are restored, but the rest is unfinished. {error.detail}",
@@ -113,7 +113,7 @@ def finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     recovery.end(settings)
     if is_new_disk:
         _renew_second_repository(settings, frontend)
-    return done.model_copy(update={"is_new_disk": is_new_disk, "down": down})
+    return done.model_copy(update={"is_new_disk": is_new_disk})
 
 
 def _renew_second_repository(settings: Settings, frontend: Frontend) -> None:
@@ -136,9 +136,9 @@ def _renew_second_repository(settings: Settings, frontend: Frontend) -> None:
         frontend.tell(f"{error.detail} Run: muster backup setup --second --on MACHINE")
 
 
-def _finish(settings: Settings, done: Restored, frontend: Frontend) -> tuple[str, ...]:
-    """Returns the jobs that are still down."""
+def _finish(settings: Settings, done: Restored, frontend: Frontend) -> Restored:
     down: tuple[str, ...] = ()
+    volumes: tuple[str, ...] = ()
     step, first_boot = frontend.step, frontend.first_boot
     fleet = _fleet(settings)
     own = control_node.own_machine(fleet)
@@ -162,7 +162,7 @@ def _finish(settings: Settings, done: Restored, frontend: Frontend) -> tuple[str
         )
     if here and recovery.is_open(settings, "volumes") and repository.is_configured(settings):
         with step("restore its jobs' volumes"):
-            restore_missing(settings, here)
+            volumes = tuple(each.name for each in restore_missing(settings, here))
     if must_enrol:
         with step("configure the control node as one of its machines"):
             frontend.follow(_enrol(settings, own, first_boot))
@@ -183,7 +183,7 @@ def _finish(settings: Settings, done: Restored, frontend: Frontend) -> tuple[str
             down = _wait_for_jobs(settings, frontend.tell)
     with step("check the machines' health"):
         _wait_for_monitor(settings)
-    return down
+    return done.model_copy(update={"down": down, "volumes": volumes})
 
 
 def _open_to_itself(settings: Settings, own: Machine, first_boot: FirstBoot) -> Machine:

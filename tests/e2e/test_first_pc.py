@@ -156,5 +156,8 @@ def test_the_kit_and_the_disk_bring_it_back_on_another_pc(home: Home) -> None:
     pc.on_page(steps.expect_restored)
     assert home.note == note_on(pc)
     assert "newer" == note_on(pc, "later")  # the disk is ahead of its backup
+    report = pc.shell("journalctl --unit muster-restore --output cat")
+    assert "The volume notes was already in" in report
+    assert "the volume notes in" not in report
     pc.shell(f"test -e {_LIVE_BOOT_FILES}")
     pc.on_page(steps.back_up_now)

@@ -22,6 +22,7 @@ from agent_app.plain_text import one_line
 from agent_app.sandbox.seccomp import seccomp_program
 from fleet.errors import SetupFailed
 from fleet.host.children import Ended, PipeReader, Stop, run_child, wait_gone
+from fleet.host.descriptors import memfd_create
 
 WORK = "/work"
 PROGRAM = "/code/program"
@@ -379,7 +380,7 @@ async def _wait_gone(info: PipeReader) -> None:
 
 def _descriptors(stack: ExitStack, job: Job, program: bytes) -> Descriptors:
     def hold(data: bytes) -> int:
-        descriptor = os.memfd_create("muster", os.MFD_CLOEXEC)
+        descriptor = memfd_create("muster")
         file = stack.enter_context(os.fdopen(descriptor, "r+b", buffering=0))
         file.write(data)
         file.seek(0)

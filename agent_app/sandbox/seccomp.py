@@ -11,6 +11,7 @@ import socket
 from functools import lru_cache
 
 from fleet.errors import SetupFailed
+from fleet.host.descriptors import memfd_create
 
 _ALLOW = 0x7FFF0000
 _ERRNO = 0x00050000
@@ -138,7 +139,7 @@ class _Filter:
             raise _unusable(f"no rule for {name}: {os.strerror(-status)}")
 
     def export(self) -> bytes:
-        descriptor = os.memfd_create("seccomp", os.MFD_CLOEXEC)
+        descriptor = memfd_create("seccomp")
         try:
             status = self._library.seccomp_export_bpf(self._context, descriptor)
             if status != 0:

@@ -4,7 +4,6 @@ import difflib
 import errno
 import os
 import socket
-import sys
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -38,15 +37,6 @@ def misspelt(variables: Iterable[str]) -> list[tuple[str, str]]:
     strange = sorted(name for name in variables if name.startswith("MUSTER_") and name not in known)
     near = [(name, difflib.get_close_matches(name, known, n=1, cutoff=_NEARLY)) for name in strange]
     return [(name, found[0]) for name, found in near if found]
-
-
-def require_pidfd() -> None:
-    """Raise SetupFailed for a Python that was built for old kernels, as conda-forge's is."""
-    if not hasattr(os, "pidfd_open"):
-        raise SetupFailed(
-            f"The Python in {sys.base_prefix} lacks os.pidfd_open, so every run would crash.",
-            remedy="Use your system's Python. In a clone: /usr/bin/python3 -m venv --clear .venv",
-        )
 
 
 def make_folders(settings: Settings) -> None:

@@ -235,7 +235,6 @@ def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bo
     Raises MusterError before anything is started. Later failures are printed, and everything stops.
     """
     gc.set_threshold(5_000)  # with a short command's threshold, its polls would pile up garbage
-    preflight.require_pidfd()
     active.require_active(settings, or_trial=True)
     reporter = Reporter()
     session = Session(settings, lab, reporter, accept_unsigned=accept_unsigned)

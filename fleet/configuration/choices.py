@@ -79,11 +79,9 @@ def time_zone(value: str) -> str:
         return zoneinfo.ZoneInfo(text).key
     except (OSError, ValueError, zoneinfo.ZoneInfoNotFoundError):
         pass
-    known = zoneinfo.available_timezones()
-    same = [name for name in known if name.lower() == text.lower()]
-    if same:
-        return same[0]
-    cities = {name.rpartition("/")[2].lower(): name for name in sorted(known)}
+    if same := _zones().get(text.lower()):
+        return same
+    cities = {lower.rpartition("/")[2]: name for lower, name in _zones().items()}
     near = difflib.get_close_matches(text.rpartition("/")[2].lower(), cities, n=1, cutoff=0.8)
     hint = f"; did you mean {cities[near[0]]}?" if near else ", such as Europe/Berlin."
     raise ValueError(f"must be a time zone, and {value[:40]!r} is not one{hint}")
@@ -101,7 +99,9 @@ def zone_named(text: str) -> str:
 def _zones() -> dict[str, str]:
     import zoneinfo  # noqa: PLC0415
 
-    return {name.lower(): name for name in sorted(zoneinfo.available_timezones() - {"localtime"})}
+    # Names in lower case are other files in the database's folder, such as `localtime`.
+    names = sorted(name for name in zoneinfo.available_timezones() if name[0].isupper())
+    return {name.lower(): name for name in names}
 
 
 def packages(names: Iterable[str]) -> tuple[str, ...]:

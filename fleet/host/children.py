@@ -14,6 +14,7 @@ from typing import IO, Any, cast
 
 from fleet.host import progress
 from fleet.host.async_tasks import cancel_all, wait_at_most
+from fleet.host.descriptors import pidfd_open
 
 # A child that says this much more than is kept is not worth the reading.
 _FLOOD_FACTOR = 64
@@ -248,7 +249,7 @@ async def wait_gone(pid: int, *, timeout: float) -> bool:
     Returns False if it is still running after `timeout` seconds.
     """
     try:
-        descriptor = os.pidfd_open(pid)
+        descriptor = pidfd_open(pid)
     except ProcessLookupError:
         return True
     gone = asyncio.Event()

@@ -7,6 +7,7 @@ with SIGKILL, the child ends too. If the server does not answer, COMMAND replace
 The client must start quickly, so it is a single file with few imports, and none of our own.
 """
 
+import ctypes
 import os
 import select
 import signal
@@ -18,6 +19,8 @@ _ANSWER_SECONDS = 3.0
 _STATUS_SECONDS = 1.0
 _LINE = 100
 _FORWARDED = (signal.SIGTERM, signal.SIGINT)
+# Not every build of Python has these calls. Their numbers are the same on every architecture.
+_SYS_PIDFD_SEND_SIGNAL, _SYS_PIDFD_OPEN = 424, 434
 
 
 def main() -> None:
@@ -44,13 +47,13 @@ def ask(connection: socket.socket, path: str) -> int | None:
 
 def stand_for(connection: socket.socket, pid: int) -> list[bytes]:
     """Pass the run to the child, wait for it to exit, and return the exit status lines."""
-    child = os.pidfd_open(pid)
+    syscall = ctypes.CDLL(None).syscall
+    child = syscall(_SYS_PIDFD_OPEN, pid, 0)
+    if child < 0:  # it has ended already
+        return received(connection)
 
     def forward(number: int, _frame: FrameType | None) -> None:
-        try:
-            signal.pidfd_send_signal(child, number)
-        except ProcessLookupError:
-            return
+        syscall(_SYS_PIDFD_SEND_SIGNAL, child, number, None, 0)
 
     for number in _FORWARDED:
         signal.signal(number, forward)

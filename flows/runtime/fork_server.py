@@ -17,6 +17,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NoReturn
 
+from fleet.host.descriptors import pidfd_open
 from fleet.host.preload import Preloaded, exit_child, run_as_main
 
 _BACKLOG = 64
@@ -57,7 +58,7 @@ def serve(path: Path) -> socket.socket:
                 if pid == 0:
                     forget(listener, children)
                     return connection
-                child = os.pidfd_open(pid)
+                child = pidfd_open(pid)
                 children[child] = (pid, connection)
                 selector.register(child, selectors.EVENT_READ)
 

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from cli.up.session import LabRequest, _install_packages, run
+from cli.up.session import _install_packages
 from fleet.errors import SetupFailed
 
 
@@ -21,9 +21,3 @@ def test_missing_packages_are_named_once(first, settings, monkeypatch):
         said.append(str(error))
     [message] = said
     assert message.endswith(f"apt-get install {' '.join(absent)}")
-
-
-def test_a_python_without_pidfd_is_refused(settings, monkeypatch):
-    monkeypatch.delattr("os.pidfd_open")
-    with pytest.raises(SetupFailed, match="every run would crash"):
-        run(settings, lab=LabRequest(0, "nspawn", "bios", False), check=True)

@@ -35,9 +35,7 @@ def decode(data: bytes, sample_rate: int, max_seconds: int) -> bytes:
 
     seconds = 0
     try:
-        with av.open(
-            io.BytesIO(data), "r", options=_INPUT_OPTIONS, metadata_errors="ignore"
-        ) as file:
+        with av.open(io.BytesIO(data), "r", options=_INPUT_OPTIONS) as file:
             for frame in file.decode(audio=0):
                 seconds += frame.samples / frame.sample_rate
                 if round(seconds) > max_seconds:

@@ -1,6 +1,5 @@
 """`muster look FACT`: a command for each fact of the catalogue."""
 
-import inspect
 from collections.abc import Callable
 from typing import Any
 
@@ -8,7 +7,7 @@ import typer
 
 from catalogue.entries import facts
 from catalogue.fact import Fact
-from cli.commands.operations import Exclude, On, arguments_in, keyword, signature_of
+from cli.commands.operations import Exclude, On, arguments_in, keyword, set_parameters, signature_of
 from cli.groups import Group
 from cli.options import AsJson
 
@@ -27,7 +26,7 @@ def _command_of(fact: Fact) -> Callable[..., None]:
         keyword("as_json", AsJson, False),
     ]
     command.__doc__ = fact.help
-    command.__signature__ = inspect.Signature([*map(signature_of, fact.parameters), *common])  # pyrefly: ignore[missing-attribute]
+    set_parameters(command, [*map(signature_of, fact.parameters), *common])
     return command
 
 

@@ -1,7 +1,7 @@
 """The commands of the catalogue's operations."""
 
 import inspect
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Annotated, Any
 
 import typer
@@ -56,8 +56,14 @@ def command_of(operation: Operation) -> Callable[..., None]:
         operate(operation, arguments, **chosen)
 
     command.__doc__ = operation.help
-    command.__signature__ = inspect.Signature([*own, *selection, *flags])  # pyrefly: ignore[missing-attribute]
+    set_parameters(command, [*own, *selection, *flags])
     return command
+
+
+def set_parameters(command: Callable[..., Any], parameters: Sequence[inspect.Parameter]) -> None:
+    """Give a command the parameters that Typer is to see, in place of its own."""
+    vars(command)["__signature__"] = inspect.Signature(parameters)
+    command.__annotations__ = {each.name: each.annotation for each in parameters}
 
 
 def keyword(name: str, annotation: Any, default: Any = REQUIRED) -> inspect.Parameter:

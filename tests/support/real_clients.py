@@ -9,12 +9,12 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-import rattler
 from anyio.from_thread import start_blocking_portal
 from uv import find_uv_bin
 
 from agent_app.web_server import WebServer
 from bench.conversation.player import player
+from cli.dev.programs import install_environment
 from fleet.keys import Keyring, KeyRole
 from fleet.settings import Settings, load_settings
 from tests.support import speech
@@ -44,7 +44,7 @@ def ollama_program() -> Path:
     prefix = load_settings().cache_dir / "test-clients" / f"ollama-{_OLLAMA}"
     if not (done := prefix / "installed").exists():
         shutil.rmtree(prefix, ignore_errors=True)
-        asyncio.run(_install([f"ollama =={_OLLAMA} cpu*"], prefix))
+        install_environment([f"ollama =={_OLLAMA} cpu*"], prefix)
         done.touch()
     return prefix / "bin/ollama"
 
@@ -81,20 +81,10 @@ def _installed(python: str, packages: Sequence[str], without: Sequence[str] = ()
     prefix = load_settings().cache_dir / "test-clients" / digest
     if not (done := prefix / "installed").exists():
         shutil.rmtree(prefix, ignore_errors=True)
-        asyncio.run(_install_python(python, prefix))
+        with_the_gil = f"python_abi * *_cp{python.replace('.', '')}"
+        install_environment([f"python {python}.*", with_the_gil], prefix)
         (excluded := prefix / "excluded.txt").write_text("\n".join(without), encoding="utf-8")
         install = [find_uv_bin(), "pip", "install", "--quiet", "--python", prefix / "bin/python"]
         subprocess.run([*install, "--excludes", excluded, *packages], cwd=prefix, check=True)
         done.touch()
     return prefix / "bin"
-
-
-async def _install_python(version: str, prefix: Path) -> None:
-    specs = [f"python {version}.*", f"python_abi * *_cp{version.replace('.', '')}"]  # with the GIL
-    await _install(specs, prefix)
-
-
-async def _install(specs: Sequence[str], prefix: Path) -> None:
-    host = rattler.VirtualPackage.detect()
-    records = await rattler.solve(["conda-forge"], specs, virtual_packages=host)
-    await rattler.install(records, prefix, show_progress=False)

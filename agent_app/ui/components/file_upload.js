@@ -46,7 +46,7 @@ const send = (address, file) =>
  * @param {Place} place */
 async function namesIn(place) {
   const names = new Set();
-  for (let offset = 0, cut = true; cut; ) {
+  for (let offset = 0, cut = true; cut;) {
     // A new folder has no listing. Any other error shows when a file is sent.
     const page = await listFiles({ ...place, offset: String(offset) }).catch(() => null);
     for (const { path } of page?.entries ?? []) names.add(path.slice(path.lastIndexOf("/") + 1));

@@ -38,7 +38,7 @@ export function markdown(text, depth = 0) {
   if (depth > MAX_DEPTH) return [h("p", null, visible(text))];
   const lines = text.replaceAll("\r\n", "\n").split("\n");
   const blocks = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const [node, next] = block(lines, at, depth + 1);
     blocks.push(node);
     at = next;

@@ -559,8 +559,8 @@ def test_a_pc_may_first_start_long_after_its_installation(registry: Registry) ->
     machine, token = add(registry)
     spring = NOW + timedelta(days=90)
     with registry.write() as session:
-        for state in (MachineState.INSTALLING, MachineState.INSTALLED):
-            machines.transition(session, machine.id, state, now=NOW, message="as it goes")
+        for step in (MachineState.INSTALLING, MachineState.INSTALLED):
+            machines.transition(session, machine.id, step, now=NOW, message="as it goes")
         first = enrolment.call_home(session, token, report(), peer="10.0.0.7", now=spring)
         soon, late = spring + timedelta(seconds=3500), spring + timedelta(seconds=3700)
         again = enrolment.call_home(session, token, report(NEXT_BOOT), peer="10.0.0.7", now=soon)

@@ -36,7 +36,7 @@ _MASKED = re.compile(r"\[redacted(:[\d.]+)?\]?")
 # Without a default value, it only names a secret.
 VARIABLE = re.compile(r"\$\{[A-Za-z_]\w*(:?[?-])?\}")
 # Shorter values would blank out ordinary words.
-_SHORTEST_SECRET = 4
+SHORTEST_SECRET = 4
 _everywhere: list[Callable[[str], str]] = []
 
 
@@ -78,7 +78,7 @@ class Redactor:
 
 
 def _long_first(secrets: Iterable[str]) -> list[str]:
-    return sorted((s for s in secrets if len(s) >= _SHORTEST_SECRET), key=len, reverse=True)
+    return sorted((s for s in secrets if len(s) >= SHORTEST_SECRET), key=len, reverse=True)
 
 
 def _mask_value(match: re.Match[str]) -> str:

@@ -99,6 +99,8 @@ def ansible_variables(site: Path) -> dict[str, str]:
         "MUSTER_SITE": str(site),
         "MUSTER_PRODUCT": str(PRODUCT),
         "ANSIBLE_CONFIG": str(ansible_config.config_file(site)),
+        # Else each start of Ansible would print cryptography's warning about one of its imports.
+        "PYTHONWARNINGS": "ignore:DSA is deprecated",
         **{name: os.pathsep.join(map(str, dict.fromkeys(paths))) for name, paths in found.items()},
     }
 

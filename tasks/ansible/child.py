@@ -20,7 +20,7 @@ from pydantic import Field
 from fleet.configuration.secrets import forms_of
 from fleet.host import processes
 from fleet.models import Frozen
-from fleet.redaction import Redactor
+from fleet.redaction import SHORTEST_SECRET, Redactor
 from tasks.ansible.events import End, EventReader
 
 _GRACE_SECONDS = 3.0
@@ -78,6 +78,7 @@ def main() -> NoReturn:
 def _run(order: Order, lines: "queue.SimpleQueue[str | None]") -> Ended:
     import ansible_runner  # noqa: PLC0415 - its import is slow and only this process needs it
 
+    order = _without_short_secrets(order)
     vault = _write_vault(order)
     reader = EventReader(Redactor(forms_of(order.secrets)))
 
@@ -109,6 +110,17 @@ def _run(order: Order, lines: "queue.SimpleQueue[str | None]") -> Ended:
     return _ended(runner.status, runner.rc)
 
 
+def _without_short_secrets(order: Order) -> Order:
+    """Ansible masks all that a vault holds: a `2` there would garble every count in its results."""
+    short = {
+        name: value
+        for name, value in order.secrets.items()
+        if isinstance(value, str | int | float) and len(str(value)) < SHORTEST_SECRET
+    }
+    secrets = {name: value for name, value in order.secrets.items() if name not in short}
+    return order.model_copy(update={"variables": order.variables | short, "secrets": secrets})
+
+
 def _answer_no_prompts(private_dir: Path) -> None:
     """Run Ansible without a terminal, as under cron.
 
@@ -134,11 +146,10 @@ def _arguments(order: Order, vault: list[Path]) -> str | None:
     arguments = ["--check", "--diff"] if order.check else []
     if order.variables:
         # A request's texts are data: with this tag, Ansible never takes one for a template.
+        # On a text itself, the tag would undo its quotes, and "07" would be a number.
         path = order.private_dir / "variables.yaml"
-        with path.open("w", encoding="utf-8") as file:
-            for name, value in order.variables.items():
-                tag = "!unsafe" if isinstance(value, str | list | dict) else ""
-                print(f"{name}: {tag} {json.dumps(value, ensure_ascii=False)}", file=file)
+        text = json.dumps(order.variables, ensure_ascii=False)
+        path.write_text(f"!unsafe {text}\n", encoding="utf-8")
         arguments += ["-e", f"@{path}"]
     if vault:
         secrets, password = vault

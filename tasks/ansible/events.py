@@ -7,6 +7,7 @@ from typing import Any
 
 from fleet.failure_output import cause_in
 from fleet.models import Frozen
+from fleet.redaction import MASK
 from fleet.run_effects import Effects
 from tasks.ansible.diffs import diff_of
 from tasks.ansible.effects import effects_of, effects_of_skipped
@@ -27,7 +28,10 @@ _RESULTS = {
     "runner_item_on_failed": "failed item",
     "runner_retry": "retrying",
 }
-_GENERIC = ("non-zero return code", "MODULE FAILURE", "One or more items failed", "All items")
+_FAILED_COMMAND = "non-zero return code"
+# What later versions of ansible-core say, and the words that all of Muster's runs use for it.
+_REWORDED = {"The command exited with a non-zero return code.": _FAILED_COMMAND, "$REDACTED$": MASK}
+_GENERIC = (_FAILED_COMMAND, "MODULE FAILURE", "One or more items failed", "All items")
 # apt prints this to stderr, and the reason to stdout.
 _DPKG_FAILED = "dpkg returned an error code"
 # Colour sequences, and all control characters except line ends and tabs: databases reject NUL, and
@@ -157,6 +161,8 @@ class EventReader:
         return self._plain(text[:_LONGEST_TEXT]).strip()[:TEXT_LENGTH]
 
     def _plain(self, text: str) -> str:
+        for theirs, ours in _REWORDED.items():
+            text = text.replace(theirs, ours)
         # Bytes that are not UTF-8 arrive as lone surrogates, which cannot be written.
         return self._redact(_CONTROL.sub("", text).encode("utf-8", "replace").decode())
 

@@ -117,6 +117,8 @@ def environment(
             "ANSIBLE_TASK_TIMEOUT": str(max(1, int(settings.run_timeout / 2))),
             "MUSTER_LOCAL_PLAYS": "1",
             "MUSTER_MODULE_CACHE": str(settings.cache_dir / "ansible-modules"),
+            # A task's effects are read from its arguments.
+            "ANSIBLE_INJECT_INVOCATION": "True",
             "ANSIBLE_NOCOLOR": "1",
             # ansible-runner switches it off unless it is set.
             "ANSIBLE_HOST_KEY_CHECKING": "True",

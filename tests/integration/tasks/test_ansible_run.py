@@ -511,6 +511,24 @@ def test_secrets_come_as_a_vault_and_are_masked(bench: Bench) -> None:
     assert not any(CANARY in event.model_dump_json() for event in events)
 
 
+def test_a_short_value_among_the_secrets_keeps_its_type_and_garbles_nothing(bench: Bench) -> None:
+    path = bench.settings.secrets_file
+    path.touch(mode=0o600)
+    path.write_text(f"vlan: 2\npin: '07'\nletter: e\nsite_secret: {CANARY}\n")
+    said = 'name: Say\nansible.builtin.debug:\n  msg: "{{ vlan + 20 }} more {{ pin + letter }}"'
+    _, events = bench.play(playbook(said))
+    path.unlink()
+    assert "22 more 07e" in [event.text for event in events]
+    assert not any("Warning" in event.text for event in events)
+
+
+def test_the_texts_of_a_request_stay_texts(bench: Bench) -> None:
+    given = {"pin": "07", "word": "yes", "sum": "{{ 6 * 7 }}", "deep": {"in": ["{{ 6 * 7 }}"]}}
+    said = 'name: Say\nansible.builtin.debug:\n  msg: "{{ pin + word + sum + deep.in[0] }}"'
+    _, events = bench.play(playbook(said), variables=given)
+    assert "07yes{{ 6 * 7 }}{{ 6 * 7 }}" in [event.text for event in events]
+
+
 ORPHAN = """
 import sys
 from pathlib import Path

@@ -44,6 +44,16 @@ def raw(kind: str, **data: Any) -> dict[str, Any]:
             "FAILED: node-1: Do it: non-zero return code: cat: no file",
         ),
         (
+            raw(
+                "runner_on_failed",
+                res={
+                    "msg": "The command exited with a non-zero return code.",
+                    "stderr": "$REDACTED$?",
+                },
+            ),
+            "FAILED: node-1: Do it: non-zero return code: [redacted]?",
+        ),
+        (
             raw("runner_item_on_failed", res={"msg": "no", "item": "b"}),
             "failed item: node-1: Do it [b]: no",
         ),

@@ -271,6 +271,33 @@ def test_the_launcher_names_what_is_missing(open_folder: Path):
     assert f"Run as root: apt-get install python3 python3-venv {names}\n" in result.stderr
 
 
+def test_the_launcher_passes_over_a_python_that_is_too_new(tmp_path: Path):
+    """A version manager puts the newest Python first, for which not every package is built."""
+    checkout, newest, system = (tmp_path / name for name in ("checkout", "newest", "a system"))
+    for folder in (checkout, newest, system):
+        folder.mkdir()
+    for name in ("muster", "pyproject.toml", "constraints.txt"):
+        shutil.copy(CHECKOUT / name, checkout)
+    for folder, minor in ((newest, 15), (system, 14)):
+        fake = folder / "python3.14"
+        fake.write_text(
+            f"#!{sys.executable}\nimport sys\n"
+            f"sys.version_info, sys.executable = (3, {minor}, 0), {str(fake)!r}\n"
+            "sys.exit('venv' in sys.argv or '-I' in sys.argv and exec(sys.stdin.read()))\n"
+        )
+        fake.chmod(0o755)
+    path = os.pathsep.join([str(newest), str(system), os.environ["PATH"]])
+    result = subprocess.run(
+        [checkout / "muster", "status"],
+        capture_output=True,
+        text=True,
+        check=False,
+        env=os.environ | {"PATH": path},
+        timeout=60,
+    )
+    assert f"{system}/python3.14 could not make" in result.stderr
+
+
 @pytest.mark.parametrize(
     ("command", "extras"), [("machine", "."), ("test", ".[dev]"), ("bench", ".[dev]")]
 )

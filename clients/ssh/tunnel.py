@@ -147,8 +147,10 @@ async def _end(process: asyncio.subprocess.Process) -> None:
             with suppress(asyncio.CancelledError):
                 await asyncio.wait([ended], timeout=left)
         if ended.done():
-            return
-    ended.cancel()  # ssh is dead, and only its proxy keeps a pipe open
+            break
+    ended.cancel()  # if it still waits, ssh is dead, and only its proxy keeps a pipe open
+    # From Python 3.14, `wait` leaves the pipes open. asyncio has no public way to close them.
+    vars(process)["_transport"].close()
 
 
 def _stop_proxies(pid: int) -> None:

@@ -31,8 +31,8 @@ _EXIT_SECONDS = 2.0
 _MAX_OUTPUT = 1000
 _UNMOUNTED = 32
 # Reads the package `member` from standard input, so nothing of it is installed on the machine.
-_LOADER = """import os, sys
-code = os.memfd_create("muster-backup")
+_LOADER = """import ctypes, os, sys
+code = ctypes.CDLL(None).memfd_create(b"muster-backup", 1)  # not every build has it in `os`
 os.write(code, sys.stdin.buffer.read(int(sys.stdin.buffer.readline())))
 sys.path.insert(0, f"/proc/self/fd/{code}")
 __import__("member.main").main.main()"""

@@ -95,4 +95,4 @@ async def _speaks_through(proxy: str, address: str) -> bool:
     finally:
         with contextlib.suppress(ProcessLookupError):
             os.killpg(child.pid, signal.SIGKILL)
-        await child.wait()
+        await child.communicate()  # which also closes its pipes

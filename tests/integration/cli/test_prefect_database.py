@@ -31,6 +31,7 @@ def made_by(script: str, home: Path) -> dict[str, object]:
     environment = {k: v for k, v in os.environ.items() if not k.startswith("PREFECT_")} | {
         "PREFECT_HOME": str(home),
         "PREFECT_SERVER_ANALYTICS_ENABLED": "false",
+        "PREFECT_SERVER_MEMOIZE_BLOCK_AUTO_REGISTRATION": "false",  # a row that only saves time
         "DO_NOT_TRACK": "1",
         "MUSTER_CACHE_DIR": str(home / "cache"),
     }

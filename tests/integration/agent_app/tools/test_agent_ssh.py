@@ -256,7 +256,9 @@ def test_a_command_has_no_input(site: Site) -> None:
 def test_a_command_gets_its_signals_as_ever(site: Site) -> None:
     """None is ignored or blocked because of how the command is started."""
     result = site.call("grep", "^Sig[BI]", "/proc/self/status")
-    assert {"0000000000000000"} == {line.split()[1] for line in result.data["stdout"].splitlines()}
+    masks = [int(line.split()[1], 16) for line in result.data["stdout"].splitlines()]
+    of_tmux = 1 << signal.SIGTTIN - 1 | 1 << signal.SIGTTOU - 1  # which the tests may inherit
+    assert [0, 0] == [mask & ~of_tmux for mask in masks]
 
 
 def test_the_machine_gives_up_by_itself(site: Site) -> None:

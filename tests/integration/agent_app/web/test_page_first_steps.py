@@ -8,7 +8,6 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
-from importlib.resources import files
 from pathlib import Path
 from queue import Queue
 from typing import Any
@@ -63,7 +62,7 @@ def test_the_browsers_time_zone_is_offered(open_page: Callable[..., Page], site:
     expect(dialog.get_by_label("Time zone")).to_have_value("Asia/Kolkata")
     # Chromium's own names include Asia/Calcutta, which Debian 13 lacks.
     offered = dialog.locator("option").evaluate_all("all => all.map(each => each.value)")
-    lines = files("tzdata.zoneinfo").joinpath("zone.tab").read_text(encoding="utf-8").splitlines()
+    lines = Path("/usr/share/zoneinfo/zone.tab").read_text(encoding="utf-8").splitlines()
     assert "Europe/Kyiv" in offered
     assert set(offered) <= {line.split()[2] for line in lines if line[0] != "#"}
     take_screenshot(page, "first-steps-zone")

@@ -64,7 +64,8 @@ def test_a_target_is_added_tested_and_removed_and_stays_secret(page: Page, site:
         target = page.locator("main li").filter(has_text=name)
         press(target, "Send a test")
         expect(target.locator(".badge")).to_have_text("Delivered")
-        assert 1 == len(receiver.messages)
+        # The monitor may send the new target its open alerts meanwhile.
+        assert 1 == sum("reach you here" in message for message in receiver.messages)
 
     assert ["settings.json"] == files_with(site, URL_SECRET)
     assert f":{receiver.server_port}/" in str(received)

@@ -213,7 +213,7 @@ async def _end(process: asyncio.subprocess.Process, reading: "asyncio.Task[None]
     draining = asyncio.create_task(_keep_end(process.stdout, bytearray()))
     ending = asyncio.create_task(process.wait())
     try:
-        await asyncio.wait([reading, ending], timeout=_EXIT_SECONDS)
+        await asyncio.wait([reading, draining, ending], timeout=_EXIT_SECONDS)
     finally:
         if process.returncode is None:
             with suppress(ProcessLookupError):

@@ -60,7 +60,7 @@ class Target:
         is_sent = _send(self.plugin, message)
         # A plugin keeps its login, which may have ended. Otherwise it is worth keeping: it paces
         # its messages, and servers limit logins.
-        if self.url and (not is_sent or _is_spent(self.plugin)):
+        if self.url and not is_sent:
             self.plugin = _plugins(self.url)[max(self.recipient - 1, 0)]
         return is_sent
 
@@ -121,13 +121,6 @@ def _plugins(url: str) -> "list[NotifyBase | None]":
         if plugin is not None and "rto=" not in url:
             plugin.socket_read_timeout = _READ_SECONDS
     return plugins
-
-
-def _is_spent(plugin: "NotifyBase | None") -> bool:
-    """With an access token, Apprise repeats its transaction id, and Matrix drops such a message."""
-    if plugin is None or plugin.service_name != "Matrix":
-        return False
-    return getattr(plugin, "access_token", None) == plugin.password
 
 
 def _urls(settings: Settings) -> list[str]:

@@ -41,11 +41,12 @@ _REST = re.compile(r"rest:https?://[^\s/]\S*")
 
 def plugin_of(url: str) -> "NotifyBase | None":
     """Apprise's sender for a URL; None if the URL is invalid."""
-    from apprise import Apprise  # noqa: PLC0415 - large, and rarely needed
+    from apprise import Apprise, AppriseAsset  # noqa: PLC0415 - large, and rarely needed
 
     logging.getLogger("apprise").disabled = True  # it logs parts of URLs
     with suppress(Exception):  # its text may quote the URL
-        return Apprise.instantiate(url)
+        # With a timeout, a thread would send on after the failure, and a retry would send twice.
+        return Apprise.instantiate(url, AppriseAsset(service_timeout=0))
     return None
 
 

@@ -1,5 +1,6 @@
 """Outboxes and the watch of Muster itself, with a real registry and webhooks on loopback."""
 
+import io
 import json
 import threading
 import time
@@ -390,7 +391,7 @@ class FakeMatrix:
             answer.status_code = 401
         elif "/send/" in request.url:
             self.room.setdefault((token, request.url), json.loads(request.body)["body"])
-        answer._content = json.dumps(body).encode()
+        answer.raw = io.BytesIO(json.dumps(body).encode())
         return answer
 
 

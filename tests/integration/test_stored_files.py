@@ -598,19 +598,22 @@ def test_a_step_with_a_damaged_result_counts_as_not_done(used, file: Path, size:
     assert not (file / key).exists()
 
 
-@case("prefect/memo_store.toml", "prefect/ui/v2/UI_SERVE_BASE")
+@case("prefect/memo_store.toml")
+def test_an_earlier_prefects_note_is_no_damage(used: Settings, file: Path, cut: Cut) -> None:
+    file.write_text('block_auto_registration = "5f0c"\n')
+    cut()
+    assert ([], []) == (damaged_files(used.home), undeclared_files(used.home))
+
+
+@case("prefect/ui/v2/UI_SERVE_BASE")
 def test_prefect_rebuilds_its_notes(used: Settings, file: Path, cut: Cut) -> None:
     from prefect.server.api import server  # noqa: PLC0415 - slow
 
     def start() -> bytes:
-        if file.suffix:
-            asyncio.run(server._memoize_block_auto_registration(AsyncMock())())
-        else:
-            server.create_ui_app(ephemeral=False)
+        server.create_ui_app(ephemeral=False)
         return file.read_bytes()
 
     places = {
-        prefect_settings.PREFECT_MEMO_STORE_PATH: used.home / "prefect/memo_store.toml",
         prefect_settings.PREFECT_UI_STATIC_DIRECTORY: str(used.home / "prefect/ui"),
         prefect_settings.PREFECT_UI_ENABLED: True,
     }

@@ -96,7 +96,8 @@ def boot(cable: Wire, options: dict[int, bytes]) -> None:
 def next_second() -> None:
     """dnsmasq's stamps are whole seconds: what comes now is stamped later than what was."""
     now = int(time.time())
-    wait_until(lambda: int(time.time()) > now, what="the next second")
+    # Its clock is the coarse one, which lags by a tick of the kernel.
+    wait_until(lambda: time.time() > now + 1.1, what="the next second")
 
 
 def fetch(cable: Wire, path: str) -> None:

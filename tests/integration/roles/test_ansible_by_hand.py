@@ -28,6 +28,7 @@ def run_by_hand(
     environment = {
         "MUSTER_HOME": str(home),
         "ANSIBLE_NOCOLOR": "1",
+        "PYTHONWARNINGS": "ignore:DSA is deprecated",  # about one of Ansible's own imports
         "PATH": f"{PROGRAMS}:{os.environ['PATH']}",
     }
     return subprocess.run(

@@ -5,11 +5,10 @@ The tests compare this module with Prefect.
 """
 
 import re
-import sys
 from datetime import UTC, datetime
 from itertools import islice
 
-from cronsim.cronsim import CronSim, Field, is_imaginary
+from cronsim.cronsim import CronSim, Field
 
 _LIMITS = {Field.HOUR: (0, 23), Field.DAY: (1, 31), Field.MONTH: (1, 12), Field.DOW: (0, 6)}
 _RANGE = re.compile(r"(\w+)(?=[-/])(?:-(\w+))?(/\d+)?")
@@ -19,9 +18,7 @@ _DAYS_COMPARED = 400
 def next_start(cron: str, now: datetime) -> datetime:
     """When Prefect starts the next run, in the zone of `now`. Raises CronSimError."""
     start = next(_prefect_runs(cron, now.replace(tzinfo=None))).replace(tzinfo=now.tzinfo, fold=0)
-    # Prefect moves a time that daylight saving skips: back with pendulum, forward with whenever.
-    if is_imaginary(start) and sys.version_info < (3, 13):
-        start = start.replace(fold=1)
+    # As in Prefect, a time that daylight saving skips moves forward.
     return start.astimezone(UTC).astimezone(now.tzinfo)
 
 

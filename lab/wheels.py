@@ -7,6 +7,7 @@ configuration of pip. The cache folder keeps them for the next time.
 import hashlib
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -56,7 +57,7 @@ def _collect(settings: Settings, machine: LabMachine, root: Path, also: Sequence
     shutil.copy(CHECKOUT / "constraints.txt", scratch)
     shutil.copy("/etc/ssl/certs/ca-certificates.crt", scratch / "trusted.crt")
     collect = "venv/bin/pip wheel --no-input --quiet --progress-bar off -w found"
-    more = f" && {collect} --no-deps {' '.join(also)}" if also else ""
+    more = f" && {collect} --no-deps {shlex.join(also)}" if also else ""
     script = (
         f"cd {_SCRATCH} && python3 -m venv venv && {collect} -c constraints.txt -r wanted.txt{more}"
     )

@@ -43,6 +43,14 @@ def publish_release(folder: Path, commit: str) -> str:
     return publish(folder, f"Release {commit}")
 
 
+def released_packages() -> list[str]:
+    """The pins that the releases need besides today's. All up to 0.6.0 have the same versions."""
+    running, _, rest = git(CHECKOUT, "show", "56902f22:constraints.txt").partition("\n\n")
+    needed = [*running.splitlines(), *(pin for pin in rest.splitlines() if pin.startswith("uv=="))]
+    today = (CHECKOUT / "constraints.txt").read_text().splitlines()
+    return [pin for pin in needed if pin not in today and not pin.startswith("#")]
+
+
 def publish_checkout(folder: Path) -> str:
     """Commit the code under test."""
     if folder.exists():

@@ -62,7 +62,7 @@ class CallbackModule(CallbackBase):
 
     def v2_runner_item_on_ok(self, result: "CallbackTaskResult") -> None:
         # Each item may notify a handler of its own: `notify: Restart {{ item }}`.
-        wanted = result.task_fields.get("notify") or ()
+        wanted = _notified_by(result)
         self._of_items.setdefault(result.host.name, set()).update(wanted)
 
     def v2_runner_on_ok(self, result: "CallbackTaskResult") -> None:
@@ -94,7 +94,7 @@ class CallbackModule(CallbackBase):
     def _follow(self, result: "CallbackTaskResult") -> None:
         """Record a changed task's handlers; re-notify an unchanged task's pending handlers."""
         of_items = self._of_items.pop(result.host.name, set())
-        wanted = sorted(of_items) or result.task_fields.get("notify")
+        wanted = sorted(of_items) or _notified_by(result)
         if not wanted or self._play is None:
             return
         host, task = result.host, f"{self._play.get_name()}: {result.task.get_name()}"
@@ -147,6 +147,10 @@ class CallbackModule(CallbackBase):
             file.flush()
             os.fsync(file.fileno())
         temporary.replace(path)
+
+
+def _notified_by(result: "CallbackTaskResult") -> list[str]:
+    return cast("list[str] | None", result.task.notify) or []
 
 
 def _answers(handler: Handler, notifications: list[str]) -> bool:

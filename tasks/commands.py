@@ -40,7 +40,7 @@ def follow(
 ) -> int:
     """Run a command and call `on_line` for each line of its output. Returns its exit status.
 
-    The command has a process group of its own, which is killed if this function raises, for example
+    The command has a session of its own, which is killed if this function raises, for example
     in `on_line` or a signal handler. The command gets `environment()` with `variables`, and
     inherits the descriptors in `keep_open`. Raises DeadlineExceeded, naming `what`, after `timeout`
     seconds.
@@ -85,14 +85,26 @@ def output_of(
 
 
 def end_group(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) -> None:
-    """End a process and its group: SIGTERM first, SIGKILL after `grace` seconds."""
+    """End a process and its session: SIGTERM first, SIGKILL after `grace` seconds."""
     if process.poll() is None:
         _signal(process.pid, signal.SIGTERM)
         with suppress(subprocess.TimeoutExpired):
             process.wait(grace)
     # Even if the leader has ended, others of its group may still be running.
     _signal(process.pid, signal.SIGKILL)
+    # Ninja, for one, gives each of its children a group of its own.
+    for group in _groups_in(session=process.pid):
+        _signal(group, signal.SIGKILL)
     process.wait()
+
+
+def _groups_in(session: int) -> set[int]:
+    groups = set[int]()
+    for pid in map(int, filter(str.isdecimal, os.listdir("/proc"))):
+        with suppress(OSError):  # it has ended meanwhile
+            if os.getsid(pid) == session:
+                groups.add(os.getpgid(pid))
+    return groups
 
 
 def _signal(group: int, number: signal.Signals) -> None:

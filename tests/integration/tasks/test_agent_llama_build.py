@@ -15,7 +15,7 @@ import pytest
 
 from fleet.errors import SetupFailed
 from fleet.settings import CHECKOUT, Settings
-from tasks.commands import output_of
+from tasks.commands import follow, output_of
 from tasks.llama_cpp import llama_build
 from tasks.llama_cpp.build_cache import build, read_build, read_made
 from tasks.llama_cpp.llama_build import _NICE
@@ -24,6 +24,7 @@ from tasks.llama_cpp.toolchain import find_toolchain
 from tasks.pip_download import Distribution, DownloadFailed, HashMismatch
 from tests.support.file_server import FileServer, serving
 from tests.support.package_index import PackageIndex
+from tests.support.waiting import wait_for
 
 CMAKE = """\
 cmake_minimum_required(VERSION 3.16)
@@ -337,6 +338,20 @@ def test_a_build_killed_midway_is_resumed(
     assert [made_at] == kept
     assert builder.gate.exists(), "the orphans' lock was not waited for"
     assert [] == [process for process in orphans if lives(process)]
+
+
+def test_an_interrupted_command_leaves_no_child_in_another_process_group():
+    """Ninja gives each compiler a group of its own, and may be killed before it has ended them."""
+    children: list[psutil.Process] = []
+
+    def interrupt(pid: str) -> None:
+        children.append(psutil.Process(int(pid)))
+        raise KeyboardInterrupt
+
+    script = "set -m; sleep 60 & echo $!; wait"
+    with pytest.raises(KeyboardInterrupt):
+        follow(["bash", "-c", script], what="The build", timeout=60, on_line=interrupt)
+    wait_for("the child's end", lambda: not lives(children[0]), 20)
 
 
 def test_a_build_that_is_interrupted_ends_its_compilers(builder: Builder):

@@ -111,8 +111,9 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
     press(page.locator("#toast"), "Close")
     press(page, "Show all 13")
     expect(tiles := page.locator(".store-grid a")).to_have_count(13)
-    expect(tiles.filter(has_text="Loud")).to_contain_text(LOUD)
-    expect(page.locator(".store-grid img")).to_have_js_property("naturalWidth", 96)
+    # A missing icon gives way to an initial only once the browser has asked for it.
+    expect(tiles.filter(has_text="Loud", has_not=page.locator("img"))).to_contain_text(LOUD)
+    expect(tiles.filter(has_text="Album").locator("img")).to_have_js_property("naturalWidth", 96)
     assert [] == serious_violations(page)
     at_both_sizes(page, "store-grid")
     page.get_by_role("searchbox", name="photos").fill("photos")

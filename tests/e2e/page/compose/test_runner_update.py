@@ -6,6 +6,7 @@ Each machine has one application, named after it. The tests run in order.
 
 import shutil
 import sqlite3
+import subprocess
 import tempfile
 from collections.abc import Iterator
 from contextlib import closing
@@ -44,6 +45,8 @@ class ReleasedStand(Stand):
     def __init__(self, folder: Path) -> None:
         publish_release(folder / "source", "cce39396")
         git(folder, "clone", "--quiet", "source", "clone")
+        # The release runs only on Debian's Python, and its launcher keeps a .venv that it finds.
+        subprocess.run(["/usr/bin/python3", "-m", "venv", folder / "clone/.venv"], check=True)
         make_site(folder / "site", {})
         chosen: dict[str, Any] = {"home": folder / "home", "site": folder / "site", "agent": False}
         chosen |= {"api_port": free_port(), "prefect_port": free_port(), "local_expert": False}

@@ -8,6 +8,7 @@ from pathlib import Path
 
 from fleet.errors import SetupFailed
 from fleet.host import locks
+from fleet.host.async_tasks import run_blocking
 from fleet.settings import Settings
 
 _DOWNLOAD_SECONDS = 600
@@ -19,7 +20,7 @@ def from_conda_forge(
     """The path of a program that needs only the C library. Raises SetupFailed."""
     remedy = f"Check the Internet connection{other_way}"
     download = partial(_download_package, name, version, sha256, remedy)
-    return cached(settings, name, version, lambda scratch: asyncio.run(download(scratch)))
+    return cached(settings, name, version, lambda scratch: run_blocking(download(scratch)))
 
 
 def cached(settings: Settings, name: str, version: str, download: Callable[[Path], Path]) -> Path:

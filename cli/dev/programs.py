@@ -1,6 +1,5 @@
 """Programs that the tests need in a newer version than Debian 12 has."""
 
-import asyncio
 import shutil
 import subprocess
 from collections.abc import Sequence
@@ -8,6 +7,7 @@ from pathlib import Path
 
 from clients.conda_forge import from_conda_forge
 from fleet.errors import SetupFailed
+from fleet.host.async_tasks import run_blocking
 from fleet.settings import Settings
 
 _NODE = 26
@@ -55,7 +55,7 @@ def install_environment(specs: Sequence[str], prefix: Path) -> None:
         await rattler.install(records, prefix, show_progress=False)
 
     try:
-        asyncio.run(install())
+        run_blocking(install())
     except Exception as error:  # rattler's errors have no common base class
         raise SetupFailed(
             f"{specs[0]} cannot be installed from conda-forge: {error}.",

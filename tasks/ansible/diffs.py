@@ -9,6 +9,7 @@ from typing import Any
 from fleet.models import Frozen
 from tasks.ansible.effects import changed_items
 
+ANSIBLES_MASK = "$REDACTED$"
 DIFF_LENGTH = 4_000
 CHANGES_LENGTH = 16_000
 # Ansible itself leaves out what is longer than about 100 KB.
@@ -64,7 +65,8 @@ def _lines(diff: Mapping[str, Any], clean: Callable[[str], str]) -> Iterator[str
     )
     if before != after:
         yield from compared
-    elif diff.get("before") != diff.get("after"):
+    # Ansible itself masks secrets, so texts with its mask may differ although they look the same.
+    elif diff.get("before") != diff.get("after") or ANSIBLES_MASK in str(diff.get("after")):
         yield from (f"--- before: {old}", f"+++ after: {new}", "(the difference is not shown)")
     yield from _split(diff.get("prepared"), clean)
     yield from (f"({note})" for name, note in _NOTES.items() if diff.get(name))

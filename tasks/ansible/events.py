@@ -9,7 +9,7 @@ from fleet.failure_output import cause_in
 from fleet.models import Frozen
 from fleet.redaction import MASK
 from fleet.run_effects import Effects
-from tasks.ansible.diffs import diff_of
+from tasks.ansible.diffs import ANSIBLES_MASK, diff_of
 from tasks.ansible.effects import effects_of, effects_of_skipped
 
 TEXT_LENGTH = 2000
@@ -30,7 +30,10 @@ _RESULTS = {
 }
 _FAILED_COMMAND = "non-zero return code"
 # What later versions of ansible-core say, and the words that all of Muster's runs use for it.
-_REWORDED = {"The command exited with a non-zero return code.": _FAILED_COMMAND, "$REDACTED$": MASK}
+_REWORDED = {
+    "The command exited with a non-zero return code.": _FAILED_COMMAND,
+    ANSIBLES_MASK: MASK,
+}
 _GENERIC = (_FAILED_COMMAND, "MODULE FAILURE", "One or more items failed", "All items")
 # apt prints this to stderr, and the reason to stdout.
 _DPKG_FAILED = "dpkg returned an error code"

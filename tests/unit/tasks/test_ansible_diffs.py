@@ -57,6 +57,8 @@ def test_secrets_are_out_before_texts_are_compared() -> None:
     shown = diff_of({"diff": {"before": "key hush-old\n", "after": "key hush-new\n"}}, clean)
     assert "hush" not in shown
     assert "the difference is not shown" in shown
+    masked_by_ansible = {"before": "key $REDACTED$\n", "after": "key $REDACTED$\n"}
+    assert shown == diff_of({"diff": masked_by_ansible}, clean)
     key = "-----BEGIN OPENSSH PRIVATE KEY-----\nabc\n-----END OPENSSH PRIVATE KEY-----\n"
     assert "abc" not in diff_of({"diff": {"before": "", "after": key}}, Redactor())
 

@@ -87,8 +87,9 @@ def test_retry_in_prefect_finishes_the_other_run(stand: Stand, pages: list[Page]
     completed = page.get_by_text("Completed", exact=True)
     expect(page.get_by_text("Failed", exact=True).first).to_be_visible()
     expect(completed).to_have_count(0)
-    page.get_by_role("button", name="Retry", exact=True).click()
-    page.locator(".p-modal").get_by_role("button", name="Retry", exact=True).last.click()
+    page.get_by_role("button", name="Open menu").click()
+    page.get_by_role("menuitem", name="Retry").click()
+    page.get_by_role("alertdialog").get_by_role("button", name="Retry").click()
     expect(completed.first).to_be_visible()
     take_screenshot(page, "retry-in-prefect")
 

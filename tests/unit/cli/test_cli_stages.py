@@ -69,7 +69,7 @@ def test_the_default_stages_need_no_database_compiler_emulator_or_model():
     assert not {"postgresql", "cmake", "qemu-system-x86", "nginx", "openssh-server"} & packages
     assert not prerequisites.needs_language_model(DEFAULT)
     assert () == prerequisites.debian_packages(("lint", "unit"))
-    assert packages < set(prerequisites.debian_packages(FULL))
+    assert packages | {"pulseaudio"} < set(prerequisites.debian_packages(FULL))
     assert prerequisites.needs_language_model(FULL)
 
 

@@ -31,8 +31,8 @@ class LongOptions:
         return not all(map(_HARMLESS.fullmatch, self.pytest))
 
 
-def parse(arguments: Sequence[str], declared: Declared) -> LongOptions:
-    """Raises InvalidRequest."""
+def parse(arguments: Sequence[str], declared: Declared, *, is_queued: bool = True) -> LongOptions:
+    """Only for a queued stage does a path name an entry. Raises InvalidRequest."""
     parser = ArgumentParser(add_help=False, allow_abbrev=False, exit_on_error=False)
     parser.add_argument("--shard", action="extend", type=lambda text: text.split(","), default=[])
     parser.add_argument("--since")
@@ -48,7 +48,8 @@ def parse(arguments: Sequence[str], declared: Declared) -> LongOptions:
             f"There is no shard named {unknown[0]!r}.",
             remedy=f"Choose from: {', '.join(declared.shards)}",
         )
-    names = {f"{top}{each.name}": each for each in declared.entries for top in ("", "tests/")}
+    tops = ("", "tests/") if is_queued else ("",)
+    names = {f"{top}{each.name}": each for each in declared.entries for top in tops}
     named = {names[word] for word in others if word in names}
     return LongOptions(
         entries=tuple(x for x in declared.entries if x in named or x.shard in given.shard),

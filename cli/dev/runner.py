@@ -32,7 +32,7 @@ def run(arguments: Sequence[str]) -> int:
     if names in (stages.DEFAULT, stages.FULL) and load_settings().test_metal:
         names = (*names, stages.METAL)
     declared = entries.read(CHECKOUT)
-    options = long_options.parse(rest, declared)
+    options = long_options.parse(rest, declared, is_queued=bool({*names} & {*stages.QUEUED}))
     queued = _queued(names, options)
     direct = [name for name in names if name not in queued]
     if direct:

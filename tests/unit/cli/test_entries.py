@@ -164,3 +164,10 @@ def test_entries_are_chosen_by_name_or_shard():
     for wrong in ("--shard", "--shard nothing", "--budget soon"):
         with pytest.raises(InvalidRequest):
             long_options.parse(wrong.split(), DECLARED)
+
+
+def test_an_entrys_file_is_a_plain_path_for_the_other_stages():
+    path = "tests/integration/cli/test_up.py"
+    assert long_options.parse([path], DECLARED).entries
+    options = long_options.parse([path], DECLARED, is_queued=False)
+    assert ((), (path,)) == (options.entries, options.pytest)

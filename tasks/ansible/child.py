@@ -145,11 +145,13 @@ def _ended(status: str, code: int | None) -> Ended:
 def _arguments(order: Order, vault: list[Path]) -> str | None:
     arguments = ["--check", "--diff"] if order.check else []
     if order.variables:
+        import yaml  # noqa: PLC0415
+
         # A request's texts are data: with this tag, Ansible never takes one for a template.
         # On a text itself, the tag would undo its quotes, and "07" would be a number.
         path = order.private_dir / "variables.yaml"
-        text = json.dumps(order.variables, ensure_ascii=False)
-        path.write_text(f"!unsafe {text}\n", encoding="utf-8")
+        text = yaml.safe_dump(order.variables, sort_keys=False)
+        path.write_text(f"--- !unsafe\n{text}", encoding="utf-8")
         arguments += ["-e", f"@{path}"]
     if vault:
         secrets, password = vault

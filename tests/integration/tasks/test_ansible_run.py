@@ -529,6 +529,13 @@ def test_the_texts_of_a_request_stay_texts(bench: Bench) -> None:
     assert "07yes{{ 6 * 7 }}{{ 6 * 7 }}" in [event.text for event in events]
 
 
+def test_a_request_may_have_values_that_yaml_reads_otherwise_than_json(bench: Bench) -> None:
+    given = {"odd": ["a\x85b", "a\x7fb", 1e22]}
+    said = 'name: Say\nansible.builtin.debug:\n  msg: "is {{ odd | to_json }}"'
+    _, events = bench.play(playbook(said), variables=given)
+    assert r'is ["a\u0085b", "a\u007fb", 1e+22]' in [event.text for event in events]
+
+
 ORPHAN = """
 import sys
 from pathlib import Path

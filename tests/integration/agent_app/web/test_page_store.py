@@ -8,7 +8,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Locator, Page, Route, expect
 from sqlalchemy import update
 
 from fleet.cluster import job_names, servers, volumes
@@ -66,6 +66,14 @@ def at_both_sizes(page: Page, name: str) -> None:
         take_screenshot(page, f"views/{name}-{width}")
 
 
+def only_icon(page: Page) -> Locator:
+    """A missing icon gives way to an initial only once the browser has asked for it."""
+    page.locator(".store-grid a").last.scroll_into_view_if_needed()
+    expect(icons := page.locator(".store-grid img")).to_have_count(1)
+    page.locator(".store-grid a").first.scroll_into_view_if_needed()
+    return icons
+
+
 def without_obstacles(route: Route) -> None:
     route.fulfill(json=route.fetch(timeout=0).json() | {"obstacles": []})
 
@@ -111,9 +119,8 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
     press(page.locator("#toast"), "Close")
     press(page, "Show all 13")
     expect(tiles := page.locator(".store-grid a")).to_have_count(13)
-    # A missing icon gives way to an initial only once the browser has asked for it.
-    expect(tiles.filter(has_text="Loud", has_not=page.locator("img"))).to_contain_text(LOUD)
-    expect(tiles.filter(has_text="Album").locator("img")).to_have_js_property("naturalWidth", 96)
+    expect(tiles.filter(has_text="Loud")).to_contain_text(LOUD)
+    expect(only_icon(page)).to_have_js_property("naturalWidth", 96)
     assert [] == serious_violations(page)
     at_both_sizes(page, "store-grid")
     page.get_by_role("searchbox", name="photos").fill("photos")

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from fleet.errors import DeadlineExceeded
-from fleet.host import progress
+from fleet.host import processes, progress
 
 _GRACE_SECONDS = 3.0
 
@@ -57,7 +57,7 @@ def follow(
         pass_fds=tuple(keep_open),
     )
     late = threading.Event()
-    timer = threading.Timer(timeout, lambda: (late.set(), end_group(process)))
+    timer = threading.Timer(timeout, lambda: (late.set(), end_session(process)))
     timer.daemon = True
     timer.start()
     try:
@@ -69,7 +69,7 @@ def follow(
         status = process.wait()
     finally:
         timer.cancel()
-        end_group(process)
+        end_session(process)
     if late.is_set():
         raise DeadlineExceeded(f"{what} took longer than {timeout:.0f} s and was stopped.")
     return status
@@ -84,7 +84,7 @@ def output_of(
     return status, lines
 
 
-def end_group(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) -> None:
+def end_session(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) -> None:
     """End a process and its session: SIGTERM first, SIGKILL after `grace` seconds."""
     if process.poll() is None:
         _signal(process.pid, signal.SIGTERM)
@@ -93,18 +93,9 @@ def end_group(process: subprocess.Popen[str], *, grace: float = _GRACE_SECONDS) 
     # Even if the leader has ended, others of its group may still be running.
     _signal(process.pid, signal.SIGKILL)
     # Ninja, for one, gives each of its children a group of its own.
-    for group in _groups_in(session=process.pid):
+    for group in processes.groups_of_session(process.pid):
         _signal(group, signal.SIGKILL)
     process.wait()
-
-
-def _groups_in(session: int) -> set[int]:
-    groups = set[int]()
-    for pid in map(int, filter(str.isdecimal, os.listdir("/proc"))):
-        with suppress(OSError):  # it has ended meanwhile
-            if os.getsid(pid) == session:
-                groups.add(os.getpgid(pid))
-    return groups
 
 
 def _signal(group: int, number: signal.Signals) -> None:

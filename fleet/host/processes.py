@@ -1,4 +1,4 @@
-"""Find and stop processes that Muster started, by a variable in their environment.
+"""Find and stop processes that Muster started, mostly by a variable in their environment.
 
 The variable survives fork and exec, and no other program sets it. So Muster can stop exactly those
 processes that a crash left running.
@@ -49,6 +49,16 @@ def with_words(*words: str) -> list[psutil.Process]:
         for process, command in _commands()
         if any(tuple(command[at : at + len(words)]) == words for at in range(len(command)))
     ]
+
+
+def groups_of_session(session: int) -> set[int]:
+    """The process groups in the session that the process `session` has started."""
+    groups = set[int]()
+    for pid in psutil.pids():
+        with suppress(OSError):  # it has ended meanwhile
+            if os.getsid(pid) == session:
+                groups.add(os.getpgid(pid))
+    return groups
 
 
 def end(processes: list[psutil.Process], *, grace: float, at_once: bool = False) -> int:

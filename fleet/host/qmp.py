@@ -2,13 +2,13 @@
 
 import asyncio
 import os
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 
 from qemu.qmp import ExecuteError, QMPClient, QMPError
 
 from fleet.errors import DeadlineExceeded, SetupFailed
+from fleet.host.async_tasks import run_blocking
 
 QMP_SOCKET = "qmp.sock"
 """Name of the control socket in the PC's folder."""
@@ -23,8 +23,7 @@ def execute(folder: Path, command: str, **arguments: str) -> object:
     Raises SetupFailed if QEMU is unreachable or refuses, and DeadlineExceeded if it is silent.
     """
     try:
-        with ThreadPoolExecutor(1) as thread:  # the caller's thread may have an event loop
-            return thread.submit(asyncio.run, _execute(folder, command, arguments)).result()
+        return run_blocking(_execute(folder, command, arguments))
     except TimeoutError as error:
         raise DeadlineExceeded(
             f"QEMU in {folder} did not respond within {_TIMEOUT:.0f} s."

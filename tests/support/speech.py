@@ -1,11 +1,7 @@
 """Real speech for tests: Piper speaks and Whisper listens. Audio is mono 16-bit PCM."""
 
-import asyncio
 import atexit
-from collections.abc import Coroutine
-from concurrent.futures import ThreadPoolExecutor
 from functools import cache
-from typing import Any, TypeVar
 
 import numpy as np
 import soxr
@@ -13,9 +9,9 @@ import soxr
 from agent_app.voice import formats
 from agent_app.voice.engines import SpeechEngines
 from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
+from fleet.host.async_tasks import run_blocking
 from fleet.settings import Settings
 
-T = TypeVar("T")
 USER_VOICE = "en_US-john-medium"
 
 
@@ -29,13 +25,13 @@ def shared_engines() -> SpeechEngines:
 
 @cache
 def synthesize(text: str, voice: str = USER_VOICE, sample_rate: int = INPUT_RATE) -> bytes:
-    return _run(shared_engines().synthesize(text, "en", sample_rate, voice=voice))
+    return run_blocking(shared_engines().synthesize(text, "en", sample_rate, voice=voice))
 
 
 def transcribe(pcm: bytes, sample_rate: int = INPUT_RATE) -> str:
     """What Whisper hears, without a prompt or corrections."""
     samples = soxr.resample(np.frombuffer(pcm, np.int16), sample_rate, INPUT_RATE)
-    return _run(shared_engines().transcribe(samples.tobytes())).text
+    return run_blocking(shared_engines().transcribe(samples.tobytes())).text
 
 
 def silence(seconds: float, sample_rate: int = INPUT_RATE) -> bytes:
@@ -49,9 +45,3 @@ def noise(seconds: float, sample_rate: int = INPUT_RATE) -> bytes:
 
 def wav(pcm: bytes, sample_rate: int = INPUT_RATE) -> bytes:
     return formats.encode(pcm, sample_rate, "wav")
-
-
-def _run(work: Coroutine[Any, Any, T]) -> T:
-    """Run in another thread, because the caller's may have an event loop (Playwright's has)."""
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(asyncio.run, work).result()

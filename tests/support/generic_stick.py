@@ -40,6 +40,10 @@ done > /dev/ttyS0 2>&1 < /dev/null
 _IN_THE_INSTALLER = b"""#!/bin/sh
 /muster/busybox setsid sh /copy-screen &
 /muster/busybox setsid /muster/busybox tail -F /var/log/syslog > /dev/ttyS0 2>&1 < /dev/null &
+# tail looks once a second, so the restart may come before it has copied the last phase.
+last=/usr/lib/finish-install.d/97copy-log
+echo '#!/bin/sh' > $last; echo 'grep "muster: finished" /var/log/syslog > /dev/ttyS0 || :' >> $last
+chmod +x $last
 """
 _IN_THE_SYSTEM = b"""#!/bin/sh
 cp /copy-screen /tell-facts /target/root/

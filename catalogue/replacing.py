@@ -262,6 +262,8 @@ def _of_cluster(settings: Settings, outage: Outage) -> Iterator[Text]:
         if rest.given_up:
             yield servers.advice("cluster-stay-off", [each.name for each in rest.given_up])
     else:
+        if servers.is_server(outage.dead):
+            yield Text("replace-loses-vote", machine=outage.dead.name)
         yield Text("replace-others-run")
 
 

@@ -35,7 +35,7 @@ from flows.steps.join_cluster import (
     play,
     wait_for_votes,
 )
-from flows.steps.stray_voters import expel_strays, revoke_given_up
+from flows.steps.stray_voters import expel_strays, revoke_lost
 from tasks.retry import Log
 from tasks.volumes.applications import certify
 from tasks.volumes.names import shadowing
@@ -180,7 +180,7 @@ def _repair(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
         strays = expel_strays(run, status, here, log)
         if strays and not status.has_own_quorum:  # a restart could cut off the votes that it needs
             return strays
-        revoke_given_up(run, [each for each in members if each.name not in names])
+        revoke_lost(run, [each for each in members if each.name not in names])
         renewed = credentials.prepare(run.settings, here, datetime.now(UTC))
         if made := asyncio.run(asked.ensure_agent_tokens(run.settings, members)):
             log.info("new tokens for members: %d", made)

@@ -31,6 +31,7 @@ from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step, step
 from flows.steps import pool_pauses
 from flows.steps.cluster_jobs import on_jobs, waiting_step
+from flows.steps.join_cluster import join_cluster
 from flows.steps.rebuild_cluster import rebuild_cluster
 from tasks.backup import work
 from tasks.nomad.deployment import wait_until_stable
@@ -72,11 +73,15 @@ def replace_machine(
         record = Record(volumes=names, at=datetime.now(UTC))
         replacement.write(settings, dead, record.model_copy(update={"rebuild": rebuild}))
         _promote_second_repository(run, dead, log)
+        if servers.is_server(dead):  # taking it back gives it a new certificate
+            credentials.revoke(settings, dead)
         if rebuild:
             _rebuild(run, dead, rebuild, log)
             replacement.write(settings, dead, record)
         elif outage.rest:
             recover_cluster.fn()
+        elif servers.is_server(dead):
+            _spread_revocation(run, outage, log)
         if dead.name in pool_room.machines(settings):
             pool_pauses.pause_on(run, dead.name, log, needs_plan=True)
         failures = _each(_restores(run, dead, wanted, accept or []), log)
@@ -112,6 +117,16 @@ def _promote_second_repository(run: Run, dead: Machine, log: Log) -> None:
     if surviving and surviving.address != (first := repository_of(run.settings)).address:
         write_kit(own_kit(run.settings), surviving.model_copy(update={"home_id": first.home_id}))
         log.info("Backups now go to %s first.", surviving.name)
+
+
+def _spread_revocation(run: Run, outage: replacing.Outage, log: Log) -> None:
+    """Make the other servers refuse the dead one. A failure must not keep its applications down."""
+    others = filter(servers.is_server, outage.here)
+    if names := [each.name for each in others if not credentials.is_up_to_date(run.settings, each)]:
+        try:
+            join_cluster(run, names, log)
+        except MusterError as error:
+            log.warning("%s keeps its vote until the hourly check. %s", outage.dead.name, error)
 
 
 def _keep_snapshot(run: Run, rebuild: Rebuild | None) -> Rebuild | None:

@@ -81,12 +81,13 @@ def _path(settings: Settings, machine: Machine) -> Path:
 def aftermath(settings: Settings, silent: Sequence[Machine]) -> Aftermath | None:
     """None unless the cluster has gone on without one of these members, which do not answer."""
     with suppress(SetupFailed):  # a damaged record is a condition of its own
-        if any(is_given_up(settings, x) or _is_replaced(settings, x) for x in silent):
+        if any(is_given_up(settings, x) or is_replaced(settings, x) for x in silent):
             return Aftermath(absent=tuple(_absent(settings, silent)))
     return None
 
 
-def _is_replaced(settings: Settings, machine: Machine) -> bool:
+def is_replaced(settings: Settings, machine: Machine) -> bool:
+    """Whether it has not been seen since. Raises SetupFailed if its record is damaged."""
     at, seen = read(settings, machine).at, machine.health.last_seen
     return at is not None and not (seen and seen > at)
 
@@ -100,7 +101,7 @@ def _absent(settings: Settings, silent: Sequence[Machine]) -> Iterator[Absent]:
         yield Absent(
             name=machine.name,
             is_given_up=is_given_up(settings, machine),
-            is_replaced=_is_replaced(settings, machine),
+            is_replaced=is_replaced(settings, machine),
             restorable=tuple(each.name for each in own if each.id in saved),
             unsaved=tuple(each.name for each in own if each.id not in saved),
         )

@@ -1,12 +1,14 @@
-"""Keep retired machines out of the cluster, and remove the voters that are no members."""
+"""Keep retired and replaced machines from voting, and remove the voters that are no members."""
 
 import asyncio
 from collections.abc import Collection, Sequence
+from contextlib import suppress
 from functools import partial
 
 from clients.cluster import voters
-from fleet.cluster import credentials, servers
+from fleet.cluster import credentials, replacement, servers
 from fleet.cluster.status import ClusterStatus, Finding
+from fleet.errors import SetupFailed
 from fleet.messages import translate
 from fleet.models import Machine
 from flows.runtime.runs import Run
@@ -44,10 +46,13 @@ def expel_strays(
     return [_stays("cluster-stray-unknown", name) for name in strangers]
 
 
-def revoke_given_up(run: Run, absent: Sequence[Machine]) -> None:
-    """An earlier release gave servers up, but left their certificates valid."""
+def revoke_lost(run: Run, absent: Sequence[Machine]) -> None:
+    """An earlier release gave up or replaced servers, but left their certificates valid."""
     for machine in absent:
-        if credentials.is_given_up(run.settings, machine):
+        is_lost = credentials.is_given_up(run.settings, machine)
+        with suppress(SetupFailed):  # a damaged record is a condition of its own
+            is_lost |= servers.is_server(machine) and replacement.is_replaced(run.settings, machine)
+        if is_lost:
             credentials.revoke(run.settings, machine)
 
 

@@ -15,7 +15,7 @@ from fleet.backup.overview import cluster_backups
 from fleet.backup.repository import is_configured, repository_of
 from fleet.cluster import credentials, volumes
 from fleet.cluster.servers import is_server
-from fleet.pki.authority import authority_of
+from fleet.pki.authority import Authority, authority_of, excluded_names
 from lab import machine as laboratory
 from tests.conftest import free_port
 from tests.support.backups import keep_kit
@@ -124,6 +124,7 @@ def test_a_living_machine_is_refused(lab: ComposeLab) -> None:
 def test_the_only_server_is_replaced(lab: ComposeLab, capsys: pytest.CaptureFixture[str]) -> None:
     kill(lab, lab.server)
     replace(lab, lab.server, lab.client, capsys)
+    assert lab.server in excluded_names(Authority(credentials.folder_of(lab.stand.settings)))
     assert "first" in get(lab, "notes", "records")
     assert {"first", "late"} <= {*get(lab, "wiki", "records")}
 

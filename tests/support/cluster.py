@@ -23,6 +23,7 @@ from clients.cluster import connection as asked
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.recovery import survivors
+from clients.cluster.voters import is_heard
 from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
 from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
@@ -141,6 +142,14 @@ class Cluster:
         fleet = list(self.machines.values())
         wait_for("the outage", lambda: asyncio.run(survivors(self.settings, fleet)).is_needed)
         self._flows().recover()
+
+    def replace(self, name: str) -> None:
+        """Run `replace-machine` once the others miss this machine."""
+        others = [each for each in self.machines.values() if each.name != name]
+        wait_for("the silence", lambda: not asyncio.run(is_heard(self.settings, others, name)), 180)
+        fleet = list(self.machines.values())
+        wait_for("the leaders", lambda: not asyncio.run(survivors(self.settings, fleet)).is_needed)
+        self._flows().replace(name)
 
     def ensure_agent_tokens(self) -> int:
         """Give the members their tokens; returns how many are new."""

@@ -13,7 +13,7 @@ from fleet.cluster import servers
 from fleet.cluster.deployments import Deployment
 from fleet.models import Machine
 from fleet.settings import Settings
-from flows import deploy_job, recover_cluster
+from flows import deploy_job, recover_cluster, replace_machine
 from flows.runtime import step
 from flows.runtime.runs import Run
 from flows.steps import join_cluster, leave_cluster, standing_schedules
@@ -45,6 +45,10 @@ class Flows:
     def recover(self) -> None:
         with self._run():
             inspect.unwrap(recover_cluster.recover_cluster.fn)()
+
+    def replace(self, name: str) -> None:
+        with self._run():
+            inspect.unwrap(replace_machine.replace_machine.fn)(name)
 
     def deploy(self, name: str, variables: Mapping[str, object]) -> Deployment | None:
         with self._run() as run:
@@ -82,6 +86,9 @@ class Flows:
             patch.multiple(deploy_job, **runtime),
             patch.object(recover_cluster, "machines_held", return_value=nullcontext()),
             patch.object(recover_cluster, "label_run"),
+            patch.multiple(replace_machine, **runtime),
+            patch.object(replace_machine, "machines_held", return_value=nullcontext()),
+            patch.object(replace_machine, "label_run"),
             patch.object(standing_schedules, "update"),
         ):
             yield run

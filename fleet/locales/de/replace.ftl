@@ -19,6 +19,7 @@ replace-snapshot = Anwendungen behalten ihre jetzige Version. Andere Jobs, Varia
 replace-no-snapshot = Es gibt keine Sicherung des Clusters. Anwendungen kommen zurück; andere Jobs, Variablen und Tokens gehen VERLOREN.
 replace-interrupts = Unterbrochen, aber ohne Datenverlust: { $names }.
 replace-recovers = Der Cluster hat keinen Leader und läuft mit diesen Servern weiter: { $names }. Jobs auf den anderen Rechnern starten vielleicht neu und behalten ihre Daten.
+replace-loses-vote = { $machine } hat im Cluster keine Stimme, bis Muster den Rechner wieder aufnimmt. Dafür starten die anderen Server nacheinander Consul und Nomad neu.
 replace-others-run = Jobs auf den anderen Rechnern laufen weiter.
 replace-one-repository = Auf { $machine } lag eines der beiden Repositorys. Muster sichert weiter in das andere, bis zu seiner Rückkehr ohne Kopie. Kommt er nicht zurück, führe `muster backup setup --second` aus und speichere das neue Notfallpaket.
 replace-no-repository = Auf { $machine } lagen die einzigen Sicherungen. Wähle danach einen neuen Ort für sie.

@@ -19,6 +19,7 @@ replace-snapshot = Applications keep their present versions. Other jobs, variabl
 replace-no-snapshot = There is no backup of the cluster. Applications come back; other jobs, variables and tokens are LOST.
 replace-interrupts = Interrupted, but with all their data: { $names }.
 replace-recovers = The cluster has no leader, and goes on with these servers: { $names }. Jobs on the other machines may restart, and keep their data.
+replace-loses-vote = { $machine } has no vote in the cluster until Muster takes it back. For that, the other servers restart Consul and Nomad, one at a time.
 replace-others-run = Jobs on the other machines keep running.
 replace-one-repository = { $machine } kept one of the two backup repositories. Backups go on in the other, without a copy until it returns. If it is gone for good, run `muster backup setup --second`, and save the new recovery kit.
 replace-no-repository = { $machine } kept the only backups. Choose a new place for them afterwards.

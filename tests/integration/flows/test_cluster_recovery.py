@@ -58,6 +58,19 @@ def test_two_of_three_servers_are_lost(cluster: Cluster) -> None:
     assert 3 == len(cluster.look().servers)
 
 
+def test_a_replaced_server_of_three_has_no_vote_until_it_is_taken_back(cluster: Cluster) -> None:
+    laboratory.crash(cluster.settings, "c")
+    laboratory.stop(cluster.settings, "c")
+    cluster.replace("c")
+    laboratory.boot(cluster.settings, "c")
+    marker = ["find", "/var/lib/consul", "-name", "replaced-*"]
+    wait_for("c to learn of its replacement", lambda: inside(cluster.settings, "c", *marker), 120)
+    assert ["a", "b"] == voters(cluster)
+    cluster.join("c")
+    assert ["a", "b", "c"] == voters(cluster)
+    assert cluster.is_whole()
+
+
 def test_a_retired_server_of_three_leaves_one(cluster: Cluster) -> None:
     cluster.retire("c")
     laboratory.stop(cluster.settings, "c")

@@ -1,4 +1,4 @@
-"""Machines that were retired or given up get no vote from real Consul and Nomad servers."""
+"""Retired, replaced and given-up machines get no vote from real Consul and Nomad servers."""
 
 import asyncio
 import inspect
@@ -14,7 +14,7 @@ from clients.cluster import connection, voters
 from fleet.cluster import credentials, servers
 from fleet.errors import InvalidRequest
 from fleet.settings import CHECKOUT
-from flows import recover_cluster
+from flows import check_cluster, recover_cluster, replace_machine
 from flows.steps import join_cluster, leave_cluster, stray_voters
 from tests.support.quorum import Quorum
 from tests.support.waiting import wait_for
@@ -126,6 +126,64 @@ def test_servers_that_a_recovery_gave_up_have_no_vote_until_they_are_taken_back(
     pcs.configure(["a"])
     assert ["b"] == refused()
     wait_for_voters(pcs, "a", "c", "d")
+
+
+def test_a_server_replaced_beside_a_quorum_has_no_vote_until_it_is_taken_back(pcs, monkeypatch):
+    pcs.add(a="server", b="server", c="server")
+    wait_for_voters(pcs, "a", "b", "c")
+    wait_for("the members' metadata", lambda: has_metadata(pcs), SECONDS)
+    pcs.switch_off("a")
+    wait_for_voters(pcs, "b", "c")
+    run, others = run_of(pcs), [pcs.fleet[name] for name in "bc"]
+    fakes = {
+        "current_run": lambda: run,
+        "get_run_logger": Mock(),
+        "label_run": Mock(),
+        "run_step": lambda *_: replacing.Outage(pcs.fleet["a"], others),
+        "machines_held": lambda *_: nullcontext(),
+        "on_jobs": lambda *_: [],
+        "join_cluster": lambda _, names, __: join(pcs, names),
+    }
+    for name, fake in fakes.items():
+        monkeypatch.setattr(replace_machine, name, fake, raising=False)
+    inspect.unwrap(replace_machine.replace_machine.fn)("a")
+
+    def refuses_to_start():
+        port = pcs.agents["c"]["consul"].rpc
+        return [is_replaced(program, pcs.folder / "a", port) for program in pcs.programs]
+
+    pcs.switch_on("a")  # as if it had booted before the others, and could ask nobody
+    wait_for("a to be a peer", lambda: all("a" in pcs.votes("c", x) for x in pcs.programs), SECONDS)
+    pcs.add(d="server")  # it comes later, so its vote shows that the leaders have considered `a`
+    wait_for("the vote of d", lambda: all("d" in each for each in pcs.voters("c")), SECONDS)
+    assert [{"b", "c", "d"}] * 2 == pcs.voters("c")
+    assert [True, True] == refuses_to_start()
+    pcs.switch_off("d")
+    del pcs.fleet["d"]
+    wait_for_voters(pcs, "b", "c")
+
+    def fake_join(_, names, __, *, restart=False):
+        pcs.configure(names if restart else [])  # the others' files do not change
+        wait_for_voters(pcs, "a", "b", "c")
+
+    fakes = {
+        "_held": lambda _, members, __: nullcontext(members),
+        "_read_status": lambda *_: without_jobs(status_of(pcs)),
+        "join_cluster": fake_join,
+    }
+    for name, fake in fakes.items():
+        monkeypatch.setattr(check_cluster, name, fake)
+    assert [] == check_cluster._repair(run, run.records.fleet(), Mock())
+    assert [False, False] == refuses_to_start()
+    pcs.switch_off("b")  # now the quorum needs `a`
+    pcs.switch_on("c")  # a new election
+    wait_for("a leader", lambda: all({"a", "c"} <= each for each in pcs.voters("c")), SECONDS)
+
+
+def without_jobs(status):
+    """These Nomad agents are no clients."""
+    members = tuple(each.model_copy(update={"runs_jobs": None}) for each in status.members)
+    return status.model_copy(update={"members": members})
 
 
 def has_metadata(pcs):

@@ -15,15 +15,16 @@ from catalogue.subjects.members import replace_machine
 from fleet.backup import volume_status
 from fleet.backup.choice import Dated
 from fleet.backup.repository import Repository, own_kit, repository_of, write_kit
-from fleet.cluster import credentials, volumes
+from fleet.cluster import credentials, replacement, volumes
 from fleet.cluster.replacement import Lost, assign
 from fleet.compose import records
 from fleet.compose.application import Application
 from fleet.compose.fit import Host
 from fleet.configuration.job_files import JobFile
 from fleet.errors import BackupFailed, DeploymentFailed, InvalidRequest
+from fleet.pki.authority import Authority, excluded_names
 from flows import replace_machine as flow
-from flows.steps import differences
+from flows.steps import differences, stray_voters
 from tests.support.cluster import ready_machine
 
 SAVED = datetime(2026, 3, 1, 12, 0, 0, 500, tzinfo=UTC)
@@ -175,6 +176,41 @@ def test_each_retry_goes_on_where_the_last_run_failed(parts, settings):
     assert {"photos", "wiki"} == {x.kwargs["name"] for x in parts.wait_until_stable.mock_calls}
     kit = repository_of(settings)
     assert ("sftp:b:/b", "0" * 32, 1) == (kit.address, kit.home_id, credentials.rebuilds(settings))
+
+
+def revoked(settings):
+    return excluded_names(Authority(credentials.folder_of(settings)))
+
+
+def test_the_only_server_is_revoked_before_the_rebuild(parts, settings):
+    parts.rebuild_cluster.side_effect = BackupFailed("Interrupted.")
+    with pytest.raises(BackupFailed):
+        parts.run()
+    assert {"a"} == revoked(settings)
+
+
+@pytest.mark.parametrize(("role", "names"), [("server", {"a"}), ("client", set())])
+def test_the_other_servers_refuse_a_replaced_one(parts, house, settings, monkeypatch, role, names):
+    """Even if that fails, the applications come back."""
+    house.fleet[:] = [member("a", role), member("b", "server"), member("c", "server"), member("d")]
+    house.alive.update("cd")
+    monkeypatch.setattr(replacing, "_hosts", lambda *_: [Host("b", 9000)])
+    assert bool(names) == ("a has no vote" in house.look().preview())
+    del parts.parameters["repair"]
+    monkeypatch.setattr(flow, "join_cluster", join := Mock(side_effect=BackupFailed("No room.")))
+    parts.run()
+    assert names == revoked(settings)
+    assert ([["b", "c"]] if names else []) == [each.args[1] for each in join.mock_calls]
+    assert [] == volumes.read(settings).on("a")
+
+
+def test_the_hourly_check_revokes_a_server_that_an_earlier_release_replaced(settings):
+    absent = [member("replaced", "server"), member("only-off", "server"), member("client")]
+    credentials.prepare(settings, absent, SAVED)
+    for machine in absent[::2]:
+        replacement.write(settings, machine, replacement.Record(at=SAVED))
+    stray_voters.revoke_lost(Mock(settings=settings), absent)
+    assert {"replaced"} == revoked(settings)
 
 
 def test_no_more_is_lost_than_was_approved(parts, settings):

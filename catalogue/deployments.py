@@ -20,9 +20,10 @@ def flow_signature(operation: Operation) -> tuple[Parameter, ...]:
         Parameter("requested_by", str, Arg("Who asked, for the timeline."), PREFECT_USER),
     )
     if operation.on_cluster:
-        return (*operation.parameters, *common)
+        return (*operation.parameters, *common, *operation.basis)
     ids = Parameter("machine_ids", list[str] | None, _IDS, None)
-    return (Parameter("machines", list[str], _MACHINES), *operation.parameters, *common, ids)
+    machines = Parameter("machines", list[str], _MACHINES)
+    return (machines, *operation.parameters, *common, ids, *operation.basis)
 
 
 def deployment_of(operation: Operation) -> dict[str, Any]:

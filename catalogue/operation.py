@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
-from catalogue.parameters import Parameter, parameters_of
+from catalogue.parameters import FILLED_IN, Arg, Parameter, parameters_of
 from catalogue.state import Host, HostActor, Record, State, StateActor
 from fleet.errors import InvalidRequest, MusterError
 from fleet.messages import Text, localized
@@ -23,6 +23,8 @@ if TYPE_CHECKING:
     from fleet.settings import Settings
 
 T = TypeVar("T")
+_BASIS = Parameter("basis", str, Arg(FILLED_IN, pattern=r"\S+", internal=True, filled=True), "")
+_JOB_PARAMETERS = ("name", "job", "application", "volume")
 
 
 class Risk(StrEnum):
@@ -46,9 +48,9 @@ class Change:
     arguments, so the approval is void if a later look differs. Not for selected machines."""
     others: Mapping[str, Disturbance] = field(default_factory=dict)
     """What it disturbs on further machines, by name. Not for selected machines."""
-    job: str = ""
-    """The job or volume whose state the preview shows. That state is pinned in the parameter
-    `basis`, and the flow changes no other (fleet/cluster/basis.py)."""
+    job: str | None = None
+    """For an existing flow: the job whose state is pinned, if it is not the one that the request
+    names. Empty pins none."""
     may_create: bool = False
     """The state is pinned even if the home knows nothing of `job`. Otherwise that may only mean
     that the agent lacks the home."""
@@ -169,6 +171,8 @@ class Operation:
     flow: Mapping[str, str] | None = None
     """Its action is the flow of its name in prefect.yaml. This maps that flow's parameters to its
     own, or to `accept` and `requested_by`. Its function only looks, and returns the `Change`."""
+    only_reads_job: bool = False
+    """It leaves the job or volume that it names as it is, so no other change outdates it."""
     has_adapter: bool = False
     """Its command, form and sentences are written by hand, so none are generated."""
     can_wait: bool = True
@@ -234,14 +238,30 @@ class Operation:
         return {"check", "digest"} <= set(self.flow or ())
 
     @property
-    def has_basis(self) -> bool:
-        """Whether it runs only on the state that its preview saw. See `Change.job`."""
-        return any(each.name == "basis" for each in self.parameters)
+    def basis(self) -> tuple[Parameter, ...]:
+        """The parameter for the state that its preview saw, if it changes a job or a machine.
+
+        The catalogue fills and checks it (fleet/cluster/basis.py); `steps` never gets it.
+        """
+        return (_BASIS,) if self.job_parameter or self.pins_machines else ()
+
+    @property
+    def job_parameter(self) -> str | None:
+        """The parameter that names the job or volume that it changes."""
+        if self.selects or self.in_process or self.only_reads_job:
+            return None
+        return next((each.name for each in self.public if each.name in _JOB_PARAMETERS), None)
+
+    @property
+    def pins_machines(self) -> bool:
+        """Whether it runs only on machines that have the ids and host keys that its preview saw."""
+        names_one = any(each.name == "machine" for each in self.public)
+        return (self.selects or names_one) and self.flow is None and not self.in_process
 
     @property
     def filled(self) -> tuple[Parameter, ...]:
-        """The parameters that only `Change.pins` fills."""
-        return tuple(each for each in self.parameters if each.arg.filled)
+        """The parameters that only a preview fills."""
+        return (*(each for each in self.parameters if each.arg.filled), *self.basis)
 
     @property
     def summary(self) -> str:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 from typing import TYPE_CHECKING, Any
@@ -19,6 +19,7 @@ from clients.prefect.failures import PREVIEW, WATCHED
 from clients.prefect.models import machine_tags
 from clients.ssh.shell import Shell
 from fleet import active
+from fleet.cluster import basis
 from fleet.errors import InvalidRequest, MusterError, Unreachable
 from fleet.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
 from fleet.models import Machine
@@ -99,9 +100,7 @@ def examine(
     values = values_in(operation.parameters, given)
     operation.check(values, known)
     exact, lines = as_arguments(operation.parameters, values), list[Text]()
-    if given.get("when", "now").strip().lower() not in {"", "now"}:
-        if not operation.can_wait:
-            raise refusal("change-only-now")
+    if _is_for_later(operation, given):
         when = parse_when(given["when"], datetime.now(settings.zone))
         exact["when"], first = dump_when(when), next_run(when, datetime.now(settings.zone))
         lines.append(Text("schedule-preview", first=f"{first:%F %H:%M}", zone=settings.zone.key))
@@ -112,14 +111,13 @@ def examine(
         if operation.in_process:
             target = State(settings, list(known), registry) if registry else Host(settings)
         look = partial(_change, operation, target, values, is_early="" in changed_before)
-        # A schedule is meant for whatever state it will find.
-        is_pinned = operation.has_basis and "when" not in exact
-        change = _with_basis(settings, look) if is_pinned else look()
+        change, pinned = _with_job_pinned(settings, operation, values, look)
         disturbances, is_needed = change.disturbances(expected), change.is_needed
         exact, values = exact | dict(change.pins), values | dict(change.pins)
         lines.append(change.preview)
+        chosen = _named(values.get("machine"), known)
     else:
-        chosen = selected(given, known)
+        chosen, pinned = selected(given, known), []
         exact["machine"] = ",".join(machine.name for machine in chosen)
         exact["machine_id"] = ",".join(machine.id for machine in chosen)
         changes = _look(settings, chosen[:_MOST_DETAILED], operation, values, changed_before)
@@ -131,6 +129,9 @@ def examine(
         lines += [Text("preview-line", machine=n, change=c.preview) for n, c in changes.items()]
         if rest := chosen[_MOST_DETAILED:]:
             lines.append(Text("preview-rest", machines=", ".join(each.name for each in rest)))
+    pinned += map(basis.of_machine, chosen if operation.pins_machines else ())
+    if pinned and "when" not in exact:  # a schedule is meant for whatever state it will find
+        exact["basis"] = ",".join(pinned)
     lines += room_notes(settings, known, disturbances)
     request = Request(exact, assess(settings, known, disturbances).losses, lines, is_needed, values)
     if request.kinds:
@@ -147,6 +148,13 @@ def assess(
     losses = guard.losses(changes, observe(settings, known, changes, own_run))
     guard.enforce(losses)
     return Request({}, losses)
+
+
+def _is_for_later(operation: Operation, given: Arguments) -> bool:
+    is_later = given.get("when", "now").strip().lower() not in {"", "now"}
+    if is_later and not operation.can_wait:
+        raise refusal("change-only-now")
+    return is_later
 
 
 def _seen(changes: Mapping[str, Change], *, is_scheduled: bool) -> str:
@@ -168,14 +176,20 @@ def _change(operation: Operation, on: object, values: Values, *, is_early: bool)
         return Change(Text("plan-preview-not-yet", reason=Detail(error)))
 
 
-def _with_basis(settings: Settings, look: Callable[[], Change]) -> Change:
+def _with_job_pinned(
+    settings: Settings, operation: Operation, values: Values, look: Callable[[], Change]
+) -> tuple[Change, list[str]]:
     """The state is read first, so that a change during the look outdates the preview too."""
-    from fleet.cluster.basis import UNKNOWN, Bases  # noqa: PLC0415 - slow
+    if not operation.job_parameter:
+        return look(), []
+    before, change = basis.Bases(settings), look()
+    job = values[operation.job_parameter] if change.job is None else change.job
+    is_pinned = job and (before.of(job) != basis.UNKNOWN or change.may_create)
+    return change, [before.of(job)] if is_pinned else []
 
-    before, change = Bases(settings), look()
-    if change.job and ((basis := before.of(change.job)) != UNKNOWN or change.may_create):
-        return replace(change, pins={**change.pins, "basis": basis})
-    return change
+
+def _named(reference: object, known: Sequence[Machine]) -> list[Machine]:
+    return [each for each in known if str(reference).lower() in {each.name.lower(), each.id}]
 
 
 def _look(

@@ -24,7 +24,7 @@ from fleet.settings import CHECKOUT
 
 _NAME = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
 _TAKEN = re.compile(
-    r"machines?|machine_ids?|exclude|except|when|force|accept|requested_by|on|plan|yes|json|as_json"
+    r"machines?|machine_ids?|exclude|except|when|force|accept|basis|requested_by|on|plan|yes|json|as_json"
     r"|help|shell|action|reboot|limit|hosts?|nodes?|ansible_.*"
 )
 _KINDS = {"text": str, "number": int, "flag": bool}

@@ -136,8 +136,9 @@ def _require_same(now: dict[str, Any], then: dict[str, Any]) -> None:
     if is_plan(now) and is_plan(then) and len(now["steps"]) == len(then["steps"]):
         for step, approved in zip(now.pop("steps"), then.pop("steps"), strict=True):
             _require_same(*({**s["arguments"], "tool": s["tool"]} for s in (step, approved)))
-    if now.get("basis") != then.get("basis") and (job := now.get("name", now.get("volume"))):
-        raise localized(PreviewOutdated, "preview-outdated", job=job)
+    subject = now.get("name") or now.get("volume") or now.get("machine")
+    if subject and now.get("basis") != then.get("basis"):
+        raise localized(PreviewOutdated, "preview-outdated", job=subject)
     losses, accepted = (_kinds(each.pop("accept", None) or ()) for each in (now, then))
     if not covers(accepted, losses):
         raise localized(ToolRefused, "call-costs-more")

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
-from catalogue.parameters import Arg, Pinned
+from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.messages import Text, paragraphs
 
@@ -17,14 +17,13 @@ DeleteData = Annotated[bool, Arg("Also delete its volume with all its files. Bac
 
 
 @operation("job update", asks=True)
-def update_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterSteps:
+def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
     """Update a Compose application to the newest images of its tags, after a backup."""
     from clients.ssh.compose import Runner  # noqa: PLC0415 - slow
     from fleet.cluster import volumes  # noqa: PLC0415
     from fleet.compose import advice, layers, left_out  # noqa: PLC0415
     from fleet.store import listing  # noqa: PLC0415
 
-    del basis
     present = _record(cluster, name).present
     if cluster.job(name).is_stopped:
         raise refusal("job-is-stopped", job=name)
@@ -37,7 +36,7 @@ def update_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterSteps
     # Without a revision, an interrupted run has not started these images yet.
     if not (newer := [x for x in new if new[x] != old.get(x) or not present.revision]):
         current = Text("result-application-is-current", machine=name)
-        actor = yield Change(paragraphs([current, *offers]) if offers else current, job=name)
+        actor = yield Change(paragraphs([current, *offers]) if offers else current)
         actor.follow_job(name)
         return actor.result(name, "application-is-current")
     cluster.repository()
@@ -54,26 +53,25 @@ def update_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterSteps
     preview = paragraphs([Text("application-will-update", job=name), *lines, *notes, *offers])
     renewed = [service for service, image in present.application.images.items() if image in changed]
     discards = layers.shown(layers.of(cluster.settings.home, name), renewed)
-    actor = yield Change(preview, _losing(volume.machine, lost, discards), job=name)
+    actor = yield Change(preview, _losing(volume.machine, lost, discards))
     actor.application(name).update(new)
     return actor.result(name, "application-updated", detail=", ".join(newer))
 
 
 @operation("job publish", asks=True)
-def publish_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterSteps:
+def publish_job(cluster: Cluster, name: Name) -> ClusterSteps:
     """Open a closed Compose application to the household, once you have made your account in it."""
     from clients.ssh.compose import Runner  # noqa: PLC0415 - slow
     from fleet.cluster import volumes  # noqa: PLC0415
     from fleet.compose import layers  # noqa: PLC0415
 
-    del basis
     present = _record(cluster, name).present
     if cluster.job(name).is_stopped:
         raise refusal("job-is-stopped", job=name)
     # An interrupted run has recorded the opening, but may not have restarted the job.
     has_started = present.revision == cluster.jobs(lambda jobs: jobs.observe(name).revision)
     if has_started and not present.application.closed:
-        actor = yield Change(Text("result-application-is-open", machine=name), job=name)
+        actor = yield Change(Text("result-application-is-open", machine=name))
         return actor.result(name, "application-is-open")
     volume = volumes.read(cluster.settings).choose(name)
     runner = Runner(Shell(cluster.settings, cluster.machine(volume.machine)))
@@ -84,7 +82,7 @@ def publish_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterStep
     opened = present.application.model_copy(update={"closed": ""})
     # Asked anew: the owner's account may be only seconds old.
     discards = layers.lost_by(runner.databases(name), present.application, opened)
-    actor = yield Change(paragraphs(lines), _losing(volume.machine, lost, discards), job=name)
+    actor = yield Change(paragraphs(lines), _losing(volume.machine, lost, discards))
     actor.application(name).publish()
     return actor.result(name, "application-opened")
 
@@ -95,15 +93,12 @@ def publish_job(cluster: Cluster, name: Name, basis: Pinned = "") -> ClusterStep
     risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("delete_data") else Risk.WRITE,
     challenge=lambda exact: exact.get("name"),
 )
-def remove_job(
-    cluster: Cluster, name: Name, delete_data: DeleteData = False, basis: Pinned = ""
-) -> ClusterSteps:
+def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) -> ClusterSteps:
     """Remove a Compose application. Its data stays, unless you ask to delete it."""
     from catalogue import shared_folders  # noqa: PLC0415 - slow
     from fleet.cluster import volumes  # noqa: PLC0415
     from fleet.compose import layers, left_out, sharing  # noqa: PLC0415
 
-    del basis
     skipped = left_out.of(_record(cluster, name).present.application.config)
     placement = volumes.read(cluster.settings)
     volume = next((each for each in placement.volumes if each.name == name), None)
@@ -122,7 +117,7 @@ def remove_job(
     discards = () if delete_data else layers.shown(layers.of(cluster.settings.home, name))
     restarts = ("nomad",) if machine else ()
     disturbs = Disturbance(jobs=(name,), restarts=restarts, discards=discards, machine=machine)
-    actor = yield Change(paragraphs(lines), disturbs, job=name)
+    actor = yield Change(paragraphs(lines), disturbs)
     deletes = delete_data or not volume
     actor.application(name).remove(delete_data=deletes)
     return actor.result(name, "application-deleted" if deletes else "application-removed")
@@ -145,7 +140,7 @@ def going_back(cluster: Cluster, name: str, approved: str) -> ClusterSteps:
     lines += left_out.lines("saved-again", name, now - then)
     disturbs = Disturbance(discards=layers.shown(layers.of(cluster.settings.home, name)))
     pins = {"name": name, "backup": way.backup}
-    actor = yield Change(paragraphs(lines), disturbs, pins=pins, job=name)
+    actor = yield Change(paragraphs(lines), disturbs, pins=pins)
     if approved != way.backup:
         raise refusal("application-other-backup", job=name)
     actor.application(name).go_back()

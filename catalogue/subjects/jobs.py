@@ -121,20 +121,17 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     asks=lambda exact: bool(exact.get("backup")),
     challenge=lambda exact: exact.get("name"),
 )
-def roll_back_job(
-    cluster: Cluster, name: JobName, backup: Pinned = "", basis: Pinned = ""
-) -> ClusterSteps:
+def roll_back_job(cluster: Cluster, name: JobName, backup: Pinned = "") -> ClusterSteps:
     """Roll a job back to its previous stable version.
 
     A Compose application also gets back the data that it had then.
     """
-    del basis
     name = (job := cluster.job(name)).name
     if job.is_application:
         return (yield from going_back(cluster, name, backup))
     present, earlier = cluster.jobs(lambda jobs: jobs.rollback_versions(name))
     preview = Text("job-will-roll-back", job=name, present=present, earlier=earlier)
-    actor = yield Change(preview, pins={"name": name}, job=name)
+    actor = yield Change(preview, pins={"name": name})
     deployment = actor.change_job(name, "roll back job", lambda jobs: jobs.roll_back(name))
     if deployment and deployment.waits_for_person:
         return actor.result(name, "job-awaits-promotion", detail=deployment.id)

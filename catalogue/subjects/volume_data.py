@@ -38,6 +38,7 @@ def _file_name(exact: Values) -> Values:
     "as_is",
     flow={"name": "volume"},
     tool="backup_volume_as_is",
+    only_reads_job=True,
     by_hand=True,
 )
 def backup_volume(
@@ -84,14 +85,13 @@ def restore_volume(
     time: Pinned = "",
     is_there: PinnedFlag = False,
     if_missing: PinnedFlag = False,
-    basis: Pinned = "",
     plan: FromCommand = None,
 ) -> Change:
     """Replace a host volume's files with a backup, on its own machine or on another."""
     from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
     from fleet.backup.choice import cautions  # noqa: PLC0415
 
-    del machine_id, machines, to, time, is_there, if_missing, basis
+    del machine_id, machines, to, time, is_there, if_missing
     found = change(cluster, Wanted(volume, source, machine, path, backup, only, newer_images), plan)
     if plan:
         choices = plan().choices
@@ -121,12 +121,11 @@ def move_volume(
     path: Folder = "",
     newer_images: NewerImages = False,
     to: Pinned = "",
-    basis: Pinned = "",
     plan: FromCommand = None,
 ) -> Change:
     """Move a host volume, and the jobs that use it, to another machine."""
     from catalogue.volume_placing import Wanted, change  # noqa: PLC0415 - slow
 
-    del to, basis
+    del to
     wanted = Wanted(volume, source, machine, path, newer_images=newer_images)
-    return replace(change(cluster, wanted, plan), job=volume)
+    return change(cluster, wanted, plan)

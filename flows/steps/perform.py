@@ -27,7 +27,7 @@ from catalogue.situation import observe
 from catalogue.state import State, StateActor
 from clients.cluster.connection import answering
 from clients.cluster.workload import Snapshot
-from fleet.cluster.basis import admitted
+from fleet.cluster import basis, job_names
 from fleet.errors import StillStarting
 from fleet.models import Machine
 from fleet.operations.models import MachineResult
@@ -61,7 +61,7 @@ def perform(operation: Operation, given: Mapping[str, Any]) -> str:
     batch.select(given["machines"], given["machine_ids"] or (), given["requested_by"])
     try:
         batch.skip_if_missed()
-        _on_machines(batch, operation, values, accepted, force=given["force"])
+        _on_machines(batch, operation, values, accepted, given)
     finally:
         publish(batch.results.values())
         inventory.refresh(batch.run.settings, batch.run.records.fleet)  # with what was remembered
@@ -93,7 +93,11 @@ def check(run: Run, disturbances: guard.Disturbances, accepted: Collection[str])
 
 
 def _on_machines(
-    batch: Batch, operation: Operation, values: Values, accepted: Collection[str], *, force: bool
+    batch: Batch,
+    operation: Operation,
+    values: Values,
+    accepted: Collection[str],
+    given: Mapping[str, Any],
 ) -> None:
     run, expected = batch.run, operation.disturbs(values)
     takes_turns = operation.rolling or guard.touches_cluster(replace(expected, outage=None))
@@ -108,6 +112,7 @@ def _on_machines(
 
         if operation.in_process:
             return _on_state(operation, values, accepted, target.requested_by, target.machine)
+        basis.require_same(given["basis"], [target.machine])
         if takes_turns:
             rolling.connect(target)
         steps, change = target.step("look", look, retry=target.is_expected_up)
@@ -115,7 +120,7 @@ def _on_machines(
         disturbs = expected if target.was_interrupted else disturbs
         if disturbs != Disturbance():
             cluster = target.step("guard", lambda: check(run, {target.name: disturbs}, accepted))
-        return finish(steps, MachineActor.of(target, cluster, force=force))
+        return finish(steps, MachineActor.of(target, cluster, force=given["force"]))
 
     if takes_turns:
         rolling.roll(batch, act)
@@ -154,20 +159,22 @@ def _on_cluster(
         steps = cast("ClusterSteps", operation.steps(cluster, **values))
         return steps, next(steps)
 
-    is_exclusive = operation.rolling or guard.touches_cluster(expected)
     if operation.in_process:
         result = _on_state(operation, values, accepted, given["requested_by"])
         inventory.refresh(run.settings, run.records.fleet)
     else:
-        with ExitStack() as held:
-            if is_exclusive:
+        job, seen = values.get(operation.job_parameter or ""), given.get("basis", "")
+        with ExitStack() as job_lock, ExitStack() as held:
+            if job:  # first: while it waits for a deployment, the cluster stays free
+                job_lock.enter_context(basis.admitted(run.settings, job, seen, run.id, log.info))
+            if operation.rolling or guard.touches_cluster(expected):
                 held.enter_context(maintenance_lock(run))
-            if operation.has_basis:
-                name, basis = values["name"], values["basis"]
-                held.enter_context(admitted(run.settings, name, basis, run.id, log.info))
+            basis.require_same(seen, run.records.fleet())
             steps, change = run_step("look", look, retry=True)
             if disturbances := change.disturbances(expected):
                 run_step("guard", lambda: check(run, disturbances, accepted))
+            if job and job.lower() not in job_names.applications(run.settings.home):
+                job_lock.close()  # in Nomad, a later change may supersede one that is stuck
             actor = ClusterActor(run, log)
             try:
                 result = finish(steps, actor)

@@ -6,27 +6,37 @@ are fakes, on which a deployment only writes its record.
 
 import inspect
 from contextlib import nullcontext
-from dataclasses import dataclass
-from unittest.mock import MagicMock
+from dataclasses import dataclass, replace
+from importlib import import_module
+from typing import Annotated
+from unittest.mock import AsyncMock, MagicMock
 
 import pytest
+import yaml
 
 from catalogue import application_placing
 from catalogue.entries import all_operations
+from catalogue.operation import Change, Cluster
+from catalogue.operation import operation as declare
 from catalogue.outdated import arguments_again, parameters_again
+from catalogue.parameters import Arg
 from catalogue.requests import examine, flow_parameters
 from clients.cluster.pools import Room
 from clients.ssh.compose import Runner
-from fleet.cluster import credentials, runners, volumes
+from fleet.cluster import basis, credentials, runners, volumes
 from fleet.compose import records
 from fleet.compose.changes import Comparison
 from fleet.compose.description import Description
 from fleet.compose.fit import Host
 from fleet.configuration import job_files
-from fleet.errors import InvalidRequest
-from fleet.settings import Settings
+from fleet.errors import ConfigurationFailed, InvalidRequest
+from fleet.host import locks
+from fleet.messages import Text
+from fleet.operations.models import MachineResult
+from fleet.settings import CHECKOUT, Settings
 from flows import deploy_job
 from flows.steps import applications, cluster_actor, new_volume, perform
+from flows.steps import operation as batches
 from tests.support.applications import file_of, online, record
 
 MEMBER = online("a", "192.0.2.1").model_copy(update={"labels": {"cluster": "server"}})
@@ -168,6 +178,115 @@ def test_a_change_of_another_application_outdates_nothing(house, fake_lifecycle)
     house.deploy("run-1", house.deployment("other", name="photos"))
     house.deploy("run-2", first)
     assert "first" == house.deployed
+
+
+def naming(*names):
+    """The operations on the cluster that have one of these parameters."""
+    found = (x for x in all_operations().values() if x.on_cluster and not x.in_process)
+    return [each for each in found if {*names} & {p.name for p in each.public}]
+
+
+@declare("job polish")
+def polish_job(cluster: Cluster, job: Annotated[str, Arg("The job.")]):
+    """A new operation, which does nothing to be pinned."""
+    yield Change(Text("job-will-start", job=job))
+
+
+ON_JOBS = [*naming("name", "job", "application", "volume"), polish_job]
+ON_MACHINES = [x for x in all_operations().values() if x.selects and not x.in_process]
+ON_MACHINES += [x for x in naming("machine") if x.flow is None]
+
+
+def with_fake_steps(entry, house, monkeypatch):
+    """The entry with steps that only note each act, and a request's parameters for it."""
+    acts = []
+
+    def steps(*_, **__):
+        yield Change(Text("job-will-start", job="letters"), seen="disk")
+        acts.append(locks.is_held(basis.lock_path(house.settings, "letters")))
+        return MachineResult(machine="a", status="ok", outcome="job-started")
+
+    entry = replace(entry, steps=steps, check=lambda *_: None, heading=lambda _: ())
+    usual = {"name": "LETTERS", "job": "letters", "volume": "letters", "machine": "a"}
+    examples = {str: "a", int: 1, list: ["a"]}
+    required = (each for each in entry.public if each.is_required)
+    given = {each.name: examples[each.kind] for each in required} | usual
+    monkeypatch.setattr("catalogue.parameters.Parameter.checked", lambda _, value: value)
+    monkeypatch.setattr("catalogue.requests.assess", lambda *_: MagicMock(losses=()))
+    monkeypatch.setattr(perform, "maintenance_lock", lambda _: nullcontext())
+
+    def parameters(**more):
+        return flow_parameters(
+            entry, examine(house.settings, [MEMBER], entry, given | more).exact, ""
+        )
+
+    return entry, parameters, acts
+
+
+@pytest.mark.parametrize("entry", [x for x in ON_JOBS if x.flow is None], ids=lambda x: x.name)
+def test_every_change_of_a_job_is_bound_to_its_preview(house, fake_lifecycle, monkeypatch, entry):
+    entry, previewed, acts = with_fake_steps(entry, house, monkeypatch)
+    outdated = previewed()
+    house.deploy("run-1", house.deployment("first"))
+    house.run.id = "run-2"
+    with pytest.raises(InvalidRequest, match=f"(?i){OUTDATED}"):
+        perform.perform(entry, outdated)
+    assert [] == acts
+    current = previewed()
+    perform.perform(entry, current)
+    perform.perform(entry, current)  # its retry
+    assert [True, True] == acts
+    assert not entry.can_wait or "basis" not in previewed(when="every day at 18:00")
+
+
+def test_every_existing_flow_that_changes_a_job_gets_its_basis(house, monkeypatch):
+    deployments = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
+    entrypoints = {each["name"]: each["entrypoint"] for each in deployments}
+    entries = [each for each in ON_JOBS if each.flow is not None]
+    assert ["backup-volume"] == [each.name for each in entries if each.only_reads_job]
+    for entry in (each for each in entries if not each.only_reads_job):
+        assert with_fake_steps(entry, house, monkeypatch)[1]()["basis"], entry.name
+        module, _, flow = entrypoints[entry.name].rpartition(".")
+        assert "basis" in getattr(import_module(module), flow).parameters.properties
+
+
+def test_a_stuck_change_of_a_plain_nomad_job_blocks_no_other(house, monkeypatch):
+    records.forget(house.settings.home, "letters")
+    entry, previewed, acts = with_fake_steps(all_operations()["scale-expert"], house, monkeypatch)
+    house.run.id = "run-1"
+    perform.perform(entry, previewed())
+    assert [False] == acts
+
+
+@pytest.mark.parametrize(
+    "now", [{"id": "another"}, {"ssh_host_keys": ("ssh-ed25519 new",)}], ids=str
+)
+def test_no_change_reaches_another_machine_or_system_of_the_same_name(house, monkeypatch, now):
+    for name in ("label_run", "get_run_logger", "pin_host_keys", "publish", "flow_run", "todo"):
+        monkeypatch.setattr(batches, name, MagicMock())
+    monkeypatch.setattr(batches, "current_run", lambda: house.run)
+    monkeypatch.setattr(batches, "machines_held", lambda *_: nullcontext())
+    monkeypatch.setattr(batches.Batch, "skip_if_missed", MagicMock())
+    monkeypatch.setattr(batches.Batch, "_is_superseded", lambda *_: False)
+    monkeypatch.setattr("flows.steps.target.run_step", lambda _, work, **__: work())
+    monkeypatch.setattr(perform, "inventory", MagicMock())
+    monkeypatch.setattr(perform, "answering", AsyncMock(return_value={"a"}))
+    monkeypatch.setattr(perform.rolling, "connect", MagicMock())
+    monkeypatch.setattr(perform.rolling, "maintenance_lock", lambda _: nullcontext())
+    house.run.id, house.run.records.saved_by_run = "run-1", lambda *_: {}
+
+    def registry_has(machine):
+        house.run.records.fleet, house.run.records.machine = lambda: [machine], lambda _: machine
+
+    for each in ON_MACHINES:
+        entry, previewed, acts = with_fake_steps(each, house, monkeypatch)
+        registry_has(MEMBER.model_copy(update=now))
+        with pytest.raises((InvalidRequest, ConfigurationFailed)):
+            perform.perform(entry, previewed())
+        assert [] == acts, entry.name
+        registry_has(MEMBER)
+        perform.perform(entry, previewed())
+        assert 1 == len(acts), entry.name
 
 
 @pytest.fixture

@@ -280,7 +280,7 @@ def titles(operation: Operation, given: Arguments) -> dict[str, str]:
 def title(operation: Operation, exact: Arguments, language: str = "en") -> str:
     """A title such as "Install htop on lab-1 and lab-2, every day at 18:00". Pure."""
     words: dict[str, object] = {}
-    for each in (*operation.public, *operation.filled):
+    for each in (x for x in operation.parameters if x.arg.filled or not x.arg.internal):
         value = exact.get(each.tool_name, "" if each.is_required else each.default)
         if each.arg.joined_as and isinstance(value, str):
             value = join_and(value.split(","), language)

@@ -12,7 +12,7 @@ from typing import Any
 
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
 from clients.cluster.task_failures import failures_of, time_of
-from fleet.cluster.deployments import APPLICATION_META, Health, JobState, LastRun
+from fleet.cluster.deployments import APPLICATION_META, CLOSED_META, Health, JobState, LastRun
 from fleet.errors import InvalidRequest
 from fleet.messages import localized
 from fleet.remote_text import sanitize
@@ -90,6 +90,7 @@ class Observed:
             groups={group["Name"]: group["Count"] for group in self.spec["TaskGroups"]},
             is_application=url is not None,
             url=url if url == f"https://{self.listed['ID']}.local" else "",
+            runs_closed=CLOSED_META in (self.spec.get("Meta") or {}),
         )
 
     @property

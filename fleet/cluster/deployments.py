@@ -37,6 +37,8 @@ EXPLAINED = ("setting_up", "restoring", "moving", "machine_off")
 """The states that say why an application does not run. Nomad's reasons would mislead."""
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
+CLOSED_META = "muster_closed"
+"""That job also has this key while its application is closed."""
 HEALTH_PORT, CONTAINERS_CHECK = "muster_health", "containers"
 _SHOWN_PORTS = 4
 # The names of the jobs that the templates in `nomad/` make.
@@ -205,6 +207,8 @@ class JobState(Frozen):
     """The count of each task group."""
     is_application: bool = False
     url: str = ""
+    runs_closed: bool = Field(default=False, exclude=True)
+    """The home records an application's opening before its job restarts."""
     application: ApplicationFacts | None = None
     """Added by fleet/compose/overview.py."""
 

@@ -4,7 +4,7 @@ import json
 import shlex
 from typing import Any
 
-from fleet.cluster.deployments import APPLICATION_META, CONTAINERS_CHECK, HEALTH_PORT
+from fleet.cluster.deployments import APPLICATION_META, CLOSED_META, CONTAINERS_CHECK, HEALTH_PORT
 from fleet.compose.application import Application
 from fleet.compose.release import BACKUP_COMMAND, labelled, url_of
 from fleet.configuration.job_files import JobFile
@@ -51,9 +51,10 @@ def job_of(application: Application, revision: int) -> JobFile:
             clean | {"Lifecycle": {"Hook": "poststop"}, "RestartPolicy": {"Attempts": 100}},
         ],
     }
+    closed = {CLOSED_META: application.closed} if application.closed else {}
     job = {
         "ID": name,
-        "Meta": {APPLICATION_META: url_of(application)},
+        "Meta": {APPLICATION_META: url_of(application)} | closed,
         # This turns Nomad's deployments off. After a failed one, Nomad would not start a partly
         # working application again, and a revert could start an old image on migrated data.
         "Update": health | {"MaxParallel": 0, "AutoRevert": False, "ProgressDeadline": 0},

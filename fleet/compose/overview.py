@@ -68,7 +68,7 @@ def _completed(
     facts = None
     with suppress(MusterError):
         if record := records.read(settings.home, job.name):
-            facts = _facts(settings, fleet, record.present)
+            facts = _facts(settings, fleet, record.present, job)
     own = (each for each in fleet if facts and each.name == facts.machine)
     is_off = any(each.health.status in {"off", "offline"} for each in own)
     return explained(job.model_copy(update={"application": facts}), doing, is_off=is_off)
@@ -88,7 +88,9 @@ def _records(settings: Settings, names: Iterable[str]) -> Iterator[tuple[str, re
                 yield name, record
 
 
-def _facts(settings: Settings, fleet: Fleet, present: records.Version) -> ApplicationFacts:
+def _facts(
+    settings: Settings, fleet: Fleet, present: records.Version, job: JobState
+) -> ApplicationFacts:
     volume = volumes.read(settings).choose(present.application.name)
     last = volume_status.read(settings).get(volume.id, volume_status.Latest())
     known = checks.read(settings.home).get(volume.name, checks.Checks())
@@ -120,7 +122,7 @@ def _facts(settings: Settings, fleet: Fleet, present: records.Version) -> Applic
             "must_stay_off": bool(is_given_up),
             "url": addresses.url(volume.name, settings.domain) if has_page else "",
             "plain_url": addresses.plain_url(present.application, address or ""),
-            "is_closed": bool(present.application.closed),
+            "is_closed": bool(present.application.closed) or job.runs_closed,
             "size_bytes": newest and newest[1],
             "backup": next(filter(backup.get, backup), "saved"),
             "left_out": left_out.of(present.application.config),

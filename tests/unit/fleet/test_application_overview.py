@@ -1,22 +1,25 @@
 """An application's state, its facts, and the weekly check. SSH is a fake."""
 
+import json
 from contextlib import nullcontext
 from datetime import UTC, datetime, timedelta
 from unittest.mock import Mock
 
 import pytest
 
+from clients.cluster.job_status import Observed
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from fleet.backup import volume_status
 from fleet.cluster import credentials
 from fleet.cluster.deployments import JobReport, JobState
 from fleet.compose import activity, overview
+from fleet.compose.job import job_of
 from fleet.compose.state import judged
 from fleet.errors import ConfigurationFailed
 from fleet.settings import Settings
 from monitor.application_watch import check_next
-from tests.support.applications import online, record
+from tests.support.applications import file_of, online, record
 
 NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
 JOB = JobState(name="films", status="running", running=1, waiting=0, is_application=True)
@@ -70,6 +73,16 @@ def test_the_home_explains_why_it_does_not_run(tmp_path, job, doing, status, exp
     assert "nas" * (expected == "machine_off") == listed.machine_to_wake
     credentials.mark_as_given_up(settings, fleet[0])
     assert "" == overview.listed(settings, fleet, [found])[0].machine_to_wake
+
+
+@pytest.mark.parametrize("closed", ["all", ""])
+def test_an_opened_application_is_closed_until_its_job_has_been_replaced(tmp_path, closed):
+    record(settings := Settings(home=tmp_path), "films", "nas")
+    spec = json.loads(job_of(file_of("films").with_closed(closed).application, 1).text)["Job"]
+    spec |= {"Type": "service", "Stop": True, "Status": "dead", "Version": 0}
+    spec["TaskGroups"][0]["Count"] = 1
+    [listed] = overview.listed(settings, FLEET, [Observed(spec, spec, (), (), NOW).state()])
+    assert bool(closed) == listed.application.is_closed
 
 
 @pytest.fixture

@@ -294,7 +294,9 @@ def test_each_step_of_a_plan_is_judged_as_if_it_were_alone(site, prefect):
         forced = step("install_package", "lab-1", package="jq", force=True, accept="ssh")
         started = await gate.call("run_plan", {"steps": [read, wake, forced]}, ME)
         parameters = prefect.run(started.data["run"])["parameters"]
-        assert {"machine", "machine_id", "package", "basis"} == {*parameters["steps"][2]["arguments"]}
+        assert {"machine", "machine_id", "package", "basis"} == {
+            *parameters["steps"][2]["arguments"]
+        }
         assert "db-1" in started.text  # the first step's answer
 
         asked = await ask_for_plan(stage, wake, step("restart_machine", "storage"))

@@ -282,6 +282,14 @@ def _shared_agent_data() -> None:
         share_compiled_data()
 
 
+@pytest.fixture(scope="session", autouse=True)
+def _no_data_in_the_users_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """A home's local backup repository lies outside of the home. Started programs inherit this."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("user-data")))
+        yield
+
+
 @pytest.fixture(autouse=True)
 def _no_settings_from_outside(monkeypatch: pytest.MonkeyPatch) -> None:
     """A test sees none of the MUSTER_ and PREFECT_ settings of whoever runs it."""

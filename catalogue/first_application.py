@@ -1,6 +1,5 @@
 """The cluster and the backups, as part of the approval of a first application."""
 
-import shutil
 from collections.abc import Iterator
 
 from catalogue.operation import Cluster, refusal
@@ -20,9 +19,8 @@ def offer(cluster: Cluster, *, create_cluster: bool = True, backup: bool | None 
     `backup_reminder` is off for an owner who backs up by other means.
     """
     settings, fleet, own = cluster.settings, cluster.fleet, own_addresses()
-    is_wanted = settings.backup_reminder and bool(shutil.which("restic"))
     first = second = None
-    if (is_wanted if backup is None else backup) and local.lacks_place(settings):
+    if (settings.backup_reminder if backup is None else backup) and local.lacks_place(settings):
         if first := propose_place(fleet, own):
             second = propose_second(fleet, first.name, own)
         elif not is_configured(settings):
@@ -41,7 +39,8 @@ def missing(cluster: Cluster, wanted: SetUp) -> SetUp:
     if not (wanted.backup_on and local.lacks_place(cluster.settings)):
         return SetUp(create_cluster=lacks_cluster)
     first, second = (x and cluster.named(x).name for x in (wanted.backup_on, wanted.copy_on))
-    return SetUp(create_cluster=lacks_cluster, backup_on=first, copy_on=second * (second != first))
+    copy_on = "" if second == first else second
+    return SetUp(create_cluster=lacks_cluster, backup_on=first, copy_on=copy_on)
 
 
 def lines(cluster: Cluster, set_up: SetUp) -> Iterator[Text]:

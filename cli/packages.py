@@ -13,7 +13,7 @@ from tasks.llama_cpp.toolchain import DEBIAN_PACKAGES, find_toolchain
 
 # Ansible connects with ssh.
 CONTROL_PLANE = ("openssh-client",)
-# A first application sets up backups, in a flow that cannot install packages.
+# Optional: without the package, Muster downloads restic when it first needs it.
 BACKUPS = ("restic",)
 
 # For running code in a sandbox and reading text in pictures; without them the agent refuses both.

@@ -6,7 +6,6 @@ Secrets reach restic in its environment or in private files, never as arguments.
 import json
 import os
 import shlex
-import shutil
 import subprocess
 import tempfile
 import threading
@@ -31,13 +30,14 @@ from clients.restic_errors import (
     retired,
 )
 from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
+from clients.restic_program import ensure_restic
 from fleet.backup import interruption, local
 from fleet.backup.choice import Dated, is_future
 from fleet.backup.contents import MANIFEST, Manifest
 from fleet.backup.overview import StoredBackup
 from fleet.backup.repository import Repository, SftpLogin
 from fleet.backup.schedule import retention
-from fleet.errors import BackupFailed, SetupFailed
+from fleet.errors import BackupFailed
 from fleet.host.atomic_files import atomic_write
 from fleet.host.ssh_options import proxy_command
 from fleet.host.stall_timeout import killed_when_stalled
@@ -97,8 +97,7 @@ class Restic:
     def __init__(
         self, settings: Settings, repository: Repository, seconds: float | None = None
     ) -> None:
-        if shutil.which("restic") is None:
-            raise SetupFailed("restic is missing.", remedy="Run as root: apt-get install restic")
+        self._program = str(ensure_restic(settings))
         self._settings, self._seconds = settings, seconds
         self.repository = repository
         self._has_answered = False
@@ -307,7 +306,7 @@ class Restic:
         with tempfile.TemporaryDirectory(prefix="muster-restic-") as private:
             login, errors, lines = self.repository.sftp, Path(private, _ERRORS), list[str]()
             options = [sftp_option(self._settings, login, Path(private))] if login else []
-            command = ["restic", "--no-cache", *options, *arguments]
+            command = [self._program, "--no-cache", *options, *arguments]
             growing = self.repository if arguments[0] in _GROWING else None
             with (
                 _started(command, errors, seconds, growing, env=environment, **popen) as process,

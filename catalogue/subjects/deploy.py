@@ -55,6 +55,7 @@ def deploy_expert(
     create_cluster: Annotated[bool | None, Arg(FILLED_IN)] = None,
     backup_on: Annotated[str, Arg(FILLED_IN)] = "",
     copy_on: Annotated[str, Arg(FILLED_IN)] = "",
+    no_backup: Annotated[bool, Arg("Only if the user declines to set up backups.")] = False,
     digest: Pinned = "",
     basis: Pinned = "",
     keeps_nomad: PinnedFlag = False,
@@ -62,7 +63,8 @@ def deploy_expert(
     planned: FromCommand = None,
 ) -> Change:
     """Run a draft or a job of the site folder on the cluster, or its new version."""
-    from catalogue.deploying import job_file, review  # noqa: PLC0415 - slow
+    from catalogue import first_application  # noqa: PLC0415 - slow
+    from catalogue.deploying import job_file, review  # noqa: PLC0415
     from fleet.cluster.deployments import SetUp  # noqa: PLC0415
 
     del detach, as_root, basis, keeps_nomad
@@ -74,8 +76,11 @@ def deploy_expert(
     try:
         file = planned()[0] if planned else job_file(cluster, name, variables or {}, draft)
         pins["digest"] = file.digest
+        wanted = set_up
+        if file.application and not (planned or no_backup or backup_on or copy_on):
+            wanted = first_application.offer(cluster, create_cluster=set_up.create_cluster)
         file, plan = (
-            planned() if planned else review(cluster.settings, cluster.fleet, file, set_up=set_up)
+            planned() if planned else review(cluster.settings, cluster.fleet, file, set_up=wanted)
         )
     except MusterError as error:
         if planned or draft or set_up.arguments:

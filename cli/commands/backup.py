@@ -137,7 +137,7 @@ def _set_up(
         ended = "Backups are no longer copied. Earlier copies stay where they are."
         print_result({"kit": own_kit(loaded)}, ended, as_json)
         return
-    _ensure_programs(repository or "")
+    _ensure_programs(loaded, repository or "")
     chosen = _chosen(loaded, repository, machine, is_second=bool(second))
     _refuse_read_only_folder(loaded, chosen)
     (adopt_second if second else adopt)(loaded, chosen)
@@ -278,18 +278,16 @@ def _shown(outcome: "SecondOutcome | None", *, as_json: bool) -> "SecondOutcome 
     return outcome
 
 
-def _ensure_programs(address: str) -> None:
+def _ensure_programs(settings: "Settings", address: str) -> None:
     """Volumes reach a storage service through rclone."""
     from cli.output.progress import Reporter, open_console
-    from cli.packages import ensure_packages, offer_packages
+    from cli.packages import offer_packages
+    from clients.restic_program import ensure_restic
 
-    reporter = Reporter(open_console(sys.stderr))
+    ensure_restic(settings)
     is_service = address and not address.startswith(("/", "sftp:", "rest:"))
-    rclone = ["rclone"] if is_service and shutil.which("rclone") is None else []
-    if shutil.which("restic") is None:
-        ensure_packages(["restic"], reporter, rclone)
-    if rclone:
-        offer_packages(rclone, reporter)
+    if is_service and shutil.which("rclone") is None:
+        offer_packages(["rclone"], Reporter(open_console(sys.stderr)))
 
 
 def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":

@@ -5,20 +5,20 @@ import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 
+from clients import restic_program
 from clients.conda_forge import from_conda_forge
 from fleet.errors import SetupFailed
 from fleet.host.async_tasks import run_blocking
 from fleet.settings import Settings
 
 _NODE = 26
-_RESTIC = ("0.18.1", "1e2d4fe6361205cc1e40282284fe616f504999368f5bed1a5791b670a63f451c")
 _RCLONE = ("1.73.3", "62d4238a154f04d6c925a80912dc4c7622e7366c8395f6ed819466c99c778dd1")
 
 
 def restic_folder(settings: Settings) -> Path:
     """A folder for PATH, with the release of restic that Debian 13 has. Raises SetupFailed."""
-    binary = from_conda_forge(settings, "restic", *_RESTIC)
-    link = binary.parent / _RESTIC[0] / "restic"
+    binary = restic_program.pinned_restic(settings)
+    link = binary.parent / restic_program.VERSION / "restic"
     if not link.is_symlink():
         link.parent.mkdir(exist_ok=True)
         link.symlink_to(Path("..", binary.name))

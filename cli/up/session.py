@@ -260,12 +260,12 @@ def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bo
 
 def _install_packages(session: Session, reporter: Reporter) -> None:
     """Install Debian packages. Raises SetupFailed if needed ones stay missing."""
-    optional = (*BACKUPS, *AGENT) if session.settings.agent else BACKUPS
+    optional = AGENT if session.settings.agent else ()
     others = [*optional]
     others += session.laboratory.packages if session.laboratory else ()
     if os.geteuid() == 0:
         # All at once, since each call of apt updates its lists first. Failures are reported below.
-        offer_packages([*CONTROL_PLANE, *others], reporter)
+        offer_packages([*CONTROL_PLANE, *BACKUPS, *others], reporter)
     is_guided = session.settings.lan and os.geteuid() != 0
     ensure_packages(CONTROL_PLANE, reporter, FOR_REAL_PCS if is_guided else ())
     if session.settings.lan and live_id(session.settings) is None:

@@ -3,6 +3,7 @@
 from prefect.logging import get_run_logger
 
 from catalogue.operation import Cluster
+from clients.restic_program import ensure_restic
 from fleet.backup import kit_copy
 from fleet.backup.defaults import can_keep
 from fleet.backup.local import lacks_place
@@ -28,6 +29,7 @@ def set_up_backups(run: Run, backup_on: str, copy_on: str | None) -> None:
     settings, keeper = run.settings, Cluster(run.settings, run.records.fleet()).machine(backup_on)
     if not (lacks_place(settings) or is_on(repository_of(settings), keeper)):
         return
+    run_step("get restic", lambda: ensure_restic(settings))
     if not can_keep(keeper, own_addresses()):
         run_step("create the local repository", lambda: local.start(settings))
         run_step("start the schedules", lambda: standing_schedules.update(settings))

@@ -168,7 +168,6 @@ def _wish(given: Arguments, base: Deployed | None, language: str) -> Wish:
             update={"name": label_of(given["application"]), **chosen}
         ),
         language=language,
-        declines_backup=True,  # a model passes on only the draft
     )
     kept = {v.name: v.value for v in drafts.variables(wish, base) if v.value is not None}
     return wish.model_copy(update={"values": kept | given.get("values", {})})

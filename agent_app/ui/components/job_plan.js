@@ -69,8 +69,8 @@ function Volumes({ names, onChange }) {
   );
 }
 
-/** @param {{plan: Api["Planned"], onOutdated: () => void, children?: Children}} props */
-export function JobPlan({ plan, onOutdated, children }) {
+/** @param {{plan: Api["Planned"], declinesBackup: boolean, onOutdated: () => void, children?: Children}} props */
+export function JobPlan({ plan, declinesBackup, onOutdated, children }) {
   const { job, draft, updates, volumes, warnings, obstacles } = plan;
   const exists = useJobs().data?.some(({ name }) => name === job);
   const known = useHostVolumes().data ?? {};
@@ -78,7 +78,8 @@ export function JobPlan({ plan, onOutdated, children }) {
   // The plan of a store's application opens with its page, whose top says which one it is.
   useEffect(() => void (plan.notes || element.current?.scrollIntoView({ block: "nearest" })), []);
   const summary = Object.entries(plan.summary);
-  const setUp = Object.fromEntries(Object.entries(plan.set_up).filter(([, value]) => value));
+  const chosen = { ...plan.set_up, no_backup: declinesBackup };
+  const setUp = Object.fromEntries(Object.entries(chosen).filter(([, value]) => value));
   const isBlocked = obstacles.length > 0;
   const lacksVolume = plan.lacks_volume && volumes.some(name => !Object.hasOwn(known, name));
   const counts = Object.entries(updates).map(([kind, count]) => `${count} ${label("deploy-update", kind)}`);

@@ -232,7 +232,7 @@ function Editor({ first, chosen, isPlain }) {
     outcome.plan &&
       h(
         JobPlan,
-        { plan: outcome.plan, onOutdated: plan },
+        { plan: outcome.plan, declinesBackup: declinesBackup.current, onOutdated: plan },
         outcome.plan.notes && plannedNotes(outcome.plan.notes),
         backupChoice,
       ),

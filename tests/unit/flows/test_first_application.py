@@ -69,10 +69,22 @@ def test_the_only_pc_gets_backups_too(settings, monkeypatch, disk, promise):
     assert promise in examine(settings, fleet, deploy_expert, given | wanted).preview()
 
 
-def test_a_computer_without_restic_still_deploys(settings, monkeypatch):
+def test_a_computer_without_restic_gets_backups_too(settings, monkeypatch):
     monkeypatch.setattr("shutil.which", lambda _: None)
-    wanted = offer(Cluster(settings, FLEET)).arguments
-    assert "Backups are not set up" in request(settings, **wanted).preview()
+    assert ALL == offer(Cluster(settings, FLEET)).arguments
+
+
+def test_a_call_that_says_nothing_about_backups_gets_them(settings):
+    asked = request(settings, create_cluster=True)
+    assert ALL.items() <= asked.exact.items()
+    assert "sets up backups on a" in asked.preview()
+    assert asked.exact == examine(settings, FLEET, deploy_expert, asked.exact).exact
+
+
+def test_a_call_can_decline_backups(settings):
+    asked = request(settings, create_cluster=True, no_backup=True)
+    assert "Backups are not set up" in asked.preview()
+    assert "backup_on" not in examine(settings, FLEET, deploy_expert, asked.exact).exact
 
 
 @pytest.mark.parametrize(
@@ -110,5 +122,6 @@ def test_a_retry_goes_on_unless_the_owner_chose_another_place(tmp_path, monkeypa
     settings = Settings(home=tmp_path, backup_repository=address, backup_password="x" * 20)
     monkeypatch.setattr(steps.setup_backup, "fn", flow := create_autospec(steps.setup_backup.fn))
     monkeypatch.setattr(steps, "get_run_logger", Mock())
+    monkeypatch.setattr(steps, "run_step", Mock())
     steps.set_up_backups(Mock(settings=settings, records=Mock(fleet=lambda: FLEET)), "a", "b")
     assert runs == flow.call_count

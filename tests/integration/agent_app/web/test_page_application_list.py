@@ -138,6 +138,7 @@ def test_the_first_application_offers_backups(page: Page, site: Site) -> None:
         assert {"backup_on", "copy_on"} < sent_by(page, "flow_deploy_expert", "Deploy").keys()
         page.get_by_label("Also set up backups").click()
         expect(page.locator("#job-plan")).to_contain_text("Backups are not set up")
-        assert {"name", "draft"} == sent_by(page, "flow_deploy_expert", "Deploy").keys()
+        sent = sent_by(page, "flow_deploy_expert", "Deploy")
+        assert {"name", "draft", "no_backup"} == sent.keys()
     finally:
         label({})

@@ -107,6 +107,7 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
     assert [] == serious_violations(page)
 
     arguments = {"name": "other", "draft": answer.value.json()["draft"], "as_root": False}
+    arguments |= {"no_backup": True}
     post(site.settings, "tools/flow_deploy_expert", arguments=arguments, conversation="films")
     expect(page.get_by_label("Type jellyfin to approve")).to_be_visible()
     expect(page.get_by_label("Approvals")).to_contain_text("/run/docker.sock")

@@ -1,0 +1,26 @@
+"""Find restic on this computer, or download it. That needs no root."""
+
+import platform
+import shutil
+from pathlib import Path
+
+from clients.conda_forge import from_conda_forge
+from fleet.errors import SetupFailed
+from fleet.settings import Settings
+
+VERSION = "0.18.1"  # as in Debian 13
+_SHA256 = "1e2d4fe6361205cc1e40282284fe616f504999368f5bed1a5791b670a63f451c"
+_INSTALL = "as root: apt-get install restic"
+
+
+def ensure_restic(settings: Settings) -> Path:
+    """The installed restic, else the pinned one. Raises SetupFailed."""
+    installed = shutil.which("restic")
+    return Path(installed) if installed else pinned_restic(settings)
+
+
+def pinned_restic(settings: Settings) -> Path:
+    """Downloads it once. Raises SetupFailed."""
+    if platform.machine() != "x86_64":
+        raise SetupFailed("Backups need restic, which is missing.", remedy=f"Run {_INSTALL}")
+    return from_conda_forge(settings, "restic", VERSION, _SHA256, f", or run {_INSTALL}")

@@ -17,8 +17,7 @@ from clients.cluster.pools import Room, rooms
 from clients.cluster.workload import control_node
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.backup import volume_status
-from fleet.backup.losses import repositories
+from fleet.backup import losses, volume_status
 from fleet.backup.repository import is_configured, is_on, is_this_computer, repository_of
 from fleet.cluster import job_names, runners, servers, volumes
 from fleet.cluster.deployments import NO_SET_UP, JobState, Plan, SetUp, is_musters
@@ -212,12 +211,15 @@ def plan(
         skipped = left_out.lines("unsaved", name, left_out.of(application.config))
         offered = [place.offer.text] if place.offer else []
         lines += tuple(each.to(language) for each in (*offered, *shared, *skipped))
-    held = [is_on(each, machine) for each in repositories(cluster.settings)]
+    lost = losses.dead(cluster.settings, cluster.fleet)
+    living = (each for each in losses.repositories(cluster.settings) if each.name not in lost)
+    held = [is_on(each, machine) for each in living]
     held += [each == machine.name for each in (set_up.backup_on, set_up.copy_on) if each]
     if set_up.backup_on and not set_up.copy_on:  # the local repository gets the copy
         held.append(is_this_computer(machine))
     warnings = {
         "application-no-backups": not has_backups,
+        "application-backups-lost": lost and not held,
         "application-backups-beside": held and all(held) and not place.obstacles,
     }
     notes = [*(each.text(machine.name) for each in place.unmet), *place.drawbacks]

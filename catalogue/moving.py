@@ -7,7 +7,7 @@ from contextlib import suppress
 from catalogue.operation import Cluster, refusal
 from catalogue.subjects.network import parse_ports
 from clients.ssh.shell import Shell
-from fleet.backup import losses, repository
+from fleet.backup import losses, places, repository
 from fleet.cluster import servers
 from fleet.configuration.product import PRODUCT
 from fleet.errors import BackupFailed, MusterError
@@ -131,7 +131,8 @@ def backup_advice(settings: Settings, machine: Machine) -> list[Text]:
     except BackupFailed:
         return []
     found = [Text("move-leaves-backups", folder=each.name) for each in both if each.folder]
-    usable = [each for each in losses.repositories(settings) if not each.folder]
+    lost = losses.dead(settings, places.known_fleet(settings))
+    usable = [each for each in both if not (each.folder or each.name in lost)]
     if usable and all(repository.is_on(each, machine) for each in usable):
         found.insert(0, Text("move-keeps-backups", machine=machine.name))
     return found

@@ -39,14 +39,17 @@ class StoredData:
 
 def stored_on(settings: "Settings", machine: "Machine") -> list[StoredData]:
     """It does not ask the machine. Raises SetupFailed if a record of volumes is damaged."""
-    from fleet.backup import volume_status  # noqa: PLC0415 - slow
+    from fleet.backup import losses, places, volume_status  # noqa: PLC0415 - slow
     from fleet.backup.repository import is_this_computer  # noqa: PLC0415
     from fleet.cluster import volumes  # noqa: PLC0415
     from fleet.compose.left_out import shown  # noqa: PLC0415
 
     found, latest = [*repositories_on(settings, machine)], volume_status.read(settings)
-    for each in volumes.read(settings).on(machine.name):
-        saved = (last := latest.get(each.id, volume_status.Latest())).saved_at
+    here = [*volumes.read(settings).on(machine.name)]
+    lost = losses.dead(settings, places.known_fleet(settings)) if here else set[str]()
+    for each in here:
+        last = latest.get(each.id, volume_status.Latest())
+        saved = losses.last_backup(settings, last, lost)
         time = f"{saved.astimezone(settings.zone):%F %H:%M}" if saved else ""
         found.append(
             StoredData("volume", each.path, each.name, time, left_out=shown(last.left_out))

@@ -17,7 +17,7 @@ from clients.cluster.nomad import Nomad
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from clients.ssh.volume_paths import is_missing
-from fleet.backup import volume_status
+from fleet.backup import losses, volume_status
 from fleet.backup.overview import BackupOverview, Listing, StoredBackup
 from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import inner_path
@@ -116,7 +116,7 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     if after != before:
         pins |= {"to": target.name, "path": after.path, "machines": [before.machine]}
         keys = ["moves", "leaves"] if backup else ["present-files"]
-        keys += ["beside-backup"] * _is_beside_backup(cluster.settings, before, target)
+        keys += ["beside-backup"] if _is_beside_backup(cluster, before, target) else []
         size = backup.size if backup else None
         notes += application_placing.notes_on_arrival(cluster, after.name, target, size)
     shared = Placing.of(
@@ -206,8 +206,10 @@ def _listed(known: History, listing: Listing, request: Wanted) -> StoredBackup:
     raise refusal(key, volume=request.volume, backup=wanted)
 
 
-def _is_beside_backup(settings: Settings, volume: Volume, machine: Machine) -> bool:
+def _is_beside_backup(cluster: Cluster, volume: Volume, machine: Machine) -> bool:
+    settings = cluster.settings
     with suppress(BackupFailed):  # an agent on another computer has no kit
         last = volume_status.read(settings).get(volume.id, volume_status.Latest())
-        return is_only_on(repository_of(settings), last.copied_to, machine)
+        lost = losses.dead(settings, cluster.fleet)
+        return is_only_on(repository_of(settings), last.copied_to, machine, lost)
     return False

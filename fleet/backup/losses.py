@@ -163,6 +163,23 @@ def surviving(settings: Settings, fleet: Sequence[Machine]) -> list[Repository]:
     return [each for each in repositories(settings) if places.is_there(settings, each, fleet)]
 
 
+def dead(settings: Settings, fleet: Sequence[Machine]) -> set[str]:
+    """The names of the repositories that were lost with their machine, or with its data disk."""
+    try:
+        both = repository_of(settings).both
+    except BackupFailed:
+        return set()
+    remote = {each.name for each in both if not each.folder}
+    return remote - {each.name for each in surviving(settings, fleet)}
+
+
+def last_backup(settings: Settings, last: Latest, lost: Collection[str]) -> datetime | None:
+    """The time of a volume's newest backup outside of the `lost` repositories."""
+    if not lost or (last.saved_in or repository_of(settings).name) not in lost:
+        return last.saved_at
+    return last.copy_saved_at if last.copied_to not in {None, *lost} else None
+
+
 def repositories(settings: Settings) -> list[Repository]:
     """The home's repositories, except those on a machine that was retired or reinstalled."""
     from fleet.backup.keeper_address import is_gone  # noqa: PLC0415 - SQLAlchemy is slow

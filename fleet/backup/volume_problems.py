@@ -1,6 +1,6 @@
 """Conditions about where volumes and their backups are."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 
 from fleet.backup import volume_status
@@ -12,11 +12,17 @@ from fleet.models import Machine
 from fleet.settings import Settings
 
 
-def is_only_on(repository: Repository, copied_to: str | None, machine: Machine) -> bool:
-    """Whether all backups of a volume are on this machine. `copied_to` is from its record."""
-    second, is_copied = repository.second, copied_to in {each.name for each in repository.both}
-    has_copy = second and is_copied and not is_on(second, machine)
-    return is_on(repository, machine) and not has_copy
+def is_only_on(
+    repository: Repository, copied_to: str | None, machine: Machine, lost: Collection[str] = ()
+) -> bool:
+    """Whether all backups of a volume are on this machine, or in the `lost` repositories.
+
+    `copied_to` is from its record.
+    """
+    is_copied = copied_to in {each.name for each in repository.both}
+    holders = repository.both if is_copied else [repository]
+    left = [each for each in holders if each.name not in lost]
+    return bool(left) and all(is_on(each, machine) for each in left)
 
 
 def with_restores(settings: Settings, findings: Sequence[Finding]) -> list[Finding]:

@@ -14,7 +14,7 @@ from catalogue.volume_placing import revived
 from clients.backup_search import BackupSearch, hints_to_others, release_in
 from clients.ssh import volume_paths
 from clients.ssh.shell import Shell
-from fleet.backup import volume_status
+from fleet.backup import losses, volume_status
 from fleet.backup.choice import best_first
 from fleet.backup.repository import repository_of
 from fleet.backup.volume_backups import SuspectFolder, VolumeBackup, inner_path
@@ -112,7 +112,8 @@ def _plan_one(
         require_fit(cluster, before.name, target, is_move=request.is_move, along=along)
         shared.require_room(before, folder, along)
     last = volume_status.read(settings).get(before.id, volume_status.Latest())
-    is_beside = is_only_on(repository_of(settings), last.copied_to, target)
+    lost = losses.dead(settings, fleet)
+    is_beside = is_only_on(repository_of(settings), last.copied_to, target, lost)
     planned = partial(Plan, before=before, after=after, is_beside_backup=is_beside)
     if not request.is_move:
         return planned(**_plan_restore(history, request, folder))

@@ -19,6 +19,7 @@ application-will-be-public = Sie bekommt auch https://{ $host } mit einem öffen
 application-port-remapped = Port { $port } wird als { $new } veröffentlicht, weil Muster auf { $port } die Namen der Anwendungen bedient. Für einen anderen: --port { $port }=NUMMER
 application-will-have-name = Der Name ist { $job }.local. Es gibt keinen Web-Port; für HTTPS gib einem Dienst das Label muster.web_port.
 application-backups-beside = Die Backups von { $job } liegen dann nur auf { $machine } selbst und gingen mit diesem Rechner verloren. Lege woanders eine Kopie an: muster backup setup --second
+application-backups-lost = Die Rechner oder Platten mit den Backups sind ausgefallen, daher lässt sich { $job } nicht sichern. Repariere sie, oder wähle einen anderen Ort: muster backup setup
 application-no-backups = Es sind keine Backups eingerichtet, daher lässt sich { $job } weder wiederherstellen noch aktualisieren. Führe aus: muster backup setup
 application-will-update = Muster sichert { $job } und startet die Anwendung mit diesen neueren Images:
 application-will-go-back = { $job } kehrt zu den Images und Daten vom { $time } zurück. Was seitdem gespeichert wurde, wird auf dem Rechner beiseitegelegt.

@@ -19,6 +19,7 @@ application-will-be-public = It also gets https://{ $host } with a public certif
 application-port-remapped = Port { $port } is published as { $new }, because Muster serves the applications' names on { $port }. To choose another: --port { $port }=NUMBER
 application-will-have-name = Its name is { $job }.local. It publishes no web port; for HTTPS, give a service the label muster.web_port.
 application-backups-beside = The backups of { $job } will only be on { $machine } itself, and would be lost with it. Add a copy elsewhere: muster backup setup --second
+application-backups-lost = No machine or disk that keeps the backups is working, so { $job } cannot be backed up. Repair it, or choose another place: muster backup setup
 application-no-backups = Backups are not set up, so { $job } can be neither restored nor updated. Run: muster backup setup
 application-will-update = Muster backs up { $job }, and restarts it with these newer images:
 application-will-go-back = { $job } returns to its images and its data of { $time }. What it has stored since is set aside on its machine.

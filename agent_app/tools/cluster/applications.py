@@ -44,6 +44,7 @@ _DRAFT = {
         "items": _TEXT,
         "description": "Variables that get a random password. Write no password yourself.",
     },
+    "unset": {"type": "array", "items": _TEXT, "description": "Variables or secrets to remove."},
     "files": _TEXTS | {"description": "Text files beside it, by path."},
     "machine": MACHINE,
     "memory": {"type": "integer", "minimum": 1, "description": "In MiB."},
@@ -161,15 +162,17 @@ def _wish(given: Arguments, base: Deployed | None, language: str) -> Wish:
         for path, text in given.get("files", {}).items()
     }
     chosen = {key: given[key] for key in ("machine", "memory") if key in given}
+    unset = tuple(given.get("unset", ()))
     wish = Wish(
         text=edited(given.get("compose", present.text), given.get("edits", ())),
         files=[*files.values()],
         choices=present.choices.model_copy(
-            update={"name": label_of(given["application"]), **chosen}
+            update={"name": label_of(given["application"]), "unset": unset, **chosen}
         ),
         language=language,
     )
-    kept = {v.name: v.value for v in drafts.variables(wish, base) if v.value is not None}
+    staying = (each for each in drafts.variables(wish, base) if each.name not in unset)
+    kept = {each.name: each.value for each in staying if each.value is not None}
     return wish.model_copy(update={"values": kept | given.get("values", {})})
 
 

@@ -283,7 +283,8 @@ def _unkept(wish: Wish, base: Deployed | None) -> dict[str, str]:
     """Those secrets of a failed deployment that the edited file still has."""
     if not (base and base.unkept):
         return {}
-    return {x.name: base.unkept[x.name] for x in variables(wish, base) if x.name in base.unkept}
+    names = {each.name for each in variables(wish, base)} - {*wish.choices.unset}
+    return {name: value for name, value in base.unkept.items() if name in names}
 
 
 def _refuse_musters(job: str, volumes: Iterable[str]) -> None:
@@ -332,7 +333,8 @@ def _compose(wish: Wish, base: Deployed | None) -> compose.Source:
 
 def _uploaded(wish: Wish, base: Deployed | None) -> JobFile:
     file = job_files.uploaded(_unmasked(wish, base))
-    declared, kept = job_variables.described(file.text), base.secrets.values if base else {}
+    declared, secrets = job_variables.described(file.text), base.secrets.values if base else {}
+    kept = {name: value for name, value in secrets.items() if name not in wish.choices.unset}
     unset = [v.name for v in declared if v.is_required and v.name not in {*wish.values, *kept}]
     if unset:
         raise localized(InvalidRequest, "job-file-unset", names=", ".join(unset))

@@ -7,27 +7,33 @@ import { button, Copyable, checkbox, field } from "./controls.js";
 import { dialog } from "./overlays.js";
 
 /** @typedef {Api["Variable"]} Variable */
-/** @typedef {Record<string, {value?: string, secret?: boolean}>} Entered what the user has changed, by variable */
+/** @typedef {Record<string, {value?: string, secret?: boolean, removed?: boolean}>} Entered what the user has changed, by variable */
 
 /** @param {Variable} variable @param {Entered} entered */
 function stateOf(variable, entered) {
   const own = Object.hasOwn(entered, variable.name) ? entered[variable.name] : {};
-  return { value: own.value ?? variable.value ?? variable.default, secret: variable.is_secret || !!own.secret };
+  const value = own.value ?? variable.value ?? variable.default;
+  return { value, secret: variable.is_secret || !!own.secret, removed: !!own.removed && !value };
 }
 
-/** The values that differ from their defaults, and the names of the secrets.
+/** The values that differ from their defaults, the names of the secrets, and those of the deployed values to remove.
  * @param {Variable[]} variables @param {Entered} entered */
 export function valuesOf(variables, entered) {
   const all = variables.map(each => ({ ...each, ...stateOf(each, entered) }));
   const changed = all.filter(each => each.value !== each.default && (each.value || each.kind === "string"));
+  const values = Object.fromEntries(changed.map(({ name, value }) => [name, value]));
+  // A deployed value stays, so a field that is back at its default must be named.
+  const isReset = (/** @type {Variable} */ { name, value, default: usual }) =>
+    typeof value === "string" && value !== usual && !Object.hasOwn(values, name);
   return {
-    values: Object.fromEntries(changed.map(({ name, value }) => [name, value])),
+    values,
+    unset: variables.filter(each => isReset(each) || stateOf(each, entered).removed).map(each => each.name),
     secrets: all.filter(each => each.secret).map(each => each.name),
   };
 }
 
-/** @param {Variable} variable @param {{value: string, secret: boolean}} state @param {(value: string) => void} onChange */
-function input({ kind, is_required, is_kept }, { value, secret }, onChange) {
+/** @param {Variable} variable @param {{value: string, secret: boolean, removed: boolean}} state @param {(value: string) => void} onChange */
+function input({ kind, is_required, is_kept }, { value, secret, removed }, onChange) {
   const shared = {
     value,
     required: is_required && !is_kept,
@@ -50,8 +56,9 @@ function input({ kind, is_required, is_kept }, { value, secret }, onChange) {
     event.preventDefault();
     onChange(text.replaceAll("\r\n", "\n"));
   }
+  const placeholder = is_kept && !removed ? t("deploy-secret-kept") : "";
   const own = secret
-    ? { type: "password", autocomplete: "new-password", placeholder: is_kept ? t("deploy-secret-kept") : "" }
+    ? { type: "password", autocomplete: "new-password", placeholder }
     : { type: kind === "number" ? "number" : "text", step: "any", autocomplete: "off" };
   return h("input", /** @type {object} */ ({ ...shared, ...own, onPaste }));
 }
@@ -73,8 +80,9 @@ export const addVariable = onAdd =>
 const randomSecret = () =>
   Array.from(crypto.getRandomValues(new Uint8Array(24)), each => each.toString(16).padStart(2, "0")).join("");
 
-/** @param {Variable[]} variables @param {Entered} entered @param {(entered: Entered) => void} onChange */
-export const variableFields = (variables, entered, onChange) =>
+/** @param {Variable[]} variables @param {Entered} entered @param {boolean} isDeployed
+ * @param {(entered: Entered) => void} onChange */
+export const variableFields = (variables, entered, isDeployed, onChange) =>
   div(
     "padded columns",
     variables.map(variable => {
@@ -103,6 +111,10 @@ export const variableFields = (variables, entered, onChange) =>
             state.value &&
             button(t("deploy-reveal"), () => dialog.set({ title: name, body: h(Copyable, { text: state.value }) })),
           state.secret && button(t("deploy-generate"), () => set({ value: randomSecret() })),
+          isDeployed &&
+            variable.is_kept &&
+            !state.value &&
+            checkbox(t("deploy-secret-remove"), state.removed, removed => set({ removed })),
           !is_secret && kind === "string" && checkbox(t("deploy-secret"), state.secret, secret => set({ secret })),
         ),
       );

@@ -127,12 +127,7 @@ function Editor({ first, chosen, isPlain }) {
     setOutcome(before => ({ plan: before.plan, busy: true }));
     try {
       const list = variables.current ? variables.list : await api("POST", "api/job-files/variables", source);
-      const given = valuesOf(list, entered);
-      // A deployed value stays, so a field that is back at its default must be named.
-      const unset = list
-        .filter((/** @type {Api["Variable"]} */ each) => typeof each.value === "string" && each.value !== each.default)
-        .map((/** @type {Api["Variable"]} */ each) => each.name)
-        .filter((/** @type {string} */ name) => !Object.hasOwn(given.values, name));
+      const { unset, ...given } = valuesOf(list, entered);
       const all = { ...choices, unset, ignores_gone: true };
       const wish = { ...source, ...given, choices: all, language: language.value };
       const made = await api("POST", "api/job-files/plan", { ...wish, declines_backup: declinesBackup.current });
@@ -182,7 +177,7 @@ function Editor({ first, chosen, isPlain }) {
     card(
       t("deploy-variables"),
       variables.list.length > 0 &&
-        variableFields(variables.list, entered, next => {
+        variableFields(variables.list, entered, !!source.job, next => {
           forget();
           setEntered(next);
         }),

@@ -17,6 +17,7 @@ page-deploy-variables = Variablen
 page-deploy-expression = Eine Liste oder Map in HCL
 page-deploy-secret = Geheim
 page-deploy-secret-help = Geheim: wird nicht wieder angezeigt
+page-deploy-secret-remove = Entfernen
 page-deploy-secret-kept = Leer lassen, um es zu behalten
 page-deploy-plan = Plan anzeigen
 page-deploy-plan-of = Änderungen an { $job }

@@ -17,6 +17,7 @@ page-deploy-variables = Variables
 page-deploy-expression = A list or map in HCL
 page-deploy-secret = Secret
 page-deploy-secret-help = Secret: it is not shown again
+page-deploy-secret-remove = Remove it
 page-deploy-secret-kept = Leave empty to keep it
 page-deploy-plan = Show plan
 page-deploy-plan-of = Changes to { $job }

@@ -126,6 +126,20 @@ def test_deploy_from_a_description(mcp: Mcp) -> None:
     assert "films" in mcp("applications", action="status")
 
 
+def test_a_value_and_a_secret_can_be_removed(mcp: Mcp) -> None:
+    def deploy(**given: Any) -> dict[str, str]:
+        mcp.approve(mcp.follow(mcp("draft_application", application="diary", **given)))
+        record = records.read(mcp.site.settings.home, "diary")
+        assert record
+        return record.present.application.services["web"]["environment"]
+
+    variables = "{TOKEN: '${TOKEN:-}', TITLE: '${TITLE:-usual}'}"
+    compose = f"services:\n  web:\n    image: diary:1\n    environment: {variables}"
+    first = deploy(compose=compose, generate=["TOKEN"], values={"TITLE": "mine"})
+    assert first["TOKEN"]
+    assert {"TOKEN": "", "TITLE": "usual"} == deploy(unset=["TOKEN", "TITLE"])
+
+
 def test_an_outdated_approval_is_asked_again(mcp: Mcp) -> None:
     def ask(image: str) -> str:
         compose = f"services:\n  web:\n    image: {image}"

@@ -1,5 +1,6 @@
 """Compose files on the page, with the real Compose. The machine is invented, so nothing runs."""
 
+import json
 import re
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -142,6 +143,10 @@ def test_an_application_shows_its_containers_and_its_own_file(page: Page) -> Non
         expect(page.get_by_label(label)).to_have_value(value)
     expect(page.get_by_label("DB_PASSWORD")).to_have_attribute("placeholder", re.compile("keep"))
     assert not re.search("entered-once|typed-into-this-file", answer.value.text())
+    page.get_by_role("checkbox", name="Remove it").first.check()
+    with page.expect_request("**/api/job-files/plan") as asked:
+        press(page, "Show plan")
+    assert ["DB_PASSWORD"] == json.loads(asked.value.post_data or "")["choices"]["unset"]
 
 
 @pytest.mark.usefixtures("deployed", "member")

@@ -122,6 +122,15 @@ def look_at_each_tab(page: Page) -> None:
     take_screenshot(page, "views/job-definition")
 
 
+def plan_without_the_licence(page: Page) -> None:
+    press(page, "Open job")
+    press(page, "Definition")
+    press(page, "Edit and deploy again")
+    page.get_by_role("checkbox", name="Remove it").last.check()
+    press(page, "Show plan")
+    expect(page.locator("#job-plan .del")).to_contain_text("Env[LICENCE]")
+
+
 def test_upload_deploy_edit_and_never_see_a_secret_again(page: Page, site: Site) -> None:
     received: list[str] = []
     page.on(
@@ -168,16 +177,17 @@ def test_upload_deploy_edit_and_never_see_a_secret_again(page: Page, site: Site)
     received.append(carry_out(page, site))
     env = site.nomad.api("GET", "job/diary")["TaskGroups"][0]["Tasks"][0]["Env"]
     assert ("another-4712", MARKED, WRITTEN) == (env["DB"], env["LICENCE"], env["API_TOKEN"])
+    plan_without_the_licence(page)
 
     visit(page, "cluster/diary/versions?chat=diary")
     expect(page.locator("article").first).to_contain_text("Env[GREETING]: Hello")
     take_screenshot(page, "views/job-versions")
     press(page, "Deploy this version…")
     expect(page.get_by_label("greeting")).to_have_value("Grüß dich")
-    received += [call(site, path).text for path in ("approvals?state=all", "log", "runs")]
-    received.append(
-        json.dumps(site.nomad.api("GET", "job/diary/submission?version=1")["Variables"])
-    )
+    received += [
+        *(call(site, path).text for path in ("approvals?state=all", "log", "runs")),
+        json.dumps(site.nomad.api("GET", "job/diary/submission?version=1")["Variables"]),
+    ]
     secrets = SECRET, MARKED, WRITTEN, ENCODED[8:-4], "another-4712"
     assert [] == [each for each in secrets if each in "".join(received)]
     assert page.evaluate("window.pwned") is None

@@ -57,7 +57,6 @@ def deploy_expert(
     copy_on: Annotated[str, Arg(FILLED_IN)] = "",
     no_backup: Annotated[bool, Arg("Only if the user declines to set up backups.")] = False,
     digest: Pinned = "",
-    basis: Pinned = "",
     keeps_nomad: PinnedFlag = False,
     as_root: PinnedFlag = False,
     planned: FromCommand = None,
@@ -67,7 +66,7 @@ def deploy_expert(
     from catalogue.deploying import job_file, review  # noqa: PLC0415
     from fleet.cluster.deployments import SetUp  # noqa: PLC0415
 
-    del detach, as_root, basis, keeps_nomad
+    del detach, as_root, keeps_nomad
     del digest  # a caller's digest could select a job that was approved earlier
     set_up = SetUp(create_cluster=bool(create_cluster), backup_on=backup_on, copy_on=copy_on)
     if not (planned or create_cluster or cluster.settings.nomad_url):
@@ -86,7 +85,7 @@ def deploy_expert(
         if planned or draft or set_up.arguments:
             raise
         # An agent on the cluster has no site folder. The flow asks the guard again.
-        return Change(Text("approval-preview-failed", reason=error), pins=pins)
+        return Change(Text("approval-preview-failed", reason=error), pins=pins, job="")
     if planned or draft:  # the title and the policy go by the name
         pins |= {"name": plan.job} | ({} if variables is None else {"variables": {}})
     if set_up.arguments.keys() - plan.set_up.arguments.keys():  # the preview would not show it

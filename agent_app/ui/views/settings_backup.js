@@ -1,4 +1,4 @@
-import { useBackups, useFleet, useSettings } from "../api/queries.js";
+import { useBackups, useFirstSteps, useFleet, useSettings } from "../api/queries.js";
 import { act, choice } from "../components/actions.js";
 import { button } from "../components/controls.js";
 import { card, empty, Item, loaded } from "../components/layout.js";
@@ -68,9 +68,19 @@ function repository(setting) {
   return [overrideNote(setting), h("ul", { class: "items" }, item)];
 }
 
+/** As can_keep in fleet/backup/defaults.py: the control node only with a data disk, and after the other PCs.
+ * @param {string[]} ready */
+function useKeepers(ready) {
+  const { data, error } = useFirstSteps();
+  const { machine: own, has_data_disk: hasDisk } = data?.find(({ name }) => name === "backup") ?? {};
+  if (!data && !error) return [];
+  return [...ready.filter(name => name !== own), ...ready.filter(name => name === own && hasDisk)];
+}
+
 export function Backup() {
   const settings = useSettings();
   const ready = (useFleet().data ?? []).filter(({ state }) => state === "ready").map(({ name }) => name);
+  const keepers = useKeepers(ready);
   const setting = settings.data?.find(({ name }) => name === NAME);
   const isOpen = Boolean(setting && !setting.override);
   const state = useBackups().data;
@@ -80,7 +90,7 @@ export function Backup() {
     card(
       said(setting?.label) || t("tab.backup"),
       loaded(settings, () => setting && repository(setting)),
-      isOpen && ready.length > 0 && button(t("settings.use-machine"), () => chooseMachine(ready, warning)),
+      isOpen && keepers.length > 0 && button(t("settings.use-machine"), () => chooseMachine(keepers, warning)),
       isOpen && button(t("settings.use-address"), () => chooseAddress(warning)),
     ),
     state?.repository && secondCopy(state, ready, isOpen),

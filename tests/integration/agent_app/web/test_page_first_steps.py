@@ -102,6 +102,17 @@ def test_backups_go_to_a_pc_a_disk_or_a_server(page: Page) -> None:
     assert {"machine": "attic-1"} == sent
 
 
+@pytest.mark.parametrize("has_disk", [False, True])
+def test_backups_go_to_another_pc_by_default(page: Page, has_disk: bool) -> None:
+    """The control node is offered last, and only with a data disk."""
+    with_steps(page, backup={"machine": "attic-1", "has_data_disk": has_disk})
+    press(owner.step(page, "Set up a backup"), "Set up")
+    press(dialog := page.get_by_role("dialog"), "Choose a PC")
+    press(page, "Use a machine")
+    assert "attic-2" == dialog.get_by_label("Machine").input_value()
+    assert has_disk == ("attic-1" in dialog.get_by_role("option").all_inner_texts())
+
+
 def test_the_kit_cannot_be_skipped_after_the_first_backup(page: Page) -> None:
     page.evaluate("localStorage.setItem('muster.skipped-steps', 'backup kit')")
     with_steps(page, backup={"state": "done"})

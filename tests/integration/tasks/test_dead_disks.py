@@ -1,63 +1,75 @@
-"""After the page's first steps, each disk dies in turn. What is lost is what Muster has said.
+"""After the page's first steps, each disk dies in turn. What is lost is what the page has said.
 
-restic, SFTP and the restores are real. A disk is a set of folders, and dies when empty file systems
-are mounted over them. The flows run without Prefect and Nomad, and an sshd with the settings of the
-role backup_target stands for that role. It outlives its PC's system disk, as if a new PC offered
-the USB disk again: e2e/test_first_pc.py shows that step.
+The browser, the agent, the API, Prefect's server, restic, SFTP and the restores are real. A disk is
+a set of folders, and dies when empty file systems are mounted over them. The test is the worker,
+and no Nomad runs. An sshd with the settings of the role backup_target stands for that role. It
+outlives its PC's system disk, as if a new PC offered the USB disk again: e2e/test_first_pc.py shows
+that step, and how the USB disk is chosen.
 """
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
 from itertools import count
 from pathlib import Path
 from types import SimpleNamespace as Fake
+from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from playwright.sync_api import Browser, Page, expect
 
-from catalogue import requests
-from catalogue.subjects import backup_runs
+from clients.prefect.client import Prefect
 from fleet import data_disk
-from fleet.backup import kit_copy, losses, places
-from fleet.backup.repository import KIT, Repository, write_kit
+from fleet.backup.repository import KIT, Repository
 from fleet.cluster import volumes
 from fleet.errors import BackupFailed
-from fleet.host.disks import mount_of_disk
-from fleet.models import Machine
-from fleet.registry import machines
+from fleet.host import control_node
 from fleet.registry.database import open_registry
 from fleet.settings import Settings
 from flows import backup_home, setup_backup
 from tasks.backup import fetch, restore, work
 from tasks.volumes.restore import source_of
+from tests.conftest import forget_settings, free_port
+from tests.support import first_steps_page as steps
+from tests.support.agent import agent_settings
+from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.backup_keeper import keeper
-from tests.support.backups import FolderWithoutSsh, settings_below, small_disk
+from tests.support.backups import PASSWORD, FolderWithoutSsh, settings_below, small_disk
+from tests.support.browser import chromium
 from tests.support.cluster import ready_machine
+from tests.support.mission_control import api_and_agent, approve, press, sign_in, visit
+from tests.support.pretend_control_node import pretend_control_node
+from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
-HOME, NOTHING, CHANGES, ALL = "home", "nothing", "changes", "all"
+HOME, NOTHING, CHANGES, ALL = "Muster's home", "nothing", "changes", "all"
+NODE, SYSTEM, DATA = "muster", "system", "data"
 USB = {data_disk.VARIABLE: {"serial": "USB-1", "uuid": "1", "ids": []}}
 Fates = dict[str, str]
 
 
+def in_thread(call: Callable[..., Any], *arguments: object, **named: object) -> Any:
+    """Playwright occupies this thread's event loop, and the flows need one of their own."""
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(call, *arguments, **named).result()
+
+
 @dataclass
 class House:
-    """`disks` has the folders of each disk, by its machine and its name in Muster's answer."""
+    """`disks` has the folders of each disk, by its machine and its name in the page's answer."""
 
     top: Path
     settings: Settings
     stack: ExitStack
+    prefect: PrefectStage
+    page: Page
     disks: dict[tuple[str, str], list[Path]] = field(default_factory=dict)
     repositories: dict[str, Repository] = field(default_factory=dict)
     notes: dict[str, Path] = field(default_factory=dict)
     numbers: Iterator[int] = field(default_factory=count)
-
-    @property
-    def fleet(self) -> list[Machine]:
-        url = self.settings.registry_url
-        with closing(open_registry(url)) as registry, registry.read() as session:
-            return machines.listing(session)
 
     def add_pc(self, name: str, address: str, *, has_usb_disk: bool = False) -> None:
         """With an application, whose volume is where a deployment would put it."""
@@ -65,12 +77,12 @@ class House:
         self.repositories[name], stored = self.stack.enter_context(serving)
         folder = self.top / name / f"on-{name}"
         folder.parent.mkdir()
-        system = self.disks.setdefault((name, places.SYSTEM), [])
+        system = self.disks.setdefault((name, SYSTEM), [])
         system.append(folder.parent)
         if has_usb_disk:
-            self.disks[name, data_disk.MOUNT] = [Path(data_disk.MOUNT), stored]
-            machine = next(each for each in self.fleet if each.name == name)
-            folder = Path(data_disk.volume_folder(machine, folder.name))
+            usb = self.stack.enter_context(small_disk(Path(data_disk.MOUNT), "8m"))
+            self.disks[name, DATA] = [usb, stored]
+            folder = usb / "volumes" / folder.name
         else:
             system.append(stored)
         folder.mkdir(parents=True)
@@ -81,17 +93,46 @@ class House:
         for note in self.notes.values():
             note.write_text(text)
 
-    def set_up_backups(self, machine: str) -> str:
-        """What the button sends, and its approval starts."""
-        entry = backup_runs.setup_backup
-        exact = requests.examine(self.settings, self.fleet, entry, {"machine": machine}).exact
-        return setup_backup.setup_backup.fn(**requests.flow_parameters(entry, exact, ""))
+    def start(self) -> None:
+        """The schedule has made one backup when the owner first signs in."""
+        self.write("early")
+        in_thread(backup_home.backup_home.fn)
+        self.stack.enter_context(api_and_agent(self.settings))
+        sign_in(self.page, self.settings)
+        self.write("saved")
 
-    def said(self, machine: str, disk: str) -> Fates:
-        (whole,) = (x for x in losses.of_fleet(self.settings, self.fleet) if x.machine == machine)
-        loss = {each.disk: each for each in whole.disks}[disk] if whole.disks else whole
-        named = {each.volume or HOME: each.extent for each in loss.data}
-        return dict.fromkeys(self.notes, NOTHING) | named
+    def approve_set_up(self) -> None:
+        """Approve what the page asks for, and do that run as the worker would."""
+        with closing(Prefect(self.settings)) as client:
+            approve(self.page)
+            (run,) = wait_for(
+                "the run of the set-up",
+                lambda: [x for x in client.recent_runs(flows=["setup-backup"]) if not x.has_ended],
+                90,
+            )
+        outcome = in_thread(setup_backup.setup_backup.fn, **run.parameters)
+        self.prefect.set_state(run.id, "COMPLETED", outcome)
+        steps.expect_done(self.page, "Set up a backup")
+
+    def download_kit(self) -> Path:
+        """The browser runs on Muster's computer, so the page asks the owner to move the kit."""
+        kit = steps.download_kit(self.page, self.top)
+        press(self.page.get_by_role("dialog"), "It is on another device")
+        steps.expect_done(self.page, "Keep the recovery kit")
+        return kit
+
+    def answer(self, machine: str, disk: str) -> str:
+        """The words under Backups. A machine with one disk has one answer."""
+        self.page.reload()
+        self.page.wait_for_selector("#state.good")
+        visit(self.page, "backups")
+        card = self.page.locator("main section").filter(has_text="If a machine dies now")
+        row = card.locator("tr").filter(has=self.page.get_by_role("link", name=machine, exact=True))
+        cell = row.locator("td").last.inner_text()
+        whole, *parts = re.split(r"If only its (\w+) disk dies", cell)
+        disks = dict(zip(parts[::2], parts[1::2], strict=True)) or {SYSTEM: whole}
+        assert {each for name, each in self.disks if name == machine} == disks.keys(), cell
+        return disks[disk].strip()
 
     @contextmanager
     def without(self, machine: str, disk: str) -> Iterator[None]:
@@ -108,7 +149,7 @@ class House:
         if home:
             texts[HOME] = (home.home / "note").read_text()
             texts |= {name: self._restored(home, name) for name in self.notes.keys() - texts}
-        fates = {"newer": NOTHING, "saved": CHANGES, "": ALL}
+        fates = {"newer": NOTHING, "saved": CHANGES, "early": "more than the changes", "": ALL}
         return {name: fates[texts.get(name, "")] for name in self.notes}
 
     def _restored_home(self, kits: Sequence[Path]) -> Settings | None:
@@ -135,17 +176,32 @@ class House:
         return self.top / f"new-{next(self.numbers)}"
 
 
+@pytest.fixture(scope="module")
+def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[PrefectStage, Browser]]:
+    with pytest.MonkeyPatch.context() as patch:
+        forget_settings(patch)
+        with (
+            pretend_control_node(tmp_path_factory.mktemp("node"), NODE),
+            prefect_stage(free_port()) as prefect,
+            chromium() as browser,
+        ):
+            yield prefect, browser
+
+
 @pytest.fixture
-def house(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[House]:
-    """Muster's home and its local repository are on the system disk of `node`."""
-    settings = settings_below(tmp_path, backup_repository=None)
+def house(
+    servers: tuple[PrefectStage, Browser], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> Iterator[House]:
+    """Muster's home and its local repository are on the system disk of the control node."""
+    prefect, browser = servers
+    home, site, local = folders = [tmp_path / each for each in ("home", "site", "local")]
+    for folder in *folders, home / "cluster":
+        folder.mkdir()
+    control_node.BACKUPS.unlink(missing_ok=True)
+    control_node.BACKUPS.symlink_to(local)
+    port = prefect.settings.prefect_port
+    settings = agent_settings(home, site=site, prefect_port=port, backup_password=PASSWORD)
     open_registry(settings.registry_url).close()
-    (settings.home / "cluster").mkdir()
-    (local := tmp_path / "local").mkdir()
-    monkeypatch.setattr("fleet.host.control_node.BACKUPS", local)
-    monkeypatch.setattr("fleet.backup.repository._LOOPBACK", ())  # 127.0.0.1 is this computer
-    monkeypatch.setattr(places, "SYSTEM", mount_of_disk(tmp_path))
-    monkeypatch.setattr(data_disk, "MOUNT", str(tmp_path / "usb"))
     monkeypatch.setattr("tasks.volumes.backup.RemoteFolder", FolderWithoutSsh)
     monkeypatch.setattr("tasks.volumes.backup.VolumeJobs.mounts", lambda _: [])
     for module in backup_home, setup_backup:
@@ -156,55 +212,80 @@ def house(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[House]:
         monkeypatch.setattr(module, "run_step", lambda _, call: call())
     monkeypatch.setattr(setup_backup, "standing_schedules", Mock())
     with ExitStack() as stack:
-        made = House(tmp_path, settings, stack, notes={HOME: settings.home / "note"})
-        made.disks["node", places.SYSTEM] = [settings.home, settings.site, local]
+        page = stack.enter_context(browser.new_page(viewport={"width": 1440, "height": 930}))
+        page.set_default_timeout(90_000)
+        made = House(tmp_path, settings, stack, prefect, page, notes={HOME: home / "note"})
+        made.disks[NODE, SYSTEM] = folders
         monkeypatch.setattr(setup_backup, "_prepared", lambda _, name, __: made.repositories[name])
         yield made
 
 
-def kill_each_disk(house: House, place: str | None) -> dict[tuple[str, str, bool], Fates]:
-    """What each death has cost, by machine, disk and whether the owner had the kit."""
-    house.write("saved")
-    if place:
-        assert "take the recovery kit" in house.set_up_backups(place)
-    else:
-        backup_home.backup_home.fn()
+def understood(answer: str) -> Fates:
+    """What a reader takes from the page's words. Any other sentence fails the test."""
+    fates = Fates()
+    for line in answer.splitlines():
+        if found := re.match(r"Everything: (.+), and all backups\.", line):
+            fates |= dict.fromkeys(found[1].split(", "), ALL)
+        elif found := re.match(r"(.+?): (changes since|everything\.) ", line):
+            fates[found[1]] = CHANGES if found[2] == "changes since" else ALL
+        else:
+            assert line in {"All backups", "No volume"}
+    return fates
+
+
+def kill_each_disk(house: House, *in_hand: Path) -> dict[tuple[str, str], Fates]:
+    """What each death has cost, by machine and disk, with these kits in the owner's hands."""
     house.write("newer")
-    table, in_hand = {}, list[Path]()
-    for has_kit in False, True:
-        if has_kit:
-            in_hand.append(house.top / "downloaded.json")
-            write_kit(in_hand[0], kit := kit_copy.present_kit(house.settings))
-            kit_copy.record(house.settings.home, kit, "owner")
-        for machine, disk in house.disks:
-            said = house.said(machine, disk)
-            with house.without(machine, disk):
-                lost = house.lost(in_hand)
-            name = "usb" if disk == data_disk.MOUNT else "system"
-            print(f"{machine} {name}, kit {has_kit}: said {said}, lost {lost}")  # noqa: T201
-            assert said == lost, f"the {name} disk of {machine}"
-            table[machine, name, has_kit] = lost
+    table = {}
+    for machine, disk in house.disks:
+        answer = house.answer(machine, disk)
+        with house.without(machine, disk):
+            lost = in_thread(house.lost, in_hand)
+        print(f"{machine}, {disk} disk, kit {bool(in_hand)}: {answer!r}, lost {lost}")  # noqa: T201
+        said = dict.fromkeys(house.notes, NOTHING) | understood(answer)
+        assert said == lost, f"the {disk} disk of {machine}"
+        table[machine, disk] = lost
     return table
 
 
 def test_one_pc_with_one_disk(house: House) -> None:
-    house.add_pc("node", "127.0.0.1")
-    table = kill_each_disk(house, None)
-    assert {HOME: ALL, "on-node": ALL} == table["node", "system", True]
+    """The step offers no place at hand, and stays open. Even a kit saves nothing."""
+    house.add_pc(NODE, "127.0.0.1")
+    house.start()
+    expect(steps.step(house.page, "Set up a backup")).not_to_contain_text("Done")
+    visit(house.page, "backups")
+    with house.page.expect_download() as download:
+        press(house.page, "Download recovery kit")
+        approve(house.page)
+    table = kill_each_disk(house, download.value.path())
+    assert {HOME: ALL, "on-muster": ALL} == table[NODE, SYSTEM]
 
 
 def test_one_pc_with_a_usb_disk(house: House) -> None:
-    house.add_pc("node", "127.0.0.1", has_usb_disk=True)
-    table = kill_each_disk(house, "node")
-    assert {HOME: ALL, "on-node": NOTHING} == table["node", "system", False]
-    assert {HOME: CHANGES, "on-node": NOTHING} == table["node", "system", True]
-    assert {HOME: NOTHING, "on-node": CHANGES} == table["node", "usb", False]
+    house.add_pc(NODE, "127.0.0.1", has_usb_disk=True)
+    house.start()
+    press(steps.step(house.page, "Set up a backup"), "Set up")
+    press(house.page.get_by_role("dialog"), "Back up to the disk")
+    house.approve_set_up()
+    assert {HOME: ALL, "on-muster": NOTHING} == kill_each_disk(house)[NODE, SYSTEM]
+
+    table = kill_each_disk(house, house.download_kit())
+    assert {HOME: CHANGES, "on-muster": NOTHING} == table[NODE, SYSTEM]
+    assert {HOME: NOTHING, "on-muster": CHANGES} == table[NODE, DATA]
 
 
 def test_two_pcs(house: House) -> None:
-    house.add_pc("node", "127.0.0.1")
+    house.add_pc(NODE, "127.0.0.1")
     house.add_pc("pc", "127.0.0.2")
-    table = kill_each_disk(house, "pc")
-    assert {HOME: ALL, "on-node": ALL, "on-pc": NOTHING} == table["node", "system", False]
-    assert {HOME: CHANGES, "on-node": CHANGES, "on-pc": NOTHING} == table["node", "system", True]
-    assert {HOME: NOTHING, "on-node": NOTHING, "on-pc": CHANGES} == table["pc", "system", False]
+    house.start()
+    press(steps.step(house.page, "Set up a backup"), "Set up")
+    press(house.page.get_by_role("dialog"), "Choose a PC")
+    press(house.page, "Use a machine")
+    assert "pc" == house.page.get_by_role("dialog").get_by_label("Machine").input_value()
+    press(house.page.get_by_role("dialog"), "Continue")
+    house.approve_set_up()
+    assert {HOME: ALL, "on-muster": ALL, "on-pc": NOTHING} == kill_each_disk(house)[NODE, SYSTEM]
+
+    table = kill_each_disk(house, house.download_kit())
+    assert {HOME: CHANGES, "on-muster": CHANGES, "on-pc": NOTHING} == table[NODE, SYSTEM]
+    assert {HOME: NOTHING, "on-muster": NOTHING, "on-pc": CHANGES} == table["pc", SYSTEM]

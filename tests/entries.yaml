@@ -634,12 +634,17 @@ entries:
     covers: [cluster, cluster-roles]
   integration/flows/test_cluster_recovery.py:
     shard: recovery
-    estimate: 10
-    covers: [recovery, cluster, flows/steps/leave_cluster.py, fleet/cluster/servers.py]
+    estimate: 13
+    covers:
+      - recovery
+      - cluster
+      - flows/replace_machine.py
+      - flows/steps/leave_cluster.py
+      - fleet/cluster/servers.py
   integration/flows/test_retired_votes.py:
     shard: recovery
-    estimate: 4
-    covers: [votes, flows/recover_cluster.py]
+    estimate: 6
+    covers: [votes, flows/recover_cluster.py, flows/replace_machine.py]
   integration/netboot/test_schemathesis.py:
     shard: api
     estimate: 2
@@ -698,8 +703,13 @@ entries:
     covers: [tasks/assets/, flows/build_netboot_assets.py]
   integration/tasks/test_dead_disks.py:
     shard: backups
-    estimate: 2
-    covers: [backups, fleet/host/disks.py]
+    estimate: 5
+    covers:
+      - backups
+      - fleet/host/disks.py
+      - agent_app/ui/views/*backup*.js
+      - agent_app/ui/components/first_step_dialogs.js
+      - agent_app/ui/components/recovery_kit.js
   integration/tasks/test_split_model_running.py:
     shard: members
     estimate: 2

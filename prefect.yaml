@@ -92,7 +92,7 @@ deployments:
     tags: [agent:write]
     work_pool: *provisioning
 
-  # These two are paused until there is a cluster (fleet/standing_schedules.py).
+  # These two are paused until there is a cluster (fleet/backups/standing_schedules.py).
   - name: check-cluster
     entrypoint: flows.check_cluster.check_cluster
     description: Repair the cluster where possible, and note in TODO.md what needs a person.

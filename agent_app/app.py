@@ -18,8 +18,8 @@ from agent_app.assembly import assembled
 from agent_app.background import repeating
 from agent_app.rooms.child import run_if_needed
 from agent_app.web_server import WebServer
-from fleet.errors import MusterError
-from fleet.settings import Settings, load_settings
+from fleet.home.settings import Settings, load_settings
+from standalone.base.errors import MusterError
 
 log = logging.getLogger("agent")
 

@@ -13,6 +13,7 @@ from agent_app.approvals.policy import Policy
 from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
+from agent_app.approvals.tool import Tool
 from agent_app.background import cancel_denied_schedules, repeating, report_approvals
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.commands import Commands, MachineNames
@@ -35,9 +36,9 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.models import Message, Reach, Role
 from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
+from agent_app.records import Message, Reach, Role
 from agent_app.reminders.book import Reminders
 from agent_app.reminders.ringing import Ringer
 from agent_app.routing.router import Router
@@ -45,6 +46,7 @@ from agent_app.routing.rules import Vector
 from agent_app.runs.task_log import TaskLog
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
+from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.logs import logs_redacted
 from agent_app.storage.secrets import AgentRedactor
@@ -66,16 +68,15 @@ from agent_app.tools.machines import schedules, ssh_reach
 from agent_app.tools.machines.facts import FactTools
 from agent_app.tools.machines.limits import LimitTools
 from agent_app.tools.machines.operations import OperationTools
+from agent_app.tools.machines.query import query_tool
 from agent_app.tools.machines.reachability import unreachable_among
 from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.machines.silencing import SilencingTools
 from agent_app.tools.manual.tool import manual_tool
-from agent_app.tools.model import Tool
 from agent_app.tools.plan import PlanTools
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
 from agent_app.tools.provisioning.new_pcs import NewPcTools
-from agent_app.tools.query.tool import query_tool
 from agent_app.tools.reminders import ReminderTools
 from agent_app.tools.rooms import RoomTools
 from agent_app.tools.runs.ansible import AnsibleTools
@@ -87,19 +88,18 @@ from agent_app.tools.task_status import task_status_tool
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
 from agent_app.tools.units import convert_units
-from agent_app.voice.engines import SpeechEngines
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW
 from catalogue.site import own_operations
 from clients.cluster.consul import Consul
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.cluster import job_names
-from fleet.configuration import job_files
-from fleet.keys import Forbidden
-from fleet.models import Machine
-from fleet.selection import group_names
-from fleet.settings import Settings
+from fleet.applications import job_files
+from fleet.cluster.jobs import names as job_names
+from fleet.home.keys import Forbidden
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.selection import group_names
 
 log = logging.getLogger(__name__)
 

@@ -8,16 +8,16 @@ from datetime import UTC, datetime
 from typing import Any
 
 from agent_app.approvals.policy import Verdict, judge, strictest
-from agent_app.models import Origin
+from agent_app.records import Origin
 from agent_app.services import Services
 from agent_app.tools.machines.schedules import schedule_text
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL
 from catalogue.requests import arguments_of
-from clients.prefect.models import Schedule
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.messages import translate
+from clients.prefect.responses import Schedule
+from fleet.base.messages import translate
+from fleet.base.processes.async_tasks import cancel_all
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -8,13 +8,13 @@ import asyncio
 from collections.abc import Sequence
 from pathlib import Path
 
-from fleet import todo
-from fleet.conditions.rules.requests import failed_requests
-from fleet.errors import StorageFailed
-from fleet.host.ssh_options import known_hosts_path
-from fleet.models import Machine
-from fleet.settings import Settings
-from fleet.todo import Listed
+from fleet.health.rules.requests import failed_requests
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.home.todo import Listed
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import known_hosts_path
+from standalone.base.errors import StorageFailed
 
 
 async def read_todo(settings: Settings) -> Sequence[Listed]:

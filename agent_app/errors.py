@@ -17,7 +17,7 @@ Those of the neighbours (API, Prefect, Consul) are in `clients/errors.py`.
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from fleet.errors import InvalidRequest, MusterError
+from standalone.base.errors import InvalidRequest, MusterError
 
 
 class ToolFailed(MusterError):

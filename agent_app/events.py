@@ -12,9 +12,9 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.models import Signal
 from agent_app.plain_text import storable
-from fleet.redaction import Redactor
+from agent_app.records import Signal
+from standalone.base.redaction import Redactor
 
 KEPT = 2_000
 QUEUED = 500

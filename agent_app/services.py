@@ -23,14 +23,14 @@ from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.reminders.book import Reminders
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
+from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
 from agent_app.tools.backups import KitGrants
 from agent_app.tools.intercom import Speakers
-from agent_app.voice.engines import SpeechEngines
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 T = TypeVar("T")
 

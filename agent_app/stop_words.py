@@ -3,7 +3,7 @@
 import re
 from functools import cache
 
-from fleet.messages import fold, word_list
+from fleet.base.messages import fold, word_list
 
 _LONGEST = 60
 

@@ -32,8 +32,8 @@ from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.talk import Talk, keyword_in
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame, fold_details
 from agent_app.conversation.understanding import Reply, Understanding
-from agent_app.models import Approval, Recalled
-from fleet.errors import MusterError
+from agent_app.records import Approval, Recalled
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -14,10 +14,10 @@ import uvicorn
 from agent_app.web.app import create_app
 from agent_app.web.context import Services
 from agent_app.web.socket import LARGEST_MESSAGE
-from fleet.errors import SetupFailed
-from fleet.host.listening import listen
-from fleet.settings import Settings
-from fleet.web.server import Server
+from fleet.base.host.listening import listen
+from fleet.base.web.server import Server
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 log = logging.getLogger(__name__)
 

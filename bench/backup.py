@@ -21,12 +21,12 @@ from unittest.mock import patch
 from agent_app.storage.store import Store
 from bench.figures import Figure
 from bench.health import fill
-from cli.up.prefect_database import prepare
 from clients.prefect.environment import prefect_environment
-from fleet.backup.schedule import retention
-from fleet.registry.database import open_registry
-from fleet.settings import Settings, load_settings
-from tasks.backup.save import save
+from fleet.backups.schedule import retention
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.registry.database import open_registry
+from runtime.prefect.database import prepare
+from tasks.backups.save import save
 
 MACHINES = 100
 RUNS = 3

@@ -10,7 +10,7 @@ from uuid import UUID
 from bench.callers import REQUEST_SECONDS, Answer
 from bench.figures import Figure, percentile
 from bench.plane import Plane
-from fleet.registry import discovery
+from fleet.machines.registry import discovery
 
 PCS = 200
 RUNS = 5

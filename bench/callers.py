@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 
 from bench.plane import Plane
-from fleet.registry import machines, tokens
+from fleet.machines.registry import machines, tokens
 
 REQUEST_SECONDS = 60
 

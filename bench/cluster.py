@@ -7,8 +7,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 from bench.figures import Figure
-from fleet.host.polling import wait_until
 from lab import machine as laboratory
+from standalone.base.polling import wait_until
 from tests.support.cluster import Cluster, cluster_of
 from tests.support.laboratory import inside
 

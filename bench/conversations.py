@@ -18,8 +18,8 @@ from pathlib import Path
 from agent_app.llm.experts import Expert
 from agent_app.routing.router import Router
 from bench.figures import Figure, markdown
-from fleet.settings import Settings
-from tasks.local_expert.server import prefix_options
+from fleet.home.settings import Settings
+from tasks.models.local.server import prefix_options
 from tests.conftest import free_port
 from tests.support.llama_server import LlamaServer, llama_server, model_file, wait_until_serving
 from tests.support.waiting import until

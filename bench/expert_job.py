@@ -12,9 +12,9 @@ import httpx
 
 from bench.figures import Figure
 from bench.plane import wait_for
-from fleet.configuration import job_templates
-from fleet.settings import Settings
-from flows.steps.expert_jobs import variables_for
+from fleet.cluster.jobs import templates
+from fleet.home.settings import Settings
+from flows.steps.models.jobs import variables_for
 from tasks.models.model_files import find_model
 from tests.support.cluster_up import Muster, muster_up, settings_of
 from tests.support.laboratory import inside
@@ -62,7 +62,7 @@ def _template(settings: Settings) -> str:
     values = variables_for(model, [model]) | own
     site = settings.home / "site"
     (site / "nomad").mkdir(exist_ok=True)
-    text = job_templates.render_own(site, "expert", values)
+    text = templates.render_own(site, "expert", values)
     (site / "nomad" / f"{DEPLOYED}.nomad.j2").write_text(text)
     return DEPLOYED
 

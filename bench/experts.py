@@ -8,8 +8,8 @@ from contextlib import contextmanager
 
 import httpx
 
-from fleet.host.polling import attempts
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
+from standalone.base.polling import attempts
 
 SCRIPT = CHECKOUT / "tests" / "support" / "scripted_expert.py"
 WORDS = tuple(f"word{number}" for number in range(20))

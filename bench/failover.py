@@ -12,7 +12,7 @@ from pathlib import Path
 from agent_app.routing.router import Router
 from bench.experts import ExpertProcess, experts, free_port
 from bench.figures import Figure
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 RUNS = 20
 GOAL = "≤ 0.3 s"

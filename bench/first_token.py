@@ -18,8 +18,8 @@ from agent_app.conversation.talk import TALK, TALK_PREFIX
 from bench.conversation.player import player
 from bench.figures import Figure, markdown
 from bench.planning import MODEL
-from fleet.settings import Settings
-from tasks.local_expert.server import BATCH_OPTIONS, CACHE_OPTIONS, prefix_options
+from fleet.home.settings import Settings
+from tasks.models.local.server import BATCH_OPTIONS, CACHE_OPTIONS, prefix_options
 from tests.conftest import free_port
 from tests.support.agent import Stage, meta_of
 from tests.support.llama_server import llama_server, model_file, wait_until_serving

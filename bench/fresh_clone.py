@@ -11,7 +11,7 @@ from pathlib import Path
 
 from bench.figures import Figure
 from bench.plane import free_port, running_up
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 TIMEOUT_SECONDS = 1800
 

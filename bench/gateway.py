@@ -16,7 +16,7 @@ import httpx
 from bench import litellm_proxy
 from bench.experts import KEY, TEXT, ExpertProcess, experts, free_port, wait_until_ok
 from bench.figures import Figure
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 REQUESTS = 150
 WARM = 20

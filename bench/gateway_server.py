@@ -15,7 +15,7 @@ from agent_app.web.auth.access import Access
 from agent_app.web.auth.tickets import Tickets
 from agent_app.web.protocols.gateway import routes
 from bench.experts import KEY
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 
 def main() -> None:

@@ -25,15 +25,17 @@ from sqlalchemy import insert, select
 
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, settings_in, wait_for
-from cli.commands.status import NEEDS_ATTENTION
+from cli.output.exit_codes import NEEDS_ATTENTION
 from clients.prefect.client import Prefect
-from fleet.conditions import current
-from fleet.health.readings import parse_readings
-from fleet.health.rules import Check, after_check
-from fleet.registry import health, health_history, machines
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.tables import HEALTH_SAMPLES, MachineRow
-from fleet.settings import CHECKOUT, Settings
+from fleet.health import current
+from fleet.health.machine_status import after_check
+from fleet.health.stored.checks import record_checks
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.table import parse_readings
+from fleet.machines.registry import health, health_history, machines
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.tables import HEALTH_SAMPLES, MachineRow
 from lab import machine
 from monitor.collector import Collector
 from monitor.notifier import Notifier
@@ -141,7 +143,7 @@ def fill(settings: Settings, registry: Registry, size: int, metrics: str) -> Non
         session.flush()
         first, ages = rows[0].id, range(health_history.MAX_HOURS * 60, -1, -5)
         month = [Check(first, now - timedelta(minutes=age), readings) for age in ages]
-        health.record_checks(session, month, settings)
+        record_checks(session, month, settings)
         columns = [MachineRow.id if c.name == "machine_id" else c for c in HEALTH_SAMPLES.c]
         others = MachineRow.id != HEALTH_SAMPLES.c.machine_id
         copies = select(*columns).join_from(HEALTH_SAMPLES, MachineRow, others)

@@ -17,9 +17,9 @@ from bench.plane import START_SECONDS, free_port, running_plane, running_up, set
 from bench.usage import Tree, total, watch
 from clients.http_check import answers
 from clients.prefect.client import Prefect
-from clients.prefect.models import FINAL_STATES
-from fleet.local_expert import read_status
-from fleet.telemetry import TELEMETRY_OFF
+from clients.prefect.responses import FINAL_STATES
+from fleet.base.telemetry import TELEMETRY_OFF
+from fleet.models.local_expert import read_status
 from tasks.models.model_files import read_catalogue
 
 PAUSE_SECONDS = 16

@@ -14,7 +14,7 @@ import psutil
 
 from bench.figures import Figure, markdown
 from bench.usage import Tree, total, watch
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab.machine import list_machines
 
 SETTLE_SECONDS = 300

@@ -18,9 +18,9 @@ from threading import Event, Thread
 import psutil
 
 from bench.figures import Figure
-from cli.lab_access import with_ssh_proxy
 from clients.ssh.application_files import volume_of
-from fleet.host.ssh_options import ssh_command
+from fleet.machines.ssh_options import ssh_command
+from runtime.lab_access import with_ssh_proxy
 from tests.support.compose_lab import ComposeLab, compose_lab
 from tests.support.page_stand import attached_stand, started_stand
 

@@ -17,11 +17,11 @@ from bench.callers import call_home, enrol
 from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
-from fleet.hardware import Hardware
-from fleet.registry import machines
-from fleet.registry.tables import JobRow, MachineRow
-from fleet.settings import CHECKOUT
-from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState
+from fleet.home.settings import CHECKOUT
+from fleet.machines.hardware import Hardware
+from fleet.machines.registry import machines
+from fleet.machines.registry.tables import JobRow, MachineRow
+from fleet.machines.states import ACTIVE_JOB_STATES, JobState, MachineState
 from netboot.dispatch.reconciler import Reconciler
 from tasks import inventory
 

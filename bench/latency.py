@@ -7,9 +7,9 @@ from bench.callers import call_home, enrol
 from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
-from clients.prefect.models import FINAL_STATES, RunState
-from fleet.models import Job
-from fleet.registry import jobs
+from clients.prefect.responses import FINAL_STATES, RunState
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs
 
 RUNS = 15
 # Runs that are not counted; they fill the caches of server, worker and disk.

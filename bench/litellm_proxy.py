@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from bench.experts import KEY, ExpertProcess, free_port, wait_until_ok
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
 
 REQUIREMENTS = Path(__file__).with_name("litellm-requirements.txt")
 # It checks a key, like ours. No requests to the internet for prices or updates, no web pages.

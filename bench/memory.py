@@ -6,7 +6,7 @@ import psutil
 
 from bench.figures import Figure
 from bench.plane import Plane
-from fleet.host import processes
+from fleet.base.processes import marked
 
 REST_SECONDS = 30
 RUNS = 3
@@ -19,7 +19,7 @@ def measure(plane: Plane) -> list[Figure]:
         time.sleep(REST_SECONDS)
         own = [
             psutil.Process(plane.up),
-            *processes.marked(processes.HOME_MARK, str(plane.settings.home)),
+            *marked.marked(marked.HOME_MARK, str(plane.settings.home)),
         ]
         sizes = [process.memory_full_info() for process in own]
         count = len(own)

@@ -17,9 +17,9 @@ import yaml
 
 from bench.experts import free_port, wait_until_ok
 from bench.random_gguf import SHAPES, write
-from fleet.settings import load_settings
-from tasks.llama_cpp import build_cache, llama_engine
+from fleet.home.settings import load_settings
 from tasks.models.gguf_header import read_header
+from tasks.models.llama_cpp import build_cache, llama_engine
 
 CONTEXT = 8192
 # More than llama.cpp reads at a time.

@@ -6,8 +6,8 @@ This measures the instruction set, not the CPU: a real Core 2 does less in each 
 import httpx
 
 from bench.figures import Figure
-from fleet.settings import Settings
-from tasks.llama_cpp import build_cache
+from fleet.home.settings import Settings
+from tasks.models.llama_cpp import build_cache
 from tasks.models.model_files import find_model
 from tasks.models.speed import PLANNER_TURN, Host, call_seconds
 from tests.conftest import free_port

@@ -17,16 +17,16 @@ from pathlib import Path
 
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in
-from fleet.registry import enrolment, jobs, machines, tokens
-from fleet.registry.database import open_registry
-from fleet.registry.reports import CallHome
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
+from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.registry.database import open_registry
+from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
 from lab.addresses import ssh_proxy_entry
 from lab.provision import InjectedFile
 from lab.teardown import cleanup_leftovers
 from tasks import inventory
-from tasks.ssh import ensure_operator_key, pin_host_keys
+from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 
 NAMES = [f"pc-{number}" for number in range(1, 21)]
 UNIT = "apt-daily.timer"

@@ -11,10 +11,10 @@ import httpx
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, free_port, wait_for
 from clients.prefect.client import Prefect
-from fleet.models import Event
-from fleet.registry import events, machines
-from fleet.settings import CHECKOUT
-from fleet.states import MachineState
+from fleet.home.settings import CHECKOUT
+from fleet.machines.records import Event
+from fleet.machines.registry import events, machines
+from fleet.machines.states import MachineState
 from lab.machine import console_command
 
 MACHINE = "lab-1"

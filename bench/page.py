@@ -11,9 +11,9 @@ from pathlib import Path
 from playwright.sync_api import Page
 
 from bench.figures import Figure
-from cli.laboratory.cluster_programs import ensure_nomad
-from fleet.registry.database import open_registry
-from fleet.settings import Settings, load_settings
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.registry.database import open_registry
+from runtime.up.laboratory.cluster_programs import ensure_nomad
 from tests.support.agent import agent_settings
 from tests.support.browser import CHROMIUM, chromium
 from tests.support.mission_control import api_and_agent, sign_in, visit

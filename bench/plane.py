@@ -16,9 +16,9 @@ from types import FrameType
 import httpx
 
 from clients.prefect.access import PrefectAuth
-from fleet.host.polling import wait_until
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.machines.registry.database import Registry, open_registry
+from standalone.base.polling import wait_until
 
 START_SECONDS = 240
 STOP_SECONDS = 120

@@ -20,7 +20,7 @@ from agent_app.routing.router import Router
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.figures import Figure, markdown
-from tasks.local_expert.server import prefix_options
+from tasks.models.local.server import prefix_options
 from tests.conftest import free_port
 from tests.support.llama_server import LlamaServer, llama_server, wait_until_serving
 

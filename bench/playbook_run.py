@@ -16,11 +16,11 @@ from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet.host import processes
-from fleet.registry import machines
-from fleet.settings import CHECKOUT
-from fleet.states import MachineState
+from clients.prefect.responses import FINAL_STATES, FlowRun
+from fleet.base.processes import marked
+from fleet.home.settings import CHECKOUT
+from fleet.machines.registry import machines
+from fleet.machines.states import MachineState
 
 PLAY = CHECKOUT / "bench" / "play.yaml"
 EMPTY_PLAY = CHECKOUT / "bench" / "empty.yaml"
@@ -98,7 +98,7 @@ def _pair(plane: Plane, orchestrator: Prefect, play: Path, number: int) -> Pair:
 def _processor(plane: Plane) -> float:
     """CPU seconds of this process, the control plane, and their ended children."""
     home = str(plane.settings.home)
-    counted = [psutil.Process(), *processes.marked(processes.HOME_MARK, home)]
+    counted = [psutil.Process(), *marked.marked(marked.HOME_MARK, home)]
     return sum(sum(process.cpu_times()[:4]) for process in counted)
 
 
@@ -146,7 +146,7 @@ def _as_flow(plane: Plane, orchestrator: Prefect, play: Path) -> Duration:
 
 
 def _processes_of(run: FlowRun) -> list[psutil.Process]:
-    return processes.marked(processes.PREFECT_RUN_MARK, run.id)
+    return marked.marked(marked.PREFECT_RUN_MARK, run.id)
 
 
 # With SQLite, Prefect sometimes reports a locked database. The key prevents a second run.

@@ -15,7 +15,7 @@ from typing import Any
 
 from bench.figures import Figure
 from bench.random_gguf import WHOLE_30B, shape_of, write
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
 from tests.support.split_job import SplitJob, split_job
 
 _PART = 3

@@ -23,19 +23,19 @@ from bench.disk import Disk, disk_in
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in, wait_for
 from clients.prefect.client import Prefect
-from fleet.errors import UnknownMachine
-from fleet.host import processes
-from fleet.models import Job, Machine
-from fleet.registry import jobs, machines
-from fleet.registry.database import open_registry
-from fleet.settings import CHECKOUT, Settings
-from fleet.states import ACTIVE_JOB_STATES, MachineState
+from fleet.base.processes import marked
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.records import Job, Machine
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import open_registry
+from fleet.machines.states import ACTIVE_JOB_STATES, MachineState
 from lab import machine as laboratory
 from lab.machine_processes import find_processes
 from lab.processes import kill_and_wait
 from lab.store import list_records
 from lab.teardown import cleanup_leftovers
 from netboot.dispatch import job_control
+from standalone.base.errors import UnknownMachine
 
 _MACHINES = int(os.environ.get("MUSTER_BENCH_MACHINES", "5"))
 _READY_SECONDS = 1800.0
@@ -178,8 +178,8 @@ def _cut_all(settings: Settings, disk: Disk, up: int) -> None:
     records = list_records(settings)
     of_machines = [mark for one in records for mark in find_processes(settings, one).all()]
     disk.cut()
-    own = processes.marked(processes.HOME_MARK, str(settings.home))
-    processes.end([psutil.Process(up), *own], grace=10, at_once=True)
+    own = marked.marked(marked.HOME_MARK, str(settings.home))
+    marked.end([psutil.Process(up), *own], grace=10, at_once=True)
     kill_and_wait(of_machines, what="the machines")
     disk.repair()
     cleanup_leftovers(settings)

@@ -12,8 +12,8 @@ from pathlib import Path
 from urllib.parse import urlencode
 
 from bench.figures import Figure
-from fleet.host.namespaces import namespace_path
-from fleet.settings import Settings
+from fleet.base.host.namespaces import namespace_path
+from fleet.home.settings import Settings
 from lab import network, pc, pxe
 from lab.addresses import lab_names, lab_subnet
 from tests.support.pcs import PcStand, pc_stand

@@ -13,8 +13,8 @@ from typing import Any
 import numpy as np
 import yaml
 
-from fleet.models import Frozen
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.frozen import Frozen
+from fleet.home.settings import CHECKOUT, Settings
 from tasks.models import model_files
 
 SHAPES = CHECKOUT / "tests" / "data" / "model_shapes.yaml"

@@ -12,8 +12,8 @@ from bench.figures import Figure
 from bench.fresh_clone import TIMEOUT_SECONDS, Clone, cloned, first_start
 from bench.plane import wait_for
 from clients.prefect.client import Prefect
-from clients.prefect.models import FINAL_STATES
-from fleet.settings import load_settings
+from clients.prefect.responses import FINAL_STATES
+from fleet.home.settings import load_settings
 
 RELEASE = "cce39396"
 REPEATS = 3

@@ -14,7 +14,7 @@ from agent_app.memory.embedder import Embedder, LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.storage.store import Store
 from bench.figures import Figure
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 SETS = yaml.safe_load(Path(__file__).with_suffix(".yaml").read_bytes())
 _FILLER = {

@@ -20,7 +20,7 @@ from agent_app.memory.reference import compare
 from agent_app.routing.choose import Candidate, choose
 from agent_app.routing.rules import MARGIN, NEAR, Rule, by_similarity, load_rules, places, scores
 from bench.figures import Figure
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
 from tasks.models.export_embedder import export_embedder
 
 Way = Callable[["Question"], str]

@@ -6,8 +6,8 @@ import time
 from bench.callers import burst, enrol
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, wait_for
-from fleet.registry import jobs
-from fleet.states import ACTIVE_JOB_STATES
+from fleet.machines.registry import jobs
+from fleet.machines.states import ACTIVE_JOB_STATES
 
 AT_ONCE = (1, 2, 4, 8)
 MACHINES = 10

@@ -18,8 +18,8 @@ from agent_app.llm.experts import Expert, parse_experts
 from bench.conversation.player import player
 from bench.conversation.report import reply_lines
 from bench.conversation.scoring import Reply
-from fleet.models import Frozen
-from fleet.settings import load_settings
+from fleet.base.frozen import Frozen
+from fleet.home.settings import load_settings
 
 MIXED_TALK = Path(__file__).with_suffix(".yaml")
 _BARE = {"temperature": 0, "max_tokens": 80}

@@ -5,7 +5,7 @@ import asyncio
 from bench.callers import burst, enrol
 from bench.figures import Figure, percentile
 from bench.plane import Plane
-from fleet.registry import jobs
+from fleet.machines.registry import jobs
 
 MACHINES = 1000
 AT_ONCE = 100

@@ -22,9 +22,9 @@ from agent_app.intents.matcher import Matcher
 from agent_app.llm.experts import Expert
 from agent_app.llm.tool_json import read_arguments
 from bench.figures import Figure
-from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
-from fleet.models import Frozen
-from fleet.settings import CHECKOUT, load_settings
+from fleet.base.frozen import Frozen
+from fleet.home.settings import CHECKOUT, load_settings
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, read_status
 
 QUESTIONS = Path(__file__).with_name("tool_calls.yaml")
 TALK = "talk"
@@ -141,7 +141,7 @@ def local_expert() -> Iterator[tuple[Expert, str | None]]:
     with tempfile.TemporaryDirectory(prefix="muster-bench-") as home:
         settings = load_settings().model_copy(update={"home": Path(home)})
         process = subprocess.Popen(
-            [sys.executable, "-m", "cli.local_expert.serve"],
+            [sys.executable, "-m", "runtime.local_model.serve"],
             cwd=CHECKOUT,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,

@@ -20,7 +20,7 @@ from bench.conversation.player import player
 from bench.figures import Figure, markdown
 from bench.first_token import ANSWER_TOKENS, alone, local_server, with_agent
 from bench.planning import MODEL
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
 from tests.support.agent import Stage
 from tests.support.own_server import as_member
 

@@ -29,19 +29,20 @@ from pydantic import Field
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.results import Match
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.records import Caller, Risk, ToolResult
 from bench.conversation import report
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import add_fake_flow_tools
 from bench.figures import Figure, markdown, percentile
 from bench.talk import read_talk
 from clients.muster_api import MusterApi
-from fleet.errors import MusterError
-from fleet.keys import KeyRole
-from fleet.models import Frozen, Machine
-from fleet.schedules import parse_when
-from fleet.selection import select
-from fleet.settings import load_settings
+from fleet.base.frozen import Frozen
+from fleet.base.schedules import parse_when
+from fleet.home.keys import KeyRole
+from fleet.home.settings import load_settings
+from fleet.machines.records import Machine
+from fleet.machines.selection import select
+from standalone.base.errors import MusterError
 from tests.support.agent import Stage, agent_settings, meta_of, staged
 from tests.support.meaning import FLEET, JOBS, embedding_cache
 
@@ -214,7 +215,7 @@ async def recording_agent(
     with (
         tempfile.TemporaryDirectory(prefix="muster-bench-") as home,
         patch.object(MusterApi, "machines", AsyncMock(return_value=fleet)),
-        patch("fleet.configuration.job_templates.names", return_value=JOBS),
+        patch("fleet.cluster.jobs.templates.names", return_value=JOBS),
         patch("agent_app.conversation.meaning_model.MeaningModel.learn"),
     ):
         cache = await asyncio.to_thread(embedding_cache)

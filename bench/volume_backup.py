@@ -16,14 +16,14 @@ from functools import partial
 from pathlib import Path
 
 from bench.figures import Figure
-from fleet.backup import volume_status
+from fleet.backups import volume_status
 from fleet.cluster.volumes import Volume
 from lab.machine import console_command
 from lab.proxy_process import ensure_proxy
-from tasks.backup import setup
-from tasks.volumes.backup import store
-from tasks.volumes.folder import RemoteFolder
-from tasks.volumes.repository import VolumeRepository
+from tasks.backups import setup
+from tasks.backups.save_volumes import store
+from tasks.backups.volumes.folder import RemoteFolder
+from tasks.backups.volumes.repository import VolumeRepository
 from tests.support.cluster import Cluster, cluster_of
 from tests.support.volume_machines import register
 

@@ -11,10 +11,10 @@ if TYPE_CHECKING:
 
     from clients.cluster.nomad_jobs import Jobs
     from clients.ssh.shell import Shell
-    from fleet.cluster.deployments import Deployment, JobState
-    from fleet.models import Machine
-    from fleet.operations.models import MachineResult, Status
-    from fleet.settings import Settings
+    from fleet.cluster.jobs.deployments import Deployment, JobState
+    from fleet.home.settings import Settings
+    from fleet.machines.operations.results import MachineResult, Status
+    from fleet.machines.records import Machine
 
 T = TypeVar("T")
 

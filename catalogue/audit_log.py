@@ -16,18 +16,18 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet.audit import AuditEntry, AuditReport, Outcome, Requester
-from fleet.audit_spool import DEFERRED, AuditSpool
-from fleet.errors import MusterError
-from fleet.known_secrets import redactor
-from fleet.operations.models import MachineResult
-from fleet.registry import audit
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.applications.known_secrets import redactor
+from fleet.home.audit import AuditReport, Outcome, Requester
+from fleet.home.audit_spool import DEFERRED, AuditSpool
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import AuditEntry, MachineResult
+from fleet.machines.registry import audit
+from fleet.machines.registry.database import Registry
+from standalone.base.errors import MusterError
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
-    from clients.prefect.models import FlowRun
+    from clients.prefect.responses import FlowRun
 
 log = logging.getLogger(__name__)
 

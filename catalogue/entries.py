@@ -1,12 +1,10 @@
 """Find the catalogue's entries."""
 
 import importlib
-import pkgutil
 from functools import cache
 from pathlib import Path
 from typing import TypeVar
 
-from catalogue import subjects
 from catalogue.fact import Fact
 from catalogue.operation import Operation
 
@@ -15,8 +13,8 @@ T = TypeVar("T")
 
 def declared(kind: type[T]) -> list[T]:
     """All entries of this class in the subjects' files, in their order."""
-    names = (f"{subjects.__name__}.{each.name}" for each in pkgutil.iter_modules(subjects.__path__))
-    modules = map(importlib.import_module, names)
+    files = sorted(Path(__file__).parent.glob("*/[a-z]*.py"))
+    modules = (importlib.import_module(f"catalogue.{f.parent.name}.{f.stem}") for f in files)
     return [each for module in modules for each in vars(module).values() if isinstance(each, kind)]
 
 

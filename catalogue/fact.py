@@ -9,8 +9,8 @@ from catalogue.operation import Risk, Values
 from catalogue.panel import Panel
 from catalogue.parameters import Parameter, parameters_of
 from clients.ssh.shell import Shell
-from fleet.errors import ConfigurationFailed
-from fleet.messages import Text
+from fleet.base.messages import Text
+from standalone.base.errors import ConfigurationFailed
 
 Bytes = Annotated[int, "bytes"]
 """A row's field that tables show with a unit."""

@@ -12,16 +12,16 @@ from fnmatch import fnmatchcase
 from pathlib import PurePosixPath
 from urllib.parse import quote
 
+from catalogue.machines.previews.stored_data import StoredData
 from catalogue.operation import Disturbance, refusal
-from catalogue.stored_data import StoredData
 from clients.cluster.workload import Snapshot
-from fleet import data_disk
-from fleet.cluster.model_job_names import is_split, pool_words
+from fleet.base.messages import Text
+from fleet.cluster.impact import Allocation
+from fleet.cluster.jobs.model_names import is_split, pool_words
 from fleet.cluster.servers import failure_tolerance
 from fleet.cluster.status import ClusterStatus
-from fleet.messages import Text
-from fleet.operations.impact import Allocation
-from fleet.remote_text import sanitize
+from fleet.machines import data_disk
+from standalone.base.remote_text import sanitize
 
 Disturbances = Mapping[str, Disturbance]
 """By the name of the machine."""

@@ -7,11 +7,11 @@ from catalogue import guard
 from catalogue.operation import Operation, StateSteps, Values, finish, refusal
 from catalogue.requests import assess
 from catalogue.state import Record, State, StateActor
-from fleet.errors import MusterError
-from fleet.host import inventory
-from fleet.models import Machine
-from fleet.operations.models import MachineResult
-from fleet.registry import events, machines
+from fleet.cluster import inventory
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.records import Machine
+from fleet.machines.registry import events, machines
+from standalone.base.errors import MusterError
 
 
 def change(

@@ -8,7 +8,7 @@ from catalogue.operation import Operation
 from catalogue.plans import PLAN_TOOL, Step, results_of
 
 if TYPE_CHECKING:
-    from fleet.operations.models import MachineResult
+    from fleet.machines.operations.results import MachineResult
 
 
 def inverse_steps(

@@ -13,11 +13,11 @@ from pydantic import TypeAdapter
 from catalogue.fact import Bytes, Code, Content, Fact, Rows, State
 from catalogue.operation import Values
 from clients.ssh.shell import Shell
-from fleet.errors import ConfigurationFailed, MusterError, Unreachable
-from fleet.messages import Detail, Text, localized
-from fleet.models import Machine
-from fleet.settings import Settings
-from fleet.sizes import size_text
+from fleet.base.messages import Detail, Text, localized
+from fleet.base.sizes import size_text
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import ConfigurationFailed, MusterError, Unreachable
 
 MOST_ROWS = 200
 _LONGEST = 500

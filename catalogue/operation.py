@@ -11,16 +11,16 @@ from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
 from catalogue.parameters import FILLED_IN, Arg, Parameter, parameters_of
 from catalogue.state import Host, HostActor, Record, State, StateActor
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import Text, localized
+from fleet.base.messages import Text, localized
+from standalone.base.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
     from clients.cluster.nomad_jobs import Jobs
-    from fleet.backup.overview import BackupOverview
-    from fleet.cluster.deployments import JobState
-    from fleet.models import Machine
-    from fleet.operations.models import MachineResult
-    from fleet.settings import Settings
+    from fleet.backups.overview import BackupOverview
+    from fleet.cluster.jobs.deployments import JobState
+    from fleet.home.settings import Settings
+    from fleet.machines.operations.results import MachineResult
+    from fleet.machines.records import Machine
 
 T = TypeVar("T")
 _BASIS = Parameter("basis", str, Arg(FILLED_IN, pattern=r"\S+", internal=True, filled=True), "")
@@ -74,7 +74,7 @@ class Cluster:
 
     def backups(self) -> "BackupOverview":
         """The state of the backups. Only the API's has their list."""
-        from fleet.backup.overview import Listing, read  # noqa: PLC0415 - slow
+        from fleet.backups.overview import Listing, read  # noqa: PLC0415 - slow
 
         return self.read_backups() if self.read_backups else read(self.settings, Listing())
 
@@ -241,7 +241,7 @@ class Operation:
     def basis(self) -> tuple[Parameter, ...]:
         """The parameter for the state that its preview saw, if it changes a job or a machine.
 
-        The catalogue fills and checks it (fleet/cluster/basis.py); `steps` never gets it.
+        The catalogue fills and checks it (fleet/applications/basis.py); `steps` never gets it.
         """
         return (_BASIS,) if self.job_parameter or self.pins_machines else ()
 

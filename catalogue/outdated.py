@@ -5,8 +5,8 @@ from typing import Any
 
 from catalogue.operation import Operation
 from catalogue.requests import Arguments, acceptance, arguments_of
-from fleet.configuration import job_files
-from fleet.settings import Settings
+from fleet.applications import job_files
+from fleet.home.settings import Settings
 
 RENEWED = ("basis", "keeps_nomad")
 """The pins that describe the state, not the wish. A retry's preview pins them anew."""

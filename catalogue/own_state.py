@@ -12,7 +12,7 @@ from catalogue.state import State, StateActor
 if TYPE_CHECKING:
     from sqlalchemy.orm import Session
 
-    from fleet.models import Machine
+    from fleet.machines.records import Machine
 
 adapted = partial(operation, has_adapter=True, has_tool=False, needs_fleet=False)
 """Declares an operation whose command, route and tool are written by hand."""
@@ -31,7 +31,7 @@ Reference = Annotated[str, line("The machine's name or id.")]
 
 def machine_of(state: State, reference: str, pinned_id: str) -> "Machine":
     """Raises UnknownMachine, or InvalidRequest if the pinned machine has another name now."""
-    from fleet.registry import machines  # noqa: PLC0415 - slow
+    from fleet.machines.registry import machines  # noqa: PLC0415 - slow
 
     with state.registry.read() as session:
         found = machines.get(session, pinned_id or reference)

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from types import NoneType, UnionType
 from typing import Annotated, Any, Literal, get_args, get_origin
 
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
+from fleet.base.messages import localized
+from standalone.base.errors import InvalidRequest
 
 REQUIRED = inspect.Parameter.empty
 _JSON_TYPES = {str: "string", int: "integer", bool: "boolean", list: "array", dict: "object"}

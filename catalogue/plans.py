@@ -6,10 +6,10 @@ from functools import reduce
 from typing import TYPE_CHECKING, Any
 
 from catalogue.operation import Operation
-from fleet.messages import translate
+from fleet.base.messages import translate
 
 if TYPE_CHECKING:
-    from fleet.operations.models import MachineResult
+    from fleet.machines.operations.results import MachineResult
 
 PLAN_TOOL = "run_plan"
 PLAN_FLOW = "run-plan"

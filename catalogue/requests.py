@@ -16,21 +16,21 @@ from catalogue.situation import observe, room_notes
 from catalogue.state import Host, Record, State
 from clients.prefect.client import AsyncPrefect, Prefect
 from clients.prefect.failures import PREVIEW, WATCHED
-from clients.prefect.models import machine_tags
+from clients.prefect.responses import machine_tags
 from clients.ssh.shell import Shell
-from fleet import active
-from fleet.cluster import basis
-from fleet.errors import InvalidRequest, MusterError, Unreachable
-from fleet.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
-from fleet.models import Machine
-from fleet.remote_text import sanitize, show_command
-from fleet.schedules import describe_when, dump_when, load_when, next_run, parse_when
-from fleet.selection import select
-from fleet.settings import Settings
+from fleet.applications import basis
+from fleet.base.messages import LANGUAGES, Detail, Text, has_message, join_and, translate
+from fleet.base.schedules import describe_when, dump_when, load_when, next_run, parse_when
+from fleet.home import active
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.selection import select
+from standalone.base.errors import InvalidRequest, MusterError, Unreachable
+from standalone.base.remote_text import sanitize, show_command
 
 if TYPE_CHECKING:
-    from fleet.backup.overview import BackupOverview
-    from fleet.registry.database import Registry
+    from fleet.backups.overview import BackupOverview
+    from fleet.machines.registry.database import Registry
 
 Arguments = Mapping[str, Any]
 """A tool's arguments. Commands and forms use them too."""

@@ -7,8 +7,8 @@ from datetime import datetime
 from catalogue.operation import Disturbance
 from clients.cluster import workload
 from fleet.cluster import servers
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 
 def of_cluster(settings: Settings, fleet: Sequence[Machine]) -> dict[str, Disturbance]:

@@ -13,14 +13,14 @@ from typing import Annotated, Any, Literal, NoReturn
 
 from pydantic import BaseModel, Field, ValidationError
 
+from catalogue.machines.previews.stored_data import deletion
 from catalogue.operation import Change, Disturbance, Operation, Risk, Steps
 from catalogue.parameters import REQUIRED, Arg, Parameter
-from catalogue.stored_data import deletion
 from clients.ssh.shell import Shell
-from fleet.configuration.written import UndecodableText, read_written, read_yaml, yaml_value
-from fleet.errors import MusterError, SetupFailed
-from fleet.messages import Text
-from fleet.settings import CHECKOUT
+from fleet.base.messages import Text
+from fleet.base.written import UndecodableText, read_written, read_yaml, yaml_value
+from fleet.home.settings import CHECKOUT
+from standalone.base.errors import MusterError, SetupFailed
 
 _NAME = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
 _TAKEN = re.compile(

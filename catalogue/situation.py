@@ -11,19 +11,20 @@ from catalogue.guard import (
     touches_cluster,
     touches_data,
 )
-from catalogue.stored_data import stored_on
+from catalogue.machines.previews.stored_data import stored_on
 from clients.cluster import workload
 from clients.prefect.client import Prefect
 from clients.prefect.failures import NOT_RECORDED
 from clients.ssh.shell import Shell
-from fleet import flow_names
-from fleet.cluster import job_names, servers
-from fleet.errors import MusterError
-from fleet.messages import Text
-from fleet.models import Machine
-from fleet.room_overview import names_on
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.base.messages import Text
+from fleet.cluster import servers
+from fleet.cluster.jobs import names as job_names
+from fleet.home import flow_names
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
+from fleet.rooms.overview import names_on
+from standalone.base.errors import MusterError
 
 
 def observe(

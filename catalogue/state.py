@@ -7,10 +7,10 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from fleet.models import Machine
-    from fleet.operations.models import MachineResult
-    from fleet.registry.database import Registry
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
+    from fleet.machines.operations.results import MachineResult
+    from fleet.machines.records import Machine
+    from fleet.machines.registry.database import Registry
 
 
 @dataclass(frozen=True)
@@ -42,7 +42,7 @@ class HostActor:
 
     def result(self, subject: str, outcome: str, **more: Any) -> MachineResult:
         """A success. `subject` is `$machine` in the message `result-OUTCOME`."""
-        from fleet.operations.models import MachineResult  # noqa: PLC0415 - slow
+        from fleet.machines.operations.results import MachineResult  # noqa: PLC0415 - slow
 
         return MachineResult(machine=subject, status="ok", outcome=outcome, **more)
 

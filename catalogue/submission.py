@@ -25,14 +25,14 @@ from catalogue.requests import (
 )
 from catalogue.state import State, StateActor
 from clients.prefect.client import Prefect
-from clients.prefect.models import FlowRun, Schedule
-from fleet.audit import AuditReport, Requester, audited, english
-from fleet.errors import MusterError
-from fleet.host.inventory_groups import with_inventory_groups
-from fleet.operations.models import MachineResult
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from clients.prefect.responses import FlowRun, Schedule
+from fleet.home.audit import AuditReport, Requester, audited, english
+from fleet.home.settings import Settings
+from fleet.machines.ansible.inventory_groups import with_inventory_groups
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from standalone.base.errors import MusterError
 
 
 @dataclass(frozen=True)

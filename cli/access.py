@@ -15,17 +15,16 @@ import typer
 
 from catalogue.audit_log import AuditLog
 from cli.auditing import requester
-from cli.registry import registry
 from clients.ssh.application_files import RemotePath, ssh_to, volume_of
-from fleet import active
-from fleet.errors import InvalidRequest
-from fleet.host import privileges
-from fleet.host.ssh_options import write_known_hosts
-from fleet.messages import localized, translations
-from fleet.models import Machine
-from fleet.registry import machines
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.base.messages import localized, translations
+from fleet.home import active, privileges
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.ssh_options import write_known_hosts
+from runtime.opening import registry
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import sanitize
 
 _RSYNC = ("rsync", "--recursive", "--links", "--times", "--partial-dir=.rsync-partial", "-h")
 _OWNERS = ("--owner", "--group", "--numeric-ids")
@@ -71,7 +70,7 @@ def log_in(settings: Settings, machine: Machine, *command: str) -> None:
 
 def ensure_rsync() -> None:
     if not shutil.which("rsync"):
-        from fleet.host.packages import install_packages
+        from fleet.home.apt.packages import install_packages
 
         if os.geteuid() != 0 or not shutil.which("apt-get"):
             raise localized(InvalidRequest, "access-no-local-rsync")

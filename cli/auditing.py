@@ -10,9 +10,9 @@ import typer
 
 from catalogue.audit_log import defer
 from cli.control_node import handover
-from fleet.audit import AuditReport, Requester
-from fleet.configuration.product import COMMAND
-from fleet.settings import Settings
+from fleet.home.audit import AuditReport, Requester
+from fleet.home.settings import Settings
+from standalone.base.product import COMMAND
 
 _SECONDS = 120
 

@@ -21,16 +21,17 @@ from clients.errors import NotFound, ServiceUnreachable
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from clients.ssh.tunnel import forward
+from fleet.applications import records
+from fleet.applications.compose import addresses
+from fleet.applications.compose.application import Application, is_loopback
+from fleet.applications.compose.release import web_port
 from fleet.cluster import servers, volumes
-from fleet.cluster.deployments import JobState
-from fleet.compose import addresses, records
-from fleet.compose.application import Application, is_loopback
-from fleet.compose.release import web_port
-from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import atomic_write
-from fleet.host.ssh_options import proxy_command
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.cluster.jobs.deployments import JobState
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import proxy_command
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import InvalidRequest
 
 _UIS = {"nomad": 4646, "consul": 8500}
 _WEB_LABELS = ("http", "web", "ui", "www", "https")

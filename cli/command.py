@@ -9,7 +9,7 @@ from typer.core import TyperCommand, TyperOption
 from cli.completion import complete_machines
 from cli.grammar import DECLINED_WITH_ZERO, SUPERSEDED
 from cli.output import usage
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 AFTER_DASHES = "muster.after_dashes"
 """In a context's `meta`: how many words follow `--`, which the parser drops."""

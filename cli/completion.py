@@ -84,8 +84,8 @@ def complete_machines(ctx: Any, incomplete: str) -> list[Any]:
 
 def _names() -> list[str]:
     """Pressing Tab neither prints an error nor creates a home."""
-    from cli.registry import registry, settings
-    from fleet.registry import machines
+    from fleet.machines.registry import machines
+    from runtime.opening import registry, settings
 
     with suppress(Exception):
         loaded = settings()

@@ -12,22 +12,22 @@ from typing import Any
 import typer
 from rich.filesize import decimal
 
-from catalogue import deploying
+from catalogue.applications.deploy import deploy_expert
+from catalogue.applications.previews import deploying
 from catalogue.operation import Cluster
-from catalogue.subjects.deploy import deploy_expert
 from catalogue.submission import Submitted
 from cli import access
 from cli.operation_run import follow_log, submit
-from cli.registry import known_machines
-from clients.ssh.files_member import size_of
+from fleet.applications import records
+from fleet.applications.compose.folders import MAX_BYTES, OnDisk
+from fleet.applications.compose.source import MAX_FILES
+from fleet.applications.job_files import JobFile
+from fleet.base.messages import localized, translate
 from fleet.cluster import volumes
-from fleet.compose import records
-from fleet.compose.folders import MAX_BYTES, OnDisk
-from fleet.compose.source import MAX_FILES
-from fleet.configuration.job_files import JobFile
-from fleet.errors import InvalidRequest
-from fleet.messages import localized, translate
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from runtime.opening import known_machines
+from standalone.base.errors import InvalidRequest
+from standalone.member.application_files import size_of
 
 
 @dataclass

@@ -11,12 +11,12 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from catalogue.operation import Operation
 from catalogue.requests import Arguments, Request, flow_parameters
-from cli.flow_run import run_to_end
 from cli.operation_run import follow_log, submit
-from cli.output.render import print_json
-from cli.registry import known_machines, settings_for_machines
-from fleet.cluster.plan_digest import DIGEST_ARTIFACT
-from fleet.errors import MusterError
+from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT
+from runtime.opening import known_machines, settings_for_machines
+from runtime.terminal.flow_run import run_to_end
+from runtime.terminal.render import print_json
+from standalone.base.errors import MusterError
 
 Artifacts = dict[str | None, Any]
 

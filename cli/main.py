@@ -16,12 +16,12 @@ from typer.models import CommandInfo
 from cli import completion
 from cli.control_node.handover import hand_over
 from cli.grammar import DECLARED_AS
-from cli.output.failure import host_error, print_failure
-from cli.output.next_command import suggest_next_command
 from cli.top_group import TopGroup
 from cli.tree import Declared, arrange, commands_in
-from fleet.configuration.product import IS_INSTALLED
-from fleet.errors import MusterError
+from runtime.terminal.failure import host_error, print_failure
+from runtime.terminal.next_command import suggest_next_command
+from standalone.base.errors import MusterError
+from standalone.base.product import IS_INSTALLED
 
 if TYPE_CHECKING:
     from pydantic_core import ErrorDetails
@@ -32,8 +32,8 @@ _COMMANDS = {
     "status": "commands.status.status",
     "init": "commands.init.init",
     "ansible": "commands.ansible.ansible",
-    "test": "dev.test.test",
-    "bench": "dev.bench.bench",
+    "test": "commands.test.test",
+    "bench": "commands.bench.bench",
     "chat": "commands.chat.chat",
     "talk": "commands.talk.talk",
     "sign-in": "commands.sign_in.sign_in",
@@ -78,7 +78,7 @@ if IS_INSTALLED:  # a package has no tests
 
 def _print_version(context: typer.Context, wanted: bool) -> None:
     if wanted and not context.resilient_parsing:
-        from fleet.configuration.product import version
+        from standalone.base.product import version
 
         typer.echo(f"Muster {version().partition('+')[0]}")
         raise typer.Exit

@@ -15,16 +15,16 @@ from catalogue.operation import Operation
 from catalogue.requests import Request, flow_parameters, title
 from catalogue.submission import Submission, Submitted
 from cli.auditing import requester
-from cli.flow_run import RunFailed, artifacts, follow
-from cli.output.render import print_json
-from cli.registry import registry, settings_for_machines
 from clients.prefect.client import Prefect
-from clients.prefect.models import FlowRun
-from fleet.error_details import details_last
-from fleet.errors import MusterError, PreviewOutdated
-from fleet.messages import translate
-from fleet.operations.models import MachineResult, read_results
-from fleet.settings import Settings
+from clients.prefect.responses import FlowRun
+from fleet.base.error_details import details_last
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import MachineResult, read_results
+from runtime.opening import registry, settings_for_machines
+from runtime.terminal.flow_run import RunFailed, artifacts, follow
+from runtime.terminal.render import print_json
+from standalone.base.errors import MusterError, PreviewOutdated
 
 T = TypeVar("T")
 _MOST_PREVIEWS = 3

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 
-from cli.flow_run import short_id
 from clients.prefect.client import Prefect
 from clients.prefect.deployments import PAGE
 from clients.prefect.failures import NOT_RECORDED, PREVIEW
-from clients.prefect.models import FAILED_STATES, MACHINE_TAG, FlowRun
-from fleet.errors import InvalidRequest
+from clients.prefect.responses import FAILED_STATES, MACHINE_TAG, FlowRun
+from runtime.terminal.flow_run import short_id
+from standalone.base.errors import InvalidRequest
 
 _SEARCHED = 2000
 _SHORTEST_ID = 4

@@ -11,7 +11,7 @@ from cli.grammar import YIELD_TO_OWNER
 from cli.groups import Group
 from cli.output.help_text import OVERVIEW
 from cli.output.usage import summary
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 
 class TopGroup(Group):
@@ -51,7 +51,7 @@ def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:
     from catalogue.entries import all_operations
     from catalogue.site import read_operations
     from cli.commands.operations import command_of
-    from fleet.settings import load_settings
+    from fleet.home.settings import load_settings
 
     try:
         site = ctx.params.get("site") or load_settings().site
@@ -68,7 +68,7 @@ def _may_have_operations(ctx: Any) -> bool:
     """A guess without the settings, whose import would double the time of --help."""
     import tomllib
 
-    from fleet.configuration.site import find_site
+    from fleet.home.configuration.site import find_site
 
     named = ctx.params.get("site") or os.environ.get("MUSTER_SITE")
     try:

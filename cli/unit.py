@@ -9,20 +9,20 @@ import os
 import sys
 from datetime import UTC, datetime
 
-from cli.up import control_plane
-from cli.up.migrate_registry import make_registry
-from cli.up.preflight import make_folders
 from clients import lego
 from clients.http_check import answers
-from fleet.backup.contents import refuse_unfinished_restore
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.polling import Activity, wait_until
-from fleet.host.processes import with_words
-from fleet.host.stall_timeout import activity_of
-from fleet.pki.authority import authority_of, ensure, server_names
-from fleet.pki.page import ensure_page
-from fleet.settings import CHECKOUT, Settings, load_settings
-from tasks.ssh import ensure_operator_key
+from fleet.backups.contents import refuse_unfinished_restore
+from fleet.base.processes.marked import with_words
+from fleet.base.processes.stall_timeout import activity_of
+from fleet.home.pki.authority import authority_of, ensure, server_names
+from fleet.home.pki.page import ensure_page
+from fleet.home.settings import CHECKOUT, Settings, load_settings
+from runtime.up import control_plane
+from runtime.up.migrate_registry import make_registry
+from runtime.up.preflight import make_folders
+from standalone.base.errors import MusterError, SetupFailed
+from standalone.base.polling import Activity, wait_until
+from tasks.machines.ssh import ensure_operator_key
 
 _ANSWER_SECONDS = 30.0
 

@@ -3,9 +3,9 @@
 import ssl
 from pathlib import Path
 
-from fleet.errors import SetupFailed
-from fleet.pki.authority import authority_of
-from fleet.settings import Settings
+from fleet.home.pki.authority import authority_of
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 
 def own_ca_file(settings: Settings) -> Path | None:

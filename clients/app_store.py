@@ -19,16 +19,16 @@ from typing import IO
 
 import httpx
 
-from fleet.compose.folders import MAX_BYTES
-from fleet.errors import InvalidRequest, MusterError, SetupFailed
-from fleet.host import locks
-from fleet.host.atomic_files import atomic_write
-from fleet.messages import Text, localized
-from fleet.plain_text import one_line
-from fleet.settings import Settings
-from fleet.store import listing
-from fleet.store.entries import Entry, entry_of
-from fleet.store.listing import Listing
+from fleet.applications.compose.folders import MAX_BYTES
+from fleet.applications.store import listing
+from fleet.applications.store.entries import Entry, entry_of
+from fleet.applications.store.listing import Listing
+from fleet.base.messages import Text, localized
+from fleet.base.plain_text import one_line
+from fleet.home.settings import Settings
+from standalone.base import locks
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
 CASAOS = "https://cdn.jsdelivr.net/gh/IceWhaleTech/CasaOS-AppStore@gh-pages/store/main.zip"
 MAX_ZIP_BYTES = 300 << 20

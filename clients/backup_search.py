@@ -13,15 +13,17 @@ from pathlib import Path
 from typing import Any
 
 from clients.ssh.compose import RELEASE
-from clients.ssh.files_member import mounts_of
 from clients.volume_backups import VolumeBackups, VolumeRestic
-from fleet.backup.container_paths import ContainerPaths, Mount
-from fleet.backup.volume_backups import BackupEntry, BackupFolder, VolumeBackup
-from fleet.compose import left_out, records, sharing
-from fleet.errors import BackupFailed, InvalidRequest
-from fleet.messages import localized, translate
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.applications import records, sharing
+from fleet.applications.compose import left_out
+from fleet.backups import folder_users
+from fleet.backups.container_paths import ContainerPaths, Mount
+from fleet.backups.volume_backups import BackupEntry, BackupFolder, VolumeBackup
+from fleet.base.messages import localized, translate
+from fleet.home.settings import Settings
+from standalone.base.errors import BackupFailed, InvalidRequest
+from standalone.base.remote_text import sanitize
+from standalone.member.application_files import mounts_of
 
 MOST_ENTRIES = 500
 _AT_ONCE, _MOST_LISTED = 4, 10
@@ -48,7 +50,7 @@ def release_in(repository: VolumeBackups, backup: VolumeBackup) -> str:
 
 def elsewhere(settings: Settings, name: str) -> dict[str, str]:
     """The folders that an application shares and another backs up, each with that one's name."""
-    shared = sharing.shared_by(sharing.read(settings), name)
+    shared = sharing.shared_by(folder_users.read(settings), name)
     return {each.path: each.keeper for each in shared if each.keeper not in {"", name}}
 
 

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
-from fleet.errors import SetupFailed
-from fleet.host import locks
-from fleet.host.async_tasks import run_blocking
-from fleet.settings import Settings
+from fleet.base.processes.async_tasks import run_blocking
+from fleet.home.settings import Settings
+from standalone.base import locks
+from standalone.base.errors import SetupFailed
 
 _DOWNLOAD_SECONDS = 600
 

@@ -5,7 +5,7 @@ import socket
 import struct
 import time
 
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 _CLIENT_PORT, _SERVER_PORT = 68, 67
 _COOKIE = b"\x63\x82\x53\x63"

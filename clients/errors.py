@@ -8,7 +8,7 @@ MusterError
     └── Conflict        another client was faster, or the current state does not allow it
 """
 
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 
 class ServiceUnreachable(MusterError):

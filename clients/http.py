@@ -16,7 +16,7 @@ import httpx
 from pydantic import TypeAdapter, ValidationError
 
 from clients.errors import ServiceUnreachable, refusal
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 P = ParamSpec("P")
 T = TypeVar("T")

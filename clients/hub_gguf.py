@@ -7,8 +7,8 @@ from pathlib import PurePosixPath
 
 from clients import model_hub
 from clients.model_hub import HubFile
-from fleet.errors import InvalidRequest
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest
 
 HUB_NAME = r"(?:(?:https://)?(?:hf|huggingface)\.co/)?(\w[\w.-]*/\w[\w.-]*)/?(?::([\w.-]+))?"
 """A model on the hub: `OWNER/REPO[:QUANT]`, also as Ollama writes it or as its page's address."""

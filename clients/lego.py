@@ -5,15 +5,15 @@ import re
 from datetime import datetime
 from urllib.parse import quote_plus, urlsplit
 
-from fleet.errors import SetupFailed
-from fleet.failure_output import cause_in
-from fleet.host import locks
-from fleet.host.atomic_files import atomic_write
-from fleet.host.children import run_child
-from fleet.pki import public
-from fleet.pki.authority import authority_of
-from fleet.redaction import Redactor
-from fleet.settings import Settings
+from fleet.base.processes.children import run_child
+from fleet.home.pki import public
+from fleet.home.pki.authority import authority_of
+from fleet.home.settings import Settings
+from standalone.base import locks
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed
+from standalone.base.failure_output import cause_in
+from standalone.base.redaction import Redactor
 
 # Providers of Debian's lego that need nothing but one token.
 TOKEN_VARIABLES = {

@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterator
 # zeroconf re-exports these classes, but leaves them out of `__all__`.
 from zeroconf import DNSIncoming, DNSOutgoing, DNSQuestion
 
-from fleet.host.addresses import is_in_subnet_of
+from fleet.base.host.addresses import is_in_subnet_of
 
 GROUP = ("224.0.0.251", 5353)
 _TYPE_A, _TYPE_PTR, _CLASS_IN = 1, 12, 1

@@ -17,10 +17,10 @@ import huggingface_hub as hub
 from pydantic import Field
 
 from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.checksums import sha256_of
-from fleet.models import Frozen
-from fleet.settings import Settings
+from fleet.base.checksums import sha256_of
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError, SetupFailed
 
 Progress = Callable[[str, int | None], None]
 T = TypeVar("T")

@@ -15,25 +15,33 @@ from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
 from clients.errors import NotFound, Refused, ServiceUnreachable, refusal
 from clients.http import Async
-from fleet.audit import REQUESTER_HEADER, AuditEntry, AuditReport, Requester
-from fleet.backup.overview import BackupContents, BackupOverview
-from fleet.backup.repository import Repository
-from fleet.backup.volume_backups import BackupFolder
-from fleet.cluster.servers import LABEL, SERVER
-from fleet.conditions.model import Mute, Status
-from fleet.disk_choice import InstallRequest, NewPc
-from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
-from fleet.errors import MusterError
-from fleet.first_steps import Progress
-from fleet.hardware import Hardware
-from fleet.health.disk_history import DiskHistory
-from fleet.health.limits import ALL, Limit
-from fleet.health.models import Delivery, FleetRow, History, MachineHealth, NotificationSetup
-from fleet.messages import either, localized
-from fleet.models import DiskSelector, Event, Frozen, Grant, InstallStatus, Job, Machine
-from fleet.names import near_names
-from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
-from fleet.settings import Settings
+from fleet.backups.overview import BackupContents, BackupOverview
+from fleet.backups.repository import Repository
+from fleet.backups.volume_backups import BackupFolder
+from fleet.base.frozen import Frozen
+from fleet.base.messages import either, localized
+from fleet.base.names import near_names
+from fleet.health.conditions import Mute, Status
+from fleet.health.first_steps import Progress
+from fleet.home.audit import REQUESTER_HEADER, AuditReport, Requester
+from fleet.home.editable.views import Change, Difference, Edit, Proposal, Setting
+from fleet.home.settings import Settings
+from fleet.machines.cluster_label import LABEL, SERVER
+from fleet.machines.hardware import Hardware
+from fleet.machines.installation.disk_choice import InstallRequest, NewPc
+from fleet.machines.limits import ALL, Limit
+from fleet.machines.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
+from fleet.machines.operations.results import AuditEntry
+from fleet.machines.readings.disk_history import DiskHistory
+from fleet.machines.readings.records import (
+    Delivery,
+    FleetRow,
+    History,
+    MachineHealth,
+    NotificationSetup,
+)
+from fleet.machines.records import DiskSelector, Event, Grant, InstallStatus, Job, Machine
+from standalone.base.errors import MusterError
 
 _TIMEOUT_SECONDS = 15.0
 # The first stick may wait for the boot files.

@@ -31,19 +31,19 @@ from clients.restic_errors import (
 )
 from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
 from clients.restic_program import ensure_restic
-from fleet.backup import interruption, local
-from fleet.backup.choice import Dated, is_future
-from fleet.backup.contents import MANIFEST, Manifest
-from fleet.backup.overview import StoredBackup
-from fleet.backup.repository import Repository, SftpLogin
-from fleet.backup.schedule import retention
-from fleet.errors import BackupFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.ssh_options import proxy_command
-from fleet.host.stall_timeout import killed_when_stalled
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.backups import interruption, local
+from fleet.backups.choice import Dated, is_future
+from fleet.backups.contents import MANIFEST, Manifest
+from fleet.backups.overview import StoredBackup
+from fleet.backups.repository import Repository, SftpLogin
+from fleet.backups.schedule import retention
+from fleet.base.frozen import Frozen
+from fleet.base.processes.stall_timeout import killed_when_stalled
+from fleet.home.settings import Settings
+from fleet.machines.ssh_options import proxy_command
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import BackupFailed
+from standalone.base.remote_text import sanitize
 
 # Muster reads and deletes only snapshots with this tag, so a repository can hold other data too.
 _TAG = "muster-home"
@@ -246,7 +246,7 @@ class Restic:
         self._run("restore", "--no-lock", "--verify", f"--target={folder}", stored)
 
     def _is_retired(self) -> bool:
-        from fleet.backup.keeper_address import is_retired  # noqa: PLC0415 - SQLAlchemy is slow
+        from fleet.backups.keeper_address import is_retired  # noqa: PLC0415 - SQLAlchemy is slow
 
         return bool(self.repository.sftp and is_retired(self._settings, self.repository.sftp))
 
@@ -387,7 +387,7 @@ def _started(
 
 def sftp_option(settings: Settings, login: SftpLogin, folder: Path) -> str:
     """Write the kit's key and host keys to a private folder; return the option that uses them."""
-    from fleet.backup.keeper_address import present_host  # noqa: PLC0415 - SQLAlchemy is slow
+    from fleet.backups.keeper_address import present_host  # noqa: PLC0415 - SQLAlchemy is slow
 
     host = present_host(settings, login)
     options = {

@@ -3,11 +3,11 @@
 import json
 import re
 
-from fleet.backup.repository import Repository, host_of, is_off
-from fleet.error_details import with_details
-from fleet.errors import BackupFailed
-from fleet.redaction import Redactor
-from fleet.remote_text import sanitize
+from fleet.backups.repository import Repository, host_of, is_off
+from fleet.base.error_details import with_details
+from standalone.base.errors import BackupFailed
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 TIMED_OUT, NO_SPACE = "timed out", "no space left"
 _MAX_CAUSE = 400

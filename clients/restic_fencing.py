@@ -1,4 +1,5 @@
-"""Keep the active Muster's term (`fleet/active.py`) in a backup repository; look for a later one.
+"""Keep the active Muster's term (`fleet/home/active.py`) in a backup repository; look for a later
+one.
 
 A term is a tag of a tiny snapshot. So every kind of repository can hold it, and only the password's
 holder can write it. Listings, retention and copies select by other tags.
@@ -11,10 +12,10 @@ import tempfile
 from contextlib import suppress
 
 from clients.restic import Restic
-from fleet import active
-from fleet.active import Term
-from fleet.backup import status
-from fleet.errors import BackupFailed
+from fleet.backups import status
+from fleet.home import active
+from fleet.home.active import Term
+from standalone.base.errors import BackupFailed
 
 logger = logging.getLogger(__name__)
 

@@ -5,8 +5,8 @@ import shutil
 from pathlib import Path
 
 from clients.conda_forge import from_conda_forge
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 VERSION = "0.18.1"  # as in Debian 13
 _SHA256 = "1e2d4fe6361205cc1e40282284fe616f504999368f5bed1a5791b670a63f451c"

@@ -8,8 +8,8 @@ from urllib.parse import urlsplit
 
 from pydantic import ValidationError
 
-from fleet.conditions.model import Status
-from fleet.settings import Settings
+from fleet.health.conditions import Status
+from fleet.home.settings import Settings
 
 _TIMEOUT_SECONDS = 15
 

@@ -20,16 +20,16 @@ from clients.repository_files.sftp import SftpFiles
 from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic, answering
 from clients.restic_errors import RepositoryFull
 from clients.restic_keys import quick_key
-from fleet.backup import status
-from fleet.backup.choice import best_first
-from fleet.backup.repository import Repository, repository_of
-from fleet.backup.volume_backups import BackupEntry, VolumeBackup, inner_path, share_to_check
-from fleet.backup.volume_repositories import of_volume
+from fleet.applications.compose.left_out import is_source
+from fleet.backups import status
+from fleet.backups.choice import best_first
+from fleet.backups.repository import Repository, repository_of
+from fleet.backups.volume_backups import BackupEntry, VolumeBackup, inner_path, share_to_check
+from fleet.backups.volume_repositories import of_volume
 from fleet.cluster.volumes import Volume
-from fleet.compose.left_out import is_source
-from fleet.errors import BackupFailed, InvalidRequest, SetupFailed
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import BackupFailed, InvalidRequest, SetupFailed
+from standalone.base.remote_text import sanitize
 
 _ARCHIVE, _PADDING = "/volume.tar", 10240
 _LEFT_OUT_TAG = "without:"

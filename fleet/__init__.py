@@ -2,6 +2,6 @@
 
 import os
 
-from fleet.telemetry import TELEMETRY_OFF
+from fleet.base.telemetry import TELEMETRY_OFF
 
 os.environ.update(TELEMETRY_OFF)

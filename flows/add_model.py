@@ -6,8 +6,8 @@ from prefect.logging import get_run_logger
 from pydantic import Field
 
 from clients import hub_gguf
-from flows.build_netboot_assets import logged_progress
 from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.progress import logged_progress
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
 from tasks.models.add_model import add

@@ -8,7 +8,7 @@ from pathlib import Path
 from prefect.logging import get_run_logger
 
 from clients.cluster.backups import save
-from fleet.backup.overview import cluster_folder
+from fleet.backups.overview import cluster_folder
 from fleet.cluster import credentials, servers
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run

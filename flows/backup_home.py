@@ -6,16 +6,17 @@ from functools import partial
 from prefect.logging import get_run_logger
 from prefect.runtime import flow_run
 
-from fleet.backup import contents, schedule, status, wanted
-from fleet.backup.local import is_standard
-from fleet.backup.repository import is_configured
-from fleet.host import locks
+from fleet.backups import contents, schedule, status
+from fleet.backups.local import is_standard
+from fleet.backups.repository import is_configured
+from fleet.home import backup_wanted
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from tasks.backup import local, second
-from tasks.backup.save import save
-from tasks.volumes.backup import save_volumes
+from standalone.base import locks
+from tasks.backups import local, second
+from tasks.backups.save import save
+from tasks.backups.save_volumes import save_volumes
 
 
 @lifecycle_flow(name="backup-home")
@@ -32,7 +33,7 @@ def backup_home() -> str:
         return "Another backup or a restore is running. This backup is made up afterwards."
     last, now = status.read(run.settings.home).saved_at, datetime.now(UTC)
     # If a scheduled backup is due, this one stands in for it.
-    is_extra = wanted.TAG in flow_run.tags and not schedule.is_due(run.settings, last, now)
+    is_extra = backup_wanted.TAG in flow_run.tags and not schedule.is_due(run.settings, last, now)
     prunes = not is_extra and (
         not adapts or schedule.is_due(run.settings, last, now, schedule.DAILY)
     )

@@ -3,15 +3,15 @@
 from prefect.logging import get_run_logger
 
 from fleet.cluster import volumes
-from fleet.errors import BackupFailed
 from flows.place_volume import VolumeName
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from tasks.backup.second import copy_volume
-from tasks.volumes import first_backup
-from tasks.volumes.backup import save_volume
+from standalone.base.errors import BackupFailed
+from tasks.backups import first_backup
+from tasks.backups.save_volumes import save_volume
+from tasks.backups.second import copy_volume
 
 
 @lifecycle_flow(name="backup-volume", flow_run_name="{name}")

@@ -10,23 +10,23 @@ from prefect.logging import get_run_logger
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
 from fleet.cluster import servers
-from fleet.configuration import job_templates
-from fleet.configuration.files import config_file
-from fleet.errors import InvalidRequest, MusterError
-from fleet.host import control_node
-from fleet.host.control_node import own_member
-from fleet.models import Machine
-from fleet.settings import CHECKOUT, Settings
+from fleet.cluster.jobs import templates
+from fleet.home import control_node
+from fleet.home.configuration.files import config_file
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.own_computer import own_member
+from fleet.machines.records import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps.better_model import offer_better_model
-from flows.steps.bootstrap_model import serve_model
-from flows.steps.cluster_jobs import on_jobs, redactor
-from flows.steps.join_cluster import play
+from flows.steps.cluster.jobs import on_jobs, redactor
+from flows.steps.cluster.join import play
+from flows.steps.models.better_model import offer_better_model
+from flows.steps.models.bootstrap_model import serve_model
+from standalone.base.errors import InvalidRequest, MusterError
+from tasks.base.retry import Log
+from tasks.cluster.deployment import deploy
 from tasks.models import speech_files
-from tasks.nomad.deployment import deploy
-from tasks.retry import Log
 
 _JOB = "pipecatapp"
 _PLAYBOOK = "cluster_agent.yaml"
@@ -58,7 +58,7 @@ def bootstrap_agent() -> str:
 
 def run_agent(run: Run, here: Machine, log: Log) -> str:
     """Deploy the agent's Nomad job and hand over to it. The caller holds the machine's lock."""
-    text = job_templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
+    text = templates.render_own(run.settings.site, _JOB, _variables(run.settings, here))
     redact = redactor(run)
     try:
         run_step(

@@ -9,15 +9,16 @@ from pydantic import Field
 from clients.cluster.connection import present
 from fleet.cluster import credentials
 from fleet.cluster import servers as cluster
-from fleet.errors import MusterError
-from fleet.host.control_node import own_member
+from fleet.machines.cluster_label import CLIENT
+from fleet.machines.own_computer import own_member
 from flows.bootstrap_agent import run_agent
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps.better_model import offer_better_model
-from flows.steps.bootstrap_model import serve_model
-from flows.steps.join_cluster import form_cluster, verify_consul, wait_for_leader
+from flows.steps.cluster.join import form_cluster, verify_consul, wait_for_leader
+from flows.steps.models.better_model import offer_better_model
+from flows.steps.models.bootstrap_model import serve_model
+from standalone.base.errors import MusterError
 
 
 @lifecycle_flow(name="build-cluster")
@@ -48,7 +49,7 @@ def build_cluster(
         for machine in away:
             log.warning("%s does not answer, and joins when it starts next", machine.name)
         replaced = [m for m in away if cluster.is_server(m) and m.id not in staying]
-        run.records.label({machine.id: cluster.CLIENT for machine in replaced})
+        run.records.label({machine.id: CLIENT for machine in replaced})
         told = form_cluster(run, choices, log)
         if here := own_member([choice.machine for choice in choices]):
             try:

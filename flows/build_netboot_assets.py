@@ -1,19 +1,16 @@
 """Build the files that PCs boot and install from, and make them live."""
 
-import time
-from collections.abc import Callable
 from typing import Any
 
 from prefect.logging import get_run_logger
 
 from flows.runtime.hooks import lifecycle_flow
+from flows.runtime.progress import logged_progress
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from tasks.assets.netboot_build import Outcome, build_assets
-from tasks.retry import Log
+from tasks.machines.assets.netboot_build import Outcome, build_assets
 
 ASSETS_BUILT = "assets-built"
-_TELL_EVERY = 5.0
 
 
 @lifecycle_flow(name="build-netboot-assets")
@@ -29,21 +26,6 @@ def build_netboot_assets() -> str:
     if outcome.built or outcome.switched:
         run.records.note_fleet(ASSETS_BUILT, outcome.describe(), figures_of(outcome))
     return outcome.id
-
-
-def logged_progress(log: Log, clock: Callable[[], float] = time.monotonic) -> Callable[..., None]:
-    """A callback that logs each new step at once, and percentages every few seconds."""
-    told, last = clock() - _TELL_EVERY, ""
-
-    def progress(what: str, percent: int | None) -> None:
-        nonlocal told, last
-        is_due = (percent or 0) >= 100 or clock() - told >= _TELL_EVERY  # noqa: PLR2004
-        if what != last if percent is None else is_due:
-            log.info("%s%s", what, "" if percent is None else f" ({percent} %)")
-            told = clock()
-        last = what
-
-    return progress
 
 
 def figures_of(outcome: Outcome) -> dict[str, Any]:

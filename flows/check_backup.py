@@ -2,12 +2,12 @@
 
 from prefect.logging import get_run_logger
 
-from fleet.backup.repository import is_configured
+from fleet.backups.repository import is_configured
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
 from flows.runtime.step import run_step
-from tasks.backup import second
-from tasks.backup.fetch import check
+from tasks.backups import second
+from tasks.backups.fetch import check
 
 
 @lifecycle_flow(name="check-backup")

@@ -12,22 +12,21 @@ from clients.cluster import connection as asked
 from clients.cluster import programs, runner_updates
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import Refused, ServiceUnreachable
-from fleet import todo
-from fleet.cluster import clocks, credentials, failed_repairs, signing_keys, upgrades, volumes
+from fleet.applications.job_history import history_of
+from fleet.cluster import clocks, credentials, signing_keys, upgrades, volumes
 from fleet.cluster import servers as cluster
-from fleet.cluster.failed_repairs import FailedRepair
-from fleet.cluster.job_history import history_of
 from fleet.cluster.status import ClusterStatus, Finding
-from fleet.errors import InvalidRequest, MusterError, Unreachable
-from fleet.models import Machine
+from fleet.health import failed_repairs
+from fleet.health.failed_repairs import FailedRepair
+from fleet.home import todo
+from fleet.machines.cluster_label import CLIENT, LABEL
+from fleet.machines.records import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step, step
-from flows.steps import reconcile
-from flows.steps.better_model import offer_better_model
-from flows.steps.cluster_jobs import on_jobs
-from flows.steps.expert_repair import repair_models, repair_pools
-from flows.steps.join_cluster import (
+from flows.steps.applications import reconcile
+from flows.steps.cluster.jobs import on_jobs
+from flows.steps.cluster.join import (
     CERTIFICATES,
     PLAYBOOK,
     form_cluster,
@@ -35,10 +34,13 @@ from flows.steps.join_cluster import (
     play,
     wait_for_votes,
 )
-from flows.steps.stray_voters import expel_strays, revoke_lost
-from tasks.retry import Log
-from tasks.volumes.applications import certify
-from tasks.volumes.names import shadowing
+from flows.steps.cluster.stray_voters import expel_strays, revoke_lost
+from flows.steps.models.better_model import offer_better_model
+from flows.steps.models.repair import repair_models, repair_pools
+from standalone.base.errors import InvalidRequest, MusterError, Unreachable
+from tasks.applications.names import shadowing
+from tasks.applications.volumes import certify
+from tasks.base.retry import Log
 
 _FLOW = "check-cluster"
 _CLOCKS = "clocks.yaml"
@@ -112,13 +114,13 @@ def _outcome(run: Run, status: ClusterStatus, texts: Sequence[str], log: Log) ->
 def _join_new_machines(run: Run, log: Log) -> bool:
     """Join the machines that became ready while the cluster was forming."""
     known = cluster.candidates(run.records.fleet())
-    new = [machine for machine in known if cluster.LABEL not in machine.labels]
+    new = [machine for machine in known if LABEL not in machine.labels]
     if not new:
         return False
     with _held(run, new, log) as held:
-        here = [each for each in cluster.candidates(held) if cluster.LABEL not in each.labels]
+        here = [each for each in cluster.candidates(held) if LABEL not in each.labels]
         if here:
-            run.records.label({machine.id: cluster.CLIENT for machine in here})
+            run.records.label({machine.id: CLIENT for machine in here})
             join_cluster(run, [machine.name for machine in here], log)
     return bool(here)
 

@@ -5,28 +5,28 @@ from functools import partial
 
 from prefect.logging import get_run_logger
 
-from catalogue.deploying import review
+from catalogue.applications.previews.deploying import review
 from catalogue.operation import Disturbance
-from fleet.backup import kit_copy
-from fleet.cluster import job_names, job_secrets
-from fleet.cluster.basis import admitted
-from fleet.cluster.deployments import Deployment, Plan
-from fleet.cluster.plan_digest import require_approved
-from fleet.compose import activity
-from fleet.configuration import job_files
-from fleet.configuration.job_files import JobFile
-from fleet.errors import InvalidRequest, StillStarting
-from fleet.operations import drains
+from fleet.applications import activity, job_files, job_secrets
+from fleet.applications.basis import admitted
+from fleet.applications.job_files import JobFile
+from fleet.backups import kit_copy
+from fleet.cluster import drains
+from fleet.cluster.jobs import names as job_names
+from fleet.cluster.jobs.deployments import Deployment, Plan
+from fleet.cluster.jobs.plan_digest import require_approved
+from fleet.cluster.jobs.secrets import Secrets
+from flows import first_application
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
 from flows.runtime.step import run_step, step
-from flows.steps import first_application
-from flows.steps.cluster_actor import ClusterActor
-from flows.steps.cluster_jobs import JobName, on_jobs, redactor, report_job
-from flows.steps.perform import check
-from flows.steps.wake import wake_until
-from tasks.nomad.deployment import deploy
+from flows.steps.cluster.jobs import JobName, on_jobs, redactor, report_job
+from flows.steps.guarding import check
+from flows.steps.operations.cluster_actor import ClusterActor
+from flows.steps.operations.wake import wake_until
+from standalone.base.errors import InvalidRequest, StillStarting
+from tasks.cluster.deployment import deploy
 
 
 @lifecycle_flow(name="deploy-expert", flow_run_name="{name}")
@@ -122,7 +122,7 @@ def _plan(run: Run, file: JobFile) -> Plan:
     return review(run.settings, run.records.fleet(), file)[1]
 
 
-def _secrets(run: Run, file: JobFile) -> job_secrets.Secrets:
+def _secrets(run: Run, file: JobFile) -> Secrets:
     own = file.secrets()
     return on_jobs(run, lambda jobs: jobs.secrets(file)) if own.values else own
 

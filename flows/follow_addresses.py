@@ -5,11 +5,11 @@ from contextlib import ExitStack
 from prefect.logging import get_run_logger
 
 from fleet.cluster import stale_addresses
-from fleet.errors import DeadlineExceeded
-from fleet.host import locks
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run
-from flows.steps.readdress import AddressesChanged, Readdressing
+from flows.steps.cluster.readdress import AddressesChanged, Readdressing
+from standalone.base import locks
+from standalone.base.errors import DeadlineExceeded
 
 
 @lifecycle_flow(name="follow-addresses")

@@ -5,14 +5,14 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from fleet.errors import PlaybookFailed
-from fleet.models import Machine
+from fleet.machines.records import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
-from flows.steps.better_model import offer_better_model
-from flows.steps.configure import configure
-from flows.steps.expert_repair import restore_model
-from flows.steps.join_cluster import join_if_there_is_one
+from flows.steps.cluster.join import join_if_there_is_one
+from flows.steps.machines.configure import configure
+from flows.steps.models.better_model import offer_better_model
+from flows.steps.models.repair import restore_model
+from standalone.base.errors import PlaybookFailed
 
 MOST_FAILED_BOOTS = 3
 

@@ -5,27 +5,27 @@ from functools import partial
 
 from prefect.logging import get_run_logger
 
-from catalogue.moving import check_move
-from fleet import move
-from fleet.errors import DeadlineExceeded
-from fleet.host import locks, progress
-from fleet.states import MachineState
+from catalogue.home.previews.moving import check_move
+from fleet.backups import control_node_move
+from fleet.machines.states import MachineState
 from flows.run_playbook import MachineName, resolve_limit
 from flows.runtime.failures import redactor
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step
-from tasks import ssh
-from tasks.move import contents, switch
-from tasks.move.target import Target
-from tasks.retry import Log
+from standalone.base import locks, progress
+from standalone.base.errors import DeadlineExceeded
+from tasks.base.retry import Log
+from tasks.home.move import contents, switch
+from tasks.home.move.target import Target
+from tasks.machines import ssh
 
 _POLL_SECONDS = 2.0
 # Until its call home, a PC that is being installed knows only this computer's address.
 _INSTALLING = frozenset({MachineState.INSTALLING, MachineState.INSTALLED})
 
 
-@lifecycle_flow(name=move.FLOW)
+@lifecycle_flow(name=control_node_move.FLOW)
 def move_control_node(machine: MachineName) -> str:
     """Make a machine the control node, with everything that this Muster has.
 
@@ -45,10 +45,13 @@ def move_control_node(machine: MachineName) -> str:
             copy = partial(switch.copy_large_folders, target)
             run_step("copy boot files and models", copy, retry=True)
         run_step("wait for other work", partial(_wait_until_idle, run, log))
-        move.write(settings, move.Move(machine=chosen, run=run.id), "prepared")
+        control_node_move.write(
+            settings, control_node_move.Move(machine=chosen, run=run.id), "prepared"
+        )
     told = (
         f"{chosen.name} is prepared. Muster now stops here, and starts at "
-        f"{move.page_url(chosen)}. The terminal of `muster up` then shows a sign-in link."
+        f"{control_node_move.page_url(chosen)}. "
+        "The terminal of `muster up` then shows a sign-in link."
     )
     log.info(told)
     return told

@@ -8,9 +8,9 @@ from prefect.flows import Flow
 from catalogue.deployments import flow_signature
 from catalogue.entries import deployed
 from catalogue.operation import Operation
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
 from flows.runtime.hooks import lifecycle_flow
-from flows.steps.perform import perform
+from flows.steps.operations.perform import perform
 
 
 def flow_of(operation: Operation) -> Flow[..., str]:

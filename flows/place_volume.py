@@ -9,40 +9,43 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from catalogue.shared_folders import Placing
+from catalogue.applications.previews.shared_folders import Placing
 from clients.backup_search import release_in
 from clients.cluster import connection, volume_jobs
 from clients.ssh.compose import RELEASE, Runner
 from clients.ssh.shell import Shell
-from fleet.backup import contents, volume_status
-from fleet.backup.volume_backups import VolumeBackup
-from fleet.backup.volume_history import deleted
+from fleet.applications import records, sharing
+from fleet.applications.basis import admitted
+from fleet.applications.compose import left_out
+from fleet.backups import contents, folder_users, volume_status
+from fleet.backups.volume_backups import VolumeBackup
+from fleet.backups.volume_history import deleted
 from fleet.cluster import credentials, servers, volumes
-from fleet.cluster.basis import admitted
-from fleet.compose import left_out, records, sharing
-from fleet.errors import BackupFailed, ConfigurationFailed, MusterError, StillStarting
-from fleet.host import locks
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import logged_as_step, run_step, step
-from flows.steps import differences, pool_pauses
-from flows.steps.cluster_jobs import waiting_step
-from flows.steps.join_cluster import PLAYBOOK, play_again
-from flows.steps.perform import check
-from tasks.backup import work
-from tasks.backup.save import save
-from tasks.retry import Log
-from tasks.volumes import applications, shared
-from tasks.volumes.backup import holder_of, store
-from tasks.volumes.carry import carry
-from tasks.volumes.folder import RemoteFolder
-from tasks.volumes.jobs import VolumeJobs
-from tasks.volumes.repository import PartlyRestored, VolumeRepository
-from tasks.volumes.restore import Plan, Request, plan, source_of
-from tasks.volumes.revival import revive
+from flows.steps.applications import differences
+from flows.steps.cluster import pool_pauses
+from flows.steps.cluster.jobs import waiting_step
+from flows.steps.cluster.join import PLAYBOOK, play_again
+from flows.steps.guarding import check
+from standalone.base import locks
+from standalone.base.errors import BackupFailed, ConfigurationFailed, MusterError, StillStarting
+from tasks.applications import volumes as applications
+from tasks.backups import work
+from tasks.backups.restore_volumes import Plan, Request, plan, source_of
+from tasks.backups.save import save
+from tasks.backups.save_volumes import holder_of, store
+from tasks.backups.volumes import shared
+from tasks.backups.volumes.carry import carry
+from tasks.backups.volumes.folder import RemoteFolder
+from tasks.backups.volumes.jobs import VolumeJobs
+from tasks.backups.volumes.repository import PartlyRestored, VolumeRepository
+from tasks.backups.volumes.revival import revive
+from tasks.base.retry import Log
 
 VolumeName = Annotated[str, Field(pattern=r"^[A-Za-z0-9][A-Za-z0-9_.-]*$", max_length=200)]
 
@@ -189,7 +192,7 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
 
 def _placing(settings: Settings, request: Request, planned: Plan) -> Placing:
     names = [each.before.name for each in (planned, *planned.along)]
-    users = [] if planned.is_there else sharing.read(settings)
+    users = [] if planned.is_there else folder_users.read(settings)
     source, target = planned.before.machine, planned.after.machine
     return Placing(users, names, source, target, planned.only, request.is_move)
 

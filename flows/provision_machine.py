@@ -2,14 +2,14 @@
 
 from prefect.logging import get_run_logger
 
-from fleet.errors import InvalidRequest
 from flows.run_playbook import EVERY_MACHINE, MachineName, resolve_limit
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
-from flows.steps.better_model import offer_better_model
-from flows.steps.configure import configure
-from flows.steps.expert_repair import restore_model
-from flows.steps.join_cluster import join_if_there_is_one
+from flows.steps.cluster.join import join_if_there_is_one
+from flows.steps.machines.configure import configure
+from flows.steps.models.better_model import offer_better_model
+from flows.steps.models.repair import restore_model
+from standalone.base.errors import InvalidRequest
 
 
 @lifecycle_flow(name="provision-machine", flow_run_name="{machine}")

@@ -5,13 +5,14 @@ import asyncio
 from prefect.logging import get_run_logger
 
 from clients.cluster.recovery import survivors
-from fleet.backup import recovery
+from fleet.backups import recovery
 from fleet.cluster import credentials, servers, stale_addresses
+from fleet.machines.cluster_label import CLIENT
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, label_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps.join_cluster import RECOVERY, join_cluster, play
-from flows.steps.rebuild_cluster import rebuild_cluster
+from flows.steps.cluster.join import RECOVERY, join_cluster, play
+from flows.steps.cluster.rebuild import rebuild_cluster
 
 
 @lifecycle_flow(name="recover-cluster")
@@ -38,7 +39,7 @@ def recover_cluster() -> str:
         # Their disks still say that they are servers. Taking one back gives it a new certificate.
         for machine in filter(servers.is_server, rest.lost):
             credentials.revoke(run.settings, machine)
-        run.records.label({machine.id: servers.CLIENT for machine in rest.lost})
+        run.records.label({machine.id: CLIENT for machine in rest.lost})
         credentials.mark_as_forming(run.settings)
         play(RECOVERY, rest.servers)
         told = join_cluster(run, [machine.name for machine in rest.here], log)

@@ -10,33 +10,36 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from catalogue import pool_room, replacing
+from catalogue.cluster.previews import replacing
+from catalogue.models.previews import pool_room
 from catalogue.operation import Cluster, refusal
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
-from fleet.backup.overview import cluster_folder
-from fleet.backup.repository import own_kit, repository_of, write_kit
-from fleet.cluster import credentials, replacement, servers, volumes
-from fleet.cluster.replacement import Rebuild, Record
-from fleet.compose import records, sharing
-from fleet.compose.job import job_of
-from fleet.compose.release import url_of
-from fleet.errors import DeploymentFailed, MusterError, StillStarting
-from fleet.models import Machine
+from fleet.applications import records, sharing
+from fleet.applications.compose.release import url_of
+from fleet.applications.job import job_of
+from fleet.backups import folder_users, replacement
+from fleet.backups.overview import cluster_folder
+from fleet.backups.replacement import Rebuild, Record
+from fleet.backups.repository import own_kit, repository_of, write_kit
+from fleet.cluster import credentials, servers, volumes
+from fleet.machines.cluster_label import CLIENT, SERVER
+from fleet.machines.records import Machine
 from flows.place_volume import restore_volume
 from flows.recover_cluster import recover_cluster
 from flows.run_playbook import MachineName
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step, step
-from flows.steps import pool_pauses
-from flows.steps.cluster_jobs import on_jobs, waiting_step
-from flows.steps.join_cluster import join_cluster
-from flows.steps.rebuild_cluster import rebuild_cluster
-from tasks.backup import work
-from tasks.nomad.deployment import wait_until_stable
-from tasks.retry import Log
-from tasks.volumes.restore import source_of
+from flows.steps.cluster import pool_pauses
+from flows.steps.cluster.jobs import on_jobs, waiting_step
+from flows.steps.cluster.join import join_cluster
+from flows.steps.cluster.rebuild import rebuild_cluster
+from standalone.base.errors import DeploymentFailed, MusterError, StillStarting
+from tasks.backups import work
+from tasks.backups.restore_volumes import source_of
+from tasks.base.retry import Log
+from tasks.cluster.deployment import wait_until_stable
 
 _SNAPSHOT = "last-rebuild.backup"
 Work = Iterator[tuple[str, Callable[[], object]]]
@@ -143,7 +146,7 @@ def _rebuild(run: Run, dead: Machine, rebuild: Rebuild, log: Log) -> None:
     server = next(each for each in run.records.fleet() if each.name == rebuild.server)
     if not servers.is_server(server):
         credentials.count_rebuild(settings)
-        run.records.label({dead.id: servers.CLIENT, server.id: servers.SERVER})
+        run.records.label({dead.id: CLIENT, server.id: SERVER})
     snapshot = cluster_folder(settings) / rebuild.snapshot if rebuild.snapshot else None
     rebuild_cluster(run, server, snapshot, log)
     update = partial(_update_jobs, run, rebuild, log)
@@ -182,7 +185,7 @@ def _restores(run: Run, dead: Machine, wanted: Sequence[Sequence[str]], accept: 
 
     for each in replacement.read(run.settings, dead).moved(placement, dead.name):
         yield each.name, partial(restore, each.name, to=each.machine)
-    for names in sharing.journeys(sharing.read(run.settings), targets):
+    for names in sharing.journeys(folder_users.read(run.settings), targets):
         yield ", ".join(names), partial(from_backups, *names)
 
 

@@ -8,13 +8,13 @@ from pydantic import Field
 
 from catalogue import restores
 from clients.cluster import backups
-from fleet.backup.overview import cluster_folder
+from fleet.backups.overview import cluster_folder
 from fleet.cluster import servers
-from fleet.errors import InvalidRequest
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps.perform import check
+from flows.steps.guarding import check
+from standalone.base.errors import InvalidRequest
 
 
 @lifecycle_flow(name="restore-cluster")

@@ -11,12 +11,12 @@ from catalogue.operation import refusal
 from catalogue.plans import PLAN_FLOW, is_done, results_of
 from catalogue.requests import flow_parameters
 from clients.prefect.client import RetryingPrefect
-from fleet.operations.models import read_results
+from fleet.machines.operations.results import read_results
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, in_step, label_run
 from flows.runtime.step import logged_as_step
-from flows.steps.operation import skip_if_missed
-from flows.steps.perform import perform
+from flows.steps.many_machines import skip_if_missed
+from flows.steps.operations.perform import perform
 
 
 @lifecycle_flow(name=PLAN_FLOW)

@@ -9,20 +9,22 @@ from prefect.logging import get_run_logger
 from prefect.runtime import flow_run
 from pydantic import Field
 
-from fleet.configuration.product import playbook_path
-from fleet.errors import InvalidRequest, UnknownMachine
-from fleet.groups import without_groups
-from fleet.host.inventory_groups import with_inventory_groups
-from fleet.models import Machine
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.ansible.inventory_groups import with_inventory_groups
+from fleet.machines.groups import without_groups
+from fleet.machines.records import Machine
+from flows.playbooks import unit_logs
+from flows.playbooks.report import Reporter, show_changes, show_recap
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
-from flows.steps import unit_logs
-from flows.steps.playbook_report import Reporter, show_changes, show_recap
-from tasks import inventory, ssh
-from tasks.ansible import playbook_runs
-from tasks.ansible.causes import cause_of
-from tasks.ansible.results import (
+from standalone.base.errors import InvalidRequest, UnknownMachine
+from standalone.base.product import playbook_path
+from tasks import inventory
+from tasks.base.retry import TRANSIENT, Log, retry_transient
+from tasks.machines import ssh
+from tasks.machines.ansible import playbook_runs
+from tasks.machines.ansible.causes import cause_of
+from tasks.machines.ansible.results import (
     End,
     PlaybookResult,
     error_of,
@@ -30,7 +32,6 @@ from tasks.ansible.results import (
     merged,
     transient_failures,
 )
-from tasks.retry import TRANSIENT, Log, retry_transient
 
 EVERY_MACHINE = "machines"
 # Their plays run in every attempt, whatever the limit.

@@ -5,10 +5,10 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from fleet.cluster.model_choices import ModelChoice
+from fleet.models.choices import ModelChoice
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
-from flows.steps.expert_choice import follow_choice, member_named
+from flows.steps.models.choice import follow_choice, member_named
 
 
 @lifecycle_flow(name="serve-model", flow_run_name="{machine}")

@@ -5,19 +5,19 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from fleet.backup import kit_copy
-from fleet.backup.repository import Repository, repository_of
-from fleet.editable import editing
-from fleet.errors import InvalidRequest
+from catalogue.home.editable import editing
+from fleet.backups import kit_copy
+from fleet.backups.repository import Repository, repository_of
 from flows.backup_home import backup_home
 from flows.run_playbook import MachineName, play_on_held, resolve_limit, resolve_playbook
+from flows.runtime import standing_schedules
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, machines_held
 from flows.runtime.step import run_step
-from flows.steps import standing_schedules
-from tasks import ssh
-from tasks.backup import setup
-from tasks.backup.second import also_on_failure
+from standalone.base.errors import InvalidRequest
+from tasks.backups import setup
+from tasks.backups.second import also_on_failure
+from tasks.machines import ssh
 
 DraftId = Annotated[str, Field(pattern=r"^[0-9a-f-]{36}$")]
 

@@ -5,11 +5,11 @@ from typing import Annotated
 from prefect.logging import get_run_logger
 from pydantic import Field
 
-from fleet.cluster import model_choices
-from fleet.cluster.model_choices import ModelChoice
+from fleet.models import choices
+from fleet.models.choices import ModelChoice
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run
-from flows.steps.expert_choice import follow_choice, member_named
+from flows.steps.models.choice import follow_choice, member_named
 
 
 @lifecycle_flow(name="stop-model", flow_run_name="{machine}")
@@ -27,6 +27,6 @@ def stop_model(
     """
     run = current_run()
     member = member_named(run, machine)
-    before = model_choices.read(run.settings).get(member.id, ModelChoice())
+    before = choices.read(run.settings).get(member.id, ModelChoice())
     choice = ModelChoice(model=before.model, is_stopped=True)
     return follow_choice(run, member, choice, get_run_logger(), check=check, digest=digest)

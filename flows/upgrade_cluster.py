@@ -12,16 +12,16 @@ from pydantic import Field
 from clients.cluster import backups, programs
 from clients.cluster.connection import ensure_agent_tokens, present
 from fleet.cluster import credentials, servers, upgrades
-from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
-from fleet.errors import InvalidRequest, SetupFailed
-from fleet.models import Machine
+from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
+from fleet.machines.records import Machine
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step, step
-from flows.steps.join_cluster import play_again, verify_consul
-from flows.steps.maintenance import maintenance_lock
-from flows.steps.upgrade_members import apply_step
-from tasks.retry import Log
+from flows.steps.cluster.join import play_again, verify_consul
+from flows.steps.cluster.maintenance import maintenance_lock
+from flows.steps.cluster.upgrade_members import apply_step
+from standalone.base.errors import InvalidRequest, SetupFailed
+from tasks.base.retry import Log
 
 _SURVEY = "cluster_versions.yaml"
 

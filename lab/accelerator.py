@@ -8,9 +8,9 @@ import tempfile
 from functools import lru_cache
 from pathlib import Path
 
-from fleet.host.programs import captured
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab.qemu import OLD_CPU, PROGRAM, Accelerator
+from standalone.base.programs import captured
 
 _DEVICE = Path("/dev/kvm")
 _TIMEOUT = 2.0  # more than emulation takes

@@ -6,9 +6,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from pathlib import Path
 
-from fleet.errors import SetupFailed
-from fleet.host.namespaces import lab_namespace
-from fleet.settings import Settings
+from fleet.base.host.namespaces import lab_namespace
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 PROXY_PORT = 3142
 _FIRST_MACHINE = 2  # the gateway is 1

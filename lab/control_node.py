@@ -11,8 +11,7 @@ from typing import Any
 
 import yaml
 
-from fleet.host.atomic_files import atomic_write
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from lab import machine
 from lab.addresses import lab_subnet, proxy_url, ssh_proxy_entry
 from lab.image import Progress
@@ -21,6 +20,7 @@ from lab.pc_store import PcRecord
 from lab.provision import InjectedFile
 from lab.store import machine_folder
 from lab.wheels import WHEELS
+from standalone.base.atomic_files import atomic_write
 
 NAME = "control-1"
 MODEL = "smollm2-135m"

@@ -11,13 +11,13 @@ import ssl
 from contextlib import suppress
 from pathlib import Path
 
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.listening import listen
-from fleet.host.namespaces import connect
-from fleet.settings import Settings, load_settings
+from fleet.base.host.listening import listen
+from fleet.base.host.namespaces import connect
+from fleet.home.settings import Settings, load_settings
 from lab.addresses import lab_names
 from lab.control_node import NAME
 from lab.machine import get_machine
+from standalone.base.errors import MusterError, SetupFailed
 
 _AUTHORITY = "var/lib/muster/ca/ca.crt"
 _HTTPS_PORT = 443

@@ -12,10 +12,10 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from pathlib import Path
 
-from fleet.errors import SetupFailed
-from fleet.host.apt_sources import NEWER_KEYRING, Mirrors, find_mirrors
-from fleet.host.locks import exclusively
-from fleet.settings import Settings
+from fleet.home.apt.sources import NEWER_KEYRING, Mirrors, find_mirrors
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
+from standalone.base.locks import exclusively
 
 KEYRINGS_DIR = Path("/usr/share/keyrings")
 RECIPE = 1

@@ -17,14 +17,14 @@ from typing import Annotated
 
 from pydantic import AfterValidator, Base64Bytes, Field
 
-from fleet.errors import DeadlineExceeded
-from fleet.host.atomic_files import atomic_write
-from fleet.host.programs import captured
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 from lab import meminfo
 from lab.cgroups import CgroupKind, enter_group, limit_memory, plan_for
 from lab.image import INIT
 from lab.processes import mark_process
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import DeadlineExceeded
+from standalone.base.programs import captured
 
 _CLONE_NEWNS = 0x00020000
 _MS_REC_SLAVE = 0x4000 | 0x80000

@@ -17,11 +17,9 @@ from typing import Literal
 
 from pydantic import ValidationError
 
-from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
-from fleet.host.namespaces import connect, namespace_path
-from fleet.host.programs import run_checked
-from fleet.host.stall_timeout import Activity, activity_of
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import connect, namespace_path
+from fleet.base.processes.stall_timeout import Activity, activity_of
+from fleet.home.settings import CHECKOUT, Settings
 from lab import cgroups, network
 from lab.addresses import lab_names, lab_subnet
 from lab.image import Progress, ensure_base
@@ -41,6 +39,8 @@ from lab.store import (
     machine_lock,
     save_record,
 )
+from standalone.base.errors import DeadlineExceeded, InvalidRequest, SetupFailed
+from standalone.base.programs import run_checked
 
 _LAUNCH_TIMEOUT = 600.0
 _SSHD_TIMEOUT = 60.0

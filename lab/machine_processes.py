@@ -12,7 +12,7 @@ from pathlib import Path
 
 import psutil
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import cgroups, network
 from lab.addresses import lab_names
 from lab.processes import ProcessMark, children_of, kill_and_wait, mark_process

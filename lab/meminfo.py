@@ -7,7 +7,7 @@ an lxcfs of its own. It runs in the machine's network namespace, and so is ended
 import subprocess
 from pathlib import Path
 
-from fleet.host.polling import wait_until
+from standalone.base.polling import wait_until
 
 _INSIDE = "/run/host/meminfo"
 # nspawn mounts /proc after the binds, so the machine's first process has to cover the file.

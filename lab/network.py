@@ -9,10 +9,10 @@ Every interface is inside a namespace. The host gets no interface, route or NAT 
 
 import re
 
-from fleet.host.namespaces import NETNS_DIR, namespace_path
-from fleet.host.programs import run_checked
+from fleet.base.host.namespaces import NETNS_DIR, namespace_path
 from lab.addresses import LabNames, Subnet
 from lab.processes import ProcessMark, mark_process
+from standalone.base.programs import run_checked
 
 BRIDGE = "br0"
 INTERFACE = "eth0"

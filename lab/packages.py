@@ -4,8 +4,8 @@ import os
 import sys
 from collections.abc import Sequence
 
-from fleet.errors import SetupFailed
-from fleet.host import packages
+from fleet.home.apt import packages
+from standalone.base.errors import SetupFailed
 
 HOST_PACKAGES = (
     "ca-certificates",

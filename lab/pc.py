@@ -16,10 +16,9 @@ from typing import Literal
 
 import psutil
 
-from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host import qmp
-from fleet.host.namespaces import namespace_path
-from fleet.settings import Settings
+from fleet.base.host.namespaces import namespace_path
+from fleet.home.settings import Settings
+from fleet.machines import qmp
 from lab import network
 from lab.accelerator import cpu_for, find_accelerator
 from lab.addresses import LabNames, lab_names, lab_subnet
@@ -46,6 +45,7 @@ from lab.qemu import (
     qemu_command,
 )
 from lab.store import lab_lock, machine_folder, machine_lock
+from standalone.base.errors import DeadlineExceeded, SetupFailed
 
 MEMORY_MIB = 1024
 DEFAULT_DISK = "LABDISK1"

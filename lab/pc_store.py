@@ -15,15 +15,15 @@ from typing import Annotated
 
 from pydantic import Field
 
-from fleet.errors import InvalidRequest, UnknownMachine
-from fleet.host.atomic_files import atomic_write
-from fleet.host.programs import run_checked
-from fleet.models import Frozen
-from fleet.settings import Settings
-from fleet.state.reading import read_existing, read_json
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from fleet.home.state.reading import read_existing, read_json
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.qemu import Bus, Card, Firmware
 from lab.store import find_record, lab_folder, machine_folder, taken_numbers
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import InvalidRequest, UnknownMachine
+from standalone.base.programs import run_checked
 
 GIB = 1024**3
 

@@ -11,9 +11,9 @@ from pathlib import Path
 
 import psutil
 
-from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.polling import wait_until
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import wait_until
 
 _BOOT_ID = Path("/proc/sys/kernel/random/boot_id")
 _STAT_START_TIME = 19  # field 22 of /proc/<pid>/stat, counted behind the command's name

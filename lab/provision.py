@@ -3,7 +3,7 @@
 import json
 from dataclasses import dataclass
 
-from fleet.host.apt_sources import Mirrors, debian_sources
+from fleet.home.apt.sources import Mirrors, debian_sources
 from lab.addresses import Subnet, proxy_url
 from lab.image import SUITE
 

@@ -28,15 +28,15 @@ from starlette.requests import Request
 from starlette.responses import FileResponse, PlainTextResponse, Response, StreamingResponse
 from starlette.routing import Route
 
-from fleet.errors import MusterError
-from fleet.host.apt_sources import Mirrors, apt_proxy, find_mirrors
-from fleet.host.namespaces import open_listening_socket
-from fleet.settings import Settings, load_settings
+from fleet.base.host.namespaces import open_listening_socket
+from fleet.home.apt.sources import Mirrors, apt_proxy, find_mirrors
+from fleet.home.settings import Settings, load_settings
 from lab import wake
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
 from lab.proxy_cache import ArchiveCache, NotInArchive, UpstreamFailed, check_path, never_changes
 from lab.proxy_process import record_proxy
 from lab.store import fallback_folder
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -16,7 +16,7 @@ from pathlib import Path
 
 import httpx
 
-from fleet.host.atomic_files import sync_paths
+from standalone.base.atomic_files import sync_paths
 
 _SEGMENT = re.compile(r"[A-Za-z0-9_+~@=,-][A-Za-z0-9_+~:@=,.-]{0,254}")
 _BY_HASH = re.compile(r"(?:.*/)?by-hash/(?P<kind>MD5Sum|SHA1|SHA256|SHA512)/(?P<digest>[0-9a-f]+)")

@@ -6,11 +6,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.namespaces import connect
-from fleet.models import Frozen
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.frozen import Frozen
+from fleet.base.host.namespaces import connect
+from fleet.home.settings import CHECKOUT, Settings
 from lab import network
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
 from lab.processes import (
@@ -22,6 +20,8 @@ from lab.processes import (
     wait_until,
 )
 from lab.store import lab_folder, lab_lock
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import DeadlineExceeded, SetupFailed
 
 _START_TIMEOUT = 30.0
 _STOP_TIMEOUT = 5.0

@@ -15,10 +15,8 @@ from typing import Any, Literal
 import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.namespaces import connect, namespace_path
-from fleet.settings import CHECKOUT, Settings, load_settings
+from fleet.base.host.namespaces import connect, namespace_path
+from fleet.home.settings import CHECKOUT, Settings, load_settings
 from lab import network
 from lab.addresses import Subnet, lab_names, lab_subnet
 from lab.pc_store import PcRecord
@@ -30,6 +28,8 @@ from lab.processes import (
     wait_until,
 )
 from lab.store import lab_lock
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import DeadlineExceeded, SetupFailed
 
 ROLE = CHECKOUT / "roles" / "pxe_server"
 Service = Literal["dnsmasq", "nginx"]
@@ -44,7 +44,7 @@ def pc_settings(settings: Settings) -> Settings:
     """The settings that let PCs of this laboratory reach the API, through nginx on the gateway.
 
     Installers and installed systems use the serial console, whose output is kept as a log. The API
-    must also listen in the lab's namespace: `cli.laboratory.machines.laboratory_settings`.
+    must also listen in the lab's namespace: `runtime.up.laboratory.machines.laboratory_settings`.
     """
     gateway = lab_subnet(settings).gateway
     proxies = settings.trusted_proxies

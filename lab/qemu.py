@@ -10,8 +10,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import Literal
 
-from fleet.errors import SetupFailed
-from fleet.host.qmp import QMP_SOCKET
+from fleet.machines.qmp import QMP_SOCKET
+from standalone.base.errors import SetupFailed
 
 PROGRAM = "qemu-system-x86_64"
 OLD_CPU = "core2duo"

@@ -14,15 +14,15 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from fleet.errors import UnknownMachine
-from fleet.host.atomic_files import atomic_write
-from fleet.host.locks import exclusively
-from fleet.models import Frozen
-from fleet.names import check_name
-from fleet.settings import Settings
-from fleet.state.reading import read_existing, read_json
+from fleet.base.frozen import Frozen
+from fleet.base.names import check_name
+from fleet.home.settings import Settings
+from fleet.home.state.reading import read_existing, read_json
 from lab.addresses import allocate_number, lab_subnet
 from lab.processes import ProcessMark, is_alive
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import UnknownMachine
+from standalone.base.locks import exclusively
 
 _LOCK_TIMEOUT = 120.0
 

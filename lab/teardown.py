@@ -11,7 +11,7 @@ from pathlib import Path
 
 import psutil
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import cgroups, network, pc, pxe
 from lab.addresses import lab_names
 from lab.machine_processes import clear_remains, find_processes

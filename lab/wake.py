@@ -4,15 +4,15 @@ import logging
 import socket
 import threading
 
-from fleet.errors import MusterError
-from fleet.host.namespaces import open_datagram_socket
-from fleet.operations.power import magic_packet
-from fleet.settings import Settings
+from fleet.base.host.namespaces import open_datagram_socket
+from fleet.home.settings import Settings
+from fleet.machines.operations.power import magic_packet
 from lab import machine, pc
 from lab.addresses import lab_names
 from lab.network import mac_address
 from lab.pc_store import list_pcs
 from lab.store import list_records
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -15,9 +15,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.host.programs import run_checked
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from lab.machine import LabMachine, console_command
+from standalone.base.programs import run_checked
 
 WHEELS = "/var/cache/wheels"
 _SECONDS = 1800.0

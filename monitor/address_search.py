@@ -7,16 +7,16 @@ from collections.abc import Sequence
 
 from clients import mdns
 from clients.ssh.client import error_output, query
-from fleet import address_hints
-from fleet.address_hints import Hint
-from fleet.errors import HostKeysChanged, MusterError, VerificationFailed
-from fleet.host import control_node
-from fleet.host.addresses import is_in_subnet_of
-from fleet.host.neighbours import addresses_by_mac
-from fleet.host.ssh_options import known_hosts_path, write_known_hosts
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.host.addresses import is_in_subnet_of
+from fleet.base.host.neighbours import addresses_by_mac
+from fleet.home.settings import Settings
+from fleet.machines import address_hints
+from fleet.machines.address_hints import Hint
+from fleet.machines.own_computer import own_machine
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import known_hosts_path, write_known_hosts
 from monitor.logins import reason_of, retry_seconds
+from standalone.base.errors import HostKeysChanged, MusterError, VerificationFailed
 
 logger = logging.getLogger(__name__)
 
@@ -77,7 +77,7 @@ def _claimed_addresses(
     claimed = {each.id: list[str]() for each in missing}
     if not missing:
         return claimed
-    if itself := control_node.own_machine(missing):
+    if itself := own_machine(missing):
         claimed[itself.id] += own_addresses
     names = {name: each.id for each in missing for name in _names(each)}
     neighbours = addresses_by_mac()

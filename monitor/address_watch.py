@@ -4,16 +4,16 @@ import logging
 from datetime import UTC, datetime
 
 from clients.prefect.client import Prefect
-from fleet import address_hints
-from fleet.errors import MusterError
-from fleet.host import inventory
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Machine
-from fleet.own_names import mdns_cards
-from fleet.registry import events, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster import inventory
+from fleet.home.own_names import mdns_cards
+from fleet.home.settings import Settings
+from fleet.machines import address_hints
+from fleet.machines.records import Machine
+from fleet.machines.registry import events, machines
+from fleet.machines.registry.database import Registry
 from monitor.address_search import AddressSearch
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

@@ -8,17 +8,19 @@ from datetime import UTC, datetime
 from clients import app_store
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.backup import volume_status
-from fleet.cluster import job_names, volumes
-from fleet.compose import checks, records
-from fleet.compose.checks import Checks, ImageCheck, LayerCheck
-from fleet.errors import MusterError
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Machine
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.store import listing
+from fleet.applications import records
+from fleet.applications.compose import checks
+from fleet.applications.compose.checks import Checks, ImageCheck, LayerCheck
+from fleet.applications.store import listing
+from fleet.backups import volume_status
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster import volumes
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

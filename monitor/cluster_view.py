@@ -11,15 +11,16 @@ from clients.cluster.job_monitor import Explanation
 from clients.cluster.job_status import Observed
 from clients.cluster.job_views import EXPERT, Context, Start, failing_checks
 from clients.cluster.survey import Survey
-from fleet.cluster import credentials, servers, view, volumes
-from fleet.cluster.deployments import CONTAINERS_CHECK
-from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member
-from fleet.errors import SetupFailed
-from fleet.health.models import Watched
-from fleet.host import locks
-from fleet.operations import drains
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.cluster import credentials, drains, volumes
+from fleet.cluster.jobs.deployments import CONTAINERS_CHECK
+from fleet.health import cluster_view
+from fleet.health.cluster_view import CONSUL, DOWN, NOMAD, Job, Member
+from fleet.home.settings import Settings
+from fleet.machines.cluster_label import LABEL, SERVER
+from fleet.machines.readings.records import Watched
+from standalone.base import locks
+from standalone.base.errors import SetupFailed
+from standalone.base.remote_text import sanitize
 
 _OF_NOMAD = re.compile(r"_nomad-[a-z]+-+([0-9a-f-]{36})")
 _LOADING = "Loading model"  # llama-server's answer to its health check
@@ -35,25 +36,29 @@ def member_of(
     now: datetime,
 ) -> Member:
     """A member that runs these programs. The `electing` ones have had no leader just now."""
-    name, agents = machine.name, dict[str, view.Agent | None]()
+    name, agents = machine.name, dict[str, cluster_view.Agent | None]()
     for program in programs:
         is_heard = name in found.heard[program] if program in found.heard else None
         if program in electing and not is_heard:  # it needs time to find the new leader
             is_heard = None
-        agents[program] = view.agent_of(found.answers.get((name, program)), is_heard=is_heard)
+        agents[program] = cluster_view.agent_of(
+            found.answers.get((name, program)), is_heard=is_heard
+        )
     is_locked = locks.is_held(locks.machine_lock_path(settings.locks_dir, machine.id))
-    presence = view.presence_of(machine, now, is_locked=is_locked, every=settings.health_every)
+    presence = cluster_view.presence_of(
+        machine, now, is_locked=is_locked, every=settings.health_every
+    )
     is_drained = found.nodes.get(name, {}).get("SchedulingEligibility") == "ineligible"
     is_given_up = credentials.is_given_up(settings, machine)
     return Member(
         name=name,
-        is_server=machine.labels[servers.LABEL] == servers.SERVER and not is_given_up,
+        is_server=machine.labels[LABEL] == SERVER and not is_given_up,
         presence="off" if is_given_up and presence != "here" else presence,
         agents=agents,
         is_drained=is_drained if NOMAD in found.heard or NOMAD not in programs else None,
         is_drain_requested=is_drained and drains.is_requested(settings, machine.id),
         votes={program: name in voters for program, voters in found.voters.items()},
-        back_at=view.back_at(machine.health),
+        back_at=cluster_view.back_at(machine.health),
         seen_at=machine.health.last_seen if settings.health_every else None,
         is_fenced=agents.get(NOMAD) == "stopped" and _has_moved_volume(settings, name),
     )

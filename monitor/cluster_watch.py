@@ -14,21 +14,24 @@ from clients.cluster.agents import Agents, Tunnels
 from clients.cluster.job_monitor import JobMonitor
 from clients.cluster.job_queries import JobQueries
 from clients.cluster.survey import Survey, Surveyor
-from fleet import todo
-from fleet.backup.pauses import paused_jobs
-from fleet.cluster import credentials, failed_repairs, pool_pauses, servers
-from fleet.cluster.job_history import History, history_of
-from fleet.cluster.view import CONSUL, DOWN, NOMAD, Job, Member, View
-from fleet.conditions.rules.cluster import RULES
-from fleet.errors import MusterError, SetupFailed
+from fleet.applications.job_history import History, history_of
+from fleet.applications.pauses import paused_jobs
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster import credentials, drains
+from fleet.health import failed_repairs
 from fleet.health.alerts import NOMAD_JOB
-from fleet.health.models import Watched
-from fleet.host.worker_thread import WorkerThread
-from fleet.operations import drains
-from fleet.registry import alerts, health, machines, watches
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.health.cluster_view import CONSUL, DOWN, NOMAD, Job, Member, View
+from fleet.health.rules.cluster import RULES
+from fleet.health.stored import alerts, watches
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.cluster_label import LABEL, SERVER
+from fleet.machines.readings.records import Watched
+from fleet.machines.registry import health, machines
+from fleet.machines.registry.database import Registry
+from fleet.models import pool_pauses
 from monitor import cluster_view
+from standalone.base.errors import MusterError, SetupFailed
 
 logger = logging.getLogger(__name__)
 
@@ -155,7 +158,7 @@ class Observer:
     async def _survey(self, fleet: Sequence[Watched]) -> Survey:
         """Ask the servers, and the clients that the leader did not hear from in the last round."""
         on = [each for each in fleet if each.health.status not in {"off", "offline"}]
-        names = [each.name for each in on if each.labels[servers.LABEL] == servers.SERVER]
+        names = [each.name for each in on if each.labels[LABEL] == SERVER]
         clients = [each for each in self._suspects if each not in names]
         with self._registry.read() as session:
             asked = [machines.get(session, name) for name in (*names, *clients)]
@@ -203,7 +206,7 @@ class Observer:
 
     def _fleet(self) -> list[Watched]:
         with self._registry.read() as session:
-            return [each for each in health.watched(session) if servers.LABEL in each.labels]
+            return [each for each in health.watched(session) if LABEL in each.labels]
 
     def _programs(self, machine: Watched) -> tuple[str, ...]:
         runs_nomad = self._surveyor.runs_nomad.get(machine.name)

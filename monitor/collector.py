@@ -5,13 +5,15 @@ import logging
 import time
 from datetime import UTC, datetime
 
-from fleet.health.rules import Check, needs_readings
-from fleet.host.inventory_groups import with_inventory_groups
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Machine
-from fleet.registry import health, limits, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.health.machine_status import needs_readings
+from fleet.health.stored.checks import record_checks
+from fleet.home.settings import Settings
+from fleet.machines.ansible.inventory_groups import with_inventory_groups
+from fleet.machines.readings.check import Check
+from fleet.machines.records import Machine
+from fleet.machines.registry import limits, machines
+from fleet.machines.registry.database import Registry
 from monitor.probe import Probe
 
 logger = logging.getLogger(__name__)
@@ -95,7 +97,7 @@ class Collector(WorkerThread):
                 checks.append(task.result())
         if checks:
             with self._registry.write() as session:
-                health.record_checks(session, checks, self._settings, self._fleet)
+                record_checks(session, checks, self._settings, self._fleet)
 
     def _drop(self, key: object) -> None:
         if task := self._running.pop(key, None):

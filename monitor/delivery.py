@@ -7,11 +7,11 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from fleet.editable.addresses import plugin_of
-from fleet.health.models import Delivery
+from catalogue.home.editable.addresses import plugin_of
+from fleet.base.messages import language_of, translate
 from fleet.health.outbox import Message
-from fleet.messages import language_of, translate
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.readings.records import Delivery
 
 if TYPE_CHECKING:
     from apprise import NotifyBase

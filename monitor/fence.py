@@ -10,13 +10,12 @@ from contextlib import closing, suppress
 from typing import Literal
 
 from clients.ssh import fencing
-from fleet import active
-from fleet.active import Standing, Term
-from fleet.backup.contents import unfinished_restore
-from fleet.errors import MusterError
-from fleet.host import control_node
-from fleet.messages import translate
-from fleet.settings import Settings, load_settings
+from fleet.backups.contents import unfinished_restore
+from fleet.base.messages import translate
+from fleet.home import active, control_node
+from fleet.home.active import Standing, Term
+from fleet.home.settings import Settings, load_settings
+from standalone.base.errors import MusterError
 
 _ASK_SECONDS = 15.0
 _CONNECT_SECONDS = 5
@@ -38,8 +37,8 @@ def verdict(
 async def ask(settings: Settings, seconds: float = _ASK_SECONDS) -> None:
     """Read the other machines' terms. Retries, since the network or the database may be late."""
     # Imported here, because SQLAlchemy would delay each verdict.
-    from fleet.registry import machines  # noqa: PLC0415
-    from fleet.registry.database import open_registry  # noqa: PLC0415
+    from fleet.machines.registry import machines  # noqa: PLC0415
+    from fleet.machines.registry.database import open_registry  # noqa: PLC0415
 
     settings = settings.model_copy(update={"connect_timeout": _CONNECT_SECONDS})
 

@@ -5,8 +5,8 @@ from collections.abc import Callable
 from urllib.error import HTTPError, URLError
 from urllib.request import Request, urlopen
 
-from fleet.host.worker_thread import WorkerThread
-from fleet.settings import Settings
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.settings import Settings
 
 logger = logging.getLogger(__name__)
 

@@ -6,14 +6,16 @@ import socket
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 
-from fleet.backup import contents
-from fleet.host import control_node, locks, processes
-from fleet.host.sleep import SleepInhibitor, Wakefulness, write_wakefulness
-from fleet.host.worker_thread import WorkerThread
-from fleet.registry import installs
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.backups import contents
+from fleet.base.processes import marked
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home import control_node
+from fleet.home.settings import Settings
+from fleet.home.sleep import SleepInhibitor, Wakefulness, write_wakefulness
+from fleet.machines.registry import installs
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import MachineState
+from standalone.base import locks
 
 logger = logging.getLogger(__name__)
 
@@ -64,7 +66,7 @@ class KeepAwake(WorkerThread):
         return is_backing_up or bool(locks.held_runs(self._settings.locks_dir))
 
     def _run(self) -> None:
-        if control_node.addresses() or processes.HOME_MARK not in os.environ:
+        if control_node.addresses() or marked.HOME_MARK not in os.environ:
             return
         with closing(self._inhibitor):
             while not self._stopping.wait(_EVERY_SECONDS):

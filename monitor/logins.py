@@ -16,14 +16,14 @@ import zlib
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from fleet.error_details import split_details
-from fleet.errors import HostKeysChanged, MusterError, VerificationFailed
-from fleet.health.models import Refusal, RefusalReason
-from fleet.host.ssh_options import connection_error, ssh_command
-from fleet.models import Machine
-from fleet.redaction import Redactor
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.base.error_details import split_details
+from fleet.home.settings import Settings
+from fleet.machines.readings.records import Refusal, RefusalReason
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import connection_error, ssh_command
+from standalone.base.errors import HostKeysChanged, MusterError, VerificationFailed
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 logger = logging.getLogger(__name__)
 

@@ -16,17 +16,18 @@ from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
 from clients.prefect.client import Prefect
-from fleet.backup import contents, local, repository, status, volume_status, wanted
-from fleet.backup.schedule import MISSED_TAG, is_due, last_due
+from fleet.backups import contents, local, repository, status, volume_status
+from fleet.backups.schedule import MISSED_TAG, is_due, last_due
+from fleet.base.processes.worker_thread import WorkerThread
 from fleet.cluster import volumes
 from fleet.cluster.volumes import Volume
-from fleet.errors import MusterError
-from fleet.host import locks
-from fleet.host.worker_thread import WorkerThread
-from fleet.operations.power import is_asleep
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home import backup_wanted
+from fleet.home.settings import Settings
+from fleet.machines.operations.power import is_asleep
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from standalone.base import locks
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 
@@ -101,14 +102,16 @@ class MissedBackup(WorkerThread):
 
     def save_withdrawal(self) -> None:
         """One try for each revocation or mute that no backup has. Raises MusterError."""
-        asked = wanted.since(self._settings.home)
+        asked = backup_wanted.since(self._settings.home)
         if asked is None or asked == self._granted or not repository.is_configured(self._settings):
             return
         saved_at = status.read(self._settings.home).saved_at
         if saved_at and saved_at > asked:
             self._granted = asked
         elif any(self._in_reach()) and self._is_scheduled() and not self._is_under_way():
-            self._start(f"wanted-{asked.timestamp()}", "save a revocation or a mute", wanted.TAG)
+            self._start(
+                f"wanted-{asked.timestamp()}", "save a revocation or a mute", backup_wanted.TAG
+            )
             self._granted = asked
 
     def _start(self, key: str, name: str, *more_tags: str) -> None:
@@ -117,11 +120,11 @@ class MissedBackup(WorkerThread):
 
     def _pause(self) -> bool:
         """Wait for the next round, or until a backup is asked for. False if the thread stops."""
-        before = wanted.since(self._settings.home)
+        before = backup_wanted.since(self._settings.home)
         for _ in range(round(_EVERY_SECONDS / _LOOK_SECONDS)):
             if self._stopping.wait(_LOOK_SECONDS):
                 return False
-            if wanted.since(self._settings.home) != before:
+            if backup_wanted.since(self._settings.home) != before:
                 break
         return True
 

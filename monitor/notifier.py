@@ -8,17 +8,17 @@ from functools import partial
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet import known_secrets, todo
-from fleet.conditions import current
-from fleet.conditions.rules import muster
-from fleet.health import alerts
+from fleet.applications import known_secrets
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.health import alerts, current
 from fleet.health.alerts import Alert
 from fleet.health.outbox import Outbox
-from fleet.host.worker_thread import WorkerThread
-from fleet.registry import alerts as stored
-from fleet.registry import watches
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.health.rules import muster
+from fleet.health.stored import alerts as stored
+from fleet.health.stored import watches
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry
 from monitor import delivery
 from monitor.sender import Sender
 

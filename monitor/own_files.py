@@ -8,16 +8,16 @@ from pathlib import Path
 
 import psutil
 
-from fleet.backup import repository, status
-from fleet.boot import assets
+from fleet.backups import repository, status
+from fleet.base.finding import Finding
 from fleet.cluster import credentials
-from fleet.conditions.finding import Finding
-from fleet.conditions.rules.muster import Certificate, Files, registry_failing
-from fleet.errors import BackupFailed, SetupFailed
-from fleet.health.models import Watched
-from fleet.host import control_node
-from fleet.pki import authority, public
-from fleet.settings import Settings
+from fleet.health.rules.muster import Certificate, Files, registry_failing
+from fleet.home import control_node
+from fleet.home.pki import authority, public
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.readings.records import Watched
+from standalone.base.errors import BackupFailed, SetupFailed
 
 _NO_ROOM_BYTES = 2**20
 

@@ -20,23 +20,24 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound
 from clients.prefect.client import Prefect
-from fleet.backup import contents
-from fleet.backup.repository import keepers
-from fleet.cluster import pool_pauses, stale_addresses, volumes
-from fleet.cluster.model_job_names import is_split
-from fleet.conditions.rules.cluster import is_locked_out
-from fleet.errors import MusterError
-from fleet.host import locks
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Machine
-from fleet.operations import drains
-from fleet.operations.impact import busy_machines
-from fleet.operations.power import SleepPlanner, due_reboots, is_asleep, may_sleep
-from fleet.registry import machines, watches
-from fleet.registry.database import Registry
-from fleet.room_overview import names_on
-from fleet.settings import Settings
+from fleet.backups import contents
+from fleet.backups.repository import keepers
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster import drains, stale_addresses, volumes
+from fleet.cluster.impact import busy_machines
+from fleet.cluster.jobs.model_names import is_split
+from fleet.health.rules.cluster import is_locked_out
+from fleet.health.stored import watches
+from fleet.home.settings import Settings
+from fleet.machines.operations.power import SleepPlanner, due_reboots, is_asleep, may_sleep
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from fleet.models import pool_pauses
+from fleet.rooms.overview import names_on
 from monitor import watcher
+from standalone.base import locks
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

@@ -13,20 +13,20 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from clients.ssh import fencing
-from fleet.errors import MusterError, Unreachable
-from fleet.health.models import Refusal
-from fleet.health.readings import parse_readings
-from fleet.health.rules import Check
-from fleet.host.ssh_options import (
+from fleet.home.settings import Settings
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.records import Refusal
+from fleet.machines.readings.table import parse_readings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import (
     connection_error,
     known_hosts_path,
     ssh_command,
     unreachable,
     write_known_hosts,
 )
-from fleet.models import Machine
-from fleet.settings import Settings
 from monitor.logins import LoginCheck, describe, end_group, reason_of, refusal_of, retry_seconds
+from standalone.base.errors import MusterError, Unreachable
 
 SCRIPT = Path(__file__).with_suffix(".sh")
 CHECKS_PER_READING = 3

@@ -5,8 +5,8 @@ from contextlib import suppress
 
 import psutil
 
-from fleet.host import processes
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.home.settings import Settings
 
 GRACE_SECONDS = 300.0
 """How long a program may be starting or slow before it counts as stopped."""
@@ -44,9 +44,9 @@ class Progress:
     def _is_busy(self) -> bool:
         now, before = time.monotonic(), dict(self._cpu)
         needed, self._looked_at = _BUSY_SHARE * (now - self._looked_at), now
-        for process in (p for each in self._commands for p in processes.with_words(*each.split())):
+        for process in (p for each in self._commands for p in marked.with_words(*each.split())):
             with suppress(psutil.Error):
-                is_ours = process.environ().get(processes.HOME_MARK) == self._home
+                is_ours = process.environ().get(marked.HOME_MARK) == self._home
                 if is_ours and process.status() != psutil.STATUS_STOPPED:
                     self._cpu[process.pid] = sum(process.cpu_times()[:2])
         is_busy = any(cpu - before.get(pid, cpu) > needed for pid, cpu in self._cpu.items())

@@ -4,12 +4,13 @@ import logging
 import time
 
 from clients.cluster import runner_updates
-from fleet.cluster import job_names, runners
-from fleet.errors import MusterError, Unreachable
-from fleet.host.worker_thread import WorkerThread
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.applications import runners
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from standalone.base.errors import MusterError, Unreachable
 
 logger = logging.getLogger(__name__)
 

@@ -12,23 +12,25 @@ from sqlalchemy.exc import SQLAlchemyError
 
 from clients.errors import NotFound
 from clients.prefect.client import Prefect
-from fleet import rooms
-from fleet.conditions.rule import apply
-from fleet.conditions.rules.muster import RULES, WATCH, Files, Own, Program
-from fleet.errors import MusterError
-from fleet.host import live_runs, processes
-from fleet.host.worker_thread import WorkerThread
-from fleet.redaction import Redactor
-from fleet.registry import health, machines, watches
-from fleet.registry.database import Registry
-from fleet.remote_text import sanitize
-from fleet.room_overview import ShownRoom, overview
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.health.rule import apply
+from fleet.health.rules.muster import RULES, WATCH, Files, Own, Program
+from fleet.health.stored import watches
+from fleet.home import live_runs
+from fleet.home.settings import Settings
+from fleet.machines.registry import health, machines
+from fleet.machines.registry.database import Registry
+from fleet.rooms import records as rooms
+from fleet.rooms.overview import ShownRoom, overview
 from monitor import own_files
 from monitor.heartbeat import Heartbeat
 from monitor.progress import Progress
 from monitor.sender import Sender
 from monitor.watcher import Watcher
+from standalone.base.errors import MusterError
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 logger = logging.getLogger(__name__)
 
@@ -69,7 +71,7 @@ class SelfWatch(WorkerThread):
         self._worker = Progress(settings, "worker start", "flows.runtime.register")
         self._agent = Progress(settings, "agent_app.app")
         # `up` and systemd's units set the mark. An API that was started alone has no agent.
-        self._expects_agent = settings.agent and processes.HOME_MARK in os.environ
+        self._expects_agent = settings.agent and marked.HOME_MARK in os.environ
         self._started_at = self._asked_at = self._worker_due = datetime.now(UTC)
         self._files: Files | None = None
         self._files_at: datetime | None = None

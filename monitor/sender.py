@@ -8,14 +8,14 @@ from datetime import UTC, datetime, timedelta
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet.conditions.finding import Finding
-from fleet.conditions.rules.muster import Route, notification_failing
+from fleet.base.finding import Finding
+from fleet.base.messages import translate
+from fleet.base.processes.worker_thread import WorkerThread
 from fleet.health import alerts, outbox
 from fleet.health.outbox import Line, Message, News, Outbox
-from fleet.host.worker_thread import WorkerThread
-from fleet.messages import translate
-from fleet.registry import alerts as stored
-from fleet.registry.database import Registry
+from fleet.health.rules.muster import Route, notification_failing
+from fleet.health.stored import alerts as stored
+from fleet.machines.registry.database import Registry
 from monitor.delivery import Target
 
 logger = logging.getLogger(__name__)

@@ -3,11 +3,12 @@
 import logging
 
 from clients.prefect.client import Prefect
-from fleet.backup.schedule import cron_of
-from fleet.editable import drafts, store
-from fleet.errors import MusterError
-from fleet.host.worker_thread import WorkerThread
-from fleet.settings import Settings
+from fleet.backups.schedule import cron_of
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.configuration import editable_store
+from fleet.home.editable import drafts
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 
@@ -21,7 +22,7 @@ class SettingsWatch(WorkerThread):
         super().__init__("settings", stop_timeout=2.0)
         self._settings, self._prefect = settings, prefect
         # Stored values may have changed while Muster was stopped.
-        is_edited = store.path_in(settings.home).exists()
+        is_edited = editable_store.path_in(settings.home).exists()
         self._cron = None if is_edited else cron_of(settings)
         is_own_zone = settings.time_zone and not settings.override_of("time_zone")
         self._zone = None if is_own_zone else settings.zone.key

@@ -4,12 +4,12 @@ import logging
 from collections.abc import Callable
 
 from clients.restic_fencing import Fence
-from fleet import active
-from fleet.backup import contents, repository
-from fleet.errors import MusterError
-from fleet.host import locks
-from fleet.host.worker_thread import WorkerThread
-from fleet.settings import Settings
+from fleet.backups import contents, repository
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home import active
+from fleet.home.settings import Settings
+from standalone.base import locks
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

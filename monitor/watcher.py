@@ -15,20 +15,22 @@ from pathlib import Path
 from typing import Any
 
 from clients.ssh import client as ssh
+from fleet.base.host.addresses import is_real
+from fleet.base.messages import translate
+from fleet.base.processes.worker_thread import WorkerThread
 from fleet.cluster.servers import is_server
-from fleet.errors import MusterError, Unreachable
-from fleet.host import control_node
-from fleet.host.addresses import is_real
-from fleet.host.ssh_logins import login
-from fleet.host.worker_thread import WorkerThread
-from fleet.messages import translate
-from fleet.models import Machine
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
-from fleet.states import MachineState
-from monitor import delivery, watcher_program
+from fleet.home import control_node
+from fleet.home.settings import Settings
+from fleet.machines.own_computer import own_machine
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.ssh_logins import login
+from fleet.machines.states import MachineState
+from monitor import delivery
+from standalone.base.errors import MusterError, Unreachable
+from standalone.base.remote_text import sanitize
+from standalone.member import control_node_watcher
 
 logger = logging.getLogger(__name__)
 
@@ -62,7 +64,7 @@ class Watcher(WorkerThread):
     def __init__(self, settings: Settings, registry: Registry) -> None:
         super().__init__("watcher", stop_timeout=2.0)
         self._settings, self._registry = settings, registry
-        self._program = Path(watcher_program.__file__).read_text(encoding="utf-8")
+        self._program = Path(control_node_watcher.__file__).read_text(encoding="utf-8")
         self._calls: dict[str, tuple[object, float, str]] = {}
         self.error: str | None = None
 
@@ -76,7 +78,7 @@ class Watcher(WorkerThread):
             return
         with self._registry.read() as session:
             fleet = machines.listing(session, retired=True)
-        own = control_node.own_machine([each for each in fleet if each.can_be_managed])
+        own = own_machine([each for each in fleet if each.can_be_managed])
         addresses = control_node.addresses()
         others = [m for m in fleet if is_wanted and m != own and m.address not in addresses]
         chosen = choose(others, recorded(settings), settings.lab_subnet)
@@ -119,7 +121,9 @@ class Watcher(WorkerThread):
             "port": (own and login(self._settings, own).port) or 22,
             "urls": delivery.urls_by_recipient(self._settings),
             "title": translate("watcher-title", language, **words),
-            "body": translate("watcher-body", language, minutes=watcher_program.MINUTES, **words),
+            "body": translate(
+                "watcher-body", language, minutes=control_node_watcher.MINUTES, **words
+            ),
         }
 
     def _call(self, machine: Machine, order: dict[str, Any] | None, now: float) -> str:

@@ -8,11 +8,13 @@ from fastapi import FastAPI
 from fastapi.openapi.utils import get_openapi
 
 from clients.prefect.client import Prefect
-from fleet import active
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.web.boundary import Boundary
+from fleet.base.web.boundary import Boundary
+from fleet.home import active
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry
 from monitor.sender import Sender
+from netboot import problems
+from netboot.access import is_operator
 from netboot.api import (
     backups,
     call_home,
@@ -25,15 +27,13 @@ from netboot.api import (
     monitoring,
     new_pcs,
     probes,
-    problems,
     reading_limits,
     screen_route,
     stick_route,
 )
+from netboot.api import doctor as diagnosis
 from netboot.api import settings as settings_routes
-from netboot.api.access import is_operator
 from netboot.api.limits import BodyLimit, RateLimit, parse_rate
-from netboot.api.metrics import CountRequests, Metrics
 from netboot.api.peers import Peers, parse_networks
 from netboot.api.read_only import ReadOnly
 from netboot.boot import (
@@ -47,11 +47,11 @@ from netboot.boot import (
     waiting_route,
 )
 from netboot.boot.fallback import BootFallback
-from netboot.boot.lookups import BootLookups
-from netboot.boot.moved import MovedMachines
+from netboot.boot_lookups import BootLookups
 from netboot.dispatch.outbox import Outbox
-from netboot.doctor import route as diagnosis
 from netboot.first_boot import route
+from netboot.metrics import CountRequests, Metrics
+from netboot.moved_machines import MovedMachines
 from netboot.services import Services
 from netboot.writer import GroupWriter
 

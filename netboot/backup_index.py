@@ -10,15 +10,15 @@ from itertools import dropwhile
 from clients.backup_search import MOST_ENTRIES, BackupSearch, elsewhere
 from clients.restic import NoRepository, answering
 from clients.volume_backups import VolumeBackups
-from fleet.backup import contents, status, volume_status
-from fleet.backup.choice import best_first
-from fleet.backup.overview import BackupContents, Listing, StoredBackup
-from fleet.backup.repository import Repository, repository_of
-from fleet.backup.volume_backups import BackupFolder, inner_path
-from fleet.backup.volume_repositories import volume_ids
-from fleet.errors import BackupFailed, MusterError, SetupFailed
-from fleet.host import locks
-from fleet.settings import Settings
+from fleet.backups import contents, status, volume_status
+from fleet.backups.choice import best_first
+from fleet.backups.overview import BackupContents, Listing, StoredBackup
+from fleet.backups.repository import Repository, repository_of
+from fleet.backups.volume_backups import BackupFolder, inner_path
+from fleet.backups.volume_repositories import volume_ids
+from fleet.home.settings import Settings
+from standalone.base import locks
+from standalone.base.errors import BackupFailed, MusterError, SetupFailed
 
 RESTIC_SECONDS = 60.0
 _LARGEST_ARCHIVE = 500_000_000

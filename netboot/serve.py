@@ -19,15 +19,14 @@ from typing import Any
 import uvicorn
 
 from clients.prefect.client import Prefect
-from fleet import active
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.listening import listen
-from fleet.host.namespaces import open_listening_socket, parse_namespace_bind
-from fleet.host.worker_thread import WorkerThread
-from fleet.own_names import serves_lan
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import Settings, load_settings
-from fleet.web.server import Server
+from fleet.base.host.listening import listen
+from fleet.base.host.namespaces import open_listening_socket, parse_namespace_bind
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.base.web.server import Server
+from fleet.home import active
+from fleet.home.own_names import serves_lan
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.registry.database import Registry, open_registry
 from monitor.address_watch import AddressWatch
 from monitor.application_watch import ApplicationWatch
 from monitor.cluster_watch import ClusterWatch
@@ -48,6 +47,7 @@ from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
 from netboot.lan.presence import Presence
 from netboot.lan.server import LanServer, open_lan
+from standalone.base.errors import MusterError, SetupFailed
 
 logger = logging.getLogger(__name__)
 

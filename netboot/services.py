@@ -8,14 +8,14 @@ from typing import Annotated
 from fastapi import Depends, Path, Query, Request
 
 from clients.prefect.client import Prefect
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry
 from monitor.sender import Sender
-from netboot.api.metrics import Metrics
 from netboot.backup_index import BackupIndex
-from netboot.boot.lookups import BootLookups
-from netboot.boot.moved import MovedMachines
+from netboot.boot_lookups import BootLookups
 from netboot.dispatch.outbox import Outbox
+from netboot.metrics import Metrics
+from netboot.moved_machines import MovedMachines
 from netboot.writer import GroupWriter
 
 

@@ -2,7 +2,7 @@
 
 UEFI starts Debian's signed shim and GRUB from a FAT partition. BIOS starts a GRUB that this host
 assembles. Both read the same menu. The image holds Muster's address and CA, and no secret. The
-generic stick (cli/generic_stick.py) is assembled in the same way.
+generic stick (cli/commands/generic_stick.py) is assembled in the same way.
 """
 
 import shutil
@@ -11,16 +11,16 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.boot import assets
-from fleet.boot.assets import AssetsUnusable
-from fleet.errors import SetupFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.programs import run_checked
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.installation.assets import AssetsUnusable
 from netboot.boot import seeding
 from netboot.first_boot.installer import own_certificate
 from netboot.seed.overlay import INSTALLED_MARK
 from netboot.seed.rendering import render
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed
+from standalone.base.programs import run_checked
 
 PACKAGES = assets.STICK_PACKAGES
 _GRUB = Path("/usr/lib/grub/i386-pc")

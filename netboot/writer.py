@@ -15,9 +15,9 @@ from typing import Any, TypeVar
 
 from sqlalchemy.orm import Session
 
-from fleet.errors import MusterError
-from fleet.registry.database import Registry
-from fleet.registry.enrolment import Refused
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.enrolment import Refused
+from standalone.base.errors import MusterError
 
 T = TypeVar("T")
 

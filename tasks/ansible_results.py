@@ -1,5 +1,5 @@
-"""Alias of `tasks.ansible.results`; Prefect's stored results refer to this path."""
+"""Alias of `tasks.machines.ansible.results`; Prefect's stored results refer to this path."""
 
-from tasks.ansible.results import PlaybookResult
+from tasks.machines.ansible.results import PlaybookResult
 
 __all__ = ["PlaybookResult"]

@@ -1,5 +1,5 @@
 """The generated inventory, under the name that released flows and stored results use."""
 
-from fleet.host.inventory import FILE_NAME, InventoryView, refresh, render
+from fleet.cluster.inventory import FILE_NAME, InventoryView, refresh, render
 
 __all__ = ["FILE_NAME", "InventoryView", "refresh", "render"]

@@ -22,10 +22,10 @@ from hypothesis import settings as hypothesis_settings
 from sqlalchemy import create_engine, text
 from xdist.scheduler import LoadFileScheduling
 
-from cli.dev.junit import NO_RETRY
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import Settings
-from fleet.telemetry import TELEMETRY_OFF
+from fleet.base.telemetry import TELEMETRY_OFF
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry, open_registry
+from tests.runner.junit import NO_RETRY
 from tests.support.postgresql import postgresql
 
 # Properties are about what holds, on a busy host as well: none has a deadline. The unit tests look
@@ -61,11 +61,11 @@ CORE = (
     "e2e/test_journey.py",
     "integration/agent_app/approvals/test_agent_approvals_restart.py",
     "integration/agent_app/web/test_roles.py",
-    "integration/fleet/test_registry_upgrade.py",
+    "integration/machines/test_registry_upgrade.py",
     "integration/netboot/test_api_routes.py",
     "integration/netboot/test_boot_property.py",
     "integration/netboot/test_boot_routes.py",
-    "integration/test_stored_homes.py",
+    "integration/home/test_stored_homes.py",
 )
 TESTS = Path(__file__).parent
 

@@ -34,8 +34,8 @@ jobs:
           ./muster --help >/dev/null
           .venv/bin/python >>"$GITHUB_OUTPUT" <<'END'
           import json
-          from cli.dev import entries
-          from fleet.settings import CHECKOUT
+          from tests.runner import entries
+          from fleet.home.settings import CHECKOUT
           # The shard `pool` needs 20 GB of memory and 40 GB of disk.
           shards = [each for each in entries.read(CHECKOUT).shards if each != "pool"]
           print("shards=" + json.dumps(["", *shards]))

@@ -4,13 +4,13 @@ import re
 from typing import Any
 
 from agent_app.approvals.canonical import canonical
+from agent_app.approvals.tool import FILLED_IN, Arguments, Tool
 from agent_app.approvals.validation import truncated
 from agent_app.plain_text import written_out
-from agent_app.tools.model import FILLED_IN, Arguments, Tool
 from catalogue.plans import is_plan
-from fleet.messages import has_message, join_and, translate
-from fleet.remote_text import show_command
-from fleet.selection import ALL
+from fleet.base.messages import has_message, join_and, translate
+from fleet.machines.selection import ALL
+from standalone.base.remote_text import show_command
 
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LONGEST = 2_000

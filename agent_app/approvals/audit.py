@@ -9,10 +9,10 @@ from typing import Any, Literal
 
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.approvals.validation import truncated
-from agent_app.models import Caller, Risk
+from agent_app.records import Caller, Risk
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 Outcome = Literal["started", "ok", "failed", "refused", "asked"]
 _LONGEST = 4_096

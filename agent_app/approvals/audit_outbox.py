@@ -10,15 +10,15 @@ from pathlib import Path
 from typing import Any
 
 from agent_app.approvals.titles import titles_of
-from agent_app.models import Approval, ApprovalState, Caller, Risk, ToolResult
+from agent_app.approvals.tool import Arguments, Tool
+from agent_app.records import Approval, ApprovalState, Caller, Risk, ToolResult
 from agent_app.storage.secrets import masked
-from agent_app.tools.model import Arguments, Tool
 from clients.muster_api import MusterApi
-from fleet.audit import RUN_ID, AuditReport, Outcome, Requester, english
-from fleet.audit_spool import AuditSpool
-from fleet.errors import MusterError
-from fleet.state.reading import warn_of_loss
-from fleet.state.survey import is_empty
+from fleet.home.audit import RUN_ID, AuditReport, Outcome, Requester, english
+from fleet.home.audit_spool import AuditSpool
+from fleet.home.state.reading import warn_of_loss
+from fleet.home.state.survey import is_empty
+from standalone.base.errors import MusterError
 
 _MOST_WAITING = 10_000
 _LAST_SECONDS = 2.0

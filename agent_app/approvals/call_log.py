@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from agent_app.approvals.audit import Audit, Outcome
+from agent_app.approvals.tool import Arguments, Tool
 from agent_app.events import Hub
-from agent_app.models import Approval, Caller, Origin, Risk, ToolResult
+from agent_app.records import Approval, Caller, Origin, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
-from agent_app.tools.model import Arguments, Tool
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

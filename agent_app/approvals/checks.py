@@ -7,8 +7,8 @@ from agent_app.approvals.canonical import canonical, digest_of
 from agent_app.approvals.policy import may_decide
 from agent_app.approvals.rows import approval_of
 from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused
-from agent_app.models import Approval, Origin, Risk
-from fleet.messages import localized
+from agent_app.records import Approval, Origin, Risk
+from fleet.base.messages import localized
 
 
 def check_may_approve(

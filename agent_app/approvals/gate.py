@@ -34,23 +34,23 @@ from agent_app.approvals.policy_file import PolicyFile
 from agent_app.approvals.previews import Previews
 from agent_app.approvals.queue import PREPARING, ApprovalQueue
 from agent_app.approvals.titles import titles_of
+from agent_app.approvals.tool import Arguments, Tool
 from agent_app.approvals.validation import shown, truncated, validate_arguments
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool, translated
 from agent_app.events import Hub
-from agent_app.models import Caller, Origin, Risk, ToolResult
+from agent_app.records import Caller, Origin, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
-from agent_app.tools.model import Arguments, Tool
 from catalogue.confirmation import Harm, Need, Source, needed
 from catalogue.plans import PLAN_TOOL
 from clients.muster_api import on_behalf_of
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.keys import Forbidden, Keyring, KeyRole, logs_denied
-from fleet.messages import localized, translate
-from fleet.operations.output import visible_to
-from fleet.settings import Settings
+from fleet.base.messages import localized, translate
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import Forbidden, Keyring, KeyRole, logs_denied
+from fleet.home.settings import Settings
+from fleet.machines.operations.output import visible_to
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

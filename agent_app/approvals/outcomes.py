@@ -2,8 +2,8 @@
 
 import re
 
-from agent_app.models import Approval
-from fleet.messages import Text, translate
+from agent_app.records import Approval
+from fleet.base.messages import Text, translate
 
 # A stored result ends with the link to the run that the call started.
 _LINK = re.compile(r"\n(https?://\S+/(?:runs/flow-run|#/runs)/[\w-]+)\Z")

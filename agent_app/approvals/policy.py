@@ -25,10 +25,10 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from agent_app.approvals.patterns import FLOW, fits, machine_patterns, tool_patterns
-from agent_app.models import Origin, Risk
+from agent_app.records import Origin, Risk
 from catalogue.confirmation import loses_data
 from catalogue.entries import is_like_ssh
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 EVERY_MACHINE = "machines"
 # The arguments by which tools name machines; one name, several with commas, or a list.

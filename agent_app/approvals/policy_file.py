@@ -6,8 +6,8 @@ from pathlib import Path
 
 from agent_app.approvals.policy import Policy, stricter
 from agent_app.approvals.policy_parser import ParsedPolicy, PolicyBroken, read, unmatched_rules
-from fleet.configuration.file_names import as_saved
-from fleet.errors import SetupFailed
+from fleet.base.loose_names import as_saved
+from standalone.base.errors import SetupFailed
 
 log = logging.getLogger(__name__)
 

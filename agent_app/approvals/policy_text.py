@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-from fleet.configuration import written
+from fleet.base import written
 
 
 class Unreadable(Exception):

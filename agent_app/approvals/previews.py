@@ -10,12 +10,12 @@ from typing import Any, Protocol, TypeVar
 
 from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.queue import PREVIEW_SECONDS, ApprovalQueue
+from agent_app.approvals.tool import Tool
 from agent_app.approvals.validation import truncated
 from agent_app.errors import translated
-from agent_app.models import Approval, ApprovalState, Preview
-from agent_app.tools.model import Tool
-from fleet.errors import MusterError
-from fleet.messages import LANGUAGES, translate
+from agent_app.records import Approval, ApprovalState, Preview
+from fleet.base.messages import LANGUAGES, translate
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from agent_app.approvals.rows import approval_of, moment, select
-from agent_app.models import Approval, ApprovalState
+from agent_app.records import Approval, ApprovalState
 from agent_app.storage.store import Store
 
 

@@ -25,11 +25,11 @@ from agent_app.approvals.rows import KEPT_FOR, approval_of, changed, moment, sel
 from agent_app.approvals.titles import titles_of
 from agent_app.errors import AlreadyDecided, ToolRefused
 from agent_app.events import Hub
-from agent_app.models import Approval, ApprovalState, Caller, Origin, PreviewFormat, Risk
+from agent_app.records import Approval, ApprovalState, Caller, Origin, PreviewFormat, Risk
 from agent_app.storage.secrets import masked
 from agent_app.storage.store import Store
-from fleet.messages import localized
-from fleet.settings import Settings
+from fleet.base.messages import localized
+from fleet.home.settings import Settings
 
 State = ApprovalState
 PREVIEW_SECONDS = 420.0

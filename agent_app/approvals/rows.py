@@ -7,7 +7,7 @@ from typing import Any
 
 from agent_app.approvals.titles import asked_by, titles_of, with_effects
 from agent_app.errors import AlreadyDecided, UnknownApproval
-from agent_app.models import Approval, ApprovalState, Origin
+from agent_app.records import Approval, ApprovalState, Origin
 
 KEPT_FOR = timedelta(days=365)
 """How long tool calls, approvals and watched runs are kept."""

@@ -12,17 +12,17 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.outcomes import outcome_meta, outcome_text, waiting_text
 from agent_app.approvals.policy import Verdict
 from agent_app.approvals.queue import ApprovalQueue
+from agent_app.approvals.tool import Tool
 from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
-from agent_app.models import Approval, ApprovalState, Caller, Origin, Risk, ToolResult
-from agent_app.tools.model import Tool
+from agent_app.records import Approval, ApprovalState, Caller, Origin, Risk, ToolResult
 from catalogue.guard import covers
 from catalogue.plans import is_plan
 from clients.errors import ServiceUnreachable
-from fleet.errors import MusterError, PreviewOutdated
-from fleet.host.async_tasks import cancel_all, wait_at_most
-from fleet.keys import KeyRole
-from fleet.messages import localized, translate
+from fleet.base.messages import localized, translate
+from fleet.base.processes.async_tasks import cancel_all, wait_at_most
+from fleet.home.keys import KeyRole
+from standalone.base.errors import MusterError, PreviewOutdated
 
 log = logging.getLogger(__name__)
 

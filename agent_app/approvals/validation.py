@@ -6,10 +6,10 @@ from functools import lru_cache
 from typing import Any
 
 from agent_app.approvals.canonical import canonical
+from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolRefused
-from agent_app.models import ToolResult
+from agent_app.records import ToolResult
 from agent_app.storage.secrets import masked
-from agent_app.tools.model import Tool
 
 _SHOWN_PROBLEMS = 3
 

@@ -10,7 +10,7 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolRefused, UnknownApproval, translated
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.models import Approval, ApprovalState, Message, Role
+from agent_app.records import Approval, ApprovalState, Message, Role
 
 _PREVIEW_LINES = 12
 NOT_DONE = frozenset(

@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache
 
+from agent_app.conversation.dialogue.thread import Thread
 from agent_app.conversation.household import CONFIRMING
-from agent_app.conversation.thread import Thread
 from agent_app.llm.experts import GENERAL, Expert
-from agent_app.models import Message, Role
+from agent_app.records import Message, Role
 from agent_app.routing.pace import Lane, is_able, size_of
 from agent_app.stop_words import is_stop, words_in
-from fleet.messages import Text, word_list
+from fleet.base.messages import Text, word_list
 
 REPEATS = "repeats"
 """In the meta of an answer: the turn whose question it answers anew."""

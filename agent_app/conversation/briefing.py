@@ -11,15 +11,15 @@ from agent_app.approvals.validation import truncated
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.sentence import Site
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import ToolResult
+from agent_app.records import ToolResult
 from agent_app.routing.router import Router
 from agent_app.tools.machines.conditions import is_approval
 from agent_app.tools.toolbox import as_offered, compact
 from clients.muster_api import MusterApi
-from fleet.conditions.model import Condition, Status
-from fleet.errors import MusterError
-from fleet.models import Machine
-from fleet.operations.output import for_anybody
+from fleet.health.conditions import Condition, Status
+from fleet.machines.operations.output import for_anybody
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 _MOST_NAMES, _MOST_CONDITIONS = 20, 8
 _RECENT_MESSAGES = 6

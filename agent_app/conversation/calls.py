@@ -9,24 +9,24 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
 from agent_app.conversation.approval_answers import asked_in
-from agent_app.conversation.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.decision import Candidate, Source
+from agent_app.conversation.dialogue.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import edited
+from agent_app.conversation.dialogue.thread import Choice, Offer, Pending
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import Choice, Offer, Pending
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.results import Ambiguity, Match, Plan
-from agent_app.models import Approval, Risk
-from fleet.errors import MusterError
-from fleet.messages import has_message, translate
+from agent_app.records import Approval, Risk
+from fleet.base.messages import has_message, translate
+from standalone.base.errors import MusterError
 
 _OFFER_LIFETIME = timedelta(minutes=10)
 _ALL_OF_IT = r"(?<!\bat )(?<!after )(?:<both>|(?!<articles>)<heads>)(?: <glue>)*\W*$"

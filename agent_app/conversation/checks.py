@@ -6,24 +6,24 @@ from dataclasses import replace
 from difflib import get_close_matches
 
 from agent_app.conversation.calls import Calls, is_incomplete
-from agent_app.conversation.choices import quoted
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.decision import UNASKED, Candidate, Source
+from agent_app.conversation.dialogue.choices import quoted
 from agent_app.conversation.dialogue.gist import Gist
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.planner import Dialogue, is_change
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import QUERY, on, selection_of, terms
+from agent_app.conversation.dialogue.thread import Pending, Thread
 from agent_app.conversation.dialogue.words import form, has, pattern
 from agent_app.conversation.guesses import ALIKE
-from agent_app.conversation.thread import Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.vetting import Vetter
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.results import Ambiguity, Match, Plan
 from agent_app.tools.query.question import read_question
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 _SURVEYS = frozenset({QUERY, "troubleshoot"})
 

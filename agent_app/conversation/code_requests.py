@@ -12,7 +12,7 @@ from collections.abc import Iterator
 
 from agent_app.intents.normalize import phrase
 from agent_app.tools.code_runner import guess_language
-from fleet.messages import fold, word_list, word_pattern
+from fleet.base.messages import fold, word_list, word_pattern
 
 _LONGEST_REQUEST = 120
 _LANGUAGES = {"python": "python", "python3": "python", "py": "python"} | dict.fromkeys(

@@ -13,19 +13,19 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in
 from agent_app.conversation.dialogue.planner import is_change
+from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Thread
 from agent_app.conversation.store_wishes import wish_in
-from agent_app.conversation.thread import INSTEAD, SAME, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
 from agent_app.intents.matcher import Matcher, bind_arguments
 from agent_app.intents.results import Ambiguity, Match, edited
 from agent_app.memory.amendments import amended, asks_for_memory, correction_in, dictated
 from agent_app.memory.corrections import contradiction
-from agent_app.models import Approval, Message, Origin
+from agent_app.records import Approval, Message, Origin
 from agent_app.reminders.sentences import answer_to
-from fleet.errors import MusterError
-from fleet.errors import Unreachable as MachineUnreachable
-from fleet.messages import localized, word_list, word_pattern
+from fleet.base.messages import localized, word_list, word_pattern
+from standalone.base.errors import MusterError
+from standalone.base.errors import Unreachable as MachineUnreachable
 
 _NAMES_SECONDS = 3.0
 _AMEND = "amend_memory"

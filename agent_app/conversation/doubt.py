@@ -8,28 +8,28 @@ from copy import deepcopy
 from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls, is_incomplete
-from agent_app.conversation.choices import CANNOT, WITHDRAW, call_of, menu, quoted
 from agent_app.conversation.commands import Understood
+from agent_app.conversation.dialogue.choices import CANNOT, WITHDRAW, call_of, menu, quoted
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
+from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.household import is_household
-from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, Verdict
 from agent_app.intents.results import Match
 from agent_app.intents.subjects import takes_text
 from agent_app.memory.facts import Memory
-from agent_app.models import Recalled
 from agent_app.plain_text import one_line
+from agent_app.records import Recalled
 from agent_app.tools.memory import recalled_text
-from fleet.conditions.model import Condition, Status
-from fleet.errors import MusterError
-from fleet.messages import has_message, translate
-from fleet.operations.output import for_anybody, without_logs
+from fleet.base.messages import has_message, translate
+from fleet.health.conditions import Condition, Status
+from fleet.machines.operations.output import for_anybody, without_logs
+from standalone.base.errors import MusterError
 
 _MOST_MEMORIES, _MOST_CONDITIONS, _LONGEST_CONDITION = 2, 5, 200
 _STATUS_SECONDS = 2.0

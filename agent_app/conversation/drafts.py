@@ -20,7 +20,7 @@ from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.tokens import clean
 from agent_app.llm.experts import Expert
 from agent_app.routing.router import Router
-from fleet.host.async_tasks import cancel_all
+from fleet.base.processes.async_tasks import cancel_all
 
 log = logging.getLogger(__name__)
 

@@ -11,19 +11,19 @@ from datetime import UTC, datetime
 from typing import Any
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.tool import Arguments
 from agent_app.conversation.conversations import CONTINUES, Conversations
 from agent_app.conversation.turns import Turn
-from agent_app.models import Caller, Role, ToolResult
+from agent_app.records import Caller, Role, ToolResult
 from agent_app.routing.router import Router
 from agent_app.runs.task_log import DIAGNOSE, TaskLog
 from agent_app.runs.tasks import UNFINISHED, Fault, Task
-from agent_app.tools.model import Arguments
 from agent_app.tools.troubleshooting.verdict import Verdict, narrowed, unknown, verdict
 from clients.errors import ServiceUnreachable
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all, wait_at_most
-from fleet.keys import Keyring
-from fleet.messages import translate
+from fleet.base.messages import translate
+from fleet.base.processes.async_tasks import cancel_all, wait_at_most
+from fleet.home.keys import Keyring
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

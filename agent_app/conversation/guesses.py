@@ -7,11 +7,11 @@ from difflib import get_close_matches
 from functools import cached_property
 
 from agent_app.approvals.gate import Gate
-from agent_app.conversation.choices import call_of, command_of, label_of, subjects_of
+from agent_app.conversation.dialogue.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
 from agent_app.conversation.dialogue.steps import edited, joined, terms
+from agent_app.conversation.dialogue.thread import Choice, Thread
 from agent_app.conversation.dialogue.words import form, has, without
-from agent_app.conversation.thread import Choice, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
@@ -20,11 +20,11 @@ from agent_app.intents.meaning.interpreter import Interpretation, Interpreter, V
 from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Match
-from agent_app.models import Recalled
+from agent_app.records import Recalled
 from agent_app.tools.query.question import read_question
-from fleet.conditions.model import Condition
-from fleet.messages import translate
-from fleet.selection import ALL
+from fleet.base.messages import translate
+from fleet.health.conditions import Condition
+from fleet.machines.selection import ALL
 
 # On the classifier's scale, chosen on the development sets.
 _LEAST, _PRIOR, _OTHER, _NEXT_STEP = 0.03, 0.1, 0.25, 0.3

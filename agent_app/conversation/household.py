@@ -8,11 +8,11 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from agent_app.approvals.tool import Tool
 from agent_app.intents.normalize import phrase, with_digits
 from agent_app.reminders.sentences import kind_of, whole_time
-from agent_app.tools.model import Tool
 from agent_app.tools.toolbox import Call
-from fleet.messages import fold, word_pattern
+from fleet.base.messages import fold, word_pattern
 
 
 class Notation(NamedTuple):

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from agent_app.conversation.household import KEYWORDS
 from agent_app.conversation.talk import TALK
-from agent_app.models import Message
+from agent_app.records import Message
 
 ACTION_LANE = "action"
 # In characters. Both histories must fit beside both prompts in the server's one context.

@@ -30,11 +30,11 @@ from agent_app.intents.matcher import Matcher
 from agent_app.intents.normalize import phrase
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
-from agent_app.models import Message, Recalled, Role
 from agent_app.plain_text import one_line
+from agent_app.records import Message, Recalled, Role
 from agent_app.tools.manual.search import concepts, manual
-from fleet.errors import MusterError
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 _RECENT_MESSAGES = 400
 _LONGEST_NOTE, _LONGEST_QUOTE = 1_000, 150

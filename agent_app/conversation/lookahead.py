@@ -10,8 +10,8 @@ from agent_app.conversation.history import History
 from agent_app.conversation.turns import Turn
 from agent_app.memory.facts import Memory
 from agent_app.memory.windows import Past
-from agent_app.models import Recalled
-from fleet.errors import MusterError
+from agent_app.records import Recalled
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -18,9 +18,9 @@ from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Int
 from agent_app.intents.meaning.sentence import Site
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.vector_cache import cached_vectors
-from fleet.host.atomic_files import atomic_write
-from fleet.messages import fold
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import fold
+from standalone.base.atomic_files import atomic_write
 
 log = logging.getLogger(__name__)
 

@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 
 from agent_app.conversation.calls import Calls
 from agent_app.conversation.checks import has_rival
-from agent_app.conversation.choices import subjects_of
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.decision import Candidate
+from agent_app.conversation.dialogue.choices import subjects_of
 from agent_app.conversation.dialogue.gist import Gist
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
@@ -24,8 +24,8 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.glossary import glossary
 from agent_app.tools.query.question import read_question
 from catalogue.entries import is_like_ssh
-from fleet.messages import fold, word_pattern
-from fleet.selection import ALL
+from fleet.base.messages import fold, word_pattern
+from fleet.machines.selection import ALL
 
 # The score from which a reading needs no support from the parsers.
 _CLEAR = 0.5

@@ -6,19 +6,19 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.guesses import Guesser
 from agent_app.conversation.household import is_household
 from agent_app.conversation.situation import Situation, prompt
 from agent_app.conversation.talk import TALK_PREFIX, Talk
-from agent_app.conversation.thread import Choice
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.results import Match
 from agent_app.llm.experts import Expert
-from agent_app.models import HOME_ONLY, Reach
+from agent_app.records import HOME_ONLY, Reach
 from agent_app.routing.completion import Completion
 from agent_app.routing.router import Router
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

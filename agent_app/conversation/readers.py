@@ -8,19 +8,19 @@ from dataclasses import dataclass, field, replace
 
 from agent_app.conversation.attached import READ, Attached
 from agent_app.conversation.calls import Calls
-from agent_app.conversation.choices import call_of, command_of, label_of
 from agent_app.conversation.code_requests import code_in
 from agent_app.conversation.commands import Understood
 from agent_app.conversation.decision import Candidate, Source, Topic
+from agent_app.conversation.dialogue.choices import call_of, command_of, label_of
 from agent_app.conversation.dialogue.gist import Gist
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import selection_of
+from agent_app.conversation.dialogue.thread import Thread
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.misreadings import Misreadings
-from agent_app.conversation.thread import Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.catalogue import NONE, TALK
@@ -34,9 +34,9 @@ from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.arithmetic import expression_in
 from agent_app.tools.manual.search import manual
 from agent_app.tools.query.question import parse_question
-from fleet.cluster.deployments import is_musters
-from fleet.messages import word_pattern
-from fleet.selection import ALL
+from fleet.base.messages import word_pattern
+from fleet.cluster.jobs.deployments import is_musters
+from fleet.machines.selection import ALL
 
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _DICTATION = r"^(?!<interjections>)<noting>( \w+)?(?=: [^?]+$)"

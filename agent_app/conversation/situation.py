@@ -6,8 +6,10 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
 
+from agent_app.approvals.tool import Tool
 from agent_app.conversation.briefing import fault_of
-from agent_app.conversation.choices import CANNOT, call_of, command_of
+from agent_app.conversation.dialogue.choices import CANNOT, call_of, command_of
+from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.guesses import CAUSES, NOTE, Guesser, is_question
 from agent_app.conversation.household import (
@@ -26,15 +28,13 @@ from agent_app.conversation.household import (
 )
 from agent_app.conversation.prompts import FixedPrompt
 from agent_app.conversation.talk import OWN_COMPUTERS, Talk
-from agent_app.conversation.thread import Choice
 from agent_app.intents.formats import read_file
 from agent_app.intents.meaning.catalogue import NONE, TALK
 from agent_app.intents.meaning.interpreter import Verdict
 from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.results import Match
 from agent_app.plain_text import one_line
-from agent_app.tools.model import Tool
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 CHAT = "chat()"
 _EXPRESSION = r"[0-9.+*/^() -]+"

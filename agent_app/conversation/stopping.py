@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.turns import Turn
-from agent_app.models import Message, Role
+from agent_app.records import Message, Role
 
 
 async def answer_stop(lookahead: LookAhead, turn: Turn) -> str | None:

@@ -9,12 +9,12 @@ from functools import cache
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match
 from clients import app_store
-from fleet.compose import known_images
-from fleet.compose.portable import label_of
-from fleet.errors import MusterError
-from fleet.messages import LANGUAGES, fold, word_list
-from fleet.settings import Settings
-from fleet.store import entries, listing
+from fleet.applications.compose import known_images
+from fleet.applications.compose.portable import label_of
+from fleet.applications.store import entries, listing
+from fleet.base.messages import LANGUAGES, fold, word_list
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 
 async def wish_in(turn: Turn, settings: Settings) -> Match | None:

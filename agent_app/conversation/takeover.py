@@ -6,7 +6,7 @@ from agent_app.conversation.big_model import title_of
 from agent_app.llm.experts import Expert
 from agent_app.routing.pace import size_of
 from agent_app.routing.records import RoutingRecord
-from fleet.messages import Text
+from fleet.base.messages import Text
 
 
 def failed_in(records: Sequence[RoutingRecord]) -> frozenset[str]:

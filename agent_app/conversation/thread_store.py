@@ -8,7 +8,7 @@ from contextlib import suppress
 
 from pydantic import TypeAdapter, ValidationError
 
-from agent_app.conversation.thread import Thread
+from agent_app.conversation.dialogue.thread import Thread
 from agent_app.events import redacted
 from agent_app.storage.store import Store
 

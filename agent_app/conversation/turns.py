@@ -10,10 +10,10 @@ from typing import Any
 from pipecat.frames.frames import LLMContextFrame
 
 from agent_app.intents.results import Match
-from agent_app.models import HOME_ONLY, Caller, Origin, Reach, ToolResult
-from fleet.error_details import details_last, split_details
-from fleet.keys import KeyRole, room_in
-from fleet.messages import translate
+from agent_app.records import HOME_ONLY, Caller, Origin, Reach, ToolResult
+from fleet.base.error_details import details_last, split_details
+from fleet.base.messages import translate
+from fleet.home.keys import KeyRole, room_in
 
 UNEXPECTED_ERROR = "The agent failed at this turn; its log says why."
 

@@ -9,9 +9,9 @@ from agent_app.llm.fallback_requests import is_too_long
 from agent_app.routing.choose import only_sees
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees, NothingSaid
 from agent_app.routing.roster import ExpertStatus
-from fleet.errors import MusterError
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.messages import Text, translate, word_list
+from fleet.base.messages import Text, translate, word_list
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
+from standalone.base.errors import MusterError
 
 _MINUTE, _HOUR = 60, 3600
 _LONG = 90 * _MINUTE

@@ -9,7 +9,6 @@ from agent_app.conversation.big_model import REPEATS
 from agent_app.conversation.briefing import Briefer, Briefing
 from agent_app.conversation.calls import Calls, is_incomplete
 from agent_app.conversation.checks import checked
-from agent_app.conversation.choices import CANNOT, buttons, call_of, menu, picked
 from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.decision import (
     UNSURE,
@@ -21,7 +20,9 @@ from agent_app.conversation.decision import (
     decide,
     needs_topic,
 )
+from agent_app.conversation.dialogue.choices import CANNOT, buttons, call_of, menu, picked
 from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.dialogue.thread import Choice, Exchange, Offer
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.doubt import Doubt, likeliest_look, other_choices
 from agent_app.conversation.guesses import Guesser, is_question
@@ -31,7 +32,6 @@ from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.readers import Readers
 from agent_app.conversation.talk import Talk
-from agent_app.conversation.thread import Choice, Exchange, Offer
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
 from agent_app.errors import translated
@@ -45,7 +45,7 @@ from agent_app.memory.facts import Memory
 from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from agent_app.storage.debug import DebugRecord
-from fleet.messages import translate
+from fleet.base.messages import translate
 
 # A model that answers this soon needs no choices meanwhile.
 _QUICK_SECONDS = 10.0

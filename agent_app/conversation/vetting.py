@@ -12,8 +12,8 @@ from agent_app.conversation.dialogue.clauses import ORDERING
 from agent_app.conversation.dialogue.gist import Clause, Gist
 from agent_app.conversation.dialogue.references import DESCRIPTION, REFERRING, THOSE, rewritings
 from agent_app.conversation.dialogue.steps import selection_of
+from agent_app.conversation.dialogue.thread import Exchange
 from agent_app.conversation.dialogue.words import has, without
-from agent_app.conversation.thread import Exchange
 from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.normalize import fold, phrase
 from agent_app.intents.results import Match

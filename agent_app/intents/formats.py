@@ -22,10 +22,10 @@ from pydantic import (
 
 from catalogue.operation import Risk
 from catalogue.parameters import Parameter
-from fleet.configuration.written import yaml_loader
-from fleet.errors import SetupFailed
-from fleet.messages import fold
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import fold
+from fleet.base.written import yaml_loader
+from standalone.base.errors import SetupFailed
 
 _REMEDY = "Correct the file; docs/design/agent-developing.md says what belongs into it."
 _CHOICES_SHOWN = 6

@@ -16,7 +16,7 @@ from agent_app.intents.language import Language
 from agent_app.intents.normalize import Phrase, Word, phrase, with_digits, words_in
 from agent_app.intents.results import Match
 from agent_app.intents.tokens import QUOTED, clean, unquoted
-from fleet.messages import fold, word_list, word_pattern
+from fleet.base.messages import fold, word_list, word_pattern
 
 LONGEST_VERBATIM = 20_000
 # Only a verbatim slot at the end of a template reaches beyond so many words.

@@ -33,7 +33,7 @@ from agent_app.intents.normalize import Fillers, number_words, phrase
 from agent_app.intents.selections import nouns_of, words
 from agent_app.intents.subjects import Subjects, read_subjects
 from agent_app.intents.typos import Speller, words_of
-from fleet.messages import LOCALES
+from fleet.base.messages import LOCALES
 
 FOLDER = Path(__file__).parent
 ACTIONS = "actions.yaml"

@@ -13,8 +13,8 @@ from agent_app.intents import selections
 from agent_app.intents.normalize import number_words
 from agent_app.intents.tokens import Kind, Tokens, clean, split
 from agent_app.intents.tokens import Token as Word
-from fleet.messages import LANGUAGES, LOCALES, fold
-from fleet.selection import ALL
+from fleet.base.messages import LANGUAGES, LOCALES, fold
+from fleet.machines.selection import ALL
 
 Lexicon = Mapping[tuple[str, ...], str]
 _APART = re.compile(r"(?<![\w.-])([0-9][0-9.,]*)([gmt]i?b|h)\b|[/:@]", re.IGNORECASE)

@@ -25,8 +25,8 @@ from agent_app.intents.results import Ambiguity, Match, edited
 from agent_app.intents.selections import Site, tag, words
 from agent_app.intents.subjects import Entry, built_in, command_action, command_wording
 from agent_app.intents.tokens import QUOTED, Kind, Token, split, unquoted, with_spans
-from fleet.messages import LOCALES, word_list
-from fleet.selection import ALL
+from fleet.base.messages import LOCALES, word_list
+from fleet.machines.selection import ALL
 
 _KEPT_MISSES = 64
 LONGEST_TEXT = 300

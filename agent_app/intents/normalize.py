@@ -13,7 +13,7 @@ from itertools import pairwise
 from hassil.numbers import get_rbnf_engine
 
 from agent_app.intents.tokens import clean
-from fleet.messages import fold
+from fleet.base.messages import fold
 
 NUMBER_WORDS_BELOW = 100
 # A sentence is tried in each language, as typed and spelt anew, and then searched for a machine.

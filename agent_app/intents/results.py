@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 _PLAN_TOOL = "run_plan"
 

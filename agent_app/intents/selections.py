@@ -15,8 +15,8 @@ from agent_app.intents.formats import read_file
 from agent_app.intents.names import Fit, Nouns, indexed
 from agent_app.intents.normalize import Phrase, phrase, with_digits
 from agent_app.intents.tokens import Kind, Token, Tokens, merged, values
-from fleet.messages import LOCALES, fold
-from fleet.selection import ALL
+from fleet.base.messages import LOCALES, fold
+from fleet.machines.selection import ALL
 
 WordLists = RootModel[dict[str, tuple[str, ...]]]
 _NUMBERED = re.compile(r"(\D+?)-?\d+")

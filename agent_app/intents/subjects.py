@@ -31,7 +31,7 @@ from catalogue.entries import facts, operations
 from catalogue.fact import Fact
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
-from fleet.messages import LOCALES
+from fleet.base.messages import LOCALES
 
 Entry = Operation | Fact
 _TAKING_THE_REST = frozenset({"remember", "recall", "forget", "search_manual"})

@@ -8,7 +8,7 @@ from enum import StrEnum
 from functools import lru_cache
 from itertools import groupby
 
-from fleet.messages import fold
+from fleet.base.messages import fold
 
 QUOTED = re.compile(r"""`[^`]+`|"[^"]+"|[“„][^“”]+[“”]|(?<!\w)['‘‚][^'‘’]+['‘’](?!\w)""")
 _TOKEN = re.compile(

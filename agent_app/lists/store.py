@@ -12,9 +12,9 @@ from agent_app.lists.words import SHOPPING, ListName, fitting, is_same
 from agent_app.plain_text import storable
 from agent_app.storage.store import Store
 from clients.errors import NotFound
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from standalone.base.errors import InvalidRequest
 
 MOST_LISTS, MOST_ITEMS = 50, 200
 LONGEST_NAME, LONGEST_ITEM = 60, 200

@@ -7,7 +7,7 @@ from functools import cache
 
 from agent_app.intents.normalize import phrase
 from agent_app.intents.tokens import QUOTED, clean, unquoted
-from fleet.messages import fold, translate, word_list, word_pattern
+from fleet.base.messages import fold, translate, word_list, word_pattern
 
 SHOPPING, TODO = "shopping", "todo"
 _MOST_NAME_WORDS = 3

@@ -6,10 +6,10 @@ from pathlib import Path
 from pydantic import Field, TypeAdapter
 
 from agent_app.llm.experts import Expert
-from fleet.errors import SetupFailed, StorageFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.models import Frozen
-from fleet.settings import Settings
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed, StorageFailed
 
 CONNECTED = "page"
 """The `source` of their experts."""

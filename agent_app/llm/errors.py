@@ -8,7 +8,7 @@ from enum import StrEnum
 import httpx
 
 from agent_app.llm.chunks import message_of
-from fleet.redaction import Redactor
+from standalone.base.redaction import Redactor
 
 _ERROR_BYTES = 4_096
 _ERROR_WORDS = 300

@@ -30,17 +30,17 @@ from pydantic import Field
 
 from agent_app.llm.location import is_outside
 from agent_app.llm.tool_list import ALL_SCHEMAS_CONTEXT, FULL_LIST_BILLIONS
-from fleet.errors import SetupFailed
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.model_sizes import (
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
+from fleet.models.sizes import (
     ANSWERS_FROM,
     CONFIGURED_CALLS_TOOLS_FROM,
     DECIDES_FROM,
     billions_in,
     is_planner,
 )
-from fleet.models import Frozen
-from fleet.settings import Settings
+from standalone.base.errors import SetupFailed
 
 GENERAL, PICTURES = "general", "pictures"
 _MARK = re.compile(r"\s*@([A-Za-z0-9][\w.-]*)[:,]?\s+(?=\S)")

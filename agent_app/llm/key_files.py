@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from agent_app.llm.experts import Expert, bare_key
-from fleet.configuration.written import read_written
-from fleet.errors import SetupFailed
+from fleet.base.written import read_written
+from standalone.base.errors import SetupFailed
 
 
 def read_keys(experts: Sequence[Expert]) -> dict[str, str]:

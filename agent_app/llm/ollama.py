@@ -7,7 +7,7 @@ from typing import Any
 import httpx
 
 from agent_app.llm.json_requests import ask_json
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 # What Ollama gives a model where neither the model nor its owner says more.
 USUAL_CONTEXT = 4_096

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from agent_app.llm.experts import Expert
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 _REASONING_TOKENS = 8_192
 _CONTEXT_SHARE = 0.25

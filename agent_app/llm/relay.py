@@ -38,7 +38,7 @@ from agent_app.llm.fallback_requests import fallback_request, is_too_long
 from agent_app.llm.messages import without_tools
 from agent_app.llm.stop_tokens import StopTokens
 from agent_app.llm.thoughts import ThoughtTags
-from fleet.redaction import Redactor
+from standalone.base.redaction import Redactor
 
 # An expert in the same house is connected to in a millisecond, one far away (https) in some more;
 # who has not answered by then, twice, is dead, and the next one is asked.

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from babel.dates import get_day_names, get_month_names
 
-from fleet.messages import LANGUAGES, fold, word_list
+from fleet.base.messages import LANGUAGES, fold, word_list
 
 _LONGEST = 300
 _MOST_NEW_WORDS = 5

@@ -20,7 +20,7 @@ from pydantic import Field, ValidationError
 
 from agent_app.errors import BadSnapshot
 from agent_app.events import redacted
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 FORMAT = 1
 MANIFEST = "manifest.json"

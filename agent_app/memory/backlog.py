@@ -12,7 +12,7 @@ from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Vectors
 from agent_app.storage.store import Store
-from fleet.host.async_tasks import cancel_all
+from fleet.base.processes.async_tasks import cancel_all
 
 _log = logging.getLogger(__name__)
 

@@ -19,10 +19,10 @@ from agent_app.memory.windows import (
     question,
     to_summarise,
 )
-from agent_app.models import Message, Role
 from agent_app.plain_text import storable
+from agent_app.records import Message, Role
 from agent_app.storage.store import Store
-from fleet.redaction import Redactor
+from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)
 

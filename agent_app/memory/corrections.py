@@ -6,7 +6,7 @@ old" are both true.
 
 import re
 
-from fleet.messages import fold, word_pattern
+from fleet.base.messages import fold, word_pattern
 
 _LONGEST = 300
 _STANDS = fold(word_pattern("words-located"))

@@ -22,7 +22,9 @@ from agent_app.errors import NoEmbedder
 from agent_app.memory.probe import Package, Probe
 from agent_app.memory.sentence_model import SentenceModel, find_sentence_model
 from agent_app.memory.vectors import Vectors
-from fleet.embedder_store import (
+from fleet.base.processes.heap import release_free_memory
+from fleet.home.settings import Settings
+from fleet.models.embedder_store import (
     DIMENSION,
     GRAPH,
     MODEL,
@@ -31,8 +33,6 @@ from fleet.embedder_store import (
     find_model,
     is_being_installed,
 )
-from fleet.host.heap import release_free_memory
-from fleet.settings import Settings
 
 SWITCH_ON = "./muster memory embeddings"
 _INSTALL = "Install it beside Muster: .venv/bin/pip install sentence-transformers"

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import yaml
 
-from fleet.messages import fold
+from fleet.base.messages import fold
 
 _SHORTEST_PART, _LONGEST_WORD = 3, 40
 # Plurals add an umlaut: Nuss, Nüsse.

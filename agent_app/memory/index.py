@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Sequence
 import numpy as np
 
 from agent_app.memory.vectors import Allowed, Engine, Vectors
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 
 class Label(Frozen):

@@ -16,7 +16,7 @@ from agent_app.memory.probe import Probe
 from agent_app.memory.rows import NewMemory
 from agent_app.memory.vectors import Engine, Vectors, choose_engine
 from agent_app.storage.store import Store
-from fleet.host.atomic_files import remove_leftovers
+from standalone.base.atomic_files import remove_leftovers
 
 T = TypeVar("T")
 

@@ -15,10 +15,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from fleet.failure_output import cause_in
-from fleet.host.atomic_files import atomic_write
-from fleet.host.programs import captured
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.atomic_files import atomic_write
+from standalone.base.failure_output import cause_in
+from standalone.base.programs import captured
 
 _SECONDS = 120
 _FILE = "loads.json"

@@ -10,8 +10,8 @@ import numpy as np
 from agent_app.memory.embedder import OnnxBackend
 from agent_app.memory.probe import Probe
 from agent_app.memory.vectors import Vectors
-from fleet.embedder_store import DIMENSION, read_model
-from fleet.errors import SetupFailed
+from fleet.models.embedder_store import DIMENSION, read_model
+from standalone.base.errors import SetupFailed
 
 _FILE = Path(__file__).with_name("reference.json")
 # The order of float32 additions changes results by a few 1e-7.

@@ -12,7 +12,7 @@ from agent_app.intents.formats import LanguageFile, read_file
 from agent_app.intents.language import ACTIONS, FOLDER
 from agent_app.intents.lexicon import lexicons
 from agent_app.memory.glossary import Senses, glossary, parts_of
-from fleet.messages import LANGUAGES, fold, word_list
+from fleet.base.messages import LANGUAGES, fold, word_list
 
 _WORD = re.compile(r"[^\W_]+")
 _NUMBERED = re.compile(r"\b([^\W\d_]+)-(\d+)\b")

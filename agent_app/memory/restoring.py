@@ -14,9 +14,9 @@ from pydantic import AwareDatetime, Field
 from agent_app.errors import BadSnapshot
 from agent_app.events import redacted
 from agent_app.memory import archive as archives
-from agent_app.models import Role
 from agent_app.plain_text import storable
-from fleet.models import Frozen
+from agent_app.records import Role
+from fleet.base.frozen import Frozen
 
 _LARGEST_ID = 1 << 53
 _MOST_DIMENSIONS = 16_384

@@ -13,8 +13,8 @@ from agent_app.memory import text as texts
 from agent_app.memory.frequencies import Frequencies
 from agent_app.memory.index import Label
 from agent_app.memory.vectors import Vectors
-from fleet.errors import InvalidRequest
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.errors import InvalidRequest
 
 _CHUNK = 4_096
 

@@ -18,10 +18,10 @@ from agent_app.memory import archive as archives
 from agent_app.memory.archive import Manifest
 from agent_app.memory.restoring import Content, read, restore
 from agent_app.storage.store import Store
-from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import atomic_replace, remove_leftovers, sync_paths
-from fleet.models import Frozen
-from fleet.redaction import Redactor
+from fleet.base.frozen import Frozen
+from standalone.base.atomic_files import atomic_replace, remove_leftovers, sync_paths
+from standalone.base.errors import InvalidRequest
+from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)
 

@@ -11,7 +11,7 @@ import numpy as np
 
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.vectors import Vectors
-from fleet.host.atomic_files import atomic_write
+from standalone.base.atomic_files import atomic_write
 
 
 async def cached_vectors(

@@ -5,8 +5,8 @@ from datetime import datetime
 from itertools import groupby
 from typing import Any, NamedTuple, Protocol
 
-from agent_app.models import Role
-from fleet.models import Frozen
+from agent_app.records import Role
+from fleet.base.frozen import Frozen
 
 CountTokens = Callable[[str], int]
 

@@ -18,13 +18,13 @@ from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
 from agent_app.conversation.talk import TALK, TALK_PREFIX, TALK_PROMPT, talk_options
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
-from agent_app.models import HOME_ONLY, Reach
 from agent_app.pipeline.claim_guard import ClaimGuard
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.recorder import TurnRecorder
 from agent_app.pipeline.session import PipelineSession
 from agent_app.pipeline.text_transport import TextTransport
 from agent_app.pipeline.tool_calls import ModelTools
+from agent_app.records import HOME_ONLY, Reach
 from agent_app.routing.pace import longest_pause
 from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.records import RoutingRecord

@@ -19,12 +19,12 @@ from agent_app.llm.chunks import THOUGHTS, Answerer, calls_tools, content_of, fi
 from agent_app.llm.text_tool_calls import TextToolCalls
 from agent_app.llm.tool_json import as_typed, read_arguments
 from agent_app.llm.tool_list import listed_names
-from agent_app.models import Reach
 from agent_app.pipeline.claim_guard import ClaimGuard
+from agent_app.records import Reach
 from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.records import BrokenOff, NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 _PLAIN = (str, int, float, bool, list, dict)
 _SHOWN = 200

@@ -23,8 +23,8 @@ from pipecat.services.llm_service import FunctionCallParams
 from pipecat.workers.runner import WorkerRunner
 
 from agent_app.conversation.big_model import REPEATS, Repeat, asks_big_model, repeat
-from agent_app.conversation.choices import CANNOT
 from agent_app.conversation.conversations import CONTINUES
+from agent_app.conversation.dialogue.choices import CANNOT
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.takeover import failed_in, takeover_notice
@@ -33,13 +33,13 @@ from agent_app.conversation.unanswered import failure_text
 from agent_app.conversation.understanding import Understanding
 from agent_app.llm.experts import mention, without_mention
 from agent_app.llm.thoughts import split_thoughts
-from agent_app.models import Origin, Role, ToolResult
 from agent_app.pipeline.llm_service import Calls, ExpertLLM
 from agent_app.pipeline.tool_calls import IS_ANSWER, ModelTools, result_for_model
+from agent_app.records import Origin, Role, ToolResult
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
-from fleet.errors import MusterError
-from fleet.messages import Text, translate
+from fleet.base.messages import Text, translate
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -10,6 +10,7 @@ from pipecat.adapters.llm.schemas.function_schema import FunctionSchema
 from pipecat.adapters.llm.schemas.tools_schema import ToolsSchema
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.tool import Arguments
 from agent_app.approvals.validation import truncated
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.commands import Commands
@@ -23,12 +24,11 @@ from agent_app.llm.messages import body_for
 from agent_app.llm.portable import portable
 from agent_app.llm.tool_list import FULL_LIST_CONTEXT, asked_for
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import HOME_ONLY, Approval, Risk, ToolResult
+from agent_app.records import HOME_ONLY, Approval, Risk, ToolResult
 from agent_app.routing.router import Router
-from agent_app.tools.model import Arguments
 from agent_app.tools.toolbox import Call, Offer, Toolbox, as_offered, compact, next_calls
 from catalogue.plans import PLAN_TOOL
-from fleet.errors import InvalidRequest, MusterError
+from standalone.base.errors import InvalidRequest, MusterError
 
 # How many recent messages are checked for untrusted text.
 _RECENT_MESSAGES = 200

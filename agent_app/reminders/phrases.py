@@ -1,6 +1,6 @@
 """Reads the words of a time into their parts, without a calendar. Pure.
 
-It extends the vocabulary of `fleet.schedules` by `locales/<language>/reminder_times.yaml`. As
+It extends the vocabulary of `fleet.base.schedules` by `locales/<language>/reminder_times.yaml`. As
 there, every word must be understood.
 """
 
@@ -15,8 +15,8 @@ from hassil.numbers import get_rbnf_engine
 from unicode_rbnf import FormatPurpose
 
 from agent_app.intents.normalize import number_words, phrase
-from fleet.messages import LANGUAGES, fold
-from fleet.schedules import DAYS_AHEAD, WEEKDAYS, read_vocabulary, tokens_of
+from fleet.base.messages import LANGUAGES, fold
+from fleet.base.schedules import DAYS_AHEAD, WEEKDAYS, read_vocabulary, tokens_of
 
 LONGEST = 100
 PERIODS = {"am": 0, "midday": 6, "pm": 12, "evening": 15, "night": 18, "overnight": 18}

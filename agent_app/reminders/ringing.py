@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from agent_app.models import Caller, room_conversation
+from agent_app.records import Caller, room_conversation
 from agent_app.reminders.book import Reminders, owner_of
-from agent_app.reminders.model import Reminder, Ring, announcement, for_chat, title
-from fleet.messages import join_and, translate
+from agent_app.reminders.reminder import Reminder, Ring, announcement, for_chat, title
+from fleet.base.messages import join_and, translate
 
 RING = "reminder"
 """In the meta of a ring's notice: the reminder's id."""

@@ -12,8 +12,8 @@ from typing import Any
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Match
 from agent_app.reminders.phrases import Said, read, vocabulary
-from fleet.messages import LANGUAGES, fold, word_list, word_pattern
-from fleet.schedules import DAYS_AHEAD, WEEKDAYS
+from fleet.base.messages import LANGUAGES, fold, word_list, word_pattern
+from fleet.base.schedules import DAYS_AHEAD, WEEKDAYS
 
 _LONGEST_TIME = 12
 _LONGEST_NAME = 4

@@ -13,9 +13,9 @@ from itertools import count
 from cronsim import CronSim, CronSimError
 
 from agent_app.reminders.phrases import PERIODS, Clock, Said, read
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.schedules import FURTHEST, When, is_formal, parse_when
+from fleet.base.messages import localized
+from fleet.base.schedules import FURTHEST, When, is_formal, parse_when
+from standalone.base.errors import InvalidRequest
 
 _DAY, _DIAL = 24 * 60, 12 * 60
 _DAYTIME = 6

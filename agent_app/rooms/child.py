@@ -6,9 +6,9 @@ import sys
 from asyncio.subprocess import DEVNULL, PIPE
 from contextlib import suppress
 
-from fleet import rooms
-from fleet.keys import ROOM_TOKEN
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.keys import ROOM_TOKEN
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.rooms import records as rooms
 
 log = logging.getLogger(__name__)
 

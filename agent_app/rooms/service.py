@@ -16,15 +16,15 @@ from clients.voice.connection import Endpoint
 from clients.voice.gate import Gate, House, wake_word_detector
 from clients.voice.probe import require_wake_word
 from clients.voice.session import talk_live
-from fleet import rooms
-from fleet.errors import MusterError
-from fleet.host import control_node
-from fleet.host.async_tasks import cancel_all
-from fleet.host.locks import exclusively
-from fleet.keys import room_secret
-from fleet.models import Machine
-from fleet.rooms import Room, RoomStatus, State
-from fleet.settings import Settings, load_settings
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home import control_node
+from fleet.home.keys import room_secret
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.records import Machine
+from fleet.rooms import records as rooms
+from fleet.rooms.records import Room, RoomStatus, State
+from standalone.base.errors import MusterError
+from standalone.base.locks import exclusively
 
 log = logging.getLogger("rooms")
 

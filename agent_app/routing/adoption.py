@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping, Sequence
 
 from agent_app.llm.experts import Expert
-from fleet.cluster import model_trials
-from fleet.cluster.model_trials import Trial
+from fleet.models import trials as model_trials
+from fleet.models.trials import Trial
 
 
 def adopted(

@@ -26,8 +26,8 @@ from agent_app.routing.progress import Progress
 from agent_app.routing.race import RaceCallbacks, first_to_begin
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, RoutingRecord
 from agent_app.routing.roster import Roster
-from fleet.local_expert import LocalExpertStatus
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.models.local_expert import LocalExpertStatus
 
 # Answers longer than this, in characters, are not continued by another expert.
 LONGEST_SAID = 200_000

@@ -1,7 +1,7 @@
 """What a server reports about its model, and when that means a different model. Pure."""
 
 from agent_app.llm.experts import Expert
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 
 class Learned(Frozen):

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 from agent_app.llm.experts import GENERAL, PICTURES, Expert, answers_to, split_mark
 from agent_app.routing.pace import Lane, is_able, measured_wait, size_of
 from agent_app.routing.rules import Rule, by_rule, by_similarity
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 NOBODY_SEES = "no expert here understands pictures"
 # The longest usual wait for a first token at which a model is asked before the rules.

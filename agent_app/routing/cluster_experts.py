@@ -16,9 +16,9 @@ from clients.cluster.connection import reached
 from clients.cluster.consul import Service
 from clients.ssh.tunnel import tunnel
 from fleet.cluster import credentials
-from fleet.errors import MusterError
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 _LOOPBACK = "127.0.0.1"
 _REST = 5.0

@@ -11,9 +11,9 @@ from collections.abc import Callable, Mapping, Sequence
 from agent_app.llm.experts import GENERAL, Expert, is_domain, is_name, tidy_url
 from clients.cluster.consul import Consul, Service
 from clients.errors import Refused, ServiceUnreachable
-from fleet.errors import SetupFailed
-from fleet.host.listening import http_url
-from fleet.settings import Settings
+from fleet.base.host.listening import http_url
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 SOURCE = "consul"
 _SHORTEST_RETRY, _LONGEST_RETRY = 0.25, 4.0

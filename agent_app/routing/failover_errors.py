@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from agent_app.llm.errors import Fault
 from agent_app.routing.choose import NOBODY_SEES, Choice
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees
-from fleet.local_expert import LocalExpertStatus
+from fleet.models.local_expert import LocalExpertStatus
 
 MOST_BREAKS = 6
 """The limit on mid-stream failures before an answer is abandoned."""

@@ -13,7 +13,7 @@ from agent_app.llm.location import is_outside
 from agent_app.routing.capabilities import Learned
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.pace import longest_pause
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 # Remote experts are checked rarely: their owner may charge or limit requests.
 _FAR_EVERY, _PROVIDER_EVERY = 25.0, 300.0

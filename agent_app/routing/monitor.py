@@ -23,10 +23,12 @@ from agent_app.routing.health_check import (
     writes_a_token,
 )
 from agent_app.routing.roster import Roster
-from fleet.cluster import credentials, model_list, model_trials
-from fleet.errors import MusterError
-from fleet.local_expert import LocalExpertStatus, read_status
-from fleet.settings import Settings
+from fleet.cluster import credentials
+from fleet.home.settings import Settings
+from fleet.models import listing
+from fleet.models import trials as model_trials
+from fleet.models.local_expert import LocalExpertStatus, read_status
+from standalone.base.errors import MusterError
 
 LOOK_EVERY = 1.0
 
@@ -93,8 +95,8 @@ class ExpertMonitor:
     def _found(self, experts: tuple[Expert, ...]) -> None:
         if experts and experts != self._discovered:
             with suppress(MusterError):  # `model list` and `doctor` report the owner's invalid file
-                models = model_list.listed_models(self._settings.home)
-                self._ranks = model_list.quality_ranks(models)
+                models = listing.listed_models(self._settings.home)
+                self._ranks = listing.quality_ranks(models)
         self._discovered = experts
         self._adopt()
 

@@ -5,7 +5,7 @@ import re
 from enum import StrEnum
 
 from agent_app.llm.experts import Expert
-from fleet.model_sizes import ANSWERS_FROM, PLANNER_TURN, TALK_START, TOOL_TURN, billions_in
+from fleet.models.sizes import ANSWERS_FROM, PLANNER_TURN, TALK_START, TOOL_TURN, billions_in
 
 # Muster's servers report progress once per batch, and hold back the start of a tool call.
 _BATCH_TOKENS, _HELD_TOKENS = 64, 32

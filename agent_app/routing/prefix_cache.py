@@ -28,7 +28,7 @@ from agent_app.llm.experts import Expert
 from agent_app.routing.llama_cache import END, FAILURES, LlamaCache, Messages
 from agent_app.routing.pace import longest_pause
 from agent_app.routing.slots import MOST_SLOTS, Prompt, Slots, Urgency
-from fleet.host.async_tasks import cancel_all
+from fleet.base.processes.async_tasks import cancel_all
 
 log = logging.getLogger(__name__)
 

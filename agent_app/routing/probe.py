@@ -18,7 +18,7 @@ from agent_app.llm.text_tool_calls import calls_in
 from agent_app.routing.capabilities import Learned
 from agent_app.routing.completion import CompletionBuilder
 from agent_app.routing.health_check import chat_models, read_capabilities
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 # Together below the 60 s after which a proxy usually ends the page's request.
 _LIST_SECONDS, _ANSWER_SECONDS = 8.0, 45.0

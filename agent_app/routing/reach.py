@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from agent_app.llm.experts import Expert, answers_to
-from agent_app.models import Reach
+from agent_app.records import Reach
 
 
 def reachable(experts: Sequence[Expert], reach: Reach) -> set[str]:

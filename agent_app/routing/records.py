@@ -4,8 +4,8 @@ from datetime import datetime
 
 from agent_app.errors import NoExpert
 from agent_app.llm.errors import Fault
-from fleet.local_expert import LocalExpertStatus
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.models.local_expert import LocalExpertStatus
 
 
 class Attempt(Frozen):

@@ -15,7 +15,7 @@ from agent_app.routing.choose import Candidate
 from agent_app.routing.circuit_breaker import Breaker, Health, Seen
 from agent_app.routing.pace import longest_pause
 from agent_app.routing.slots import Slots
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 CONVERSATIONS = 1_000
 _SHORTEST_PATIENCE = 0.5

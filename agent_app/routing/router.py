@@ -26,7 +26,7 @@ from agent_app.llm.relay import Upstream
 from agent_app.llm.tokens import TokenCounts, count_tokens
 from agent_app.llm.tool_choice import demands_tool_call
 from agent_app.llm.transport import ReconnectingTransport
-from agent_app.models import HOME_ONLY, Reach
+from agent_app.records import HOME_ONLY, Reach
 from agent_app.routing.answer import Answer, AnswerRequest
 from agent_app.routing.choose import (
     SPEECH_SECONDS,
@@ -51,11 +51,11 @@ from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.roster import ExpertStatus, Roster
 from agent_app.routing.rules import load_rules
 from agent_app.routing.similarity import Embed, Similarity
-from fleet.errors import MusterError
-from fleet.keys import outside_denied
-from fleet.local_expert import LocalExpertStatus, read_status
-from fleet.messages import localized
-from fleet.settings import Settings
+from fleet.base.messages import localized
+from fleet.home.keys import outside_denied
+from fleet.home.settings import Settings
+from fleet.models.local_expert import LocalExpertStatus, read_status
+from standalone.base.errors import MusterError
 
 RECORDS = 200
 

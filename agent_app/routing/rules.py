@@ -9,7 +9,7 @@ import numpy as np
 import yaml
 from numpy.typing import NDArray
 
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 RULES_FILE = Path(__file__).with_name("rules.yaml")
 # How many of a domain's examples a question is held against: those that are nearest to it.

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 
 from agent_app.routing.rules import Places, Rule, Vector, places, scores
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 # Enough for an old PC to load the model again after a pause.
 _EMBED_TIMEOUT = 3.0

@@ -14,7 +14,7 @@ from enum import IntEnum
 from functools import partial
 from typing import NamedTuple
 
-from fleet.host.async_tasks import cancel_all
+from fleet.base.processes.async_tasks import cancel_all
 
 MOST_SLOTS = 2
 """Larger servers choose for themselves. By default they move idle slots to a cache in memory,

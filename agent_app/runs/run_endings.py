@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from agent_app.plain_text import one_line, plain
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
-from clients.prefect.models import FlowRun
-from fleet import todo
-from fleet.error_details import split_details, with_details
-from fleet.messages import join_and, translate
-from fleet.models import Frozen
-from fleet.operations.models import MachineResult
+from clients.prefect.responses import FlowRun
+from fleet.base.error_details import split_details, with_details
+from fleet.base.frozen import Frozen
+from fleet.base.messages import join_and, translate
+from fleet.home import todo
+from fleet.machines.operations.results import MachineResult
 
 SHOWN_CHANGES = 3_000
 MAKES_READY = frozenset({"handle-call-home", "provision-machine"})

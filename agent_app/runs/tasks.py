@@ -7,9 +7,9 @@ from typing import Any, Literal
 from pydantic import Field
 
 from agent_app.approvals.policy import scope_of
-from agent_app.models import Caller
-from fleet.messages import translate
-from fleet.models import Frozen
+from agent_app.records import Caller
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translate
 
 State = Literal[
     "diagnosed",

@@ -16,20 +16,20 @@ from typing import Any
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.control_node import todo_entries
 from agent_app.events import Hub
-from agent_app.models import Caller, Origin
+from agent_app.records import Caller, Origin
 from agent_app.runs.run_endings import Ending, ending_text, waiting_text
 from agent_app.storage.secrets import cleaned
 from agent_app.storage.store import Store
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import can_begin_again, never_began, reason_of
-from clients.prefect.models import FAILED_STATES, Artifact, FlowRun
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all, wait_at_most
-from fleet.messages import translate
-from fleet.models import Frozen
-from fleet.operations.models import read_results
-from fleet.settings import Settings
+from clients.prefect.responses import FAILED_STATES, Artifact, FlowRun
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translate
+from fleet.base.processes.async_tasks import cancel_all, wait_at_most
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import read_results
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -14,28 +14,28 @@ from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import PROGRAM, WORK, Job, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from clients.conda_forge import from_conda_forge
-from fleet.cluster import job_names, job_secrets
-from fleet.cluster.job_secrets import Secrets
-from fleet.compose import (
-    addresses,
-    advice,
-    dialect,
-    environment,
-    gate,
-    placeholders,
-    portable,
-    records,
+from fleet.applications import advice, environment, gate, job_secrets, records
+from fleet.applications.compose import addresses, dialect, placeholders, portable
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.passwords import passwords
+from fleet.applications.compose.portable import PARENT, PROJECT, ComposeChoices, Config
+from fleet.applications.compose.release import release_of, web_port
+from fleet.applications.compose.source import (
+    ENV,
+    ENVIRONMENT,
+    PROVIDED,
+    Source,
+    is_inside,
+    refusal,
+    uploaded,
 )
-from fleet.compose.application import Application
-from fleet.compose.passwords import passwords
-from fleet.compose.portable import PARENT, PROJECT, ComposeChoices, Config
-from fleet.compose.release import release_of, web_port
-from fleet.compose.source import ENV, ENVIRONMENT, PROVIDED, Source, is_inside, refusal, uploaded
-from fleet.configuration.job_files import JobFile
-from fleet.errors import InvalidRequest, SetupFailed
-from fleet.host.children import Ended
-from fleet.messages import Text, either
-from fleet.settings import Settings
+from fleet.applications.job_files import JobFile
+from fleet.base.messages import Text, either
+from fleet.base.processes.children import Ended
+from fleet.cluster.jobs import names as job_names
+from fleet.cluster.jobs.secrets import Secrets
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest, SetupFailed
 
 _DEBIANS = Path("/usr/libexec/docker/cli-plugins/docker-compose")
 # For other hosts. It has the parser of Debian 13's Compose (compose-go 2.4.8), which machines run.

@@ -12,8 +12,8 @@ from agent_app.errors import ToolRefused
 from agent_app.plain_text import plain
 from agent_app.sandbox.pictures import SUFFIXES
 from agent_app.sandbox.workspaces import Workspace
-from fleet.host.children import run_child
-from fleet.messages import localized
+from fleet.base.messages import localized
+from fleet.base.processes.children import run_child
 
 MOST_PAGES, MOST_CHARACTERS = 300, 1_000_000
 PDF_SECONDS, PDF_MEMORY = 60, 512 << 20

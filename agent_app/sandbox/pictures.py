@@ -5,7 +5,7 @@ import io
 from typing import Any
 
 from agent_app.errors import ToolRefused
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 SIZE_LIMIT = 20 * 1024 * 1024
 PIXEL_LIMIT = 40_000_000

@@ -20,9 +20,10 @@ import psutil
 from agent_app.errors import ToolFailed
 from agent_app.plain_text import one_line
 from agent_app.sandbox.seccomp import seccomp_program
-from fleet.errors import SetupFailed
-from fleet.host.children import Ended, PipeReader, Stop, run_child, wait_gone
-from fleet.host.descriptors import memfd_create
+from fleet.base.processes.children import Ended, PipeReader, Stop, run_child, wait_gone
+from fleet.base.processes.descriptors import memfd_create
+from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 WORK = "/work"
 PROGRAM = "/code/program"
@@ -334,7 +335,7 @@ def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
         "descriptor": descriptor,
         "total_limit": limits.files_out - _HEADS,
     }
-    source = Path(__file__).with_name("sandbox_inside.py").read_text(encoding="utf-8")
+    source = (PRODUCT / "standalone/sandbox/inside.py").read_text(encoding="utf-8")
     return [
         "/usr/bin/prlimit",
         *(f"--{name}={value}:{value}" for name, value in bounds.items()),

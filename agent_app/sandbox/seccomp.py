@@ -10,8 +10,8 @@ import os
 import socket
 from functools import lru_cache
 
-from fleet.errors import SetupFailed
-from fleet.host.descriptors import memfd_create
+from fleet.base.processes.descriptors import memfd_create
+from standalone.base.errors import SetupFailed
 
 _ALLOW = 0x7FFF0000
 _ERRNO = 0x00050000

@@ -14,8 +14,8 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 from agent_app.errors import ToolFailed
 from agent_app.sandbox.sandbox import Done, Job, Limits, run_in_sandbox
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.async_tasks import cancel_all
+from fleet.base.processes.async_tasks import cancel_all
+from standalone.base.errors import MusterError, SetupFailed
 
 # In bytes: a job's files in base64, with room to spare.
 _LONGEST_LINE = 96 << 20

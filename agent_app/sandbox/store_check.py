@@ -1,15 +1,15 @@
 """How well an application of a store fits Muster, by what `job validate` says about it."""
 
 from agent_app.sandbox.store_file import read_store
-from fleet.compose.portable import ComposeChoices
-from fleet.compose.privileges import machine_bound
-from fleet.compose.release import web_port
-from fleet.errors import InvalidRequest
-from fleet.messages import Text
-from fleet.models import Frozen
-from fleet.plain_text import one_line
-from fleet.settings import Settings
-from fleet.store.entries import Entry
+from fleet.applications.compose.portable import ComposeChoices
+from fleet.applications.compose.privileges import machine_bound
+from fleet.applications.compose.release import web_port
+from fleet.applications.store.entries import Entry
+from fleet.base.frozen import Frozen
+from fleet.base.messages import Text
+from fleet.base.plain_text import one_line
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest
 
 
 class Checked(Frozen):

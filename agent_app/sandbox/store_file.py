@@ -4,22 +4,21 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 
 from agent_app.sandbox.compose import read_compose
-from fleet.cluster import job_secrets
-from fleet.compose import environment, records
-from fleet.compose.portable import ComposeChoices
-from fleet.compose.source import Source, refusal, uploaded
-from fleet.configuration import job_variables
-from fleet.configuration.job_files import JobFile
-from fleet.configuration.job_variables import Variable
-from fleet.errors import InvalidRequest
-from fleet.messages import Text
-from fleet.names import near_names
-from fleet.plain_text import one_line
-from fleet.settings import Settings
-from fleet.store import entries
-from fleet.store.entries import Entry
-from fleet.store.listing import Listing
-from fleet.store.translation import Translated, text_digest, translate
+from fleet.applications import environment, job_secrets, records
+from fleet.applications.compose.portable import ComposeChoices
+from fleet.applications.compose.source import Source, refusal, uploaded
+from fleet.applications.job_files import JobFile
+from fleet.applications.store import entries
+from fleet.applications.store.entries import Entry
+from fleet.applications.store.listing import Listing
+from fleet.applications.store.translation import Translated, text_digest, translate
+from fleet.base.messages import Text
+from fleet.base.names import near_names
+from fleet.base.plain_text import one_line
+from fleet.cluster.jobs import variables as job_variables
+from fleet.cluster.jobs.variables import Variable
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest
 
 
 def find(listing: Listing, name: str) -> Entry:

@@ -7,8 +7,8 @@ from agent_app.errors import ToolFailed
 from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import Job, Limits
 from agent_app.sandbox.service import run_in_service
-from fleet.errors import SetupFailed
-from fleet.host.children import Ended, run_child
+from fleet.base.processes.children import Ended, run_child
+from standalone.base.errors import SetupFailed
 
 _SECONDS = 45.0
 # One block of text of one size, as on a console.

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.plain_text import one_line
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 FILE_LIMIT = 32 * 1024 * 1024
 TOTAL_LIMIT = 128 * 1024 * 1024

@@ -11,7 +11,7 @@ from agent_app.events import Hub
 
 MAIN = ""
 _NOISY = ("httpx", "httpcore", "uvicorn", "websockets", "mcp")
-_OWN = ("agent", "agent_app", "fleet")
+_OWN = ("agent", "agent_app", "fleet", "standalone")
 # A ticket or a link's token is good for whoever reads it first.
 _ONE_TIME = re.compile(r"((?:ticket|sign-in)=)[^&\s\"']+")
 

@@ -15,14 +15,13 @@ from pydantic import BaseModel, SecretStr
 from agent_app.control_node import ssh_key
 from agent_app.llm.connected import read_servers, servers_file
 from agent_app.llm.experts import bare_key, parse_experts
-from fleet import known_secrets
-from fleet.cluster import job_secrets
-from fleet.configuration import written
-from fleet.configuration.secrets import values_of
-from fleet.editable import store
-from fleet.errors import SetupFailed
-from fleet.redaction import MASK, Redactor
-from fleet.settings import Settings
+from fleet.applications import job_secrets, known_secrets
+from fleet.base import written
+from fleet.home.ansible_secrets import values_of
+from fleet.home.configuration import editable_store
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
+from standalone.base.redaction import MASK, Redactor
 
 M = TypeVar("M", bound=BaseModel)
 
@@ -53,7 +52,7 @@ class AgentRedactor:
     def refresh(self) -> None:
         """Reload the secrets if any of their files has changed."""
         settings = self._settings
-        watched = (*_files(settings), store.path_in(settings.home), servers_file(settings))
+        watched = (*_files(settings), editable_store.path_in(settings.home), servers_file(settings))
         signature = (*map(_signature, watched), job_secrets.changed_at(settings.home))
         if signature == self._seen:
             return

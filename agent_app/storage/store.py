@@ -15,8 +15,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
-from fleet.errors import SetupFailed
-from fleet.host.atomic_files import atomic_write
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed
 
 T = TypeVar("T")
 Values = Sequence[Any] | Mapping[str, Any]

@@ -7,19 +7,19 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from agent_app.approvals.tool import THIS_MACHINE, Arguments, Tool, takes, titled
 from agent_app.errors import UnknownSnapshot
 from agent_app.events import Hub
 from agent_app.memory.snapshots import Snapshots
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.storage.debug import DebugRecord
-from agent_app.tools.model import THIS_MACHINE, Arguments, Tool, takes, titled
 from agent_app.tools.own_host import examine, submit
+from catalogue.home import own_host
 from catalogue.requests import title
-from catalogue.subjects import own_host
 from clients.muster_api import MusterApi
-from fleet.keys import Keyring
-from fleet.messages import localized, translate
-from fleet.settings import Settings
+from fleet.base.messages import localized, translate
+from fleet.home.keys import Keyring
+from fleet.home.settings import Settings
 
 _NAME = {"name": {"type": "string", "minLength": 1, "maxLength": 63}}
 _NAMED = takes(_NAME, "name")

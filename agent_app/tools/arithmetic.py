@@ -9,10 +9,10 @@ from decimal import Decimal
 
 from babel.numbers import format_decimal, parse_decimal
 
+from agent_app.approvals.tool import Arguments, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, takes, tool
-from fleet.messages import localized, translate
+from agent_app.records import Caller, ToolResult
+from fleet.base.messages import localized, translate
 
 _LONGEST, _DIGITS, _SHOWN_DECIMALS = 200, 60, 6
 _SIGNS = str.maketrans({"×": "*", "x": "*", "·": "*", "÷": "/", "−": "-", "^": "**"})

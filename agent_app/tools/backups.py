@@ -3,17 +3,17 @@
 import time
 from dataclasses import dataclass, field
 
-from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, Risk, ToolResult
-from agent_app.tools.model import (
+from agent_app.approvals.tool import (
     Arguments,
     ToolSet,
     takes,
     titled,
     tool,
 )
+from agent_app.errors import ToolRefused
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from clients.muster_api import MusterApi
-from fleet.messages import Text, localized, translate
+from fleet.base.messages import Text, localized, translate
 
 KIT_TOOL = "download_recovery_kit"
 KIT_SECONDS = 300.0

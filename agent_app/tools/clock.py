@@ -4,10 +4,10 @@ from datetime import datetime
 
 from babel.dates import format_date
 
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, Tool, tool
-from fleet.messages import translate
-from fleet.settings import Settings
+from agent_app.approvals.tool import Arguments, Tool, tool
+from agent_app.records import Caller, ToolResult
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
 
 
 def clock_tool(settings: Settings) -> Tool:

@@ -6,16 +6,16 @@ import hashlib
 import re
 from collections.abc import Mapping
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Origin, ToolResult
 from agent_app.plain_text import plain
+from agent_app.records import Caller, Origin, ToolResult
 from agent_app.sandbox.sandbox import PROGRAM, Done, Job, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from agent_app.sandbox.workspaces import Workspace, check_name
-from agent_app.tools.model import Arguments, Tool, takes, tool
-from fleet.host.children import Ended, Stop
-from fleet.messages import translate
-from fleet.settings import Settings
+from fleet.base.messages import translate
+from fleet.base.processes.children import Ended, Stop
+from fleet.home.settings import Settings
 
 COMMANDS: Mapping[str, tuple[str, ...]] = {
     "python": ("/usr/bin/python3", "-X", "utf8", PROGRAM),

@@ -10,12 +10,12 @@ from babel.dates import format_date
 from dateutil.easter import easter
 from dateutil.relativedelta import relativedelta
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.intents.normalize import phrase, with_digits
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.reminders.times import read_day
-from agent_app.tools.model import Arguments, Tool, takes, tool
-from fleet.messages import LANGUAGES, Text, fold, join_and, translate, word_list
-from fleet.settings import Settings
+from fleet.base.messages import LANGUAGES, Text, fold, join_and, translate, word_list
+from fleet.home.settings import Settings
 
 UNITS = ("days", "weeks", "months", "years")
 _DAY = {"type": "string", "maxLength": 100, "description": "Such as 24 December; by default today"}

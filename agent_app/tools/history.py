@@ -5,21 +5,21 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
 
-from agent_app.models import Caller, ToolResult
+from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.plain_text import one_line
-from agent_app.tools.model import Arguments, ToolSet, takes, tool
+from agent_app.records import Caller, ToolResult
+from agent_app.tools.machines.query import TIMELINE_PAGE, of_each
+from agent_app.tools.query.arguments import Query
 from agent_app.tools.query.history import Period, event_text, matches
-from agent_app.tools.query.model import Query
-from agent_app.tools.query.tool import TIMELINE_PAGE, of_each
 from agent_app.tools.runs.run_tools import machines_of
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW
-from clients.prefect.models import FlowRun
-from fleet.errors import MusterError
-from fleet.flow_names import shown
-from fleet.messages import translate
-from fleet.settings import Settings
+from clients.prefect.responses import FlowRun
+from fleet.base.messages import translate
+from fleet.home.flow_names import shown
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 _PAGE, _MOST_PAGES, _SHOWN = 200, 10, 60
 _OUTCOMES = {"COMPLETED": "ok", "FAILED": "failed", "CRASHED": "failed", "CANCELLED": "cancelled"}

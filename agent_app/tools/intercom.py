@@ -6,13 +6,13 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
 
+from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
 from agent_app.markdown_text import literal
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, ToolSet, takes, tool
-from fleet import rooms
-from fleet.messages import fold, join_and, localized, translate, word_list
-from fleet.settings import Settings
+from agent_app.records import Caller, ToolResult
+from fleet.base.messages import fold, join_and, localized, translate, word_list
+from fleet.home.settings import Settings
+from fleet.rooms import records as rooms
 
 Speakers = dict[str, Callable[[str], Awaitable[bool]]]
 """For each connected room, a function that speaks there and returns whether all was played."""

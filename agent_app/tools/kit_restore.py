@@ -2,16 +2,16 @@
 
 from functools import partial
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.own_host import examine, submit
+from catalogue.backups.kit_restore import restore_muster as entry
 from catalogue.parameters import FILLED_IN
 from catalogue.requests import Request, title
-from catalogue.subjects.kit_restore import restore_muster as entry
-from fleet.backup import page_restore
-from fleet.messages import localized, translate
-from fleet.settings import Settings
+from fleet.backups import page_restore
+from fleet.base.messages import localized, translate
+from fleet.home.settings import Settings
 
 _PINNED = {"type": "string", "pattern": "^[A-Za-z0-9.-]{1,64}$", "description": FILLED_IN}
 

@@ -3,14 +3,14 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from agent_app.approvals.tool import Arguments, Tool, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
 from agent_app.lists.store import Edit, Lists, Outcome
 from agent_app.lists.words import TODO, ListName, fitting, items_in, list_named
 from agent_app.markdown_text import literal
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, Tool, ToolSet, takes, tool
-from fleet.keys import KeyRole
-from fleet.messages import join_and, localized, translate
+from agent_app.records import Caller, ToolResult
+from fleet.base.messages import join_and, localized, translate
+from fleet.home.keys import KeyRole
 
 _LIST = {"list": {"type": "string", "maxLength": 100, "description": "Its name, if one was said."}}
 _ITEMS = takes({"items": {"type": "string", "minLength": 1, "maxLength": 4000}} | _LIST, "items")

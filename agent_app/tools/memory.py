@@ -3,15 +3,15 @@
 import re
 from collections.abc import Sequence
 
+from agent_app.approvals.tool import MACHINE, Arguments, Tool, takes, tool
 from agent_app.errors import ToolFailed
 from agent_app.memory.amendments import amended, correction_in, dictated, has_same_subject
 from agent_app.memory.corrections import corrects
 from agent_app.memory.facts import Memory
 from agent_app.memory.relevance import Question
 from agent_app.memory.rows import Remembered
-from agent_app.models import Caller, Recalled, ToolResult
-from agent_app.tools.model import MACHINE, Arguments, Tool, takes, tool
-from fleet.messages import fold, translate, word_pattern
+from agent_app.records import Caller, Recalled, ToolResult
+from fleet.base.messages import fold, translate, word_pattern
 
 _TEXT = takes({"text": {"type": "string", "minLength": 1, "maxLength": 4000}}, "text")
 _NUMBER = re.compile(rf"(?:{word_pattern('words-number')} *)?#?([0-9]{{1,15}})", re.IGNORECASE)

@@ -10,7 +10,7 @@ from catalogue import requests
 from catalogue.operation import HostSteps, Operation, finish
 from catalogue.parameters import values_in
 from catalogue.state import Host, HostActor
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 
 async def examine(settings: Settings, entry: Operation, **given: Any) -> requests.Request:

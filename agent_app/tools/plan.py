@@ -15,12 +15,12 @@ from agent_app.approvals.arguments_text import beyond_title
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict, scope_of
+from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.errors import ToolRefused, translated
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import Ending
 from agent_app.runs.watched_runs import Watched
 from agent_app.tools.machines.operations import OperationTools, preview_of
-from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.plan_text import plan_report, plan_title, step_title
 from catalogue.entries import deployed, facts
 from catalogue.operation import Operation
@@ -31,14 +31,14 @@ from catalogue.requests import Request, selected
 from catalogue.schemas import ACCEPTANCE, WHEN
 from clients.cluster.workload import control_node
 from clients.muster_api import MusterApi
-from clients.prefect.models import FlowRun
-from fleet.errors import MusterError
-from fleet.keys import KeyRole
-from fleet.messages import localized, translate
-from fleet.models import Machine
-from fleet.operations.models import MachineResult
-from fleet.schedules import dump_when, parse_when
-from fleet.settings import Settings
+from clients.prefect.responses import FlowRun
+from fleet.base.messages import localized, translate
+from fleet.base.schedules import dump_when, parse_when
+from fleet.home.keys import KeyRole
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 STEPS = {
     "type": "array",

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 
 from agent_app.approvals.titles import machines_in
-from agent_app.models import Risk, ToolResult
+from agent_app.approvals.tool import Arguments, Tool
+from agent_app.records import Risk, ToolResult
 from agent_app.runs.run_endings import Ending, results_text
-from agent_app.tools.model import Arguments, Tool
 from catalogue.plans import Step, in_sequence, is_done, results_of
-from fleet.messages import translate
-from fleet.schedules import describe_when, load_when
+from fleet.base.messages import translate
+from fleet.base.schedules import describe_when, load_when
 
 
 def step_title(tools: Mapping[str, Tool], step: Step, language: str) -> str:

@@ -8,16 +8,16 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
 from functools import partial
 
+from agent_app.approvals.tool import Arguments, Tool, ToolSet, takes, tool
 from agent_app.errors import ToolRefused, translated
-from agent_app.models import Caller, ToolResult
-from agent_app.reminders import model
+from agent_app.records import Caller, ToolResult
+from agent_app.reminders import reminder as model
 from agent_app.reminders.book import Reminders, owner_of
-from agent_app.reminders.model import Kind, Reminder, for_chat
+from agent_app.reminders.reminder import Kind, Reminder, for_chat
 from agent_app.reminders.sentences import split, timer_name
 from agent_app.reminders.times import TimeMissing
-from agent_app.tools.model import Arguments, Tool, ToolSet, takes, tool
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import localized, translate
+from fleet.base.messages import localized, translate
+from standalone.base.errors import InvalidRequest, MusterError
 
 _WORDS = {"type": "string", "maxLength": 1000}
 _WHEN = _WORDS | {"description": "The owner's words for the time."}

@@ -4,15 +4,15 @@ import asyncio
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
+from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, ToolSet, takes, tool
+from agent_app.records import Caller, ToolResult
 from clients.muster_api import MusterApi
 from clients.ssh.room_devices import RoomDevices
-from fleet import rooms
-from fleet.messages import localized, translate
-from fleet.room_overview import overview
-from fleet.settings import Settings
+from fleet.base.messages import localized, translate
+from fleet.home.settings import Settings
+from fleet.rooms import records as rooms
+from fleet.rooms.overview import overview
 
 
 @dataclass(frozen=True)

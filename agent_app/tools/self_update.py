@@ -2,17 +2,17 @@
 
 from functools import partial
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.own_host import examine, submit
+from catalogue.home.self_update import update_muster as entry
 from catalogue.parameters import FILLED_IN
 from catalogue.requests import Request, title
-from catalogue.subjects.self_update import update_muster as entry
-from fleet.messages import localized, translate
-from fleet.settings import Settings
-from fleet.updater import service
-from fleet.updater.state import Workplace
+from fleet.base.messages import localized, translate
+from fleet.home.settings import Settings
+from standalone.updater import service
+from standalone.updater.state import Workplace
 
 _VERSION = {"type": "string", "pattern": "^[0-9a-z]{7}$", "description": FILLED_IN}
 

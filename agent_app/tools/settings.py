@@ -3,18 +3,18 @@
 from dataclasses import dataclass
 from functools import partial
 
+from agent_app.approvals.tool import FILLED_IN, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.machines.operations import examined, preview_of, submitted
-from agent_app.tools.model import FILLED_IN, Arguments, ToolSet, takes, tool
 from catalogue.confirmation import harm_of
+from catalogue.home.settings import change_settings
 from catalogue.requests import title
 from catalogue.schemas import ACCEPTANCE
-from catalogue.subjects.settings import change_settings
 from clients.muster_api import MusterApi
-from fleet.editable.models import Change
-from fleet.messages import localized, translate
-from fleet.settings import EDITABLE
+from fleet.base.messages import localized, translate
+from fleet.home.editable.views import Change
+from fleet.home.settings import EDITABLE
 
 _ARGUMENTS = {
     "changes": {

@@ -1,10 +1,10 @@
 """The tool `task_status`, which answers "did it work?" from the stored tasks."""
 
-from agent_app.models import Caller, ToolResult
+from agent_app.approvals.tool import Arguments, Tool, tool
+from agent_app.records import Caller, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.runs.tasks import current
-from agent_app.tools.model import Arguments, Tool, tool
-from fleet.messages import translate
+from fleet.base.messages import translate
 
 
 def task_status_tool(tasks: TaskLog) -> Tool:

@@ -14,15 +14,15 @@ from typing import Any
 
 import yaml
 
+from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import ToolRefused, UnknownTool
 from agent_app.llm.tool_json import as_typed
 from agent_app.llm.tool_list import USE_TOOL, asked_for
-from agent_app.models import ToolResult
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.records import ToolResult
 from catalogue.plans import PLAN_TOOL
-from fleet.errors import MusterError
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.errors import MusterError
 
 Call = tuple[str, Arguments]
 

@@ -1,12 +1,12 @@
 """Find the steps that undo a call, from what it has changed."""
 
-from agent_app.tools.model import Arguments
+from agent_app.approvals.tool import Arguments
 from catalogue.entries import operation_of_tool
 from catalogue.inverses import inverse_steps
 from catalogue.plans import Step
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.operations.models import read_results
+from fleet.machines.operations.results import read_results
 
 
 async def undo_steps(

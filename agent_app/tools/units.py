@@ -15,10 +15,10 @@ from typing import Any, NamedTuple
 import yaml
 from babel.numbers import format_decimal, parse_decimal
 
+from agent_app.approvals.tool import Arguments, takes, tool
 from agent_app.intents.normalize import with_digits
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, takes, tool
-from fleet.messages import LANGUAGES, LOCALES, fold, translate, word_list
+from agent_app.records import Caller, ToolResult
+from fleet.base.messages import LANGUAGES, LOCALES, fold, translate, word_list
 
 _TEXT = {"type": "string", "minLength": 1, "maxLength": 100}
 _DEFINITIONS = (

@@ -6,18 +6,18 @@ from collections.abc import Awaitable, Callable
 from functools import partial
 from typing import Any
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import NoExpert, ToolRefused
-from agent_app.models import Caller, Reach, ToolResult
 from agent_app.plain_text import one_line, plain
+from agent_app.records import Caller, Reach, ToolResult
 from agent_app.sandbox.pictures import SUFFIXES, Picture, prepare_for_ocr, prepare_for_vision
 from agent_app.sandbox.tesseract import read_text
 from agent_app.sandbox.workspaces import Workspace
-from agent_app.tools.model import Arguments, Tool, takes, tool
-from fleet.errors import MusterError
-from fleet.keys import Forbidden, KeyRole
-from fleet.local_expert import choose_model, read_choice, read_status
-from fleet.messages import localized, translate
-from fleet.settings import Settings
+from fleet.base.messages import localized, translate
+from fleet.home.keys import Forbidden, KeyRole
+from fleet.home.settings import Settings
+from fleet.models.local_expert import choose_model, read_choice, read_status
+from standalone.base.errors import MusterError
 
 Ask = Callable[[list[dict[str, Any]], Reach], Awaitable[str | None]]
 """Sends OpenAI messages to a vision model. Without one, returns None or raises NoExpert."""

@@ -1,4 +1,4 @@
-// Types that every module may use. cli/dev/page_checks.py generates "agent-api" from the agent's OpenAPI document.
+// Types that every module may use. tests/runner/page_checks.py generates "agent-api" from the agent's OpenAPI document.
 
 type Api = import("agent-api").components["schemas"];
 type Routes = import("agent-api").paths;

@@ -20,16 +20,15 @@ from pipecat.frames.frames import (
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
 from agent_app.intents.results import Match
-from agent_app.models import Origin
+from agent_app.records import Origin
 from agent_app.services import Services
-from agent_app.voice import turn_rules
+from agent_app.voice import rtvi, turn_rules
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import SPEECH_UNAVAILABLE
 from agent_app.voice.segmenter import ClientControlFrame, Control
 from agent_app.voice.services import NothingHeardFrame
-from agent_app.web.protocols import rtvi
-from fleet.errors import MusterError
-from fleet.messages import translate
+from fleet.base.messages import translate
+from standalone.base.errors import MusterError
 
 # How long to wait for more words after a segment that is not a complete command.
 PAUSE_SECONDS = 0.8

@@ -23,14 +23,14 @@ from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 from agent_app.approvals.policy import may_decide
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.events import Watcher
-from agent_app.models import Approval, ApprovalState, Origin, Role, Signal, namespace_of
 from agent_app.pipeline.session import PipelineSession
+from agent_app.records import Approval, ApprovalState, Origin, Role, Signal, namespace_of
 from agent_app.reminders.ringing import RING
+from agent_app.voice import rtvi
 from agent_app.voice.call_state import HOLD_SECONDS, CallState
 from agent_app.voice.spoken_text import for_speech
-from agent_app.web.protocols import rtvi
-from fleet.host.async_tasks import cancel_all
-from fleet.messages import translate
+from fleet.base.messages import translate
+from fleet.base.processes.async_tasks import cancel_all
 
 # Older notices are dropped from a backlog; they remain in the chat.
 _MAX_NOTICES = 5

@@ -8,19 +8,19 @@ from pipecat.processors.frame_processor import FrameProcessor
 
 from agent_app.pipeline.builder import SpeechStages
 from agent_app.services import Services
+from agent_app.speech.engines import Progress
+from agent_app.voice import rtvi
 from agent_app.voice.aggregator import UtteranceAggregator
 from agent_app.voice.announcer import Announcer, PlaybackTracker
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import SPEECH_UNAVAILABLE
-from agent_app.voice.engines import Progress
 from agent_app.voice.room import attend
 from agent_app.voice.segmenter import ClientControlFrame, Control, Segmenter, load_vad
 from agent_app.voice.services import MusterSTTService, MusterTTSService, SpeechFilter
 from agent_app.voice.transport import OUTPUT_RATE, VoiceSerializer, voice_transport
-from agent_app.web.protocols import rtvi
-from fleet.configuration import job_files
-from fleet.configuration.product import version
-from fleet.errors import InvalidRequest, MusterError
+from fleet.applications import job_files
+from standalone.base.errors import InvalidRequest, MusterError
+from standalone.base.product import version
 
 _VERSION = version()
 

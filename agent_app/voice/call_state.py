@@ -6,7 +6,7 @@ from collections import deque
 from dataclasses import dataclass, field
 
 from agent_app.voice.connection import VoiceConnection
-from fleet.keys import KeyRole, room_in
+from fleet.home.keys import KeyRole, room_in
 
 # How long after the end of a read-back a spoken "yes" may begin.
 ANSWER_SECONDS = 60.0

@@ -10,7 +10,7 @@ from pipecat.frames.protobufs import frames_pb2
 from starlette.types import Message
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketState
 
-from agent_app.web.protocols import rtvi
+from agent_app.voice import rtvi
 
 NORMAL_CLOSURE = 1000
 SPEECH_UNAVAILABLE = 4000

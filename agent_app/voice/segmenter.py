@@ -15,8 +15,8 @@ from pipecat.frames.frames import (
 )
 from pipecat.processors.frame_processor import FrameDirection, FrameProcessor
 
-from agent_app.voice.models import INPUT_RATE
-from fleet.messages import translate
+from agent_app.speech.results import INPUT_RATE
+from fleet.base.messages import translate
 
 MAX_SEGMENT_SECONDS = 30
 # pipecat's defaults miss some single words, such as a short "yes".

@@ -22,10 +22,10 @@ from pipecat.services.stt_service import SegmentedSTTService
 from pipecat.services.tts_service import TTSService
 from pipecat.utils.time import time_now_iso8601
 
-from agent_app.voice.engines import SpeechEngines
-from agent_app.voice.models import INPUT_RATE
+from agent_app.speech.engines import SpeechEngines
+from agent_app.speech.results import INPUT_RATE
 from agent_app.voice.spoken_text import SpokenAnswer, clauses, for_speech
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 CurrentLanguage = Callable[[], str]
 Vocabulary = Callable[[], Awaitable[tuple[Sequence[str], Sequence[str]]]]

@@ -7,7 +7,7 @@ import unicodedata
 from markdown_it import MarkdownIt
 
 from agent_app.llm.thoughts import ThoughtTags
-from agent_app.voice.language import SpeechLanguage, speech_language
+from agent_app.speech.language import SpeechLanguage, speech_language
 
 SPOKEN_CHARACTERS = 300
 

@@ -19,10 +19,10 @@ from pipecat.serializers.protobuf import ProtobufFrameSerializer
 from pipecat.transports.websocket.fastapi import FastAPIWebsocketParams, FastAPIWebsocketTransport
 from starlette.websockets import WebSocket
 
+from agent_app.speech.results import INPUT_RATE
+from agent_app.voice import rtvi
 from agent_app.voice.call_state import CallState
-from agent_app.voice.models import INPUT_RATE
-from agent_app.web.protocols import rtvi
-from fleet.errors import InvalidRequest, MusterError
+from standalone.base.errors import InvalidRequest, MusterError
 
 OUTPUT_RATE = 24_000
 # A paused write waits until the user's words have been recognised.

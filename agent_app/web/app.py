@@ -17,9 +17,11 @@ from agent_app.web.api import (
     approvals,
     audit,
     backups,
+    browser_session,
     chat,
     cluster,
     conditions,
+    console,
     debug,
     experts,
     facts,
@@ -33,6 +35,7 @@ from agent_app.web.api import (
     model_servers,
     notifications,
     operations,
+    prefect_link,
     recovery_kit,
     reminders,
     rooms,
@@ -42,11 +45,11 @@ from agent_app.web.api import (
     settings,
     status,
     store,
+    tickets,
     time_zone,
     todo,
     tools,
 )
-from agent_app.web.auth import browser_session, console, prefect_link, ticket_route
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.output_filter import OutputFilter
 from agent_app.web.auth.plain_http import PlainHttp
@@ -59,8 +62,8 @@ from agent_app.web.protocols import audio, embeddings, gateway, gateway_agent
 from agent_app.web.protocols.mcp_route import mcp_routes
 from agent_app.web.protocols.openai_errors import OpenAIErrors
 from clients.cluster.shared_connection import SharedConnection
-from fleet.keys import Keyring
-from fleet.pki.authority import phone_host
+from fleet.home.keys import Keyring
+from fleet.home.pki.authority import phone_host
 
 DESCRIPTION = """\
 The HTTP API of Muster's agent. Errors are RFC 9457 problem documents whose
@@ -109,7 +112,7 @@ ROUTE_MODULES = (
     browser_session,
     console,
     prefect_link,
-    ticket_route,
+    tickets,
     socket,
     voice_socket,
     audio,

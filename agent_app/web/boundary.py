@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from starlette.types import ASGIApp
 
 from agent_app.web.problems import PROBLEMS
-from fleet.web import boundary
+from fleet.base.web import boundary
 
 # Conversations need only text; pictures use the gateway, and snapshots the import.
 BODY_BYTES = 256 * 1024

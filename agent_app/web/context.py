@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 from fastapi import Depends, Path, Request
 from fastapi.requests import HTTPConnection
 
-from agent_app.models import Origin
+from agent_app.records import Origin
 from agent_app.voice.call_state import CallState
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import stored_name
@@ -18,7 +18,7 @@ from agent_app.web.auth.tickets import Tickets
 from agent_app.web.live import Feeds
 from agent_app.web.live_facts import LiveFacts
 from clients.cluster.shared_connection import SharedConnection
-from fleet.keys import Key, Keyring
+from fleet.home.keys import Key, Keyring
 
 if TYPE_CHECKING:
     from agent_app.services import Services

@@ -13,9 +13,9 @@ from typing import NamedTuple
 
 import httpx
 
-from fleet.host.async_tasks import wait_at_most
-from fleet.keys import KeyRole
-from fleet.operations.output import json_visible_to
+from fleet.base.processes.async_tasks import wait_at_most
+from fleet.home.keys import KeyRole
+from fleet.machines.operations.output import json_visible_to
 
 MAX_PATHS = 32
 POLL_SECONDS = 3.0

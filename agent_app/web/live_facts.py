@@ -14,17 +14,17 @@ from typing import TYPE_CHECKING, Any
 
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.policy import Decision
-from agent_app.models import Caller
+from agent_app.records import Caller
 from agent_app.tools.machines.ssh import check_pinned
 from catalogue.fact import Fact
 from catalogue.look import Answer, failed, look
 from catalogue.operation import Risk, Values
 from catalogue.parameters import as_arguments
 from clients.ssh.session import Session, SessionShell
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.keys import KeyRole
-from fleet.models import Machine
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import KeyRole
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 if TYPE_CHECKING:
     from agent_app.services import Services

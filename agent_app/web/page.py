@@ -25,7 +25,7 @@ from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
 from agent_app.web.context import UseWeb
 from agent_app.web.page_texts import text_modules
 from agent_app.web.problems import UnknownFile
-from fleet.pki.page import https_urls
+from fleet.home.pki.page import https_urls
 
 STATIC = Path(__file__).parents[1] / "ui"
 CONTENT_SECURITY_POLICY = "; ".join(

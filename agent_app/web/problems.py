@@ -8,16 +8,7 @@ from fastapi.openapi.utils import get_openapi
 
 from agent_app import errors
 from clients import errors as clients
-from fleet.errors import (
-    InvalidRequest,
-    MusterError,
-    SetupFailed,
-    StorageFailed,
-    UnknownJob,
-    UnknownMachine,
-)
-from fleet.keys import Forbidden, UnknownKey
-from fleet.web.problems import (
+from fleet.base.web.problems import (
     MEDIA_TYPE,
     REQUEST_ID,
     Answer,
@@ -27,6 +18,15 @@ from fleet.web.problems import (
     Problems,
     document,
     respond,
+)
+from fleet.home.keys import Forbidden, UnknownKey
+from standalone.base.errors import (
+    InvalidRequest,
+    MusterError,
+    SetupFailed,
+    StorageFailed,
+    UnknownJob,
+    UnknownMachine,
 )
 
 __all__ = ["REQUEST_ID", "Answer", "BodyTooLarge", "BodyTooSlow", "document", "respond"]

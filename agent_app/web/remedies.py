@@ -5,9 +5,9 @@ import shlex
 from collections.abc import Sequence
 from typing import Any
 
-from fleet.conditions.model import Condition
-from fleet.messages import has_message, translate
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import has_message, translate
+from fleet.health.conditions import Condition
 
 _SSH_OUTPUT = re.compile(r"(over SSH(?: at \S+)?|via ssh): .*", re.DOTALL)
 # Their buttons only begin the remedy, or depend on the part of Muster that is broken.

@@ -19,8 +19,9 @@ from pydantic import Field, TypeAdapter, ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from agent_app.events import Watcher
-from agent_app.models import Origin, Signal
 from agent_app.plain_text import storable
+from agent_app.records import Origin, Signal
+from agent_app.voice import rtvi
 from agent_app.web import problems
 from agent_app.web.api.chat import MAIN
 from agent_app.web.api.status import VERSION
@@ -29,10 +30,9 @@ from agent_app.web.auth.roles import as_seen_by, require, require_route, stored_
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
 from agent_app.web.live import MAX_PATHS, Subscription, url_of
-from agent_app.web.protocols import rtvi
-from fleet.errors import InvalidRequest, MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.keys import Key, KeyRole
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import Key, KeyRole
+from standalone.base.errors import InvalidRequest, MusterError
 
 HEARTBEAT_SECONDS = 20.0
 LARGEST_MESSAGE = 128 * 1024

@@ -15,13 +15,13 @@ from agent_app.web.context import UseWeb
 from agent_app.web.problems import UnknownFile
 from agent_app.web.socket import LARGEST_MESSAGE
 from clients import lego
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.host.listening import listen
-from fleet.pki import page
-from fleet.pki.authority import Pair, authority_of, locked, phone_host
-from fleet.settings import Settings
-from fleet.web.server import Server
+from fleet.base.host.listening import listen
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.base.web.server import Server
+from fleet.home.pki import page
+from fleet.home.pki.authority import Pair, authority_of, locked, phone_host
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

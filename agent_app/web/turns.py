@@ -10,12 +10,12 @@ from typing import Any
 from pydantic import BaseModel
 
 from agent_app.events import Watcher
-from agent_app.models import Origin, Signal
+from agent_app.records import Origin, Signal
 from agent_app.web.auth.roles import as_seen_by
 from agent_app.web.context import Web
 from agent_app.web.problems import NoAnswerInTime
-from fleet.host.async_tasks import cancel_all
-from fleet.keys import Key
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import Key
 
 # A turn ends by itself before that.
 TURN_SECONDS = 930.0

@@ -10,15 +10,15 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Query, WebSocket, status
 
 from agent_app.errors import translated
-from agent_app.models import room_conversation
+from agent_app.records import room_conversation
 from agent_app.voice.call_state import CallState
 from agent_app.voice.connection import REPLACED, VoiceConnection
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import may_reach, stored_name
 from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
-from fleet.keys import outside_denied, room_of
-from fleet.messages import LANGUAGES, translate
+from fleet.base.messages import LANGUAGES, translate
+from fleet.home.keys import outside_denied, room_of
 
 MAX_CALLS = 8
 

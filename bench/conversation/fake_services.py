@@ -15,10 +15,10 @@ from clients.cluster.nomad_logs import LogReader
 from clients.cluster.workload import Snapshot
 from clients.errors import NotFound
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.models import Artifact, FlowRun, RunState, Schedule
-from fleet.cluster.deployments import Allocation, Capacity, JobReport, JobState, Plan
+from clients.prefect.responses import Artifact, FlowRun, RunState, Schedule
+from fleet.cluster.jobs.deployments import Allocation, Capacity, JobReport, JobState, Plan
 from fleet.cluster.status import ClusterStatus, Member
-from fleet.operations.models import RESULTS, MachineResult
+from fleet.machines.operations.results import RESULTS, MachineResult
 
 
 class FakePrefect:
@@ -168,7 +168,7 @@ def fake_nomad(fleet: SimulatedFleet) -> AbstractContextManager[Any]:
         patch.object(LogReader, "read", return_value=[]),
         patch("agent_app.tools.cluster.status.read_status", AsyncMock(return_value=status)),
         patch("clients.cluster.workload.snapshot", AsyncMock(return_value=snapshot)),
-        patch("fleet.configuration.job_templates.names", return_value=tuple(fleet.jobs)),
+        patch("fleet.cluster.jobs.templates.names", return_value=tuple(fleet.jobs)),
     ):
         stack.enter_context(each)
     return stack

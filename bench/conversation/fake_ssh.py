@@ -12,8 +12,8 @@ from typing import Any
 from unittest.mock import patch
 
 from bench.conversation.simulated_fleet import GB, SimulatedFleet, SimulatedPc
-from fleet.host.children import Ended
-from fleet.operations import apt, units
+from fleet.base.processes.children import Ended
+from fleet.machines.operations import apt, units
 
 _PORTS = {"ssh": 22, "cups": 631, "nginx": 80, "smbd": 445}
 _SSH_FAILED = 255
@@ -103,7 +103,7 @@ def _unit(pc: SimulatedPc, name: str) -> str:
 
 
 def _probe(pc: SimulatedPc, arguments: list[str]) -> object:  # noqa: PLR0911
-    """The result of a script in catalogue/probes/."""
+    """The result of a script in standalone/member/probes/."""
     used = pc.disk * GB - pc.free_bytes
     process = {"pid": 900, "name": pc.busiest, "user": "root", "unit": None}
     process |= {"cpu": 50 * pc.load, "memory": int(pc.memory * pc.memory_used * GB / 200)}

@@ -7,7 +7,7 @@ from typing import Any, Literal, Self
 
 from pydantic import BaseModel, Field, model_validator
 
-from fleet.operations.apt import package_named
+from fleet.machines.operations.apt import package_named
 
 OFFLINE = "node-5"
 """A step may include this machine or not, and an answer may mention it."""

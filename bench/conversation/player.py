@@ -16,11 +16,11 @@ from unittest.mock import AsyncMock, Mock, patch
 import httpx
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.tool import Tool, takes
 from agent_app.intents.meaning.catalogue import Catalogue
-from agent_app.models import Approval, ApprovalState, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, Risk, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.services import Services
-from agent_app.tools.model import Tool, takes
 from bench.conversation.fake_services import FakePrefect, fake_nomad
 from bench.conversation.fake_ssh import fake_ssh
 from bench.conversation.labels import Dialogue, Step
@@ -30,10 +30,10 @@ from catalogue.entries import all_operations, facts
 from catalogue.inverses import PLAN_TOOL
 from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
-from fleet.errors import MusterError
-from fleet.registry.database import open_registry
-from fleet.selection import select
+from fleet.machines.registry.database import open_registry
+from fleet.machines.selection import select
 from netboot.app import create_app
+from standalone.base.errors import MusterError
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, meta_of, staged
 from tests.support.meaning import embedding_cache

@@ -9,18 +9,19 @@ import yaml
 from pydantic import BaseModel
 
 from bench.conversation.labels import Step
-from fleet.hardware import Disk, Gpu, Hardware
-from fleet.health.exporter import Filesystem
-from fleet.health.readings import Readings
-from fleet.health.rules import Check
-from fleet.host.ssh_options import write_known_hosts
-from fleet.models import Machine
-from fleet.operations.models import MachineResult
-from fleet.registry import health, machines
-from fleet.registry.database import Registry
-from fleet.registry.tables import Base, MachineRow
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.health.stored.checks import record_checks
+from fleet.home.settings import Settings
+from fleet.machines.hardware import Disk, Gpu, Hardware
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.exporter import Filesystem
+from fleet.machines.readings.table import Readings
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import Base, MachineRow
+from fleet.machines.ssh_options import write_known_hosts
+from fleet.machines.states import MachineState
 
 GB = 10**9
 _SERVICE_OF = {"docker.io": "docker", "samba": "smbd"}
@@ -194,7 +195,7 @@ class SimulatedFleet:
             session.add_all(pc.row(now - timedelta(days=200)) for pc in self.pcs.values())
             session.flush()
             checks = [pc.check(at) for at in times for pc in self.pcs.values()]
-            health.record_checks(session, checks, self._settings)
+            record_checks(session, checks, self._settings)
         self.machines = self.listed()
         for machine in self.machines:
             write_known_hosts(self._settings, machine)

@@ -9,14 +9,14 @@ import psutil
 import yaml
 
 from agent_app.intents.results import Match
-from agent_app.voice.engines import SpeechEngines
-from agent_app.voice.errors import SpeechUnavailable
-from agent_app.voice.language import speech_language
-from agent_app.voice.models import INPUT_RATE
+from agent_app.speech.engines import SpeechEngines
+from agent_app.speech.errors import SpeechUnavailable
+from agent_app.speech.language import speech_language
+from agent_app.speech.results import INPUT_RATE
 from agent_app.voice.spoken_text import for_speech
 from bench.figures import Figure
 from bench.understanding import RecordingAgent, recording_agent
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.agent_matcher import MATCHER
 from tests.support.meaning import ready_machine
 

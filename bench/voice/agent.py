@@ -9,7 +9,7 @@ from pathlib import Path
 from unittest.mock import AsyncMock
 
 from agent_app.app import freeze_heap
-from agent_app.models import Risk
+from agent_app.records import Risk
 from agent_app.services import Services
 from agent_app.web_server import WebServer
 from tests.support.agent import agent_settings, staged

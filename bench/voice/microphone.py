@@ -8,7 +8,7 @@ from itertools import count
 
 import numpy as np
 
-from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
+from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
 from tests.support.speech import silence
 
 _FRAME_SECONDS = 0.02

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
 
-from agent_app.models import Approval, ApprovalState
+from agent_app.records import Approval, ApprovalState
 from agent_app.services import Services
-from agent_app.voice import formats
-from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
+from agent_app.speech import formats
+from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
 from bench.figures import Figure
 from bench.voice.agent import KEY, running_agent
 from tests.support.speech import noise, silence, synthesize

@@ -21,14 +21,14 @@ from pipecat.services.piper.tts import PiperTTSService
 from pipecat.services.whisper.stt import WhisperSTTService
 from pipecat.workers.runner import WorkerRunner
 
-from agent_app.voice.downloads import piper_files
-from agent_app.voice.language import speech_language
-from agent_app.voice.local import Whisper
-from agent_app.voice.models import INPUT_RATE
+from agent_app.speech.downloads import piper_files
+from agent_app.speech.language import speech_language
+from agent_app.speech.local import Whisper
+from agent_app.speech.results import INPUT_RATE
 from bench.voice.agent import ANSWER
 from bench.voice.microphone import speaking
 from clients import model_hub
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.speech import shared_engines
 
 _MILESTONES = (

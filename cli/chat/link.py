@@ -20,7 +20,7 @@ from websockets.exceptions import ConnectionClosed, InvalidHandshake, InvalidSta
 
 from cli.chat.websocket import WebSocket
 from clients.agent_tls import tls_context, untrusted
-from fleet.errors import MusterError, SetupFailed
+from standalone.base.errors import MusterError, SetupFailed
 
 _OPEN_SECONDS = 10.0
 _LARGEST = 8 * 1024 * 1024

@@ -9,8 +9,8 @@ from typing import Any
 from cli.chat.link import Link, Signal
 from cli.chat.screen import Screen, as_diff
 from cli.chat.texts import not_streamed
-from fleet.errors import DeadlineExceeded, SetupFailed
-from fleet.messages import language_of, translate
+from fleet.base.messages import language_of, translate
+from standalone.base.errors import DeadlineExceeded, SetupFailed
 
 _KEYBOARD_SECONDS = 0.1
 

@@ -16,8 +16,8 @@ from cli.chat.link import AgentRefused, Link
 from cli.chat.receiver import ChatReceiver
 from cli.chat.screen import Screen, as_diff, as_preview, printable
 from cli.chat.texts import is_sentence, is_yes, title_of
-from fleet.errors import DeadlineExceeded, MusterError, SetupFailed
-from fleet.messages import translate
+from fleet.base.messages import translate
+from standalone.base.errors import DeadlineExceeded, MusterError, SetupFailed
 
 DONE, FAILED, WAITS = 0, 1, 3
 TURN_SECONDS = 940.0

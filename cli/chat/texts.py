@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from fleet.messages import word_list
+from fleet.base.messages import word_list
 
 
 def is_yes(typed: str) -> bool:

@@ -9,8 +9,8 @@ import typer
 
 from cli.command import AFTER_DASHES
 from cli.options import Reference
-from cli.registry import settings_for_machines
-from fleet.remote_text import show_command
+from runtime.opening import settings_for_machines
+from standalone.base.remote_text import show_command
 
 _REMOTE = re.compile(r"([A-Za-z0-9][\w-]*):(.*)", re.DOTALL)
 
@@ -31,7 +31,7 @@ def execute(
     """
     from cli import access
     from clients.ssh.application_files import deployed, sudo_on, volume_of
-    from fleet.compose.commands import exec_command, service_and_command
+    from fleet.applications.commands import exec_command, service_and_command
 
     settings, name = settings_for_machines(), name.lower()
     version, holder = deployed(settings, name), volume_of(settings, name).machine
@@ -70,7 +70,7 @@ def copy(
     same command resumes.
     """
     from cli import access
-    from fleet.host import privileges
+    from fleet.home import privileges
 
     paths = [*sources, destination]
     remote = [found for each in paths if (found := _REMOTE.fullmatch(each))]

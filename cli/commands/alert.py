@@ -3,8 +3,8 @@
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json, print_table, since
-from cli.registry import settings
+from runtime.opening import settings
+from runtime.terminal.render import print_json, print_table, since
 
 app = typer.Typer(help="What needs you. For thresholds: muster limit", no_args_is_help=True)
 

@@ -12,8 +12,8 @@ from typing import Annotated
 
 import typer
 
-from fleet.configuration.product import PRODUCT, playbook_path
-from fleet.errors import InvalidRequest, MusterError
+from standalone.base.errors import InvalidRequest, MusterError
+from standalone.base.product import PRODUCT, playbook_path
 
 _WITH_INVENTORY = frozenset({"playbook", "inventory", "console"})
 _CHANGING = frozenset({"playbook", "console", "pull"})
@@ -34,9 +34,9 @@ def ansible(
     if program in {"--help", "-h"}:  # after a program's name it is that program's
         typer.echo(context.get_help())
         return
-    from fleet.configuration.inventory_files import check_inventories
-    from fleet.configuration.site import ansible_environment, inventories
-    from fleet.settings import load_settings
+    from fleet.home.configuration.site import ansible_environment, inventories
+    from fleet.home.settings import load_settings
+    from fleet.machines.ansible.inventory_files import check_inventories
 
     settings = load_settings()
     programs = Path(sys.executable).parent

@@ -7,15 +7,15 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json, print_table
-from cli.registry import settings
-from fleet.errors import InvalidRequest
+from runtime.opening import settings
+from runtime.terminal.render import print_json, print_table
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
-    from fleet.configuration.job_files import JobFile
-    from fleet.settings import Settings
-    from fleet.store.entries import Entry
-    from fleet.store.listing import Listing
+    from fleet.applications.job_files import JobFile
+    from fleet.applications.store.entries import Entry
+    from fleet.applications.store.listing import Listing
+    from fleet.home.settings import Settings
 
 PREFIX = "store:"
 
@@ -35,7 +35,7 @@ def search(
     as_json: AsJson = False,
 ) -> None:
     """Find applications in the store that the setting app_store names."""
-    from fleet.store import entries
+    from fleet.applications.store import entries
 
     listing = read_listing(loaded := settings(), refresh=refresh)
     found = entries.search(listing.entries, " ".join(words or ()))
@@ -69,8 +69,8 @@ def read_job(
 ) -> "tuple[JobFile, Path]":
     """The job of `store:NAME`, and a folder that has no files for it."""
     from agent_app.sandbox import store_file
-    from fleet.compose.portable import ComposeChoices
-    from fleet.store import listing
+    from fleet.applications.compose.portable import ComposeChoices
+    from fleet.applications.store import listing
 
     entry = store_file.find(read_listing(loaded), name.removeprefix(PREFIX))
     choices = ComposeChoices.model_validate(chosen)
@@ -115,8 +115,8 @@ def notes(
     as_json: AsJson = False,
 ) -> None:
     """Show how to sign in to an application from the store."""
-    from fleet.compose import records
-    from fleet.store.notes import notes_of
+    from fleet.applications import records
+    from fleet.applications.store.notes import notes_of
 
     loaded = settings()
     file = records.deployed(loaded.home, name.lower())
@@ -136,7 +136,7 @@ def print_notes(
 ) -> None:
     from textwrap import indent
 
-    from fleet.store.notes import notes_of
+    from fleet.applications.store.notes import notes_of
 
     if not (file.origin and file.application):
         return

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.options import AcceptUnsigned, AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import open_prefect, settings
+from runtime.opening import open_prefect, settings
+from runtime.terminal.render import print_json, print_result, print_table
 
 if TYPE_CHECKING:
-    from fleet.boot.assets import Manifest
+    from fleet.machines.installation.assets import Manifest
 
 app = typer.Typer(help="What PCs boot and install from.", no_args_is_help=True)
 
@@ -40,10 +40,10 @@ def build(
     If Debian's signature does not cover some of the installer's packages, it asks once whether to
     accept them.
     """
-    from catalogue.subjects.provisioning import build_netboot_assets
+    from catalogue.machines.provisioning import build_netboot_assets
     from cli.commands.assets_build import build_by_flow, build_here
     from cli.flow_commands import run_here
-    from fleet.boot.assets import live_id
+    from fleet.machines.installation.assets import live_id
 
     loaded = settings()
     with open_prefect(loaded) as prefect:
@@ -61,7 +61,7 @@ def build(
 @app.command("list")
 def list_versions(as_json: AsJson = False) -> None:
     """List the boot asset versions on disk, newest first."""
-    from fleet.boot import assets as layout
+    from fleet.machines.installation import assets as layout
 
     loaded = settings()
     live, found = layout.live_id(loaded), layout.list_versions(loaded)
@@ -93,8 +93,8 @@ def check(
     as_json: AsJson = False,
 ) -> None:
     """Verify a boot asset version's files against its manifest; exit with 1 on a problem."""
-    from fleet.boot import assets as layout
-    from tasks.assets.asset_versions import require_present
+    from fleet.machines.installation import assets as layout
+    from tasks.machines.assets.asset_versions import require_present
 
     loaded = settings()
     if version is None:
@@ -129,7 +129,7 @@ def rollback(
 ) -> None:
     """Verify and serve another boot asset version, older or newer than the live one."""
     from cli.commands.assets_build import note
-    from tasks.assets import asset_versions
+    from tasks.machines.assets import asset_versions
 
     loaded = settings()
     with asset_versions.changing(loaded):
@@ -150,9 +150,14 @@ def export(
     ] = None,
 ) -> None:
     """Export a boot asset version to one file, for a site without Internet."""
-    from cli.output.progress import Reporter
-    from fleet.boot.assets import AssetsUnusable, live_id, read_manifest, version_dir
-    from tasks.assets.asset_transfer import export_version, fingerprint_of
+    from fleet.machines.installation.assets import (
+        AssetsUnusable,
+        live_id,
+        read_manifest,
+        version_dir,
+    )
+    from runtime.terminal.progress import Reporter
+    from tasks.machines.assets.asset_transfer import export_version, fingerprint_of
 
     loaded = settings()
     chosen = version or live_id(loaded)
@@ -180,8 +185,8 @@ def import_file(
     from rich.console import Console
 
     from cli.commands.assets_build import note
-    from cli.output.progress import Reporter
-    from tasks.assets.asset_transfer import fingerprint_of, import_version
+    from runtime.terminal.progress import Reporter
+    from tasks.machines.assets.asset_transfer import fingerprint_of, import_version
 
     loaded = settings()
     reporter = Reporter(Console(stderr=True)) if as_json else Reporter()
@@ -218,8 +223,8 @@ def pin(
     from rich.console import Console
 
     from cli.commands.assets_build import accept_pins
-    from cli.output.progress import Reporter
-    from tasks.assets.netboot_build import find_unpinned
+    from runtime.terminal.progress import Reporter
+    from tasks.machines.assets.netboot_build import find_unpinned
 
     loaded = settings()
     with Reporter(Console(stderr=True)).step("looking for packages without a signature") as step:

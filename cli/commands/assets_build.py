@@ -7,19 +7,19 @@ from typing import Any
 
 import typer
 
-from catalogue.subjects.provisioning import build_netboot_assets
-from cli.flow_run import RunFailed
+from catalogue.machines.provisioning import build_netboot_assets
 from cli.operation_run import follow_log, submit
-from cli.output.progress import Reporter
-from cli.packages import ensure_assets_packages
-from cli.registry import registry
-from fleet.boot.assets import Pin
-from fleet.errors import SetupFailed
-from fleet.registry import events
-from fleet.settings import Settings
-from tasks.assets import asset_pins
-from tasks.assets.netboot_build import Outcome, build_assets, find_unpinned
-from tasks.assets.udebs import UNSIGNED, UnpinnedPackages
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import Pin
+from fleet.machines.registry import events
+from runtime.opening import registry
+from runtime.packages import ensure_assets_packages
+from runtime.terminal.flow_run import RunFailed
+from runtime.terminal.progress import Reporter
+from standalone.base.errors import SetupFailed
+from tasks.machines.assets import asset_pins
+from tasks.machines.assets.netboot_build import Outcome, build_assets, find_unpinned
+from tasks.machines.assets.udebs import UNSIGNED, UnpinnedPackages
 
 _NAMES_SHOWN = 8
 

@@ -6,8 +6,8 @@ from typing import Annotated
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json, print_table
-from cli.registry import open_prefect, registry, settings
+from runtime.opening import open_prefect, registry, settings
+from runtime.terminal.render import print_json, print_table
 
 
 def audit(
@@ -23,7 +23,7 @@ def audit(
 ) -> None:
     """Show who changed what, and how it ended. The newest change comes first."""
     from catalogue.audit_log import AuditLog, defer
-    from fleet.audit import AuditReport
+    from fleet.home.audit import AuditReport
 
     loaded = settings()
     if record:

@@ -16,18 +16,18 @@ import typer
 from cli.commands import backup_kit
 from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
-from cli.output.steps import shown_steps
-from cli.registry import known_machines, registry, settings_for_machines
-from fleet.error_details import details_last
-from fleet.errors import InvalidRequest, MusterError
+from fleet.base.error_details import details_last
+from runtime.opening import known_machines, registry, settings_for_machines
+from runtime.terminal.render import print_json, print_result, print_table
+from runtime.terminal.steps import shown_steps
+from standalone.base.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
-    from fleet.backup.repository import Repository
-    from fleet.settings import Settings
-    from tasks.backup.save import Saved
-    from tasks.backup.second import Outcome as SecondOutcome
-    from tasks.volumes.backup import Outcome
+    from fleet.backups.repository import Repository
+    from fleet.home.settings import Settings
+    from tasks.backups.save import Saved
+    from tasks.backups.save_volumes import Outcome
+    from tasks.backups.second import Outcome as SecondOutcome
 
 app = typer.Typer(
     cls=Group,
@@ -84,11 +84,11 @@ def setup(
     For s3:https://HOST/BUCKET it asks for the keys, or takes AWS_ACCESS_KEY_ID and
     AWS_SECRET_ACCESS_KEY. They go into the kit.
     """
-    from catalogue.subjects.backup_runs import setup_backup
+    from catalogue.backups.runs import setup_backup
     from cli.flow_commands import run_here
-    from fleet.backup.defaults import proposed_copy
-    from fleet.configuration.values import restic_address
-    from fleet.host import privileges
+    from fleet.backups.defaults import proposed_copy
+    from fleet.base.values import restic_address
+    from fleet.home import privileges
 
     if repository is not None and machine is not None:
         raise typer.BadParameter("Name a repository or a machine, not both.")
@@ -128,9 +128,9 @@ def _set_up(
     as_json: bool,
     yes: bool,
 ) -> None:
-    from fleet.backup.repository import own_kit
-    from tasks.backup import second as copies
-    from tasks.backup.setup import adopt, adopt_second
+    from fleet.backups.repository import own_kit
+    from tasks.backups import second as copies
+    from tasks.backups.setup import adopt, adopt_second
 
     if second is False:
         adopt_second(loaded, None)
@@ -170,7 +170,7 @@ app.command("kit")(backup_kit.kit)
 @app.command("now")
 def now(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
-    from catalogue.subjects.backup_runs import backup_home
+    from catalogue.backups.runs import backup_home
     from cli.flow_commands import run_here
 
     with nullcontext() if plan else _failure_recorded(settings_for_machines(), "backup"):
@@ -178,7 +178,7 @@ def now(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
 
 
 def _now(as_json: bool) -> None:
-    from tasks.backup import second
+    from tasks.backups import second
 
     loaded = settings_for_machines()
     saved, volumes = _save(loaded, as_json=as_json)
@@ -192,14 +192,14 @@ def _now(as_json: bool) -> None:
 @app.command("prune")
 def prune(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Delete the backups that are past their retention, also from a full repository."""
-    from catalogue.subjects.backup_runs import prune_backups
+    from catalogue.backups.runs import prune_backups
     from cli.flow_commands import run_here
 
     run_here(prune_backups, {}, partial(_prune, as_json), plan=plan, yes=yes, as_json=as_json)
 
 
 def _prune(as_json: bool) -> None:
-    from tasks.backup import prune as pruning
+    from tasks.backups import prune as pruning
 
     names = pruning.prune(settings_for_machines(), shown_steps(as_json=as_json))
     print_result({"repositories": names}, f"Pruned {' and '.join(names)}.", as_json)
@@ -210,7 +210,7 @@ def list_backups(
     kit: Kit = None, as_json: AsJson = False, second: Second = False, address: Address = None
 ) -> None:
     """List the backups, oldest first, and what each machine's death would cost."""
-    from tasks.backup import fetch, timer_files
+    from tasks.backups import fetch, timer_files
 
     loaded = settings_for_machines(strict=False)
     kit = timer_files.source_of(kit)
@@ -236,9 +236,9 @@ def _print_losses(settings: "Settings") -> None:
     """The list is needed most when the home is lost or damaged, so this must not fail it."""
     from sqlalchemy.exc import SQLAlchemyError
 
-    from fleet.backup import losses
-    from fleet.host import privileges
-    from tasks.backup.databases import databases_of
+    from fleet.backups import losses
+    from fleet.home import privileges
+    from tasks.backups.databases import databases_of
 
     try:
         privileges.drop()  # a control node's root must leave no files in the home
@@ -253,7 +253,7 @@ def _print_losses(settings: "Settings") -> None:
 @app.command("check")
 def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Check the repository, read the newest backup back, and open its databases."""
-    from catalogue.subjects.backup_runs import check_backup
+    from catalogue.backups.runs import check_backup
     from cli.flow_commands import run_here
 
     with nullcontext() if plan else _failure_recorded(settings_for_machines(), "check"):
@@ -261,7 +261,7 @@ def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None
 
 
 def _check(as_json: bool) -> None:
-    from tasks.backup import fetch, second
+    from tasks.backups import fetch, second
 
     loaded = settings_for_machines()
     with second.also_on_failure(lambda: second.check(loaded)):
@@ -280,9 +280,9 @@ def _shown(outcome: "SecondOutcome | None", *, as_json: bool) -> "SecondOutcome 
 
 def _ensure_programs(settings: "Settings", address: str) -> None:
     """Volumes reach a storage service through rclone."""
-    from cli.output.progress import Reporter, open_console
-    from cli.packages import offer_packages
     from clients.restic_program import ensure_restic
+    from runtime.packages import offer_packages
+    from runtime.terminal.progress import Reporter, open_console
 
     ensure_restic(settings)
     is_service = address and not address.startswith(("/", "sftp:", "rest:"))
@@ -291,9 +291,9 @@ def _ensure_programs(settings: "Settings", address: str) -> None:
 
 
 def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
-    from tasks.backup.save import save
-    from tasks.backup.second import also_on_failure, copy
-    from tasks.volumes.backup import save_volumes
+    from tasks.backups.save import save
+    from tasks.backups.save_volumes import save_volumes
+    from tasks.backups.second import also_on_failure, copy
 
     with _failure_recorded(settings, "backup"):
         saved = save(settings, shown_steps(as_json=as_json))
@@ -312,7 +312,7 @@ def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]
 @contextmanager
 def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
     """Pass a failure on to `muster status`: cron may have run the command, with nobody watching."""
-    from fleet.backup import repository, status
+    from fleet.backups import repository, status
 
     try:
         yield
@@ -327,7 +327,7 @@ def _chosen(
     settings: "Settings", address: str | None, machine: str | None, *, is_second: bool
 ) -> "Repository":
     """The repository that the arguments or the settings name, else one on a proposed machine."""
-    from fleet.backup.repository import repository_of
+    from fleet.backups.repository import repository_of
 
     if is_second:
         repository_of(settings)  # there must be a first
@@ -347,8 +347,8 @@ def _chosen(
 
 def _at_address(settings: "Settings", address: str) -> "Repository":
     """sudo drops the caller's variables, so S3's keys are asked for."""
-    from fleet.backup.credentials import S3_KEY, S3_SECRET
-    from tasks.backup.setup import at_address
+    from fleet.backups.credentials import S3_KEY, S3_SECRET
+    from tasks.backups.setup import at_address
 
     chosen, variables = at_address(settings, address, os.environ), dict(os.environ)
     if not address.startswith("s3:") or variables.get(S3_SECRET):
@@ -364,7 +364,7 @@ def _at_address(settings: "Settings", address: str) -> "Repository":
 
 def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
     """On a control node, this command could write where the scheduled run cannot."""
-    from fleet.backup.repository import is_read_only
+    from fleet.backups.repository import is_read_only
 
     if is_read_only(settings, repository):
         raise InvalidRequest(
@@ -374,9 +374,9 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
 
 
 def _proposed(settings: "Settings", *, is_second: bool) -> str:
-    from fleet.backup.defaults import propose
-    from fleet.backup.repository import keepers, repository_of
-    from fleet.host.addresses import own_addresses
+    from fleet.backups.defaults import propose
+    from fleet.backups.repository import keepers, repository_of
+    from fleet.base.host.addresses import own_addresses
 
     if is_second:
         repository_of(settings)  # there must be a first
@@ -387,9 +387,9 @@ def _proposed(settings: "Settings", *, is_second: bool) -> str:
 
 def _on_machine(settings: "Settings", name: str) -> "Repository":
     """Give a machine the account that stores backups."""
-    from cli.flow_run import RUN_PLAYBOOK, run_to_end
-    from fleet.registry import machines
-    from tasks.backup import setup
+    from fleet.machines.registry import machines
+    from runtime.terminal.flow_run import RUN_PLAYBOOK, run_to_end
+    from tasks.backups import setup
 
     with registry(settings) as opened, opened.read() as session:
         machine = machines.get(session, name)
@@ -401,14 +401,14 @@ def _on_machine(settings: "Settings", name: str) -> "Repository":
 
 def _start_schedules(settings: "Settings") -> None:
     """Resume the scheduled backup. If Muster is not running, its next start does that."""
-    from cli.up.claim import holder
     from clients.http_check import answers
     from clients.prefect.environment import prefect_environment
-    from fleet.host import control_node
+    from fleet.home import control_node
+    from runtime.claim import holder
 
     is_ours = holder(settings) or control_node.addresses()  # another home may use the same port
     if is_ours and answers(f"{settings.prefect_url}/api/health", settings.start_timeout):
         os.environ.update(prefect_environment(settings))  # Prefect reads them when it is imported
-        from flows.steps import standing_schedules
+        from flows.runtime import standing_schedules
 
         standing_schedules.update(settings)

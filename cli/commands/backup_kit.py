@@ -8,12 +8,12 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_result
-from cli.registry import settings_for_machines
-from fleet.errors import InvalidRequest
+from runtime.opening import settings_for_machines
+from runtime.terminal.render import print_result
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
 
 _BY, _COPIED = "command line", "copied"
 _KEPT = "The recovery kit is noted as kept away from this computer."
@@ -35,9 +35,9 @@ def kit(
 
     From another computer: ssh HOST muster backup kit - > recovery_kit.json. Then use --copied.
     """
-    from fleet.backup import kit_copy
-    from fleet.backup.repository import kit_text
-    from fleet.host import privileges
+    from fleet.backups import kit_copy
+    from fleet.backups.repository import kit_text
+    from fleet.home import privileges
 
     if folder and copied:
         raise typer.BadParameter("Name a folder or --copied, not both.")
@@ -62,8 +62,8 @@ def kit(
 
 def hand_over(settings: "Settings", *, as_json: bool, yes: bool = False) -> None:
     """End a set-up with the kit. In a terminal without `yes`, it asks until that has left."""
-    from fleet.backup import kit_copy
-    from fleet.backup.repository import own_kit
+    from fleet.backups import kit_copy
+    from fleet.backups.repository import own_kit
 
     if not (reminder := kit_copy.reminder(settings)):
         return
@@ -87,8 +87,8 @@ def hand_over(settings: "Settings", *, as_json: bool, yes: bool = False) -> None
 
 
 def _copy(settings: "Settings", folder: Path) -> str:
-    from fleet.backup import kit_copy
-    from tasks.backup.kit_file import write_to
+    from fleet.backups import kit_copy
+    from tasks.backups.kit_file import write_to
 
     present = kit_copy.present_kit(settings)
     file = write_to(settings, present, folder)
@@ -97,6 +97,6 @@ def _copy(settings: "Settings", folder: Path) -> str:
 
 
 def _ways() -> str:
-    from fleet.messages import Text
+    from fleet.base.messages import Text
 
     return Text("condition-kit-missing-remedy").to("en")

@@ -6,14 +6,14 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from fleet.errors import SetupFailed
+from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import SetupFailed
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
 
 app = typer.Typer(help="The CAs and certificates for HTTPS.", no_args_is_help=True)
 
@@ -23,9 +23,9 @@ def show(
     as_json: AsJson = False,
 ) -> None:
     """Show the CAs that machines and browsers trust, and when the certificates expire."""
-    from fleet.pki import page, public
-    from fleet.pki.authority import authority_of, read_facts
-    from fleet.settings import load_settings
+    from fleet.home.pki import page, public
+    from fleet.home.pki.authority import authority_of, read_facts
+    from fleet.home.settings import load_settings
 
     settings = load_settings()
     authority = authority_of(settings)
@@ -69,10 +69,10 @@ def show(
 def issue(*, as_json: AsJson = False, plan: Plan = False, yes: Yes = False) -> None:
     """Create missing certificates, and renew those that are due, also that for your domain."""
 
-    from cli import registry
-    from fleet.pki.authority import server_names
+    from fleet.home.pki.authority import server_names
+    from runtime import opening
 
-    settings = registry.settings()
+    settings = opening.settings()
     names = list(dict.fromkeys(filter(None, (*server_names(settings), settings.domain))))
     work, name = partial(_renew, settings), ", ".join(names)
     changed = change(own_host.issue_certificate, {"name": name, "work": work}, plan, yes, as_json)
@@ -84,8 +84,8 @@ def _renew(settings: "Settings") -> bool:
     import asyncio
 
     from clients import lego
-    from fleet.pki.authority import authority_of, ensure, server_names
-    from fleet.pki.page import ensure_page
+    from fleet.home.pki.authority import authority_of, ensure, server_names
+    from fleet.home.pki.page import ensure_page
 
     now = datetime.now(UTC)
     changed = ensure(authority_of(settings), server_names(settings), now)

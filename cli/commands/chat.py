@@ -5,7 +5,7 @@ from typing import Annotated
 
 import typer
 
-from cli.registry import settings
+from runtime.opening import settings
 
 
 def chat(
@@ -29,11 +29,11 @@ def chat(
     With TEXT, the exit code is 0 if the request succeeded, 1 if it failed or was denied, and 3 if
     it still waits for an approval. Ctrl-C stops an answer, Ctrl-D ends the chat.
     """
-    from cli.agent_keys import read_key
     from cli.chat.link import Link
     from cli.chat.session import ChatSession
-    from cli.lab_access import pass_on
     from clients.agent_tls import own_ca_file
+    from fleet.home.local_keys import read_key
+    from runtime.lab_access import pass_on
 
     loaded = settings()
     if url is None and key_file is None:

@@ -9,9 +9,9 @@ import typer
 
 from cli.commands import cluster_jobs
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
-from cli.registry import cluster_members, known_machines, settings_for_machines
-from fleet.errors import InvalidRequest, MusterError, SetupFailed
+from runtime.opening import cluster_members, known_machines, settings_for_machines
+from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
 app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
 app.add_typer(cluster_jobs.app)
@@ -39,11 +39,11 @@ def create(
     """
     import asyncio
 
-    from catalogue.subjects.cluster import build_cluster
-    from cli.lab_access import fallback_notice
+    from catalogue.cluster.whole import build_cluster
     from cli.operation_run import follow_log, submit
     from clients.cluster.connection import present
     from fleet.cluster import servers as cluster
+    from runtime.lab_access import fallback_notice
 
     loaded = settings_for_machines()
     known = cluster.candidates(known_machines(loaded))
@@ -109,7 +109,7 @@ def status(as_json: AsJson = False) -> None:
 @app.command("agent")
 def agent(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Run this control node's agent as a job of the cluster. This also runs after each update."""
-    from catalogue.subjects.cluster import bootstrap_agent
+    from catalogue.cluster.whole import bootstrap_agent
     from cli.flow_commands import run_flow
 
     run_flow(bootstrap_agent, {}, plan=plan, yes=yes, as_json=as_json)
@@ -118,7 +118,7 @@ def agent(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None
 @app.command("check")
 def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Repair the cluster and list remaining problems in TODO.md. This also runs hourly."""
-    from catalogue.subjects.cluster import check_cluster
+    from catalogue.cluster.whole import check_cluster
     from cli.flow_commands import run_flow
 
     run_flow(check_cluster, {}, plan=plan, yes=yes, as_json=as_json)
@@ -132,7 +132,7 @@ def recover(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> No
     cut: the cluster restarts by itself once a quorum of servers is up. A cluster that has a leader
     is left alone.
     """
-    from catalogue.subjects.cluster import recover_cluster
+    from catalogue.cluster.whole import recover_cluster
     from cli.flow_commands import run_flow
 
     run_flow(
@@ -165,7 +165,7 @@ def upgrade(
     Jobs keep running. Without a version, both programs go to the inventory's version, or else to
     the newest, by the steps that HashiCorp requires. After an interruption, run it again.
     """
-    from catalogue.subjects.cluster import upgrade_cluster
+    from catalogue.cluster.whole import upgrade_cluster
     from cli.flow_commands import Artifacts, run_planned
     from fleet.cluster import upgrades
 
@@ -199,11 +199,11 @@ def backup(
     """Back up the cluster's jobs, variables, settings and tokens to an encrypted file."""
     import asyncio
 
-    from catalogue.subjects.cluster import backup_cluster
+    from catalogue.cluster.whole import backup_cluster
     from cli.operation_run import submit
     from clients.cluster.backups import save
-    from fleet.host import privileges
-    from fleet.pki import encryption
+    from fleet.home import privileges
+    from fleet.home.pki import encryption
 
     file = file.absolute()
     privileges.drop()
@@ -238,11 +238,11 @@ def restore(
     The cluster must be running; its machines and secrets may be new. If the restore is
     interrupted, run it again.
     """
-    from catalogue.subjects.cluster import restore_cluster
+    from catalogue.cluster.whole import restore_cluster
     from cli.operation_run import submit
     from clients.cluster import backups
-    from fleet.backup.overview import cluster_folder
-    from fleet.host import privileges
+    from fleet.backups.overview import cluster_folder
+    from fleet.home import privileges
 
     file, key = file.absolute(), key and key.absolute()
     privileges.drop()

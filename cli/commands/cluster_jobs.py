@@ -8,8 +8,8 @@ import typer
 from cli.commands import cluster_open
 from cli.options import AsJson
 from cli.output.applications import print_wake_hints
-from cli.output.render import print_json, print_table
-from cli.registry import known_machines, settings_for_machines
+from runtime.opening import known_machines, settings_for_machines
+from runtime.terminal.render import print_json, print_table
 
 app = typer.Typer()
 app.add_typer(cluster_open.app)
@@ -34,8 +34,8 @@ def jobs(
 
     from clients.cluster.connection import on_nomad
     from clients.cluster.job_overview import JobOverview
-    from fleet.cluster.job_history import history_of
-    from fleet.error_details import without_details
+    from fleet.applications.job_history import history_of
+    from fleet.base.error_details import without_details
 
     loaded = settings_for_machines()
     fleet = known_machines(loaded)
@@ -91,10 +91,10 @@ def logs(
     """Show what a job writes to stdout and stderr, on all its machines."""
     import asyncio
 
-    from cli.output.job_logs import audit_reveal, follow_logs, print_logs
+    from cli.commands.job_logs import audit_reveal, follow_logs, print_logs
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad_logs import LogReader
-    from fleet.cluster.job_history import history_of
+    from fleet.applications.job_history import history_of
 
     loaded = settings_for_machines()
     history = history_of(loaded)

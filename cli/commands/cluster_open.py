@@ -5,7 +5,7 @@ from typing import Annotated
 
 import typer
 
-from cli.registry import known_machines, settings_for_machines
+from runtime.opening import known_machines, settings_for_machines
 
 app = typer.Typer()
 

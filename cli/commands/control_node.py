@@ -11,8 +11,8 @@ import typer
 
 from cli.commands.move import move
 from cli.options import AcceptUnsigned, AsJson, Yes
-from cli.output.render import print_json
-from fleet.errors import InvalidRequest, SetupFailed
+from runtime.terminal.render import print_json
+from standalone.base.errors import InvalidRequest, SetupFailed
 
 app = typer.Typer(help="The computer that runs Muster all the time.", no_args_is_help=True)
 
@@ -69,15 +69,15 @@ def install(
     """
     from cli.auditing import audited
     from cli.control_node import install as terminal
-    from cli.output.progress import Reporter
-    from fleet.backup.repository import read_kit
-    from fleet.host.control_node import STANDBY
-    from fleet.settings import load_settings
-    from tasks.control_node import install as steps
-    from tasks.control_node import predecessor
-    from tasks.control_node.computer import has_boot_files, site_folder
-    from tasks.control_node.install_plan import Use, describe
-    from tasks.control_node.network_choice import Wish
+    from fleet.backups.repository import read_kit
+    from fleet.home.control_node import STANDBY
+    from fleet.home.settings import load_settings
+    from runtime.terminal.progress import Reporter
+    from tasks.home.control_node import install as steps
+    from tasks.home.control_node import predecessor
+    from tasks.home.control_node.computer import has_boot_files, site_folder
+    from tasks.home.control_node.install_plan import Use, describe
+    from tasks.home.control_node.network_choice import Wish
 
     wish = Wish(card=card, mode=mode.value if mode else None, subnet=_subnet(subnet))
     settings, site = load_settings(), site_folder()
@@ -128,8 +128,8 @@ app.command("move")(move)
 
 def _restore(kit: Path) -> int:
     """Returns the exit code of a finished restore."""
-    from cli.commands.status import NEEDS_ATTENTION
     from cli.control_node.install import restore
+    from cli.output.exit_codes import NEEDS_ATTENTION
 
     if (code := restore(kit.absolute())) not in {0, NEEDS_ATTENTION}:
         raise SetupFailed(

@@ -15,18 +15,18 @@ import typer
 
 from cli.commands import app_store, backup_kit
 from cli.options import AsJson, Force, Plan, Yes
-from cli.output.render import print_json
-from cli.registry import known_machines, on_jobs, settings, settings_for_machines
-from fleet.errors import InvalidRequest, MusterError
+from runtime.opening import known_machines, on_jobs, settings, settings_for_machines
+from runtime.terminal.render import print_json
+from standalone.base.errors import InvalidRequest, MusterError
 
 if TYPE_CHECKING:
     from catalogue.requests import Request
     from catalogue.submission import Submitted
-    from fleet.cluster.deployments import Plan as JobPlan
-    from fleet.compose.application import Application
-    from fleet.compose.summary import Summary
-    from fleet.configuration.job_files import JobFile
-    from fleet.settings import Settings
+    from fleet.applications.compose.application import Application
+    from fleet.applications.job_files import JobFile
+    from fleet.applications.summary import Summary
+    from fleet.cluster.jobs.deployments import Plan as JobPlan
+    from fleet.home.settings import Settings
 
 _STDIN = "-"
 
@@ -113,8 +113,8 @@ def validate(given: Given, *, as_json: AsJson = False) -> None:
     if file.application:
         summary = _expected_summary(loaded, file.application)
     else:
-        from cli.laboratory.cluster_programs import ensure_nomad
         from clients.cluster import local_nomad
+        from runtime.up.laboratory.cluster_programs import ensure_nomad
 
         summary = local_nomad.validate(Path(shutil.which("nomad") or ensure_nomad(loaded)), file)
     if as_json:
@@ -164,14 +164,14 @@ def deploy(
     application's plan includes the backups, if there are none; in a terminal without --yes, also
     the cluster.
     """
-    from catalogue import first_application
-    from catalogue.deploying import review
+    from catalogue.applications.previews import first_application
+    from catalogue.applications.previews.deploying import review
     from catalogue.operation import Cluster
     from cli.existing_data import ExistingData
     from cli.operation_run import follow_log, previewing_again
-    from fleet.cluster.deployments import NO_SET_UP
-    from fleet.operations import drains
-    from fleet.operations.power import sleepers
+    from fleet.cluster import drains
+    from fleet.cluster.jobs.deployments import NO_SET_UP
+    from fleet.machines.operations.power import sleepers
 
     loaded, result = settings_for_machines(), dict[str, object]()
     only_plans = plan or (as_json and not yes)
@@ -235,16 +235,16 @@ def deploy(
 
 def _expected_summary(loaded: "Settings", application: "Application") -> "Summary":
     """Before its machine is known, all folders that it writes count as backed up."""
-    from catalogue.application_placing import summary
-    from fleet.compose.backup_choices import undecided, with_defaults
+    from catalogue.applications.previews.placing import summary
+    from fleet.applications.compose.backup_choices import undecided, with_defaults
 
     return summary(loaded, with_defaults(application, undecided(application.config)))
 
 
 def _answered(file: "JobFile", plan: "JobPlan") -> "JobFile":
     """Ask about each folder that does not fit into the backups."""
-    from fleet.compose.backup_choices import with_choices
-    from fleet.compose.records import Version
+    from fleet.applications.compose.backup_choices import with_choices
+    from fleet.applications.records import Version
 
     typer.echo("\n".join(plan.obstacles), err=True)
     asked = (x for x in plan.too_large if typer.confirm(f"Back up {x}?", default=None, err=True))
@@ -275,7 +275,7 @@ def _follow_up(loaded: "Settings", file: "JobFile", job: str, *, as_json: bool) 
 
 def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
     """The summary was printed before the machine was known."""
-    from catalogue.application_placing import summary
+    from catalogue.applications.previews.placing import summary
 
     if file.application and file.application.on_control_node:
         typer.echo(summary(loaded, file.application).text("en", rows=1), err=err)
@@ -305,7 +305,7 @@ def _warn(request: "Request") -> None:
 
 def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile", Path]:
     """The job, and the folder in which a Compose file's relative paths begin."""
-    from fleet.configuration import job_files
+    from fleet.applications import job_files
 
     name, files, generate = given.name, given.files or (), given.generate or ()
     values, ports, cwd = dict(_pairs(given.values, "--set")), _ports(given.ports), Path.cwd()
@@ -337,8 +337,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile
         raise typer.BadParameter("--var-file is for HCL. Compose reads .env beside its file.")
 
     from agent_app.sandbox.compose import read_compose
-    from fleet.compose.portable import ComposeChoices
-    from fleet.compose.source import Source, on_disk
+    from fleet.applications.compose.portable import ComposeChoices
+    from fleet.applications.compose.source import Source, on_disk
 
     folder, choices = job.folders[0].resolve(), ComposeChoices.model_validate(chosen)
     source = Source(job.text, on_disk(folder), job.source)

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json
-from cli.registry import registry, settings, settings_for_machines
-from fleet.errors import InvalidRequest
+from runtime.opening import registry, settings, settings_for_machines
+from runtime.terminal.render import print_json
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
-    from netboot.doctor.model import Finding
+    from fleet.home.settings import Settings
+    from netboot.doctor.observations import Finding
 
 
 def doctor(
@@ -47,9 +47,9 @@ def doctor(
             raise InvalidRequest("--bundle cannot listen.", remedy="Run --listen on its own.")
         _write_bundle(reference, as_json=as_json)
         return
-    from fleet.state.reading import damage, empty_warning
-    from fleet.state.survey import damaged_files, empty_files
-    from netboot.doctor.model import Severity, blocks, warns
+    from fleet.home.state.reading import damage, empty_warning
+    from fleet.home.state.survey import damaged_files, empty_files
+    from netboot.doctor.observations import Severity, blocks, warns
     from netboot.doctor.observe import observe, observe_host
     from netboot.doctor.rules import diagnose, diagnose_host
 
@@ -74,7 +74,7 @@ def doctor(
 
 def _write_bundle(reference: str | None, *, as_json: bool) -> None:
     from clients.status import fetch_status
-    from fleet.host import privileges
+    from fleet.home import privileges
     from netboot.bundle.collect import collect
 
     def monitor_start(loaded: "Settings") -> datetime | None:
@@ -96,7 +96,7 @@ def _print(findings: "list[Finding]") -> None:
     from rich.console import Console
     from rich.text import Text
 
-    from netboot.doctor.model import Severity
+    from netboot.doctor.observations import Severity
 
     console = Console(highlight=False)
     marks = {Severity.BLOCKS: ("✗", "red"), Severity.WARNS: ("!", "yellow")}

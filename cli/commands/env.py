@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json
-from cli.registry import known_machines, settings_for_machines
+from runtime.opening import known_machines, settings_for_machines
+from runtime.terminal.render import print_json
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
 
 
 def env(

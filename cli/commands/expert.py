@@ -6,16 +6,16 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import settings, settings_for_machines
+from runtime.opening import settings, settings_for_machines
+from runtime.terminal.render import print_json, print_result, print_table
 
 if TYPE_CHECKING:
-    from cli.output.progress import Reporter
-    from fleet.local_expert import LocalExpertStatus
-    from tasks.cache import Progress
+    from fleet.models.local_expert import LocalExpertStatus
+    from runtime.terminal.progress import Reporter
+    from tasks.base.cache import Progress
 
 app = typer.Typer(help="Language models: on this host, and on the cluster.", no_args_is_help=True)
 
@@ -28,11 +28,11 @@ OnlyPlan = Annotated[bool, typer.Option("--plan", help="Show what would happen."
 @app.command("list")
 def list_models(as_json: AsJson = False) -> None:
     """List the models, what was measured of them on the cluster, and the local server's status."""
-    from cli.local_expert.measured import print_trials, with_measurements
-    from cli.local_expert.news import why_and_advice
-    from fleet.cluster import model_trials
-    from fleet.cluster.model_fit import gigabytes
-    from fleet.local_expert import read_status
+    from cli.output.model_trials import print_trials, with_measurements
+    from fleet.models import trials as model_trials
+    from fleet.models.fit import gigabytes
+    from fleet.models.local_expert import read_status
+    from runtime.local_model.news import why_and_advice
     from tasks.models.model_files import is_fetched
     from tasks.models.own_models import known_models, offers
 
@@ -119,13 +119,13 @@ def start(
     as_json: AsJson = False,
 ) -> None:
     """Serve a model on one machine of the cluster. `model place` keeps your choice."""
-    from cli.registry import known_machines
     from clients.muster_api import chosen_machine
-    from fleet.cluster import model_choices
+    from fleet.models import choices
+    from runtime.opening import known_machines
 
     loaded = settings_for_machines()
     found = chosen_machine(machine, known_machines(loaded))
-    last = model_choices.read(loaded).get(found.id, model_choices.ModelChoice())
+    last = choices.read(loaded).get(found.id, choices.ModelChoice())
     wanted = {"machine": found.name, "model": model or last.model}
     _run_planned("serve-model", wanted, plan=plan, yes=yes, as_json=as_json)
 
@@ -168,8 +168,8 @@ def use(
 
     If `up` is running, it fetches the model and switches to it without losing a conversation.
     """
-    from fleet.cluster.model_fit import gigabytes
-    from fleet.local_expert import read_status
+    from fleet.models.fit import gigabytes
+    from fleet.models.local_expert import read_status
     from tasks.models.own_models import offers, wanted
 
     loaded = settings()
@@ -225,15 +225,15 @@ def add(
 @app.command("build")
 def build(yes: Yes = False, plan: OnlyPlan = False, as_json: AsJson = False) -> None:
     """Build llama.cpp if this host has no build yet, and print its path."""
-    from catalogue.subjects.models import build_llama_cpp
+    from catalogue.models.serving import build_llama_cpp
     from cli.flow_commands import run_here
 
     run_here(build_llama_cpp, {}, lambda: _build(as_json), plan=plan, yes=yes, as_json=as_json)
 
 
 def _build(as_json: bool) -> None:
-    from cli.packages import ensure_toolchain
-    from tasks.llama_cpp import build_cache
+    from runtime.packages import ensure_toolchain
+    from tasks.models.llama_cpp import build_cache
 
     loaded = settings()
     reporter = _reporter()
@@ -267,7 +267,7 @@ def _reporter() -> "Reporter":
     """Report progress on standard error: standard output is only for the path."""
     from rich.console import Console
 
-    from cli.output.progress import Reporter
+    from runtime.terminal.progress import Reporter
 
     return Reporter(Console(stderr=True, highlight=False))
 

@@ -6,8 +6,8 @@ from typing import Annotated
 
 import typer
 
-from fleet.configuration.product import PRODUCT
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 TEMPLATE = Path(__file__).parents[1] / "site"
 # Git and the build of a package would obey the template's own.
@@ -41,7 +41,7 @@ def init(
 
 def make_site(place: Path) -> list[str]:
     """Write the site's missing files and return their names."""
-    from fleet.configuration.site import MARK
+    from fleet.home.configuration.site import MARK
 
     made = []
     sources = sorted(path for path in TEMPLATE.rglob("*") if path.is_file())

@@ -6,21 +6,21 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.commands import access, app_store
 from cli.commands.deploy import validate
 from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table, since
 from cli.own_state import change
-from cli.registry import open_prefect, registry, settings
-from fleet.errors import InvalidRequest, UnknownJob, UnknownMachine
+from runtime.opening import open_prefect, registry, settings
+from runtime.terminal.render import print_json, print_result, print_table, since
+from standalone.base.errors import InvalidRequest, UnknownJob, UnknownMachine
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
-    from fleet.models import Job
-    from fleet.registry.database import Registry
-    from fleet.states import JobState
+    from fleet.machines.records import Job
+    from fleet.machines.registry.database import Registry
+    from fleet.machines.states import JobState
 
 app = typer.Typer(cls=Group, no_args_is_help=True)
 app.command()(validate)
@@ -53,7 +53,7 @@ def list_jobs(
     limit: Annotated[int, typer.Option(min=1, max=500, help="How many jobs at most.")] = 500,
 ) -> None:
     """List the newest jobs, newest first."""
-    from fleet.registry import jobs
+    from fleet.machines.registry import jobs
 
     wanted = _job_state(state)
     with registry() as opened, opened.read() as session:
@@ -96,7 +96,7 @@ def print_log(
     ] = False,
 ) -> None:
     """Print the log of the job's flow run."""
-    from cli.flow_run import shown
+    from runtime.terminal.flow_run import shown
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
@@ -130,7 +130,7 @@ def cancel_job(
     job_id: JobId, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
 ) -> None:
     """Cancel a job; if it is running, its Ansible processes are stopped too."""
-    from fleet.states import JobState
+    from fleet.machines.states import JobState
     from netboot.dispatch import job_control
 
     loaded = settings()
@@ -148,7 +148,7 @@ def _find(registry: "Registry", job_id: str) -> "Job":
 
     Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
     """
-    from fleet.registry import jobs, machines
+    from fleet.machines.registry import jobs, machines
 
     with registry.read() as session:
         begun = jobs.beginning_with(session, job_id)
@@ -187,7 +187,7 @@ def _run_of(job: "Job") -> str:
 
 def follow_job(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
     """Print the log until the job and its flow run have ended and all lines have arrived."""
-    from cli.flow_run import lines_until, shown
+    from runtime.terminal.flow_run import lines_until, shown
 
     current = job
 
@@ -203,8 +203,8 @@ def follow_job(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
 
 def _has_ended(prefect: "Prefect", job: "Job") -> bool:
     """Whether the job and its flow run have both ended; the job's state lags after a retry."""
-    from clients.prefect.models import FINAL_STATES
-    from fleet.states import ACTIVE_JOB_STATES
+    from clients.prefect.responses import FINAL_STATES
+    from fleet.machines.states import ACTIVE_JOB_STATES
 
     if job.state in ACTIVE_JOB_STATES:
         return False
@@ -215,7 +215,7 @@ def _has_ended(prefect: "Prefect", job: "Job") -> bool:
 
 
 def _job_state(text: str | None) -> "JobState | None":
-    from fleet.states import JobState
+    from fleet.machines.states import JobState
 
     if text is None:
         return None

@@ -5,14 +5,14 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import settings
+from runtime.opening import settings
+from runtime.terminal.render import print_json, print_result, print_table
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
 
 
 app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
@@ -58,7 +58,7 @@ def new_key(
             )
         _print_unnamed_key(as_json)
         return
-    from fleet.keys import wants_logs
+    from fleet.home.keys import wants_logs
 
     settings, role = _settings(), role or "viewer"
     given = {"name": name, "role": role, "logs": wants_logs(role, logs)}
@@ -80,7 +80,7 @@ def new_key(
 @app.command("list")
 def list_keys(as_json: AsJson = False) -> None:
     """Show the agent's keys and their roles."""
-    from fleet.keys import Keyring
+    from fleet.home.keys import Keyring
 
     found = Keyring(_settings()).listing()
     if as_json:
@@ -138,7 +138,7 @@ def deny_outside(
 def _settings() -> "Settings":
     """Load the settings, or forward the command to the lab's control node if it is running."""
 
-    from cli.lab_access import pass_on
+    from runtime.lab_access import pass_on
 
     loaded = settings()
     pass_on(loaded, "muster", *sys.argv[1:])
@@ -148,7 +148,7 @@ def _settings() -> "Settings":
 def _print_unnamed_key(as_json: bool) -> None:
     import secrets
 
-    from fleet.registry.tokens import TOKEN_BYTES, digest
+    from fleet.machines.registry.tokens import TOKEN_BYTES, digest
 
     made = secrets.token_urlsafe(TOKEN_BYTES)
     if as_json:

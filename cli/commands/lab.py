@@ -9,16 +9,16 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import memory_limit
-from cli.output.render import print_json
-from cli.registry import settings
-from fleet.errors import InvalidRequest
-from fleet.sizes import size_text
+from fleet.base.sizes import size_text
+from runtime.opening import settings
+from runtime.terminal.render import print_json
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from rich.console import Console
     from rich.table import Table
 
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
     from lab.machine import LabMachine
     from lab.pc import LabPc
 

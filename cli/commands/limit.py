@@ -4,11 +4,11 @@ from typing import Annotated
 
 import typer
 
-from catalogue.subjects import alerts
+from catalogue.health import alerts
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change, user
-from cli.registry import registry, settings
+from runtime.opening import registry, settings
+from runtime.terminal.render import print_json, print_result, print_table
 
 app = typer.Typer(help="Your own limits for disks, memory, heat and more.", no_args_is_help=True)
 
@@ -41,8 +41,8 @@ def set_limit(
 @app.command("list")
 def list_limits(as_json: AsJson = False) -> None:
     """Show your limits, and the defaults."""
-    from fleet.health.readings import LIMITED
-    from fleet.registry import limits
+    from fleet.machines.readings.table import LIMITED
+    from fleet.machines.registry import limits
 
     loaded = settings()
     with registry(loaded) as opened, opened.read() as session:

@@ -37,10 +37,10 @@ def _show(fact: Fact, given: dict[str, Any], *, as_json: bool) -> None:
     from agent_app.storage.secrets import AgentRedactor
     from catalogue.look import contents, look, plain_rows, table
     from catalogue.parameters import values_in
-    from cli.output.render import print_json, print_table
-    from cli.registry import known_machines, settings_for_machines
-    from fleet.messages import translate
-    from fleet.selection import select
+    from fleet.base.messages import translate
+    from fleet.machines.selection import select
+    from runtime.opening import known_machines, settings_for_machines
+    from runtime.terminal.render import print_json, print_table
 
     values, settings = values_in(fact.parameters, given), settings_for_machines()
     known = known_machines(settings)

@@ -12,15 +12,16 @@ import typer
 from cli.commands import access, machine_install
 from cli.groups import Group
 from cli.options import AsJson, Plan, Reference, Yes
-from cli.output.render import print_json, print_result, print_table, since
 from cli.own_state import change
-from cli.registry import registry, settings, settings_for_machines
-from fleet.careful import ALLOWED, PASTED_LINE, Setting, preview
-from fleet.host.listening import is_loopback
+from fleet.base.host.listening import is_loopback
+from fleet.machines.careful import ALLOWED, PASTED_LINE, Setting, preview
+from runtime.opening import registry, settings, settings_for_machines
+from runtime.terminal.render import print_json, print_result, print_table, since
+from runtime.terminal.timeline import print_timeline
 
 if TYPE_CHECKING:
-    from fleet.hardware import Gpu, Hardware
-    from fleet.models import Event, Machine
+    from fleet.machines.hardware import Gpu, Hardware
+    from fleet.machines.records import Machine
     from netboot.api.enrol import Enrolment
 
 app = typer.Typer(
@@ -43,14 +44,14 @@ def list_machines(
 ) -> None:
     """List the machines with their state, health, address and time in that state."""
     from cli.output import health_text
-    from fleet import groups
-    from fleet.registry import installs, machines
+    from fleet.machines import groups
+    from fleet.machines.registry import installs, machines
 
     loaded = settings()
     with registry(loaded) as opened, opened.read() as session:
         found = machines.listing(session, retired=retired)
         if group is not None:
-            from fleet.host.inventory_groups import with_inventory_groups
+            from fleet.machines.ansible.inventory_groups import with_inventory_groups
 
             found = groups.members(group, with_inventory_groups(loaded, found))
         granted = installs.newest_grants(session, [machine.id for machine in found])
@@ -91,7 +92,7 @@ def show_machine(
 ) -> None:
     """Show one machine with its health and its timeline: the newest thousand events."""
     from cli.output import health_text
-    from fleet.registry import approval, events, grants, health_history, machines
+    from fleet.machines.registry import approval, events, grants, health_history, machines
 
     loaded, now = settings(), datetime.now(UTC)
     with registry(loaded) as opened, opened.read() as session:
@@ -141,7 +142,7 @@ def label_machine(
 
     You can limit a playbook run to a group, and set group variables in the inventory.
     """
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
 
     given = {"machine": reference, "labels": labels}
     machine = change(records.label_machine, given, plan, yes, as_json)
@@ -193,12 +194,12 @@ def add_machine(
     USER@HOST shows what will change, asks once, and keeps the machine's own settings. NAME prints
     the command; its token is valid for one enrolment and shown only once.
     """
-    from catalogue.subjects import machines as records
-    from fleet.host import privileges
+    from catalogue.machines import records
+    from fleet.home import privileges
 
     privileges.drop()
     if "@" in name:
-        from cli.adopt import Request, adopt
+        from cli.commands.adopt import Request, adopt
 
         options = (*([f"Port={port}"] if port else []), *(ssh_option or ()))
         request = Request(name, options, called, frozenset(allow or ()), allow_sudo, no_cluster)
@@ -221,7 +222,7 @@ def renew_machine_token(
     reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
 ) -> None:
     """Create a new enrolment token for a machine and revoke its earlier ones."""
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
     from netboot.api.enrol import enrolments
 
     enrolment = enrolments(loaded := settings())
@@ -243,7 +244,7 @@ def rename_machine(
 
     A cluster member keeps its name, because the other members identify it by name.
     """
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
 
     given = {"machine": reference, "name": name}
     old, machine = change(records.rename_machine, given, plan, yes, as_json)
@@ -263,7 +264,7 @@ def readdress_machine(
     yes: Yes = False,
 ) -> None:
     """Change a machine's address, as after a new DHCP lease. Its host keys stay pinned."""
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
     from cli.operation_run import submit
 
     given = {"machine": reference, "address": address}
@@ -284,7 +285,7 @@ def plan_downtime(
 
     The downtime ends when the machine is back online, or if it is still on after 15 minutes.
     """
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
 
     machine = change(records.plan_downtime, {"machine": reference, "end": end}, plan, yes, as_json)
     state = "is expected to be online" if end else "counts as off on purpose until it is back"
@@ -301,7 +302,7 @@ def forget_disk(
     yes: Yes = False,
 ) -> None:
     """Confirm that you removed a disk, so that it is no longer reported as gone."""
-    from catalogue.subjects import machines as records
+    from catalogue.machines import records
 
     given = {"machine": reference, "disk": disk}
     machine = change(records.forget_removed_disk, given, plan, yes, as_json)
@@ -325,7 +326,7 @@ def replace_machine(
     cluster is rebuilt if it needs that. At a terminal, you type the machine's name.
     """
     from agent_app.plain_text import plain
-    from catalogue.subjects import members
+    from catalogue.cluster import members
     from cli.flow_commands import run_flow
 
     run_flow(
@@ -355,15 +356,15 @@ def retire_machine(
     A cluster member first leaves the cluster: its jobs move, and another server takes its place.
     At a terminal, you type its name. A script needs --force if the machine stores data.
     """
-    from catalogue.subjects import machines as records
-    from catalogue.subjects import members
+    from catalogue.cluster import members
+    from catalogue.machines import records
     from cli.operation_run import operate
-    from fleet.cluster import servers
-    from fleet.registry import machines
+    from fleet.machines.cluster_label import LABEL
+    from fleet.machines.registry import machines
 
     with registry() as opened, opened.read() as session:
         machine = machines.get(session, reference)
-    if servers.LABEL not in machine.labels:
+    if LABEL not in machine.labels:
         given = {"machine": machine.name, "machine_id": machine.id}
         machine = change(records.remove_machine, given, plan, yes, as_json, force=force)
     else:
@@ -378,20 +379,8 @@ def retire_machine(
     print_result(machine, f"{machine.name} is retired.", as_json)
 
 
-def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
-    """Print a machine's events, each with the seconds elapsed since the first."""
-    if not timeline:
-        return
-    first = timeline[0].at
-    rows = [
-        (event.at, f"{(event.at - first).total_seconds():.1f} s", event.kind, event.message)
-        for event in timeline
-    ]
-    print_table(("time", "after", "event", "what"), rows, title=f"Timeline of {machine.name}")
-
-
 def _print_machine(machine: "Machine") -> None:
-    from fleet.graphics import cards_of
+    from fleet.models.graphics import cards_of
 
     facts = machine.model_dump(
         exclude={"hardware", "health", "ssh_host_keys", "labels"}, exclude_none=True

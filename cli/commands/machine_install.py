@@ -8,14 +8,14 @@ import typer
 
 from cli.options import AsJson, Plan, Reference, Yes
 from cli.output.disks import disk_content, disk_size
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import registry, settings, settings_for_machines
-from fleet.errors import InvalidRequest
+from runtime.opening import registry, settings, settings_for_machines
+from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
-    from fleet.hardware import Disk
-    from fleet.models import DiskSelector, Grant, Machine
+    from fleet.machines.hardware import Disk
+    from fleet.machines.records import DiskSelector, Grant, Machine
 
 app = typer.Typer()
 
@@ -55,7 +55,7 @@ def approve_machine(
     A waiting PC starts at once, any other at its next boot within MUSTER_GRANT_LIFE. If the disk is
     missing, removable or not the only match, the installer stops and writes nothing.
     """
-    from catalogue.subjects import installations
+    from catalogue.machines import installations
 
     if waiting and not any((reference, disk, disk_by_id, smallest_disk, name, as_json)):
         from cli.commands.machine_waiting import approve_waiting
@@ -69,8 +69,8 @@ def approve_machine(
             "`muster machine approve --waiting`.",
         )
 
-    from fleet.registry import approval, installs
-    from fleet.registry.grant_rules import health_warning, resolve_disk
+    from fleet.machines.registry import approval, installs
+    from fleet.machines.registry.grant_rules import health_warning, resolve_disk
 
     loaded, selector = settings_for_machines(), _selector(disk, disk_by_id, smallest_disk)
     given = {"machine": reference, "name": name} | installations.disk_arguments(
@@ -104,7 +104,7 @@ def inspect_machine(
     reference: Reference, as_json: AsJson = False, *, plan: Plan = False, yes: Yes = False
 ) -> None:
     """Let a PC's next network boot report its hardware; nothing is written to its disks."""
-    from catalogue.subjects import installations
+    from catalogue.machines import installations
 
     granted = change(installations.inspect_machine, {"machine": reference}, plan, yes, as_json)
     print_result(
@@ -125,9 +125,9 @@ def revoke_grants(
 
     This does not stop a running installer: switch that PC off.
     """
-    from catalogue.subjects import installations
-    from fleet.registry import machines
-    from fleet.states import MachineState
+    from catalogue.machines import installations
+    from fleet.machines.registry import machines
+    from fleet.machines.states import MachineState
 
     revoked = change(installations.revoke_grants, {"machine": reference}, plan, yes, as_json)
     with registry() as opened, opened.read() as session:
@@ -157,9 +157,9 @@ def set_kernel_options(
     yes: Yes = False,
 ) -> None:
     """Show or replace a PC's kernel options, for the installer and the installed system."""
-    from catalogue.subjects import installations
-    from fleet.boot import kernel_options
-    from fleet.registry import machines
+    from catalogue.machines import installations
+    from fleet.machines.installation import kernel_options
+    from fleet.machines.registry import machines
 
     if clear and options:
         raise InvalidRequest("--clear takes no options.", remedy="Give one or the other.")
@@ -183,8 +183,8 @@ def set_kernel_options(
 @app.command("disks")
 def show_disks(reference: Reference, as_json: AsJson = False) -> None:
     """Show a PC's disks, from its last inspection or else from its own report."""
-    from fleet import firmware_setup
-    from fleet.registry import grants, installs, machines
+    from fleet.machines import firmware_setup
+    from fleet.machines.registry import grants, installs, machines
 
     with registry() as opened, opened.read() as session:
         machine = machines.find(session, reference)
@@ -215,7 +215,7 @@ def show_disks(reference: Reference, as_json: AsJson = False) -> None:
 
 def next_step(machine: "Machine", waiting: "Grant | None", *, is_inspected: bool) -> str:
     """What to do next about a machine's disks. Pure."""
-    from fleet.models import GrantKind
+    from fleet.machines.records import GrantKind
 
     name = machine.name
     if machine.smbios_uuid is None or machine.mac is None:
@@ -247,7 +247,7 @@ def show_log(
     whole: Annotated[bool, typer.Option("--all", help="All lines, not only the last.")] = False,
 ) -> None:
     """Show the last lines that a PC's installer logged."""
-    from fleet.registry import approval, machines
+    from fleet.machines.registry import approval, machines
     from netboot.boot import log_files
 
     loaded = settings()
@@ -263,9 +263,9 @@ def show_log(
 @app.command("preseed")
 def show_preseed(reference: Reference) -> None:
     """Print the preseed that a PC would be installed with; secrets are placeholders."""
-    from fleet.boot import assets
-    from fleet.boot.assets import AssetsUnusable
-    from fleet.registry import grants, machines
+    from fleet.machines.installation import assets
+    from fleet.machines.installation.assets import AssetsUnusable
+    from fleet.machines.registry import grants, machines
     from netboot.boot.seeding import preseed_of
 
     loaded = settings()
@@ -284,7 +284,7 @@ def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelec
     """Build the disk selector. Raises InvalidRequest unless exactly one valid disk is given."""
     from pydantic import ValidationError
 
-    from fleet.models import DiskSelector
+    from fleet.machines.records import DiskSelector
 
     named: list[dict[str, str]] = []
     named += [{"by": "serial", "value": disk}] if disk is not None else []

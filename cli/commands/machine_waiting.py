@@ -5,16 +5,16 @@ from datetime import UTC, datetime
 
 import typer
 
-from catalogue.subjects.installations import approve_installs
+from catalogue.machines.installations import approve_installs
 from cli.output.disks import disk_content, disk_size
-from cli.output.render import print_table
 from cli.own_state import change
-from cli.registry import registry, settings_for_machines
-from fleet.disk_choice import DiskChoice, InstallRequest, NewPc
-from fleet.errors import InvalidName, InvalidRequest
-from fleet.models import InstallStage
-from fleet.names import check_name
-from fleet.registry import approval
+from fleet.base.names import check_name
+from fleet.machines.installation.disk_choice import DiskChoice, InstallRequest, NewPc
+from fleet.machines.records import InstallStage
+from fleet.machines.registry import approval
+from runtime.opening import registry, settings_for_machines
+from runtime.terminal.render import print_table
+from standalone.base.errors import InvalidName, InvalidRequest
 
 _DISK_COLUMNS = ("model", "size", "serial or id", "what is on it", "health")
 

@@ -36,7 +36,7 @@ def embeddings(
     """
 
     from agent_app.memory.reference import compare
-    from fleet.settings import load_settings
+    from fleet.home.settings import load_settings
 
     settings = load_settings()
     began = time.monotonic()

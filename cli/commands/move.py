@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json
-from cli.output.steps import shown_steps
-from cli.registry import settings_for_machines
-from fleet.errors import HostKeysChanged, InvalidRequest, SetupFailed, Unreachable
+from runtime.opening import settings_for_machines
+from runtime.terminal.render import print_json
+from runtime.terminal.steps import shown_steps
+from standalone.base.errors import HostKeysChanged, InvalidRequest, SetupFailed, Unreachable
 
 if TYPE_CHECKING:
-    from fleet.move import Move
-    from fleet.settings import Settings
+    from fleet.backups.control_node_move import Move
+    from fleet.home.settings import Settings
 
 # `up` releases its lock for a moment before it hands over.
 _GONE_SECONDS = 30
@@ -36,13 +36,13 @@ def move(
     Run it beside `muster up`, which hands over and ends. It needs no root. Run it again to resume
     an interrupted move, or afterwards for a new sign-in link.
     """
-    from catalogue.subjects.control_node import move_control_node
+    from catalogue.home.control_node import move_control_node
     from cli.operation_run import follow_log, submit
-    from cli.up.moving import show_end
     from clients.errors import ServiceUnreachable
-    from fleet import move as moves
-    from fleet.active import is_active
-    from fleet.messages import localized
+    from fleet.backups import control_node_move as moves
+    from fleet.base.messages import localized
+    from fleet.home.active import is_active
+    from runtime.up.moving import show_end
 
     settings = settings_for_machines()
     record = moves.read(settings)
@@ -72,9 +72,9 @@ def move(
 
 def _located(settings: "Settings", record: "Move", address: str | None) -> "Move":
     """The move with its machine at this address, or where the LAN that `up` served has it."""
-    from cli.up.moving import located
-    from fleet import lan
-    from fleet.messages import localized
+    from fleet.base.messages import localized
+    from fleet.home import lan
+    from runtime.up.moving import located
 
     if not address:
         return located(lan.as_served(settings), record)
@@ -88,9 +88,9 @@ def _located(settings: "Settings", record: "Move", address: str | None) -> "Move
 
 def _outcome(settings: "Settings", run: str) -> "Move":
     """Wait while `up` works on the move. Raises SetupFailed unless Muster has moved."""
-    from cli.up.claim import lock_path
-    from fleet import move as moves
-    from fleet.host import locks
+    from fleet.backups import control_node_move as moves
+    from runtime.claim import lock_path
+    from standalone.base import locks
 
     seen_at = time.monotonic()
     while (record := moves.read(settings)) and record.run == run:

@@ -5,12 +5,12 @@ from typing import Annotated
 
 import typer
 
-from catalogue.subjects import alerts
+from catalogue.health import alerts
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change, user
-from cli.registry import registry
-from fleet.errors import InvalidRequest
+from runtime.opening import registry
+from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import InvalidRequest
 
 _TARGET = "A machine, a kind such as disk_full, or an id from `muster status --all`."
 
@@ -26,7 +26,7 @@ def mute(
     yes: Yes = False,
 ) -> None:
     """Mute a machine or a condition for a while. Without a target, list the mutes."""
-    from fleet.registry import mutes
+    from fleet.health.stored import mutes
 
     if target:
         given = {"target": target, "until": until, "by": user()}

@@ -14,10 +14,10 @@ def send_test(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON, for scripts.")] = False,
 ) -> None:
     """Send a test message to each URL in the setting notify_urls. Exits with 1 if any fails."""
-    from cli.output.render import print_json, print_table
-    from fleet.errors import SetupFailed
-    from fleet.settings import load_settings
+    from fleet.home.settings import load_settings
     from monitor import delivery
+    from runtime.terminal.render import print_json, print_table
+    from standalone.base.errors import SetupFailed
 
     results = delivery.send_test(load_settings())
     if as_json:

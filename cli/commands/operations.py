@@ -48,7 +48,7 @@ def command_of(operation: Operation) -> Callable[..., None]:
 
     def command(**given: Any) -> None:
         from cli.operation_run import operate
-        from fleet.host import privileges
+        from fleet.home import privileges
 
         chosen = {name: given.pop(name) for name in _FLAGS}
         arguments = arguments_in(operation.public, given)  # may read the caller's files

@@ -10,14 +10,14 @@ import typer
 
 from cli.commands.backup import Address, Kit, Second, ask_address
 from cli.options import AsJson, Yes
-from cli.output.render import print_result
-from cli.output.steps import shown_steps
-from cli.registry import settings_for_machines
-from fleet.errors import BackupFailed, InvalidRequest
+from runtime.opening import settings_for_machines
+from runtime.terminal.render import print_result
+from runtime.terminal.steps import shown_steps
+from standalone.base.errors import BackupFailed, InvalidRequest
 
 if TYPE_CHECKING:
-    from fleet.settings import Settings
-    from tasks.backup.restore import Restored, Source
+    from fleet.home.settings import Settings
+    from tasks.backups.restore import Restored, Source
 
 Choose = Callable[[], "Source"]
 _FINISHING = "Finishing the interrupted restore."
@@ -54,10 +54,10 @@ def restore(
     is still down.
     """
     from cli.auditing import audited
-    from cli.commands.status import NEEDS_ATTENTION
+    from cli.output.exit_codes import NEEDS_ATTENTION
     from cli.output.restore_report import report
-    from fleet.host import control_node
-    from tasks.backup.restore import check_trial
+    from fleet.home import control_node
+    from tasks.backups.restore import check_trial
 
     loaded, kit = settings_for_machines(strict=False), kit and kit.absolute()
     choose = partial(_chosen, loaded, kit, backup, second=second, address=address)
@@ -94,11 +94,11 @@ def _replace(
 ) -> "Restored":
     """Stop Muster, and replace its home and databases."""
     from cli.control_node.install import apply_site
-    from cli.up import stop
-    from fleet.host import control_node, privileges
-    from tasks.backup import restore as work
-    from tasks.backup.waking import wake_keepers
-    from tasks.control_node import membership, recovery, units
+    from fleet.home import control_node, privileges
+    from runtime.up import stop
+    from tasks.backups import restore as work
+    from tasks.backups.waking import wake_keepers
+    from tasks.home.control_node import membership, recovery, units
 
     step, is_node = shown_steps(as_json=as_json), bool(control_node.addresses())
     stopped = partial(units.stopped if is_node else stop.stopped, settings)
@@ -135,11 +135,11 @@ def _restore_control_node(
     keep_site: bool,
 ) -> "Restored":
     from cli.control_node.recovery import frontend
-    from fleet.backup import contents, recovery
-    from fleet.host import privileges
-    from tasks.backup import work
-    from tasks.backup.restore import Restored
-    from tasks.control_node.recovery import finish
+    from fleet.backups import contents, recovery
+    from fleet.home import privileges
+    from tasks.backups import work
+    from tasks.backups.restore import Restored
+    from tasks.home.control_node.recovery import finish
 
     privileges.drop()
     if not privileges.is_dropped():
@@ -166,9 +166,9 @@ def _chosen(
     second: bool,
     address: str | None = None,
 ) -> "Source":
-    from fleet.backup.choice import cautions
-    from tasks.backup import timer_files
-    from tasks.backup.fetch import InRepository, choose, opened
+    from fleet.backups.choice import cautions
+    from tasks.backups import timer_files
+    from tasks.backups.fetch import InRepository, choose, opened
 
     kit = timer_files.source_of(kit, backup)
     if kit and timer_files.are_named(kit):
@@ -205,7 +205,7 @@ def _unpack(source: "Source", folder: Path, *, as_json: bool) -> None:
 
 def _check_settings(used: "Settings", site: Path) -> None:
     """Raise BackupFailed if the restored muster.toml would start Muster on another state."""
-    from fleet.settings import load_settings
+    from fleet.home.settings import load_settings
 
     restored = load_settings(strict=False, site=site if site.is_dir() else None)
     names = ("home", "database_url", "prefect_database_url")

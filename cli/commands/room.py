@@ -3,8 +3,8 @@
 import typer
 
 from cli.options import AsJson
-from cli.output.render import print_json, print_table
-from cli.registry import registry, settings
+from runtime.opening import registry, settings
+from runtime.terminal.render import print_json, print_table
 
 app = typer.Typer(help="Rooms in which Muster listens and speaks.", no_args_is_help=True)
 
@@ -14,8 +14,8 @@ _SWITCHES = ("may_approve", "camera", "announce_urgent", "outside")
 @app.command("list")
 def list_rooms(as_json: AsJson = False) -> None:
     """Show the rooms, whether they listen, and what they may do."""
-    from fleet.registry import machines
-    from fleet.room_overview import overview
+    from fleet.machines.registry import machines
+    from fleet.rooms.overview import overview
 
     loaded = settings()
     with registry(loaded) as opened, opened.read() as session:

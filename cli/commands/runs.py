@@ -8,18 +8,18 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.options import AsJson, Force, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import known_machines, open_prefect, settings
-from fleet import flow_names
-from fleet.errors import InvalidRequest
+from fleet.home import flow_names
+from runtime.opening import known_machines, open_prefect, settings
+from runtime.terminal.render import print_json, print_result, print_table
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
-    from clients.prefect.models import FlowRun
-    from fleet.settings import Settings
+    from clients.prefect.responses import FlowRun
+    from fleet.home.settings import Settings
 
 app = typer.Typer(help="What Muster has done, and is doing now.", no_args_is_help=True)
 
@@ -46,7 +46,7 @@ def list_runs(
 ) -> None:
     """List runs, newest first."""
     from cli.run_lookup import machines_of, recent, state_of
-    from fleet.selection import select
+    from fleet.machines.selection import select
 
     loaded = settings()
     names = {each.name for each in select(",".join(on), known_machines(loaded))} if on else None
@@ -69,8 +69,8 @@ def list_runs(
 @app.command("show")
 def show(run: Run = "last", as_json: AsJson = False) -> None:
     """Show a run: its state, why it failed, and each machine's result."""
-    from fleet.error_details import details_last
-    from fleet.operations.models import read_results
+    from fleet.base.error_details import details_last
+    from fleet.machines.operations.results import read_results
 
     with _opened(run) as (loaded, prefect, found):
         facts, results = _facts(loaded, found), read_results(prefect.artifacts(found.id))
@@ -95,7 +95,7 @@ def logs(
     as_json: Annotated[bool, typer.Option("--json", help="Print a JSON object per line.")] = False,
 ) -> None:
     """Print a run's whole log."""
-    from cli.flow_run import lines_until, shown
+    from runtime.terminal.flow_run import lines_until, shown
 
     with _opened(run) as (_, prefect, found):
         if follow:
@@ -117,7 +117,7 @@ def retry(
     from catalogue.entries import operations
     from catalogue.requests import arguments_of
     from cli.operation_run import operate
-    from fleet.operations.models import read_results
+    from fleet.machines.operations.results import read_results
 
     with _opened(run) as (loaded, prefect, found):
         _require(found, "failed", "cancelled")
@@ -167,8 +167,8 @@ def _opened(wanted: str) -> "Iterator[tuple[Settings, Prefect, FlowRun]]":
 
 
 def _require(run: "FlowRun", *states: State) -> None:
-    from cli.flow_run import short_id
     from cli.run_lookup import state_of
+    from runtime.terminal.flow_run import short_id
 
     if state_of(run) not in states:
         raise InvalidRequest(
@@ -186,7 +186,7 @@ def _title(loaded: "Settings", run: "FlowRun") -> str:
 def _resume(
     loaded: "Settings", prefect: "Prefect", run: "FlowRun", *, plan: bool, yes: bool, as_json: bool
 ) -> None:
-    from cli.flow_run import follow
+    from runtime.terminal.flow_run import follow
 
     earlier = len(prefect.logs(run.id))
     given = {"name": _title(loaded, run), "run": run.id}
@@ -197,9 +197,9 @@ def _resume(
 
 def _facts(loaded: "Settings", run: "FlowRun") -> dict[str, Any]:
     """Without the parameters, which may hold secrets."""
-    from cli.flow_run import short_id
     from cli.run_lookup import machines_of, state_of
     from clients.prefect.failures import reason_of
+    from runtime.terminal.flow_run import short_id
 
     state, subject = state_of(run), run.parameters.get("name") or run.parameters.get("playbook")
     return {

@@ -4,12 +4,12 @@ from typing import Annotated
 
 import typer
 
-from catalogue.subjects import own_host
+from catalogue.home import own_host
 from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import open_prefect, settings
+from runtime.opening import open_prefect, settings
+from runtime.terminal.render import print_json, print_result, print_table
 
 app = typer.Typer(
     cls=Group,

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_json
+from runtime.terminal.render import print_json
 
 if TYPE_CHECKING:
     from catalogue.operation import Operation
@@ -33,12 +33,12 @@ def update(
     It shows what is new, backs up, installs, migrates, checks health, and brings the machines up to
     date. If the check fails, it goes back. It also finishes an update that was interrupted.
     """
-    from catalogue.subjects.self_update import update_muster, version_to_install
-    from cli.registry import settings
-    from cli.self_update.plans import own_plan
-    from fleet.host.privileges import as_root, drop
-    from fleet.updater import control_node, launch, offers
-    from fleet.updater.state import Workplace
+    from catalogue.home.self_update import update_muster, version_to_install
+    from fleet.home.privileges import as_root, drop
+    from runtime.opening import settings
+    from runtime.update_plans import own_plan
+    from standalone.updater import control_node, launch, offers
+    from standalone.updater.state import Workplace
 
     place, named = Workplace.of_product(), offers.parse(source) if source else None
     drop()
@@ -62,12 +62,12 @@ def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> N
 
     It first lists what would be lost. It also undoes an update that was interrupted.
     """
-    from catalogue.subjects.self_update import roll_back_muster
-    from cli.registry import settings
-    from fleet.host.privileges import as_root, drop
-    from fleet.updater import engine, launch
-    from fleet.updater.state import Workplace
-    from tasks.backup.before_update import kept_databases, prepare_rollback
+    from catalogue.home.self_update import roll_back_muster
+    from fleet.home.privileges import as_root, drop
+    from runtime.opening import settings
+    from standalone.updater import engine, launch
+    from standalone.updater.state import Workplace
+    from tasks.backups.before_update import kept_databases, prepare_rollback
 
     place = Workplace.of_product()
     attempt = launch.undoable(place)
@@ -89,9 +89,9 @@ def rollback(plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> N
 @app.command("status")
 def status(as_json: AsJson = False) -> None:
     """Show this version, its source, and how the last update ended."""
-    from fleet.updater import launch, terminal
-    from fleet.updater.source import source_of
-    from fleet.updater.state import Workplace, short
+    from standalone.updater import launch, terminal
+    from standalone.updater.source import source_of
+    from standalone.updater.state import Workplace, short
 
     place, source = Workplace.of_product(), source_of()
     found = place.read()
@@ -108,9 +108,9 @@ def _submit(
 ) -> None:
     from catalogue.requests import Request, title
     from cli.operation_run import submit
-    from fleet.host.privileges import as_root
-    from fleet.updater import launch, terminal
-    from fleet.updater.state import Workplace
+    from fleet.home.privileges import as_root
+    from standalone.updater import launch, terminal
+    from standalone.updater.state import Workplace
 
     def show(request: Request) -> None:
         heading = f"{title(entry, request.exact)}\n" * request.is_needed

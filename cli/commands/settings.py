@@ -5,11 +5,11 @@ from typing import Annotated, Literal
 
 import typer
 
-from catalogue.subjects.settings import change_settings
+from catalogue.home.settings import change_settings
 from cli.options import AsJson, Force, Plan, Yes
-from cli.output.render import print_json, print_result, print_table
 from cli.own_state import change
-from cli.registry import settings
+from runtime.opening import settings
+from runtime.terminal.render import print_json, print_result, print_table
 
 app = typer.Typer(help="Show or change the settings that apply without a restart.")
 
@@ -25,7 +25,7 @@ def show(context: typer.Context, as_json: AsJson = False) -> None:
     """Show the settings that apply without a restart, and where their values come from."""
     if context.invoked_subcommand:
         return
-    from fleet.editable.listing import listing
+    from catalogue.home.editable.listing import listing
 
     loaded = settings()
     found = listing(loaded)
@@ -105,7 +105,7 @@ def _given(value: str | None) -> str:
 def _edit(
     name: str, action: Literal["set", "add", "remove"], value: str, as_json: bool, **flags: bool
 ) -> None:
-    from fleet.editable.models import Edit
+    from fleet.home.editable.views import Edit
 
     edit = Edit.model_construct(name=name, action=action, value=value)
     made = change(change_settings, {"edit": edit}, as_json=as_json, **flags)

@@ -7,13 +7,12 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.options import AsJson
+from cli.output.exit_codes import NEEDS_ATTENTION
 
 if TYPE_CHECKING:
-    from fleet.conditions.model import Condition, Status
-    from fleet.settings import Settings
+    from fleet.health.conditions import Condition, Status
+    from fleet.home.settings import Settings
 
-# 1 is a failure of the command itself, and 2 a usage error.
-NEEDS_ATTENTION = 3
 _MAX_ITEMS = 8
 _MAX_MACHINES = 20
 _COLOURS = {"critical": "red", "warning": "yellow", "request": None}
@@ -30,8 +29,8 @@ def status(
 
     Exits with 0 if nothing needs you, with 3 if something does, and with 1 on an error.
     """
-    from cli.output.render import print_json
-    from cli.registry import settings
+    from runtime.opening import settings
+    from runtime.terminal.render import print_json
 
     loaded = settings()
     found = _ask(loaded, None if everything or as_json else _MAX_MACHINES)
@@ -57,11 +56,11 @@ def _compute(loaded: "Settings", limit: int | None, *, is_running: bool) -> "Sta
     from dataclasses import replace
     from datetime import UTC, datetime
 
-    from cli.registry import registry
-    from fleet.conditions import current
-    from fleet.conditions.rules.muster import explained
-    from fleet.errors import DiskFull, SetupFailed
+    from fleet.health import current
+    from fleet.health.rules.muster import explained
     from monitor.own_files import full_disk
+    from runtime.opening import registry
+    from standalone.base.errors import DiskFull, SetupFailed
 
     now, started_at = datetime.now(UTC), datetime.fromtimestamp(0, UTC) if is_running else None
     full = full_disk(loaded)
@@ -79,7 +78,7 @@ def _compute(loaded: "Settings", limit: int | None, *, is_running: bool) -> "Sta
 
 def _load_printing() -> None:
     """These imports take as long as the API's answer for 1,000 machines."""
-    for module in ("cli.output.health_text", "cli.output.progress", "rich.table"):
+    for module in ("cli.output.health_text", "runtime.terminal.progress", "rich.table"):
         import_module(module)
 
 
@@ -94,7 +93,7 @@ def _print_conditions(found: "Status", everything: bool) -> None:
 
 
 def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool) -> None:
-    from cli.output.render import since
+    from runtime.terminal.render import since
 
     shown = items if everything else items[:_MAX_ITEMS]
     for item in shown:
@@ -111,16 +110,16 @@ def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool
 
 def _print_applications(loaded: "Settings", found: "Status") -> None:
     """Those that do not run for a reason that needs no attention by itself."""
-    from fleet.compose import activity
+    from fleet.applications import activity
 
     if not (
         found.counts.keys() & {"off", "offline"} or activity.current(loaded)
     ):  # spares the slow imports
         return
     from cli.output.applications import print_wake_hints
-    from fleet.compose import overview
+    from fleet.health import application_overview
 
-    if jobs := overview.not_running(loaded, found.machines):
+    if jobs := application_overview.not_running(loaded, found.machines):
         typer.secho("Applications", bold=True)
         for each in jobs:
             typer.echo(f"  {each.headline('en')}")
@@ -130,7 +129,7 @@ def _print_applications(loaded: "Settings", found: "Status") -> None:
 
 def _print_fleet(found: "Status") -> None:
     from cli.output import health_text
-    from cli.output.render import print_table
+    from runtime.terminal.render import print_table
 
     if not found.counts:
         typer.echo("There are no machines yet: muster machine add NAME")

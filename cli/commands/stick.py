@@ -8,8 +8,8 @@ from typing import Annotated
 import typer
 
 from cli.options import AcceptUnsigned, AsJson
-from cli.output.render import print_json
-from fleet.errors import InvalidRequest
+from runtime.terminal.render import print_json
+from standalone.base.errors import InvalidRequest
 
 
 def stick(
@@ -38,12 +38,12 @@ def stick(
     It boots with BIOS, UEFI and Secure Boot, holds no secret, and serves any number of PCs. Muster
     must be reachable: `./muster up --lan`, or a control node. With --generic, none needs to run.
     """
-    from cli.output.progress import Reporter
-    from cli.packages import ensure_packages
-    from cli.registry import settings as current_settings
-    from fleet.firmware_setup import checklist
-    from fleet.host import privileges
+    from fleet.home import privileges
+    from fleet.machines.firmware_setup import checklist
     from netboot.stick import PACKAGES, check_reachable, make_stick
+    from runtime.opening import settings as current_settings
+    from runtime.packages import ensure_packages
+    from runtime.terminal.progress import Reporter
 
     if file.exists() and not file.is_file():
         raise InvalidRequest(
@@ -78,8 +78,8 @@ def stick(
 
 
 def _generic(file: Path, url: str | None, *, accept_unsigned: bool, as_json: bool) -> None:
-    from cli.generic_stick import make_generic_stick
-    from cli.registry import settings
+    from cli.commands.generic_stick import make_generic_stick
+    from runtime.opening import settings
 
     with redirect_stdout(sys.stderr) if as_json else nullcontext():
         made = make_generic_stick(

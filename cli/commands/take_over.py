@@ -1,9 +1,9 @@
 """`./muster take-over`: make this home the fleet's active Muster."""
 
-from catalogue.subjects import takeover
+from catalogue.home import takeover
 from cli.options import AsJson, Plan, Yes
-from cli.output.render import print_result
 from cli.own_state import change
+from runtime.terminal.render import print_result
 
 
 def take_over(*, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
@@ -12,7 +12,7 @@ def take_over(*, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) 
     The other Muster steps down once this one runs. What the other has recorded since then is not
     carried over; to keep that, restore its backup here instead.
     """
-    from fleet.host import control_node
+    from fleet.home import control_node
 
     term = change(takeover.take_over, {}, plan, yes, as_json)
     start = "" if control_node.addresses() else " once this one runs: muster up"

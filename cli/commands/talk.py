@@ -7,7 +7,7 @@ from typing import Annotated
 
 import typer
 
-from cli.registry import settings
+from runtime.opening import settings
 
 
 class WakeWord(StrEnum):
@@ -48,13 +48,13 @@ def talk(
     """Speak to the agent and hear it answer. It reconnects by itself; Ctrl-C ends it."""
     import asyncio
 
-    from cli.agent_keys import read_key
     from cli.voice.devices import open_devices
     from clients.agent_tls import own_ca_file
     from clients.voice.connection import Endpoint
     from clients.voice.gate import Gate, wake_word_detector
     from clients.voice.probe import require_wake_word
     from clients.voice.session import talk_from_files, talk_live
+    from fleet.home.local_keys import read_key
 
     word = wake_word or (WakeWord.OKAY_NABU if wake else None)
     if output and not inputs:

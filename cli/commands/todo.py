@@ -4,7 +4,7 @@ from typing import Annotated
 
 import typer
 
-from catalogue.subjects import alerts
+from catalogue.health import alerts
 from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
 from cli.own_state import change, user
@@ -23,9 +23,9 @@ def todo(
         return
     from dataclasses import asdict
 
-    from cli.output.render import print_json, print_table
-    from cli.registry import settings
-    from fleet import todo as todo_file
+    from fleet.home import todo as todo_file
+    from runtime.opening import settings
+    from runtime.terminal.render import print_json, print_table
 
     loaded = settings()
     entries = [e for e in todo_file.read(loaded.todo_file) if e.open or everything]
@@ -62,7 +62,7 @@ def dismiss(
     yes: Yes = False,
 ) -> None:
     """Tick failed requests that you will not retry. An outage ends only with its cause."""
-    from cli.output.render import print_result
+    from runtime.terminal.render import print_result
 
     if bool(ids) == everything:
         raise typer.BadParameter("Give either ids or --all.")

@@ -108,15 +108,15 @@ def up(
     and are discovered; nothing is installed until you approve the installation. With --lab-kind
     control-node a separate control node manages them, as on a real network.
     """
-    from cli.lab_access import with_ssh_proxy
-    from cli.output.next_command import suggest_next_command
-    from cli.self_update.plans import restart_after_update
-    from cli.up.moving import run_until_moved
-    from cli.up.phone import open_to_phones
-    from cli.up.preflight import misspelt
-    from cli.up.session import LabRequest, run
-    from fleet.lan import on_lan
-    from fleet.settings import load_settings
+    from fleet.home.lan import on_lan
+    from fleet.home.settings import load_settings
+    from runtime.lab_access import with_ssh_proxy
+    from runtime.terminal.next_command import suggest_next_command
+    from runtime.up.moving import run_until_moved
+    from runtime.up.phone import open_to_phones
+    from runtime.up.preflight import misspelt
+    from runtime.up.session import LabRequest, run
+    from runtime.update_plans import restart_after_update
 
     for name, meant in misspelt(os.environ):
         typer.echo(f"! {name} is no setting; did you mean {meant}?", err=True)

@@ -10,19 +10,19 @@ import typer
 from cli.commands.backup import Second
 from cli.groups import Group
 from cli.options import AsJson, Force, Plan, Yes
-from cli.output.render import print_json, print_table
-from cli.registry import known_machines, settings_for_machines
-from fleet.error_details import details_last
-from fleet.errors import MusterError
+from fleet.base.error_details import details_last
+from runtime.opening import known_machines, settings_for_machines
+from runtime.terminal.render import print_json, print_table
+from standalone.base.errors import MusterError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from fleet.backup.choice import Dated
-    from fleet.backup.volume_backups import BackupEntry, VolumeBackup
-    from fleet.backup.volume_history import History
-    from fleet.settings import Settings
-    from tasks.volumes.restore import Plan as Placing
+    from fleet.backups.choice import Dated
+    from fleet.backups.volume_backups import BackupEntry, VolumeBackup
+    from fleet.backups.volume_history import History
+    from fleet.home.settings import Settings
+    from tasks.backups.restore_volumes import Plan as Placing
 
 app = typer.Typer(
     cls=Group,
@@ -70,13 +70,13 @@ def list_volumes(
     ] = False,
 ) -> None:
     """List the volumes with their machines and last backups."""
-    from fleet.backup.volume_history import deleted_among
-    from fleet.backup.volume_repositories import volume_ids
+    from fleet.backups.volume_history import deleted_among
+    from fleet.backups.volume_repositories import volume_ids
     from fleet.cluster import volumes
 
     loaded = settings_for_machines()
     if deleted:
-        from tasks.volumes.revival import rediscover
+        from tasks.backups.volumes.revival import rediscover
 
         rediscover(loaded)
     gone = {each.id: each.name for each in deleted_among(volumes.read(loaded), volume_ids(loaded))}
@@ -124,7 +124,7 @@ def files(
 ) -> None:
     """List a folder of a volume's backup."""
     from clients.backup_search import BackupSearch
-    from tasks.volumes.restore import readable
+    from tasks.backups.restore_volumes import readable
 
     loaded = settings_for_machines()
     repository, (chosen, *_) = readable(loaded, _history(loaded, name, source), backup)
@@ -151,7 +151,7 @@ def find(
 ) -> None:
     """Find a file in all of a volume's backups, and show the newest backup that has it."""
     from clients.backup_search import BackupSearch, hints_to_others
-    from tasks.volumes.restore import readable
+    from tasks.backups.restore_volumes import readable
 
     loaded = settings_for_machines()
     repository, backups = readable(loaded, _history(loaded, name, source), with_others=True)
@@ -173,10 +173,10 @@ def find(
 
 def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "list[VolumeBackup]":
     """The backups of these volumes, oldest first."""
-    from fleet.backup.volume_history import deleted
-    from tasks.backup.fetch import opened
-    from tasks.volumes.repository import VolumeRepository
-    from tasks.volumes.restore import source_of
+    from fleet.backups.volume_history import deleted
+    from tasks.backups.fetch import opened
+    from tasks.backups.restore_volumes import source_of
+    from tasks.backups.volumes.repository import VolumeRepository
 
     copies = second and VolumeRepository(settings, opened(settings, None, second=True).repository)
     found = (b for x in ids for b in (copies or source_of(settings, deleted(x))).backups(x))
@@ -184,15 +184,15 @@ def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "li
 
 
 def _history(settings: "Settings", name: str, source: str | None) -> "History":
-    from fleet.backup.volume_history import history_of
-    from fleet.backup.volume_repositories import volume_ids
+    from fleet.backups.volume_history import history_of
+    from fleet.backups.volume_repositories import volume_ids
     from fleet.cluster import volumes
 
     return history_of(volumes.read(settings), volume_ids(settings), name, source)
 
 
 def _row(entry: "BackupEntry") -> tuple[object, ...]:
-    from fleet.remote_text import sanitize
+    from standalone.base.remote_text import sanitize
 
     return sanitize(entry.shown, 4096), entry.kind, _size(entry.size), entry.changed_at
 
@@ -211,7 +211,7 @@ def back_up(
     as_json: AsJson = False,
 ) -> None:
     """Back up one volume now. Its jobs pause briefly if they write meanwhile."""
-    from catalogue.subjects.volume_data import backup_volume
+    from catalogue.backups.volume_data import backup_volume
     from cli.flow_commands import run_here
 
     given = {"volume": name, "source": source or "", "as_is": as_is}
@@ -220,9 +220,9 @@ def back_up(
 
 
 def _save(name: str, source: str | None, *, as_is: bool, as_json: bool) -> None:
-    from cli.output.steps import shown_steps
-    from tasks.backup.second import copy_volume
-    from tasks.volumes.backup import save_volume
+    from runtime.terminal.steps import shown_steps
+    from tasks.backups.save_volumes import save_volume
+    from tasks.backups.second import copy_volume
 
     loaded, step = settings_for_machines(), shown_steps(as_json=as_json)
     outcome = save_volume(loaded, name, source, as_is=as_is, step=step)
@@ -294,8 +294,8 @@ def _place_once(
 ) -> None:
     from catalogue.entries import all_operations
     from cli.operation_run import follow_log, submit
-    from fleet.messages import translate
-    from tasks.volumes.restore import Request, plan
+    from fleet.base.messages import translate
+    from tasks.backups.restore_volumes import Request, plan
 
     loaded, tell = settings_for_machines(), partial(typer.echo, err=as_json)
     request = Request.model_validate(wanted | {"is_move": flow == "move-volume"})
@@ -334,14 +334,14 @@ def _preview(plan: "Placing") -> str:
 
 
 def _warn_of_flaws(chosen: "Dated", backups: "Iterable[Dated]") -> None:
-    from fleet.backup.choice import cautions
+    from fleet.backups.choice import cautions
 
     for caution in cautions(chosen.id, backups, datetime.now(UTC)):
         typer.secho(caution.to("en"), fg="yellow", err=True)
 
 
 def _size(size: Any) -> str | None:
-    from fleet.sizes import size_text
+    from fleet.base.sizes import size_text
 
     return None if size is None else size_text(size)
 
@@ -352,7 +352,7 @@ def _overview(settings: "Settings") -> list[dict[str, object]]:
 
     from clients.cluster.connection import on_nomad
     from clients.cluster.nomad import Nomad
-    from fleet.backup import volume_status
+    from fleet.backups import volume_status
     from fleet.cluster import volumes
 
     found, fleet = volumes.read(settings).volumes, known_machines(settings)

@@ -1,1 +1,1 @@
-"""The command line's side of a control node. The work is in tasks/control_node/."""
+"""The command line's side of a control node. The work is in tasks/home/control_node/."""

@@ -1,18 +1,18 @@
-"""`python -m cli.control_node.arrival STEP`: run a step of tasks/control_node/arrival.py."""
+"""`python -m cli.control_node.arrival STEP`: run a step of tasks/home/control_node/arrival.py."""
 
 import sys
 from contextlib import suppress
 
-from cli import flow_run
 from cli.control_node import recovery
 from cli.control_node.install import frontend
-from cli.output.failure import print_failure
-from cli.output.progress import Reporter
-from cli.output.steps import shown_steps
-from fleet.errors import BackupFailed, MusterError
-from fleet.settings import Settings
-from tasks.backup.work import Steps
-from tasks.control_node import arrival
+from fleet.home.settings import Settings
+from runtime.terminal import flow_run
+from runtime.terminal.failure import print_failure
+from runtime.terminal.progress import Reporter
+from runtime.terminal.steps import shown_steps
+from standalone.base.errors import BackupFailed, MusterError
+from tasks.backups.work import Steps
+from tasks.home.control_node import arrival
 
 _REPEAT = "If the move does not go on by itself, fix the cause and repeat its command."
 

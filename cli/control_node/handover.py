@@ -8,8 +8,8 @@ import shlex
 from collections.abc import Mapping, Sequence
 
 from cli import completion
-from fleet.configuration.product import COMMAND, INSTALLER
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
+from standalone.base.product import COMMAND, INSTALLER
 
 # These need the caller's source, shell, site folder or sound card.
 _LOCAL = frozenset({"ansible", "bench", "completion", "control-node", "init", "talk", "test"})

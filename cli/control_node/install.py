@@ -6,14 +6,14 @@ from functools import partial
 from pathlib import Path
 
 from cli.control_node.handover import node_environment
-from cli.output.progress import Reporter
-from cli.output.steps import steps_of
-from cli.packages import ensure_packages
-from cli.up.claim import holder
-from fleet.configuration.product import COMMAND
-from fleet.host.control_node import has_agent
-from fleet.host.programs import run_checked
-from tasks.control_node.install import Frontend
+from fleet.home.control_node import has_agent
+from runtime.claim import holder
+from runtime.packages import ensure_packages
+from runtime.terminal.progress import Reporter
+from runtime.terminal.steps import steps_of
+from standalone.base.product import COMMAND
+from standalone.base.programs import run_checked
+from tasks.home.control_node.install import Frontend
 
 _MUSTER = str(COMMAND)
 

@@ -17,26 +17,27 @@ from pathlib import Path
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from cli.commands.status import NEEDS_ATTENTION
 from cli.control_node.handover import node_environment
 from cli.control_node.recovery import frontend
-from cli.registry import known_machines, settings_for_machines
-from fleet.backup import contents, kit_copy, page_restore, recovery, status
-from fleet.backup.page_restore import Request, Restoration
-from fleet.backup.repository import KIT, Repository, own_kit, write_kit
-from fleet.configuration.product import COMMAND
-from fleet.errors import BackupFailed, InvalidRequest, MusterError
-from fleet.host import control_node, locks, privileges
-from fleet.host.atomic_files import atomic_write
-from fleet.host.privileges import as_root
-from fleet.messages import localized
-from fleet.models import Frozen
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
-from tasks.backup import identity, setup
-from tasks.control_node import backup_disk, kit_preview, units
+from cli.output.exit_codes import NEEDS_ATTENTION
+from fleet.backups import contents, kit_copy, page_restore, recovery, status
+from fleet.backups.page_restore import Request, Restoration
+from fleet.backups.repository import KIT, Repository, own_kit, write_kit
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from fleet.home import control_node, privileges
+from fleet.home.privileges import as_root
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
+from runtime.opening import known_machines, settings_for_machines
+from standalone.base import locks
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import BackupFailed, InvalidRequest, MusterError
+from standalone.base.product import COMMAND
+from standalone.base.remote_text import sanitize
+from tasks.backups import identity, setup
+from tasks.home.control_node import backup_disk, kit_preview, units
 
 _ORDER = "order.json"
 _LONGEST_REQUEST = 2 * page_restore.KIT_BYTES

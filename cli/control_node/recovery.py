@@ -6,12 +6,12 @@ from pathlib import Path
 
 import typer
 
-from cli import flow_run
-from cli.output.steps import shown_steps
-from cli.registry import open_prefect
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from netboot.first_boot import installer
-from tasks.control_node.recovery import FirstBoot, Frontend
+from runtime.opening import open_prefect
+from runtime.terminal import flow_run
+from runtime.terminal.steps import shown_steps
+from tasks.home.control_node.recovery import FirstBoot, Frontend
 
 _FIRST_BOOT = FirstBoot(
     installer.installer, installer.operator_keys, Path(installer.CONFIG_PATH), installer.UNIT_NAME

@@ -5,10 +5,10 @@ from typing import TYPE_CHECKING
 
 import typer
 
-from fleet.messages import translate
+from fleet.base.messages import translate
 
 if TYPE_CHECKING:
-    from fleet.cluster.deployments import JobState
+    from fleet.cluster.jobs.deployments import JobState
 
 
 def print_wake_hints(jobs: "Iterable[JobState]") -> None:

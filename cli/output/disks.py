@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from fleet.hardware import Disk
+    from fleet.machines.hardware import Disk
 
 
 def disk_size(size: int | None) -> str:

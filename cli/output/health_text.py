@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from datetime import datetime
 
-from cli.output.render import duration, since
-from fleet.health.models import Energy, Health, History
-from fleet.health.readings import READINGS, WITH_HISTORY, Reading, Value
+from fleet.machines.readings.records import Energy, Health, History
+from fleet.machines.readings.table import READINGS, WITH_HISTORY, Reading, Value
+from runtime.terminal.render import duration, since
 
 _COLUMNS = [reading.column for reading in READINGS.values() if reading.column]
 OVERVIEW_COLUMNS = ("health", "seen", *_COLUMNS, "notes")

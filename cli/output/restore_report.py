@@ -10,19 +10,19 @@ from pathlib import Path
 
 import typer
 
-from cli.output.render import print_json
-from cli.registry import known_machines
-from fleet import active
-from fleet.backup import recovery, repository
-from fleet.backup.local import lacks_place
-from fleet.boot.assets import live_id
+from fleet.backups import recovery, repository
+from fleet.backups.local import lacks_place
 from fleet.cluster import credentials, volumes
-from fleet.configuration.files import read_config
-from fleet.errors import SetupFailed
-from fleet.host import control_node
-from fleet.host.privileges import as_root
-from fleet.settings import Settings
-from tasks.backup.restore import Restored
+from fleet.home import active, control_node
+from fleet.home.configuration.files import read_config
+from fleet.home.privileges import as_root
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import live_id
+from fleet.machines.own_computer import own_machine
+from runtime.opening import known_machines
+from runtime.terminal.render import print_json
+from standalone.base.errors import SetupFailed
+from tasks.backups.restore import Restored
 
 _DATABASES = {
     "prefect": "Prefect's database: schedules, runs and their logs",
@@ -62,7 +62,7 @@ def _site(settings: Settings, done: Restored) -> Iterator[str]:
 
 def _services(settings: Settings, done: Restored) -> Iterator[str]:
     fleet = known_machines(settings)
-    if own := control_node.own_machine(fleet):
+    if own := own_machine(fleet):
         has_keys = own.id == done.plan.manifest.control_node
         yield f"{own.name} as a machine{', with its former SSH host keys' if has_keys else ''}"
     for volume, _ in _own_volumes(settings):

@@ -1,1 +1,1 @@
-"""The part of an update that needs Muster's own code. The rest is in `fleet/updater/`."""
+"""The part of an update that needs Muster's own code. The rest is in `standalone/updater/`."""

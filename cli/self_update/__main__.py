@@ -10,27 +10,27 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 
-from cli import flow_run
-from cli.registry import known_machines, settings, settings_for_machines
-from cli.self_update.plans import restarted_up
-from cli.up.claim import holder, lock_path
 from clients.cluster import runner_updates
 from clients.http_check import answers
 from clients.ssh import client as ssh
-from fleet import move
-from fleet.audit import Requester
-from fleet.backup import contents
+from fleet.backups import contents, control_node_move
+from fleet.base.host.addresses import is_real
+from fleet.base.messages import translations
 from fleet.cluster import servers
-from fleet.errors import DeadlineExceeded, MusterError, SetupFailed, Unreachable
-from fleet.host import control_node, locks
-from fleet.host.addresses import is_real
-from fleet.messages import translations
-from fleet.models import Machine
-from fleet.settings import Settings
-from fleet.states import MachineState
-from fleet.updater.installation import polling
-from fleet.updater.state import Attempt, Workplace
-from tasks.backup import before_update
+from fleet.home.audit import Requester
+from fleet.home.settings import Settings
+from fleet.machines.own_computer import own_member
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
+from runtime.claim import holder, lock_path
+from runtime.opening import known_machines, settings, settings_for_machines
+from runtime.terminal import flow_run
+from runtime.update_plans import restarted_up
+from standalone.base import locks
+from standalone.base.errors import DeadlineExceeded, MusterError, SetupFailed, Unreachable
+from standalone.updater.installation import polling
+from standalone.updater.state import Attempt, Workplace
+from tasks.backups import before_update
 
 _IDLE_SECONDS = 3000
 _START_SECONDS = 900
@@ -44,7 +44,7 @@ def wait() -> None:
     for _ in polling("runs and installations to end; see `muster runs list`", _IDLE_SECONDS):
         if locks.held_runs(loaded.locks_dir) or locks.is_held(contents.lock_path(loaded)):
             continue
-        moving = move.read(loaded)
+        moving = control_node_move.read(loaded)
         if moving and moving.phase not in {"moved", "failed"} and locks.is_held(lock_path(loaded)):
             continue
         installs = any(m.state is MachineState.INSTALLING for m in known_machines(loaded))
@@ -86,7 +86,7 @@ def finish(status: str) -> None:
                     flow_run.run_to_end(settings(), flow_run.CHECK_CLUSTER, {})
             _configure(fleet, is_on)
     finally:
-        if control_node.own_member(servers.members(fleet)):
+        if own_member(servers.members(fleet)):
             flow_run.run_to_end(settings(), flow_run.BOOTSTRAP_AGENT, {})
 
 

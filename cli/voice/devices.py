@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 from typing import Any
 
 from clients.voice.connection import CHUNK_BYTES, INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 _BUFFERED_CHUNKS = 100
 _TIMEOUT_SECONDS = 5.0

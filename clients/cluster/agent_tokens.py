@@ -9,8 +9,8 @@ from collections.abc import Sequence
 
 from clients.cluster.consul import Consul, Token
 from fleet.cluster import credentials
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 _OWN_KEYS = "muster/"
 _READ = {"": {"policy": "read"}}

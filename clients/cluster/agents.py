@@ -7,10 +7,10 @@ from contextlib import suppress
 import httpx
 
 from clients.ssh.tunnel import tunnel
-from fleet.cluster.view import CONSUL, NOMAD, Answer
-from fleet.errors import MusterError, Unreachable
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.health.cluster_view import CONSUL, NOMAD, Answer
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError, Unreachable
 
 _PORTS = {CONSUL: 8500, NOMAD: 4646}
 _TIMEOUT_SECONDS = 4.0

@@ -1,7 +1,7 @@
 """Back up the cluster's state to one file, and restore it.
 
-The file is a tar archive, sealed with the key of `fleet/pki/encryption.py`; an older one is not
-sealed:
+The file is a tar archive, sealed with the key of `fleet/home/pki/encryption.py`; an older one is
+not sealed:
 
 - `consul.snapshot`, `nomad.snapshot`: what the servers agreed on, as their programs write it
 - `nomad.keys`: a tar archive of the keys that open Nomad's variables; empty from Nomad 1.9 on
@@ -29,15 +29,15 @@ from clients.cluster.connection import (
 )
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh import client as ssh
-from fleet.backup.overview import cluster_folder
+from fleet.backups.overview import cluster_folder
 from fleet.cluster import credentials, servers
-from fleet.errors import InvalidRequest
-from fleet.host import locks
-from fleet.host.atomic_files import atomic_write
-from fleet.models import Machine
-from fleet.pki import encryption
-from fleet.settings import Settings
-from fleet.state.reading import warn_if_damaged
+from fleet.home.pki import encryption
+from fleet.home.settings import Settings
+from fleet.home.state.reading import warn_if_damaged
+from fleet.machines.records import Machine
+from standalone.base import locks
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import InvalidRequest
 
 logger = logging.getLogger(__name__)
 

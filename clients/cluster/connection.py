@@ -15,15 +15,17 @@ from clients.cluster.nomad import Node, Nomad
 from clients.errors import Refused, ServiceUnreachable
 from clients.ssh.client import run
 from clients.ssh.tunnel import keep_open, kept_open, tunnel
-from fleet.cluster import credentials, replacement, runners, volumes
+from fleet.applications import runners
+from fleet.backups import replacement
+from fleet.base.error_details import quoting, split_details, without_details
+from fleet.base.messages import Worded, localized
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.cluster import credentials, volumes
 from fleet.cluster import servers as cluster
 from fleet.cluster.status import ClusterStatus, Member
-from fleet.error_details import quoting, split_details, without_details
-from fleet.errors import InvalidRequest, MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.messages import Worded, localized
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import InvalidRequest, MusterError
 
 T = TypeVar("T")
 Client = TypeVar("Client", Consul, Nomad)

@@ -24,8 +24,8 @@ from pydantic import (
 )
 
 from clients.errors import Refused, ServiceUnreachable
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 _TIMEOUT_SECONDS = 10.0
 _WAIT_SECONDS = 30

@@ -12,12 +12,12 @@ from clients.cluster.job_status import Raw
 from clients.cluster.nomad_responses import ON_PURPOSE, name_of, troubles_of
 from clients.cluster.task_failures import time_of
 from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.cluster.job_details import Source, TaskEvent, Usage, Version
-from fleet.cluster.job_secrets import Hide
-from fleet.configuration import job_variables
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.remote_text import sanitize
+from fleet.base.messages import localized
+from fleet.cluster.jobs import variables as job_variables
+from fleet.cluster.jobs.details import Source, TaskEvent, Usage, Version
+from fleet.cluster.jobs.secrets import Hide
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import sanitize
 
 _NEWEST_EVENTS = 200
 _MEASURED_ALLOCATIONS = 48

@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator
 
 from clients.cluster.job_status import Raw
-from fleet.cluster.job_secrets import Hide
-from fleet.configuration.job_variables import is_secret_name
-from fleet.redaction import MASK
+from fleet.cluster.jobs.secrets import Hide
+from fleet.cluster.jobs.variables import is_secret_name
+from standalone.base.redaction import MASK
 
 _SIGNS = {"Added": "+", "Deleted": "-", "Edited": " "}
 _KINDS = {"Objects": "", "TaskGroups": "group", "Tasks": "task"}

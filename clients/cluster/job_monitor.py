@@ -13,9 +13,9 @@ from clients.cluster.nomad_logs import LogReader
 from clients.cluster.nomad_responses import ALIVE, allocation_of
 from clients.cluster.task_failures import failures_of, time_of
 from clients.errors import NotFound
-from fleet.cluster.job_history import KEPT_ALLOCATIONS, Ended, History, Record
-from fleet.cluster.view import Job
-from fleet.remote_text import sanitize
+from fleet.applications.job_history import KEPT_ALLOCATIONS, Ended, History, Record
+from fleet.health.cluster_view import Job
+from standalone.base.remote_text import sanitize
 
 _KEPT_LINES = 100
 _MAX_CHARACTERS = 16_000

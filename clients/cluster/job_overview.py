@@ -8,13 +8,13 @@ from typing import Any
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.errors import NotFound, ServiceUnreachable
-from fleet.cluster.deployments import JobReport, JobState
-from fleet.cluster.job_history import History
-from fleet.compose import overview
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import Detail, Text
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.applications.job_history import History
+from fleet.base.messages import Detail, Text
+from fleet.cluster.jobs.deployments import JobReport, JobState
+from fleet.health import application_overview
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import InvalidRequest, MusterError
 
 
 @dataclass
@@ -36,7 +36,9 @@ class JobOverview:
             if all(each.health != "setting_up" for each in known):  # that may make the cluster
                 self.notes.append(Text("applications-only", reason=Detail(error)))
             return [each for each in known if stopped or not each.is_stopped]
-        return await asyncio.to_thread(overview.listed, self.settings, self.fleet, found)
+        return await asyncio.to_thread(
+            application_overview.listed, self.settings, self.fleet, found
+        )
 
     async def report(self, name: str) -> JobReport:
         try:
@@ -46,7 +48,9 @@ class JobOverview:
             if not (state := next((each for each in known if each.name == name.lower()), None)):
                 raise
             return JobReport(state=state, obstacles=(str(error),) * (state.health == "unknown"))
-        return await asyncio.to_thread(overview.reported, self.settings, self.fleet, found)
+        return await asyncio.to_thread(
+            application_overview.reported, self.settings, self.fleet, found
+        )
 
     async def _ask(self, work: Callable[[Jobs], Any]) -> Any:
         return await self.on_nomad(lambda nomad: work(Jobs(nomad, self.history)))
@@ -54,7 +58,7 @@ class JobOverview:
     async def _from_home(self, error: MusterError) -> list[JobState]:
         def read() -> list[JobState]:
             is_silent = isinstance(error, ServiceUnreachable)
-            deployed = overview.deployed(self.settings) if is_silent else []
-            return overview.listed(self.settings, self.fleet, deployed)
+            deployed = application_overview.deployed(self.settings) if is_silent else []
+            return application_overview.listed(self.settings, self.fleet, deployed)
 
         return await asyncio.to_thread(read)

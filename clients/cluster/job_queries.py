@@ -24,8 +24,12 @@ from clients.cluster.nomad_responses import (
     volumes_of,
 )
 from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.cluster import placement_failures
-from fleet.cluster.deployments import (
+from fleet.applications.job_history import History, Record
+from fleet.applications.state import judged
+from fleet.base.messages import localized
+from fleet.base.names import near_names
+from fleet.cluster.jobs import placement_failures
+from fleet.cluster.jobs.deployments import (
     Allocation,
     Capacity,
     Deployment,
@@ -33,13 +37,9 @@ from fleet.cluster.deployments import (
     JobState,
     LastRun,
 )
-from fleet.cluster.job_details import Usage
-from fleet.cluster.job_history import History, Record
-from fleet.compose.state import judged
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.names import near_names
-from fleet.remote_text import sanitize
+from fleet.cluster.jobs.details import Usage
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import sanitize
 
 OUTPUT = " Output: "
 _EVERYWHERE = {"namespace": "*"}

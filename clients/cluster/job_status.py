@@ -12,10 +12,10 @@ from typing import Any
 
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
 from clients.cluster.task_failures import failures_of, time_of
-from fleet.cluster.deployments import APPLICATION_META, CLOSED_META, Health, JobState, LastRun
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.remote_text import sanitize
+from fleet.base.messages import localized
+from fleet.cluster.jobs.deployments import APPLICATION_META, CLOSED_META, Health, JobState, LastRun
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import sanitize
 
 Raw = Mapping[str, Any]
 

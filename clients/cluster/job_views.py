@@ -12,10 +12,10 @@ from clients.cluster.job_status import FINITE, ON_EVERY_MACHINE, Observed, Raw
 from clients.cluster.nomad_responses import ALIVE, accepts_jobs
 from clients.cluster.pinned_jobs import all_machines, lacking, machines_of
 from clients.cluster.task_failures import failures_of, time_of
-from fleet.cluster.deployments import CONTAINERS_CHECK, JobState
-from fleet.cluster.model_job_names import is_split
-from fleet.cluster.view import Job, Why
-from fleet.remote_text import sanitize
+from fleet.cluster.jobs.deployments import CONTAINERS_CHECK, JobState
+from fleet.cluster.jobs.model_names import is_split
+from fleet.health.cluster_view import Job, Why
+from standalone.base.remote_text import sanitize
 
 EXPERT = "expert"
 _FIRST_START = timedelta(minutes=10)

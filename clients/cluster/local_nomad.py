@@ -8,11 +8,11 @@ from pathlib import Path
 from typing import Any
 
 from clients.cluster.nomad_responses import volumes_of
-from fleet.compose.application import Application
-from fleet.compose.summary import Summary, summary_of
-from fleet.configuration.job_files import JobFile
-from fleet.errors import InvalidRequest
-from fleet.host.programs import captured
+from fleet.applications.compose.application import Application
+from fleet.applications.job_files import JobFile
+from fleet.applications.summary import Summary, summary_of
+from standalone.base.errors import InvalidRequest
+from standalone.base.programs import captured
 
 _DEFAULT_MEMORY_MB = 300
 # Options of Nomad's drivers, by their names in Compose.

@@ -14,9 +14,9 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, TypeAdapter
 
 from clients.cluster.nomad_responses import ALIVE, warnings_of
 from clients.errors import Conflict, ServiceUnreachable, refusal
-from fleet.errors import InvalidRequest
-from fleet.host.polling import attempts
-from fleet.remote_text import sanitize
+from standalone.base.errors import InvalidRequest
+from standalone.base.polling import attempts
+from standalone.base.remote_text import sanitize
 
 _TIMEOUT_SECONDS = 10
 _SNAPSHOT_SECONDS = 120

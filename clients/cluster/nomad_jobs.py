@@ -19,15 +19,14 @@ from clients.cluster.nomad_responses import (
     warnings_of,
 )
 from clients.errors import NotFound, ServiceUnreachable
-from fleet.cluster import placement_failures
-from fleet.cluster.deployments import Deployment, Plan
-from fleet.cluster.job_secrets import Secrets, differences, disguised
-from fleet.configuration import job_variables
-from fleet.configuration.job_files import JobFile
-from fleet.errors import InvalidRequest
-from fleet.host.polling import attempts
-from fleet.messages import localized
-from fleet.models import Frozen
+from fleet.applications.job_files import JobFile
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from fleet.cluster.jobs import placement_failures, variables
+from fleet.cluster.jobs.deployments import Deployment, Plan
+from fleet.cluster.jobs.secrets import Secrets, differences, disguised
+from standalone.base.errors import InvalidRequest
+from standalone.base.polling import attempts
 
 _WAIT_SECONDS = 10
 _DECISION_SECONDS = 60.0
@@ -123,7 +122,7 @@ class Jobs(JobQueries):
     def secrets(self, file: JobFile) -> Secrets:
         """A resolved job's secrets, with the texts that it computes from them."""
         own = file.secrets()
-        values = {name: job_variables.plain(value) for name, value in own.values.items()}
+        values = {name: variables.plain(value) for name, value in own.values.items()}
         others = {n: disguised(text) for n, text in values.items() if text != own.values[n]}
         if not others:
             return own

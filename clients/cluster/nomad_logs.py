@@ -15,8 +15,8 @@ from clients.cluster.job_queries import JobQueries
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of, printable
 from clients.errors import NotFound, Refused, ServiceUnreachable
-from fleet.cluster.deployments import Allocation, TaskLog
-from fleet.cluster.job_history import History
+from fleet.applications.job_history import History
+from fleet.cluster.jobs.deployments import Allocation, TaskLog
 
 _FOLDER = "alloc/logs"
 _FILE = re.compile(r"(?P<task>.+)\.(?P<stream>stdout|stderr)\.(?P<index>\d+)")

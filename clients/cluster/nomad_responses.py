@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from fleet.cluster import placement_failures
-from fleet.cluster.deployments import HEALTH_PORT, Allocation, Capacity, Deployment
-from fleet.cluster.placement_failures import Cause, Holder, Host, Needs
-from fleet.configuration.job_variables import is_secret_name
-from fleet.redaction import MASK
-from fleet.remote_text import sanitize
+from fleet.cluster.jobs import placement_failures
+from fleet.cluster.jobs.deployments import HEALTH_PORT, Allocation, Capacity, Deployment
+from fleet.cluster.jobs.placement_failures import Cause, Holder, Host, Needs
+from fleet.cluster.jobs.variables import is_secret_name
+from standalone.base.redaction import MASK
+from standalone.base.remote_text import sanitize
 
 ALIVE = ("pending", "running", "unknown")
 """The client statuses of an allocation that has not ended."""

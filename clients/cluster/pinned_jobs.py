@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
 from clients.cluster.nomad import Nomad
-from fleet.cluster.model_job_names import is_split
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.cluster.jobs.model_names import is_split
 
 _NAME = "${node.unique.name}"
 

@@ -8,7 +8,7 @@ from clients.cluster.job_addresses import readdress_split_model
 from clients.cluster.model_jobs import own_jobs
 from clients.cluster.nomad_jobs import Job, Jobs
 from clients.cluster.nomad_responses import accepts_jobs
-from fleet.cluster.model_job_names import is_split
+from fleet.cluster.jobs.model_names import is_split
 
 
 class Room(NamedTuple):

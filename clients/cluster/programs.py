@@ -12,9 +12,9 @@ from clients.ssh import client as ssh
 from clients.ssh.tunnel import tunnel
 from fleet.cluster import approved_keys, credentials, signing_keys
 from fleet.cluster.upgrades import ServerHealth
-from fleet.errors import MusterError
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 _PORTS = {"consul": 8500, "nomad": 4646}
 _TIMEOUT_SECONDS = 10

@@ -7,8 +7,8 @@ from contextlib import suppress
 from clients.cluster.connection import answering, has_leader, reached
 from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 
 async def survivors(settings: Settings, machines: Sequence[Machine]) -> servers.Rest:

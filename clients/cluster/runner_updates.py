@@ -10,16 +10,15 @@ from collections.abc import Callable, Sequence
 from clients.cluster import connection
 from clients.ssh import client as ssh
 from clients.ssh import fencing
-from fleet.cluster import runners
-from fleet.compose import bundle
-from fleet.compose.job import RUNNER
-from fleet.errors import ConfigurationFailed, MusterError, SetupFailed, Unreachable
-from fleet.failure_output import cause_in
-from fleet.host.ssh_options import known_hosts_path, unreachable, write_known_hosts
-from fleet.messages import localized
-from fleet.models import Machine
-from fleet.operations.power import is_asleep
-from fleet.settings import Settings
+from fleet.applications import bundle, runners
+from fleet.applications.job import RUNNER
+from fleet.base.messages import localized
+from fleet.home.settings import Settings
+from fleet.machines.operations.power import is_asleep
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import known_hosts_path, unreachable, write_known_hosts
+from standalone.base.errors import ConfigurationFailed, MusterError, SetupFailed, Unreachable
+from standalone.base.failure_output import cause_in
 
 _SECONDS = 60.0
 # The shell runs nothing until it has read the closing parenthesis, so a lost connection is safe.

@@ -13,10 +13,10 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import ALIVE
 from clients.errors import NotFound
 from clients.ssh import client as ssh
-from fleet.errors import MusterError, SetupFailed
-from fleet.host.polling import attempts
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError, SetupFailed
+from standalone.base.polling import attempts
 
 NAME = "muster-self-test"
 """The name of the key, the job and the service."""

@@ -4,10 +4,10 @@ from collections.abc import Collection, Sequence
 from datetime import datetime, timedelta
 
 from clients.cluster.model_jobs import ModelJob
-from fleet.cluster import model_trials
-from fleet.cluster.model_list import ListedModel, quality_ranks
-from fleet.cluster.model_trials import Trial
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.models import trials as model_trials
+from fleet.models.listing import ListedModel, quality_ranks
+from fleet.models.trials import Trial
 
 _FAILURE_SHOWN = timedelta(days=7)
 

@@ -12,8 +12,8 @@ from clients.cluster.nomad import Nomad
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.cluster.servers import members
 from fleet.cluster.status import ClusterStatus
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 T = TypeVar("T")
 IDLE_SECONDS = 15.0

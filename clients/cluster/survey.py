@@ -14,9 +14,9 @@ from clients.cluster.job_status import Observed, Raw
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import name_of
 from fleet.cluster import credentials
-from fleet.cluster.view import CONSUL, NOMAD, Answer
-from fleet.errors import MusterError
-from fleet.settings import Settings
+from fleet.health.cluster_view import CONSUL, NOMAD, Answer
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 _TIMEOUT_SECONDS = 12.0
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, Literal
 
 from clients.cluster.nomad_responses import KILLED, ON_PURPOSE, troubles_of
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 _RECENT = timedelta(hours=24)
 

@@ -11,11 +11,11 @@ from clients.cluster.job_queries import JobQueries
 from clients.cluster.job_status import Raw
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_responses import ALIVE, name_of, printable, volumes_of
+from fleet.base.frozen import Frozen
 from fleet.cluster.volumes import Folder
-from fleet.errors import BackupFailed
-from fleet.host.polling import attempts
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
+from standalone.base.errors import BackupFailed
+from standalone.base.polling import attempts
+from standalone.base.remote_text import sanitize
 
 _MODE, _COMMAND = "muster_backup", "muster_backup_command"
 _MAX_PAUSE = "muster_backup_max_pause"

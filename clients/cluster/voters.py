@@ -10,9 +10,9 @@ from clients.cluster.consul import Consul
 from clients.ssh import client as ssh
 from clients.ssh.tunnel import tunnel
 from fleet.cluster import credentials
-from fleet.errors import MusterError
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 _CONSUL_PORT = 8500
 # Only a restart closes the connections that the agent has already accepted.

@@ -11,13 +11,14 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import name_of
 from clients.ssh.tunnel import tunnel
-from fleet.cluster.job_history import history_of
+from fleet.applications.job_history import history_of
+from fleet.base.frozen import Frozen
+from fleet.base.host.addresses import own_addresses
+from fleet.cluster.impact import Allocation
 from fleet.cluster.servers import leading, members
 from fleet.cluster.status import ClusterStatus
-from fleet.host.addresses import own_addresses
-from fleet.models import Frozen, Machine
-from fleet.operations.impact import Allocation
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 T = TypeVar("T")
 

@@ -3,7 +3,7 @@
 Anyone who may use Prefect can run commands as Muster's user, and as root on every machine.
 
 A link carries a ticket: the time and a random part, signed with the password. So every program that
-knows the password can make a link. `cli/up/prefect_sign_in.py` redeems it.
+knows the password can make a link. `runtime/prefect/sign_in.py` redeems it.
 """
 
 import hmac
@@ -14,7 +14,7 @@ from collections.abc import Generator
 
 import httpx
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 USER = "admin"
 TICKET_SECONDS = 600

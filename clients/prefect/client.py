@@ -12,7 +12,7 @@ from pydantic import TypeAdapter
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.http import Async, Blocking, Steps, operation
 from clients.prefect.deployments import NAMED, PAGE
-from clients.prefect.models import (
+from clients.prefect.responses import (
     FINAL_STATES,
     LIVE_STATES,
     Artifact,
@@ -24,7 +24,7 @@ from clients.prefect.models import (
     WorkPool,
 )
 from clients.prefect.schedules import Schedules
-from fleet.errors import DeadlineExceeded
+from standalone.base.errors import DeadlineExceeded
 
 _POLL_SECONDS = 0.5
 _CLOCK_SKEW = timedelta(minutes=1)
@@ -127,7 +127,7 @@ class _Runs(Schedules):
 
     @operation
     def pause_until_change(self) -> Steps[None]:
-        """Wait until any run changes, for half a second at most (see cli/up/long_poll.py)."""
+        """Wait until any run changes, for half a second at most (see runtime/prefect/long_poll.py)."""
         answer = yield self.http.build_request("POST", "/next-change")
         if getattr(answer, "status_code", None) != HTTPStatus.NO_CONTENT:
             yield 0.5

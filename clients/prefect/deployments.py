@@ -11,9 +11,9 @@ from pydantic import TypeAdapter
 from clients.errors import NotFound, ServiceUnreachable
 from clients.http import Client, Steps, operation
 from clients.prefect.access import PrefectAuth
-from clients.prefect.models import Deployment, FlowRun, PrefectAnswer
-from fleet.errors import MusterError
-from fleet.settings import Settings
+from clients.prefect.responses import Deployment, FlowRun, PrefectAnswer
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 T = TypeVar("T")
 PAGE = 200

@@ -8,8 +8,8 @@ import os
 from pathlib import Path
 
 from clients.prefect.access import auth_string
-from fleet.settings import Settings
-from fleet.telemetry import TELEMETRY_OFF
+from fleet.base.telemetry import TELEMETRY_OFF
+from fleet.home.settings import Settings
 
 # How often a worker polls for runs. A call home should start soon, but each poll costs Prefect's
 # server about 14 ms on a fast processor.

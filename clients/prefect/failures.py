@@ -11,9 +11,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from clients.prefect.models import FAILED_STATES, FlowRun, RunState
-from fleet import errors, todo
-from fleet.settings import Settings
+from clients.prefect.responses import FAILED_STATES, FlowRun, RunState
+from fleet.home import todo
+from fleet.home.settings import Settings
+from standalone.base import errors
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
@@ -40,7 +41,7 @@ _OUR_ERROR = re.compile(
     r"|^(?:[A-Z][a-z]+){2,}(?<!Error)(?<!Exception): (?=[A-Z].*\.(?: |$))"
 )
 _TRACEBACK = "Traceback (most recent call last)"
-_RAISED_BY_US = re.compile(r"^(?:catalogue|clients|fleet|flows|tasks)\.[\w.]+: ")
+_RAISED_BY_US = re.compile(r"^(?:catalogue|clients|fleet|flows|standalone|tasks)\.[\w.]+: ")
 
 
 def attempts(history: Sequence[RunState]) -> list[tuple[int, RunState]]:

@@ -12,9 +12,15 @@ from pydantic import TypeAdapter
 from clients.errors import NotFound, Refused
 from clients.http import Steps, operation
 from clients.prefect.deployments import ONE_DEPLOYMENT, PAGE, Deployments
-from clients.prefect.models import Deployment, DeploymentSchedule, FlowRun, Schedule, machine_tags
-from fleet.messages import localized
-from fleet.schedules import When, next_run
+from clients.prefect.responses import (
+    Deployment,
+    DeploymentSchedule,
+    FlowRun,
+    Schedule,
+    machine_tags,
+)
+from fleet.base.messages import localized
+from fleet.base.schedules import When, next_run
 
 ONE_OFF_TAG = "scheduled"
 SLUG_PREFIX = "muster-"

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Protocol
 
-from fleet.host.atomic_files import atomic_replace, sync_paths
+from standalone.base.atomic_files import atomic_replace, sync_paths
 
 UPLOAD = "upload.tmp"
 """One name for every unfinished file, so that interruptions leave at most one."""

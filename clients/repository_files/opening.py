@@ -11,9 +11,9 @@ from clients.repository_files.rclone import rclone_files
 from clients.repository_files.rest import rest_files
 from clients.repository_files.sftp import sftp_files
 from clients.restic_errors import failure
-from fleet.backup import local
-from fleet.backup.repository import Repository
-from fleet.settings import Settings
+from fleet.backups import local
+from fleet.backups.repository import Repository
+from fleet.home.settings import Settings
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from clients.repository_files.rest import RestFiles, rest_files
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 # rclone's options for restic's variables.
 _OPTIONS = {

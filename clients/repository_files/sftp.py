@@ -10,9 +10,9 @@ from urllib.parse import unquote, urlsplit
 
 from clients.repository_files.files import UPLOAD, path_of, read_part
 from clients.restic import sftp_option
-from fleet.backup.repository import Repository
-from fleet.host.dialogue import dialogue
-from fleet.settings import Settings
+from fleet.backups.repository import Repository
+from fleet.base.processes.dialogue import dialogue
+from fleet.home.settings import Settings
 
 _LISTED = re.compile(r"^-\S+ +\S+ +\S+ +\S+ +(\d+) .*\b([0-9a-f]{64})$", re.MULTILINE)
 _ERRORS = "sftp-errors"

@@ -13,23 +13,25 @@ from io import BufferedRWPair
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
-from clients.ssh import files_member
 from clients.ssh.client import CLOSED, error_output
-from clients.ssh.files_member import ANSWER, CHUNK, MOST_ENTRIES, REFUSAL
-from fleet.cluster import job_names, volumes
-from fleet.compose import activity, bundle
-from fleet.errors import ConfigurationFailed, InvalidRequest, MusterError
-from fleet.file_names import escaped, readable
-from fleet.host.dialogue import dialogue
-from fleet.host.ssh_logins import login
-from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command
-from fleet.messages import has_message, localized
-from fleet.models import Frozen, Machine
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.applications import activity, bundle
+from fleet.base.file_names import escaped, readable
+from fleet.base.frozen import Frozen
+from fleet.base.messages import has_message, localized
+from fleet.base.processes.dialogue import dialogue
+from fleet.cluster import volumes
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_logins import login
+from fleet.machines.ssh_options import SSH_FAILED, connection_error, ssh_command
+from standalone.base.errors import ConfigurationFailed, InvalidRequest, MusterError
+from standalone.base.remote_text import sanitize
+from standalone.member import application_files
+from standalone.member.application_files import ANSWER, CHUNK, MOST_ENTRIES, REFUSAL
 
 if TYPE_CHECKING:
-    from fleet.compose.records import Version
+    from fleet.applications.records import Version
 
 _SILENT_SECONDS = 600  # an old disk flushes a large upload slowly
 _LONGEST_ANSWER = 16 << 20
@@ -78,7 +80,7 @@ def volume_of(settings: Settings, name: str) -> volumes.Volume:
 
 def deployed(settings: Settings, name: str) -> "Version":
     """An application's present version. Raises InvalidRequest."""
-    from fleet.compose import records  # noqa: PLC0415 - slow, and a copy does not need it
+    from fleet.applications import records  # noqa: PLC0415 - slow, and a copy does not need it
 
     if record := records.read(settings.home, name):
         return record.present
@@ -167,7 +169,7 @@ class RemotePath:
 
     def command(self, request: str, *arguments: object) -> list[str]:
         """The command line that calls a method of `files_member.Files`."""
-        packed = b64encode(zlib.compress(Path(files_member.__file__).read_bytes())).decode()
+        packed = b64encode(zlib.compress(Path(application_files.__file__).read_bytes())).decode()
         program = f'import base64, zlib; exec(zlib.decompress(base64.b64decode("{packed}")))'
         place = [self.volume.path, bundle.INSTALLED, self.path, self.service]
         remote = [*sudo_on(self.settings, self.machine), "python3", "-IB", "-Xutf8", "-c", program]

@@ -15,15 +15,15 @@ import tempfile
 from collections.abc import Iterator
 from enum import StrEnum
 
-from fleet.errors import MusterError, SetupFailed
-from fleet.failure_output import cause_in
-from fleet.host.children import Ended, PipeReader, Stop, run_child
-from fleet.host.privileges import is_dropped
-from fleet.host.processes import PREFECT_RUN_MARK
-from fleet.host.ssh_logins import login
-from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, unreachable
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.processes.children import Ended, PipeReader, Stop, run_child
+from fleet.base.processes.marked import PREFECT_RUN_MARK
+from fleet.home.privileges import is_dropped
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_logins import login
+from fleet.machines.ssh_options import SSH_FAILED, connection_error, ssh_command, unreachable
+from standalone.base.errors import MusterError, SetupFailed
+from standalone.base.failure_output import cause_in
 
 _SPARE_SECONDS = 20
 _QUERY_LIMIT = 2**20

@@ -15,24 +15,24 @@ from pydantic import Field, TypeAdapter
 
 from clients.ssh.client import error_output, run
 from clients.ssh.shell import SECONDS, Shell
-from fleet import data_disk
-from fleet.compose import bundle, outside_folders
-from fleet.compose.application import Application
-from fleet.compose.changes import Comparison
-from fleet.compose.checks import Database
-from fleet.compose.description import Description
-from fleet.compose.fit import Host, Listener, Route
-from fleet.compose.job import RUNNER
-from fleet.compose.needs import PROBE, Need
-from fleet.compose.release import pinned, release_of
-from fleet.errors import ConfigurationFailed, InvalidRequest
-from fleet.failure_output import cause_in
-from fleet.host import progress
-from fleet.host.dialogue import dialogue
-from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command, write_known_hosts
-from fleet.messages import localized
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
+from fleet.applications import bundle, outside_folders
+from fleet.applications.changes import Comparison
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.checks import Database
+from fleet.applications.compose.needs import PROBE, Need
+from fleet.applications.compose.release import pinned, release_of
+from fleet.applications.description import Description
+from fleet.applications.fit import Host, Listener, Route
+from fleet.applications.job import RUNNER
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from fleet.base.processes.dialogue import dialogue
+from fleet.machines import data_disk
+from fleet.machines.ssh_options import SSH_FAILED, connection_error, ssh_command, write_known_hosts
+from standalone.base import progress
+from standalone.base.errors import ConfigurationFailed, InvalidRequest
+from standalone.base.failure_output import cause_in
+from standalone.base.remote_text import sanitize
 
 # Debian 12 and older have only Compose 1.
 _SURVEY = f"""export LC_ALL=C; . /etc/os-release

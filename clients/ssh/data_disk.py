@@ -4,11 +4,11 @@ import json
 from typing import Any
 
 from clients.ssh.shell import Shell
-from fleet.configuration.product import PRODUCT
-from fleet.data_disk import MOUNT
-from fleet.errors import ConfigurationFailed
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
+from fleet.base.frozen import Frozen
+from fleet.machines.data_disk import MOUNT
+from standalone.base.errors import ConfigurationFailed
+from standalone.base.product import PRODUCT
+from standalone.base.remote_text import sanitize
 
 _SCRIPT = PRODUCT / "roles" / "common" / "files" / "muster_data_disk.py"
 _LOOK_SECONDS = 120.0

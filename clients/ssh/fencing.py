@@ -1,4 +1,4 @@
-"""Keep the active Muster's term (`fleet/active.py`) on the machines, and look for a later one.
+"""Keep the active Muster's term (`fleet/home/active.py`) on the machines, and look for a later one.
 
 Terms are only appended to a machine's file, so two writers cannot undo each other. Each is signed
 with a key that all copies of the home have and no machine has, so a machine cannot depose Muster.
@@ -17,15 +17,14 @@ from pathlib import Path
 from pydantic import ValidationError
 
 from clients.ssh import client as ssh
-from fleet import active
-from fleet.active import Term
-from fleet.backup import repository, status
+from fleet.backups import repository, status
 from fleet.cluster.servers import is_server
-from fleet.errors import MusterError
-from fleet.host import control_node
-from fleet.host.ssh_options import known_hosts_path
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home import active, control_node
+from fleet.home.active import Term
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import known_hosts_path
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

@@ -11,10 +11,10 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 
 from clients.ssh.client import error_output
-from fleet.errors import InvalidRequest, SetupFailed
-from fleet.failure_output import cause_in
-from fleet.host.privileges import as_caller
-from fleet.host.ssh_options import SSH_FAILED
+from fleet.home.privileges import as_caller
+from fleet.machines.ssh_options import SSH_FAILED
+from standalone.base.errors import InvalidRequest, SetupFailed
+from standalone.base.failure_output import cause_in
 
 _SECONDS = 600
 _PASSWORD_ATTEMPTS = 3

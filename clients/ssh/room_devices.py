@@ -9,15 +9,15 @@ from clients.ssh.client import error_output
 from clients.ssh.sound import command_on, player, recorder
 from clients.voice.connection import INPUT_RATE
 from clients.voice.sounds import tones
-from fleet import sound_cards
-from fleet.errors import ConfigurationFailed, MusterError
-from fleet.host.polling import attempts
-from fleet.host.ssh_options import SSH_FAILED, connection_error
-from fleet.messages import localized
-from fleet.models import Machine
-from fleet.remote_text import sanitize
-from fleet.rooms import DEFAULT_CARD
-from fleet.settings import Settings
+from fleet.base.messages import localized
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import SSH_FAILED, connection_error
+from fleet.rooms import sound_cards
+from fleet.rooms.records import DEFAULT_CARD
+from standalone.base.errors import ConfigurationFailed, MusterError
+from standalone.base.polling import attempts
+from standalone.base.remote_text import sanitize
 
 _SECONDS = 30
 _BUSY_SECONDS = 5  # arecord outlives its connection for a moment

@@ -17,12 +17,12 @@ from typing import Any
 
 from clients.ssh.client import CLOSED, CommandInterrupted, error_output
 from clients.ssh.shell import OUTPUT_LIMIT, SECONDS, CommandResult, Shell
-from fleet.errors import ConfigurationFailed, SetupFailed
-from fleet.host.processes import end_child
-from fleet.host.ssh_logins import login
-from fleet.host.ssh_options import SSH_FAILED, connection_error, ssh_command
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.processes.marked import end_child
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_logins import login
+from fleet.machines.ssh_options import SSH_FAILED, connection_error, ssh_command
+from standalone.base.errors import ConfigurationFailed, SetupFailed
 
 _IDLE_SECONDS = 150
 _SPARE_SECONDS = 20

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
-from fleet.errors import ConfigurationFailed
-from fleet.failure_output import cause_in
+from standalone.base.errors import ConfigurationFailed
+from standalone.base.failure_output import cause_in
 
 if TYPE_CHECKING:
-    from fleet.models import Machine
-    from fleet.settings import Settings
+    from fleet.home.settings import Settings
+    from fleet.machines.records import Machine
 
 SECONDS = 60.0
 OUTPUT_LIMIT = 2**20
@@ -50,7 +50,7 @@ class Shell:
     @property
     def user(self) -> str:
         """The account that Muster logs in with."""
-        from fleet.host.ssh_logins import login  # noqa: PLC0415
+        from fleet.machines.ssh_logins import login  # noqa: PLC0415
 
         return login(self.settings, self.machine).user
 
@@ -69,7 +69,7 @@ class Shell:
         import asyncio  # noqa: PLC0415
 
         from clients.ssh.client import error_output, run_bounded  # noqa: PLC0415
-        from fleet.host.ssh_options import unreachable  # noqa: PLC0415
+        from fleet.machines.ssh_options import unreachable  # noqa: PLC0415
 
         if self.is_skipped:
             raise unreachable(self.machine, f"it is {self.machine.health.status}")

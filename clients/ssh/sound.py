@@ -20,13 +20,13 @@ from clients.voice.connection import (
     OUTPUT_RATE,
     SAMPLE_BYTES,
 )
-from fleet.errors import MusterError
-from fleet.failure_output import cause_in
-from fleet.host.async_tasks import cancel_all, wait_at_most
-from fleet.host.ssh_options import SSH_FAILED, connection_error, unreachable
-from fleet.models import Machine
-from fleet.rooms import State, alsa_device
-from fleet.settings import Settings
+from fleet.base.processes.async_tasks import cancel_all, wait_at_most
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import SSH_FAILED, connection_error, unreachable
+from fleet.rooms.records import State, alsa_device
+from standalone.base.errors import MusterError
+from standalone.base.failure_output import cause_in
 
 MISSING_AUDIO_SECONDS = 10.0
 _HEARTBEAT_SECONDS = 5.0

@@ -13,11 +13,11 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import psutil
 
-from fleet.errors import InvalidRequest
-from fleet.host import processes
-from fleet.host.ssh_options import connection_error, ssh_command, unreachable
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import connection_error, ssh_command, unreachable
+from standalone.base.errors import InvalidRequest
 
 if TYPE_CHECKING:
     from asyncio import StreamReader
@@ -86,7 +86,7 @@ async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[i
     """Open a tunnel that outlives this process, until `close_kept` or until the connection is
     lost."""
     far = [f"{_LOOPBACK}:{port}" for port in ports]
-    environment = os.environ | {processes.TUNNEL_MARK: str(settings.home)}
+    environment = os.environ | {marked.TUNNEL_MARK: str(settings.home)}
     with _reserved([0] * len(ports)) as near, tempfile.TemporaryFile() as said:
         command = await asyncio.to_thread(_command, settings, machine, near, far, "-f")
         # With `-f`, ssh goes on in the background once all ports are open.
@@ -101,7 +101,7 @@ async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[i
 
 def kept_open(settings: Settings) -> list[int]:
     """Return the local ports of this Muster home's persistent tunnel; empty without one."""
-    for process in processes.marked(processes.TUNNEL_MARK, str(settings.home)):
+    for process in marked.marked(marked.TUNNEL_MARK, str(settings.home)):
         with suppress(psutil.Error):
             words = filter(_FORWARD.fullmatch, process.cmdline())
             if ports := [int(each.split(":")[1]) for each in words]:  # else it is ssh's proxy
@@ -111,8 +111,8 @@ def kept_open(settings: Settings) -> list[int]:
 
 def close_kept(settings: Settings) -> None:
     """Close the persistent tunnel that `keep_open` opened for this Muster home."""
-    left = processes.marked(processes.TUNNEL_MARK, str(settings.home))
-    processes.end(left, grace=_GRACE_SECONDS)
+    left = marked.marked(marked.TUNNEL_MARK, str(settings.home))
+    marked.end(left, grace=_GRACE_SECONDS)
 
 
 def _command(

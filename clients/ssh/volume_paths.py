@@ -1,10 +1,10 @@
 """Ask a machine whether a file of a host volume is missing."""
 
 from clients.ssh.shell import Shell
-from fleet.configuration.product import PRODUCT
+from standalone.base.product import PRODUCT
 
 # With it, the command sees an application's outside folders where its backup has them.
-_JOINED = PRODUCT / "tasks" / "volumes" / "joined.sh"
+_JOINED = PRODUCT / "tasks/backups/volumes/joined.sh"
 _IS_MISSING = '[ -d "$1" ] && ! [ -e "$1/$2" ] && ! [ -L "$1/$2" ] && echo missing'
 
 

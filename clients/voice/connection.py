@@ -16,7 +16,7 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, InvalidURI, WebSocketException
 
 from clients.agent_tls import tls_context, untrusted
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 INPUT_RATE = 16_000
 OUTPUT_RATE = 24_000

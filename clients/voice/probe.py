@@ -4,9 +4,9 @@ import signal
 import subprocess
 import sys
 
-from fleet.errors import SetupFailed
-from fleet.host.programs import captured
-from fleet.messages import localized
+from fleet.base.messages import localized
+from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 
 _SECONDS = 120
 _TRIAL = """

@@ -12,7 +12,7 @@ from clients.voice import sounds
 from clients.voice.connection import CHUNK_BYTES, Connection, Disconnected, Endpoint
 from clients.voice.gate import Gate
 from clients.voice.wav import create_wav, read_wav
-from fleet.errors import InvalidRequest, SetupFailed
+from standalone.base.errors import InvalidRequest, SetupFailed
 
 _MAX_RETRY_SECONDS = 15
 

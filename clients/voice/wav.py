@@ -9,7 +9,7 @@ import numpy as np
 import soxr
 
 from clients.voice.connection import INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES
-from fleet.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest
 
 MAX_SECONDS = 30
 _REMEDY = f"Use a 16-bit PCM WAV file of at most {MAX_SECONDS} seconds."

@@ -1,1 +1,1 @@
-"""The Nomad and Consul cluster: choice of servers, credentials, status and deployment plans."""
+"""The Nomad and Consul cluster: its servers, credentials, volumes and jobs."""

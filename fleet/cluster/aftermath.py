@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable
 
-from fleet.messages import Text
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import Text
 
 
 class Absent(Frozen):

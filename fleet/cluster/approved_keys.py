@@ -6,9 +6,9 @@ The role `hashicorp` reads the same file.
 from pathlib import Path
 
 from fleet.cluster.credentials import folder_of
-from fleet.host.atomic_files import atomic_write
-from fleet.settings import Settings
-from fleet.state.reading import warn_if_damaged
+from fleet.home.settings import Settings
+from fleet.home.state.reading import warn_if_damaged
+from standalone.base.atomic_files import atomic_write
 
 
 def read(settings: Settings) -> list[str]:

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable
 from itertools import chain, count
 
 from fleet.cluster import servers
-from fleet.models import Machine
+from fleet.machines.records import Machine
 
 DATACENTER = "muster"
 # Names that only servers may show, and that everybody asks them for.

@@ -29,12 +29,13 @@ from pathlib import Path
 from typing import Any
 
 from fleet.cluster import certificate_names, servers
-from fleet.errors import SetupFailed
-from fleet.health.models import Watched
-from fleet.host.atomic_files import atomic_write
-from fleet.models import Machine
-from fleet.settings import Settings
-from fleet.state.reading import intact, warn_if_damaged
+from fleet.home.settings import Settings
+from fleet.home.state.reading import intact, warn_if_damaged
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.readings.records import Watched
+from fleet.machines.records import Machine
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed
 
 DATACENTER = certificate_names.DATACENTER
 PROGRAMS = ("consul", "nomad")
@@ -170,7 +171,7 @@ def is_formed(settings: Settings) -> bool:
 def has_joined_all(settings: Settings, machines: Sequence[Machine]) -> bool:
     """Whether there is a cluster, and this release has made each ready machine a member."""
     return is_formed(settings) and all(
-        servers.LABEL in machine.labels and is_up_to_date(settings, machine)
+        LABEL in machine.labels and is_up_to_date(settings, machine)
         for machine in servers.candidates(machines)
     )
 
@@ -217,7 +218,7 @@ def prepare(settings: Settings, members: list[Machine], now: datetime) -> bool:
     Raises SetupFailed.
     """
     # Its library is slow to import, and most who look for a token need no certificate.
-    from fleet.pki.authority import Authority, Pair, ensure, excluded_names  # noqa: PLC0415
+    from fleet.home.pki.authority import Authority, Pair, ensure, excluded_names  # noqa: PLC0415
 
     folder = folder_of(settings)
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -240,7 +241,7 @@ def has_certificate(settings: Settings, machine: Machine) -> bool:
 
 def revoke(settings: Settings, machine: Machine) -> None:
     """Revoke a machine's present certificate. Each member refuses it once configured again."""
-    from fleet.pki.authority import Authority, exclude, read_facts  # noqa: PLC0415
+    from fleet.home.pki.authority import Authority, exclude, read_facts  # noqa: PLC0415
 
     folder, names = folder_of(settings), (machine.name,)
     with suppress(SetupFailed):  # an earlier release has retired it, and deleted the file
@@ -252,7 +253,7 @@ def revoke(settings: Settings, machine: Machine) -> None:
 
 def expired(settings: Settings, members: Sequence[Machine], now: datetime) -> list[str]:
     """Return the names of members with expired certificates; skip unreadable certificates."""
-    from fleet.pki.authority import read_facts  # noqa: PLC0415
+    from fleet.home.pki.authority import read_facts  # noqa: PLC0415
 
     found = list[str]()
     for machine in members:

@@ -12,9 +12,10 @@ from urllib.parse import urlsplit
 
 from pydantic import Field
 
+from fleet.base.frozen import Frozen
 from fleet.cluster import servers
 from fleet.cluster.status import ClusterStatus
-from fleet.models import Frozen, Machine
+from fleet.machines.records import Machine
 
 Program = Literal["consul", "nomad"]
 _PROGRAMS: tuple[Program, ...] = ("consul", "nomad")

@@ -10,15 +10,14 @@ A member has the label `cluster=server` or `cluster=client`, which puts it in th
 from collections.abc import Collection, Mapping, Sequence
 from datetime import UTC, datetime
 
-from fleet.errors import InvalidRequest
-from fleet.groups import NO_CLUSTER
-from fleet.messages import Text, localized, translate
-from fleet.models import Frozen, Machine
-from fleet.states import MachineState
+from fleet.base.frozen import Frozen
+from fleet.base.messages import Text, localized, translate
+from fleet.machines.cluster_label import LABEL, SERVER
+from fleet.machines.groups import NO_CLUSTER
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
+from standalone.base.errors import InvalidRequest
 
-LABEL = "cluster"
-SERVER = "server"
-CLIENT = "client"
 LEAST_MEMORY = 900 * 1024**2
 """Preferred minimum server memory in bytes; under 1 GB because the kernel reserves some."""
 _GB = 1024**3

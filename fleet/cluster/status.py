@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Sequence
 
+from fleet.base.frozen import Frozen
+from fleet.base.messages import Text, translate
 from fleet.cluster.aftermath import Aftermath
 from fleet.cluster.servers import advice, failure_tolerance
-from fleet.messages import Text, translate
-from fleet.models import Frozen
 
 
 class Member(Frozen):

@@ -9,9 +9,9 @@ from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
+from fleet.base.frozen import Frozen
 from fleet.cluster.servers import failure_tolerance
-from fleet.errors import InvalidRequest
-from fleet.models import Frozen
+from standalone.base.errors import InvalidRequest
 
 VERSION = r"^[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}$"
 PLAN_ARTIFACT = "upgrade"

@@ -15,15 +15,17 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from fleet.cluster import job_names
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from fleet.base.names import did_you_mean
 from fleet.cluster.credentials import folder_of
-from fleet.errors import InvalidRequest
-from fleet.host.atomic_files import atomic_write
-from fleet.messages import localized
-from fleet.models import Frozen, Machine
-from fleet.names import did_you_mean
-from fleet.settings import Settings
-from fleet.state.reading import read_json
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
+from fleet.home.state.reading import read_json
+from fleet.machines.data_disk import holds, volume_folder
+from fleet.machines.records import Machine
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import InvalidRequest
 
 MOVED_KEY = "muster-volumes/moved"
 """The key in Consul that roles/nomad/files/check_volumes.py reads before Nomad starts."""
@@ -240,3 +242,9 @@ def refuse_system_folder(settings: Settings, path: str) -> None:
     """Raise InvalidRequest for a folder that only the inventory may offer to jobs."""
     if any(overlap(path, str(each)) for each in (*_SYSTEM, settings.home, settings.site)):
         raise localized(InvalidRequest, "volume-system-folder", path=path)
+
+
+def moved_folder(volume: "Volume", machine: "Machine") -> str | None:
+    """The default folder of a volume that goes to `machine`; None keeps its path."""
+    differs = volume.machine != machine.name and bool(machine.data_disk) != holds(volume.path)
+    return volume_folder(machine, volume.name) if differs else None

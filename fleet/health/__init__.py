@@ -1,1 +1,1 @@
-"""Machine health: the models, and the rules for status and alerts. No I/O."""
+"""What needs the owner: rules give findings, which become conditions and alerts."""

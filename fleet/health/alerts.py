@@ -4,12 +4,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from fleet import todo
-from fleet.conditions.finding import Finding
-from fleet.conditions.model import Condition
-from fleet.error_details import split_details
+from fleet.base.error_details import split_details
+from fleet.base.finding import Finding
+from fleet.health.conditions import Condition
 from fleet.health.outbox import News, Notice
-from fleet.redaction import Redactor
+from fleet.home import todo
+from standalone.base.redaction import Redactor
 
 HEALTH = "health"
 APPROVAL = f"{HEALTH}+approval:"

@@ -3,8 +3,8 @@
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Mapping, Sequence
 
-from fleet.messages import join_and, translate
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import join_and, translate
 
 MAX_WAITING = 200
 """A longer queue takes no new conditions. Those still open follow when there is room."""

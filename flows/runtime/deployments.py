@@ -23,12 +23,11 @@ from catalogue.entries import deployed
 from clients.errors import Conflict
 from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
-from fleet.backup.schedule import cron_of
-from fleet.settings import CHECKOUT, Settings
-from fleet.standing_schedules import have_work
-from flows.runtime import prefect_deploy
+from fleet.backups.schedule import cron_of
+from fleet.backups.standing_schedules import have_work
+from fleet.home.settings import CHECKOUT, Settings
+from flows.runtime import prefect_deploy, standing_schedules
 from flows.runtime.former_defaults import keep_former_defaults
-from flows.steps import standing_schedules
 
 POOL_TYPE = "process"
 AUTOMATION = "record failures"

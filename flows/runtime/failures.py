@@ -9,12 +9,12 @@ from datetime import datetime
 from typing import Any
 
 from clients.prefect import failures
-from clients.prefect.models import FAILED_STATES
-from fleet.errors import UnknownJob, UnknownMachine
-from fleet.known_secrets import redactor
-from fleet.models import Frozen
-from fleet.settings import Settings
-from fleet.states import JobState
+from clients.prefect.responses import FAILED_STATES
+from fleet.applications.known_secrets import redactor
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from fleet.machines.states import JobState
+from standalone.base.errors import UnknownJob, UnknownMachine
 
 _JOB_PARAMETER = "job_id"
 _MACHINE_PARAMETER = "machine"
@@ -80,7 +80,7 @@ def end_work(
     """
     if work == Work():
         return
-    from flows.steps.records import opened  # noqa: PLC0415 - slow, and not needed to begin a run
+    from flows.runtime.records import opened  # noqa: PLC0415 - slow, and not needed to begin a run
 
     with opened(settings) as records:
         if work.job_id is not None:

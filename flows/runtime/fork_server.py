@@ -17,8 +17,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import NoReturn
 
-from fleet.host.descriptors import pidfd_open
-from fleet.host.preload import Preloaded, exit_child, run_as_main
+from fleet.base.processes.descriptors import pidfd_open
+from fleet.base.processes.preload import Preloaded, exit_child, run_as_main
 
 _BACKLOG = 64
 _REQUEST_SECONDS = 10.0

@@ -17,16 +17,16 @@ from prefect.logging.handlers import APILogWorker
 from prefect.logging.loggers import flow_run_logger
 
 from clients.prefect.failures import reason_of, subject_of, work_name
-from clients.prefect.models import machine_of
-from fleet import todo
-from fleet.errors import MusterError
-from fleet.host import processes
-from fleet.settings import Settings, load_settings
-from fleet.states import JobState
+from clients.prefect.responses import machine_of
+from fleet.base.processes import marked
+from fleet.home import todo
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.states import JobState
 from flows.runtime import failures
 from flows.runtime.masking import masked, masked_errors
 from flows.runtime.runs import entered, flow_run_id, now
-from tasks.ansible import playbook_runs
+from standalone.base.errors import MusterError
+from tasks.machines.ansible import playbook_runs
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -134,8 +134,8 @@ def _end_work(settings: Settings, flow_run: FlowRun, outcome: JobState, reason: 
 
 
 def _clean_up(settings: Settings, flow_run: FlowRun) -> None:
-    left = processes.marked(processes.RUN_MARK, str(flow_run.id))
-    processes.end(left, grace=_ENDING_SECONDS)
+    left = marked.marked(marked.RUN_MARK, str(flow_run.id))
+    marked.end(left, grace=_ENDING_SECONDS)
     # Ansible's supervisor removes its folder, unless it is killed too or Ansible writes there.
     try:
         playbook_runs.remove_leftovers(settings)

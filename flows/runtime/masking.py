@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TypeVar, cast
 
-from fleet import known_secrets, redaction
-from fleet.errors import MusterError
-from fleet.settings import Settings
+from fleet.applications import known_secrets
+from fleet.home.settings import Settings
+from standalone.base import redaction
+from standalone.base.errors import MusterError
 
 T = TypeVar("T")
 

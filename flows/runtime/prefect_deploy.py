@@ -12,8 +12,8 @@ from prefect.client.orchestration import get_client
 from prefect.client.schemas.actions import DeploymentUpdate
 from prefect.client.schemas.responses import DeploymentResponse
 
-from fleet.errors import SetupFailed
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
+from standalone.base.errors import SetupFailed
 
 
 def run(settings: Settings, project: dict[str, Any]) -> None:

@@ -10,8 +10,8 @@ import os
 import sys
 
 from clients.prefect.environment import prefect_environment
-from fleet.errors import MusterError
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
+from standalone.base.errors import MusterError
 
 
 def main() -> int:

@@ -13,19 +13,20 @@ from prefect.context import FlowRunContext
 from prefect.logging import get_run_logger
 
 from clients.cluster import runner_updates
-from clients.prefect.models import MACHINE_TAG
+from clients.prefect.responses import MACHINE_TAG
 from clients.ssh import fencing
-from fleet.errors import DeadlineExceeded
-from fleet.host import locks, processes
-from fleet.models import Machine
-from fleet.settings import Settings, load_settings
-from fleet.todo import Entry
+from fleet.base.processes import marked
+from fleet.home.settings import Settings, load_settings
+from fleet.home.todo import Entry
+from fleet.machines.records import Machine
 from flows.runtime.masking import mask_process
 from flows.runtime.watchdog import watched
-from tasks.retry import Log
+from standalone.base import locks
+from standalone.base.errors import DeadlineExceeded
+from tasks.base.retry import Log
 
 if TYPE_CHECKING:
-    from flows.steps.records import Records
+    from flows.runtime.records import Records
 
 _LEFTOVER_SECONDS = 5.0
 _MOST_TAGS = 8
@@ -98,7 +99,7 @@ def entered(flow_run_id: str, *, is_fenced: bool = True) -> Iterator[Run]:
     )
     with ExitStack() as stack:
         # A slow import; Prefect already shows the run as running.
-        from flows.steps.records import opened  # noqa: PLC0415
+        from flows.runtime.records import opened  # noqa: PLC0415
 
         run = Run(flow_run_id, settings, stack.enter_context(opened(settings)))
         token = _current.set(run)
@@ -172,9 +173,9 @@ def _hold_all(run: Run, machines: Sequence[Machine], stack: ExitStack) -> Machin
 
 def end_leftovers(machines: Sequence[Machine], log: Log) -> None:
     """Kill the processes that dead runs left for these machines. The caller holds the locks."""
-    left = processes.marked_with_machine(*(machine.id for machine in machines))
+    left = marked.marked_with_machine(*(machine.id for machine in machines))
     if left:
-        count = processes.end(left, grace=_LEFTOVER_SECONDS)
+        count = marked.end(left, grace=_LEFTOVER_SECONDS)
         log.warning("%d processes of a dead run ended", count)
 
 

@@ -11,11 +11,11 @@ from prefect.logging import get_run_logger
 from tenacity import stop_after_attempt
 
 from clients.prefect.failures import STEP_FAILED
-from fleet import active
-from fleet.host import progress
+from fleet.home import active
 from flows.runtime.masking import masked_errors
 from flows.runtime.runs import current_run
-from tasks.retry import LONGEST_DELAY, TRANSIENT, retry_transient
+from standalone.base import progress
+from tasks.base.retry import LONGEST_DELAY, TRANSIENT, retry_transient
 
 P = ParamSpec("P")
 R = TypeVar("R")

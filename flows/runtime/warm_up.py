@@ -9,7 +9,7 @@ from prefect.settings import get_current_settings
 from sqlalchemy.orm import configure_mappers
 
 from catalogue.entries import all_operations
-from fleet.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES
 
 for _name in (
     "prefect.flow_engine",
@@ -20,7 +20,7 @@ for _name in (
     "pydantic.v1",
     "sqlalchemy.dialects.sqlite",
     "flows.operations",
-    "flows.steps.records",
+    "flows.runtime.records",
 ):
     import_module(_name)
 for _model in (FlowRun, DeploymentResponse):

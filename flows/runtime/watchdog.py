@@ -13,14 +13,16 @@ from contextlib import ExitStack, contextmanager
 
 import psutil
 
-from fleet.errors import DeadlineExceeded
-from fleet.host import live_runs, processes, progress
-from fleet.host.live_runs import LiveRun
-from fleet.host.stall_timeout import Traffic
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.base.processes.stall_timeout import Traffic
+from fleet.home import live_runs
+from fleet.home.live_runs import LiveRun
+from fleet.home.settings import Settings
 from flows.runtime.failures import redactor
-from tasks.retry import Log
+from standalone.base import progress
+from standalone.base.errors import DeadlineExceeded
+from standalone.base.remote_text import sanitize
+from tasks.base.retry import Log
 
 _LOOK_SECONDS = 5.0
 _ENDING_SECONDS = 5.0
@@ -119,7 +121,7 @@ class _Watchdog(threading.Thread):
         children = psutil.Process().children(recursive=True)
         if self.can_interrupt and not is_stuck:
             signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGUSR2)
-        processes.end(children, grace=_ENDING_SECONDS)
+        marked.end(children, grace=_ENDING_SECONDS)
         if is_stuck:
             signal.raise_signal(signal.SIGKILL)
 

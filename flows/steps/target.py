@@ -6,9 +6,9 @@ from typing import Any, TypeVar
 
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import Shell
-from fleet.cluster.servers import LABEL
-from fleet.models import Machine
-from fleet.operations.models import MachineResult, Status
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.operations.results import MachineResult, Status
+from fleet.machines.records import Machine
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
 

@@ -50,8 +50,8 @@ def _home(checkout: Path) -> Path:
     if not home:
         if str(checkout) not in sys.path:
             sys.path.append(str(checkout))
-        from fleet.configuration.file_names import as_saved  # noqa: PLC0415
-        from fleet.configuration.files import read_config  # noqa: PLC0415
+        from fleet.base.loose_names import as_saved  # noqa: PLC0415
+        from fleet.home.configuration.files import read_config  # noqa: PLC0415
 
         named = os.environ.get("MUSTER_CONFIG")
         config = Path(named) if named else as_saved(checkout / "muster.toml")

@@ -7,19 +7,19 @@ from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict, Field
 from starlette.convertors import StringConvertor, register_url_convertor
 
-from fleet.backup import kit_copy, overview
-from fleet.backup.overview import BackupContents, BackupOverview
-from fleet.backup.repository import Repository
-from fleet.backup.volume_backups import BackupFolder
-from fleet.errors import BackupFailed, InvalidRequest
-from fleet.host.addresses import own_addresses
-from fleet.host.listening import is_loopback
-from fleet.registry import machines
-from fleet.remote_text import sanitize
-from netboot.api.access import ForOperators, HasOwnKey
+from fleet.backups import kit_copy, overview
+from fleet.backups.overview import BackupContents, BackupOverview
+from fleet.backups.repository import Repository
+from fleet.backups.volume_backups import BackupFolder
+from fleet.base.host.addresses import own_addresses
+from fleet.base.host.listening import is_loopback
+from fleet.machines.registry import machines
+from netboot.access import ForOperators, HasOwnKey
 from netboot.api.conditions import Name
-from netboot.api.problems import KeyNeeded, documented
+from netboot.problems import KeyNeeded, documented
 from netboot.services import Use
+from standalone.base.errors import BackupFailed, InvalidRequest
+from standalone.base.remote_text import sanitize
 
 
 class _Hexadecimal(StringConvertor):

@@ -3,14 +3,14 @@
 from fastapi import APIRouter, Request
 from pydantic import BaseModel
 
-from fleet.errors import InvalidRequest, TokenUnknown
-from fleet.models import example
-from fleet.registry import enrolment
-from fleet.registry.reports import CallHome
-from netboot.api.access import Token
-from netboot.api.metrics import CALL_HOME_PATH
-from netboot.api.problems import documented
+from fleet.base.frozen import example
+from fleet.machines.registry import enrolment
+from fleet.machines.registry.reports import CallHome
+from netboot.access import Token
+from netboot.metrics import CALL_HOME_PATH
+from netboot.problems import documented
 from netboot.services import Use, utc_now
+from standalone.base.errors import InvalidRequest, TokenUnknown
 
 router = APIRouter(tags=["machines"])
 

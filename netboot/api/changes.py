@@ -17,17 +17,18 @@ from catalogue.operation import Operation, Risk, refusal
 from catalogue.requests import Arguments, titles
 from catalogue.schemas import tool_schema
 from catalogue.submission import Submission, Submitted
-from fleet.audit import CHANGE_ID, REQUESTER_HEADER, AuditEntry, AuditReport, Requester
-from fleet.errors import InvalidRequest, MusterError
-from fleet.keys import Forbidden
-from fleet.messages import LANGUAGES, Text
-from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest, NamedLoss
-from fleet.redaction import Redactor
-from fleet.registry import audit, events
-from fleet.remote_text import sanitize
-from netboot.api.access import OPERATOR_KEY, Credentials, ForOperators, HasOwnKey
-from netboot.api.problems import documented
+from fleet.base.messages import LANGUAGES, Text
+from fleet.home.audit import CHANGE_ID, REQUESTER_HEADER, AuditReport, Requester
+from fleet.home.keys import Forbidden
+from fleet.machines.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest, NamedLoss
+from fleet.machines.operations.results import AuditEntry
+from fleet.machines.registry import audit, events
+from netboot.access import OPERATOR_KEY, Credentials, ForOperators, HasOwnKey
+from netboot.problems import documented
 from netboot.services import Services, Use
+from standalone.base.errors import InvalidRequest, MusterError
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 router = APIRouter(prefix="/api/v1", tags=["changes"], dependencies=[ForOperators])
 

@@ -5,13 +5,13 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, ConfigDict, Field
 
-from catalogue.subjects import alerts
-from fleet.conditions import current
-from fleet.conditions.model import Mute, Status
-from fleet.registry import mutes
-from netboot.api.access import ForOperators
+from catalogue.health import alerts
+from fleet.health import current
+from fleet.health.conditions import Mute, Status
+from fleet.health.stored import mutes
+from netboot.access import ForOperators
 from netboot.api.changes import By, submit
-from netboot.api.problems import documented
+from netboot.problems import documented
 from netboot.services import Use, utc_now
 
 router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])

@@ -11,7 +11,7 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
 from starlette.responses import HTMLResponse
 
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 PATH = "/docs"
 _TEMPLATES = Path(__file__).resolve().parent / "templates"

@@ -5,10 +5,11 @@ from datetime import UTC, datetime
 
 from pydantic import BaseModel
 
-from fleet.models import Machine, example
-from fleet.registry import approval, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.frozen import example
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.registry import approval, machines
+from fleet.machines.registry.database import Registry
 from netboot.first_boot.installer import enrolling
 
 

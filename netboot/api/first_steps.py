@@ -4,16 +4,18 @@ import socket
 
 from fastapi import APIRouter
 
-from fleet import rooms
-from fleet.backup import overview, page_restore
-from fleet.cluster import credentials, job_names, model_choices
-from fleet.first_steps import Progress, progress_of
-from fleet.host import control_node
-from fleet.host.addresses import is_real, own_addresses
-from fleet.registry import machines
-from fleet.settings import Settings
-from netboot.api.access import ForOperators
-from netboot.api.problems import documented
+from fleet.backups import overview, page_restore
+from fleet.base.host.addresses import is_real, own_addresses
+from fleet.cluster import credentials
+from fleet.cluster.jobs import names as job_names
+from fleet.health.first_steps import Progress, progress_of
+from fleet.home import control_node
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.models import choices
+from fleet.rooms import records as rooms
+from netboot.access import ForOperators
+from netboot.problems import documented
 from netboot.services import Use
 
 router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])
@@ -52,4 +54,4 @@ def show_first_steps(services: Use) -> Progress:
 def _has_only_first_model(settings: Settings) -> bool:
     """The flow `bootstrap-agent` starts a control node's small model, and saves no placement."""
     has_started = (credentials.folder_of(settings) / "bootstrap-model").exists()
-    return has_started and not (model_choices.last_order(settings) or model_choices.read(settings))
+    return has_started and not (choices.last_order(settings) or choices.read(settings))

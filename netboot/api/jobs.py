@@ -6,18 +6,18 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import PlainTextResponse
 
-from catalogue.subjects import own_host
-from clients.prefect.models import LogLine
-from fleet.models import Job
-from fleet.redaction import Redactor
-from fleet.registry import jobs, machines
-from fleet.states import JobState, MachineState
-from fleet.web.pages import link_next_page
-from netboot.api.access import ForOperators, Reader, job_for_reader
+from catalogue.home import own_host
+from clients.prefect.responses import LogLine
+from fleet.base.web.pages import link_next_page
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs, machines
+from fleet.machines.states import JobState, MachineState
+from netboot.access import ForOperators, Reader, job_for_reader
 from netboot.api.changes import By, submit
-from netboot.api.problems import NoRunYet, documented
 from netboot.dispatch import job_control
+from netboot.problems import NoRunYet, documented
 from netboot.services import REFERENCE, JobId, MachineFilter, Use, utc_now
+from standalone.base.redaction import Redactor
 
 router = APIRouter(prefix="/api/v1/jobs", tags=["jobs"])
 

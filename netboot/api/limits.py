@@ -6,11 +6,11 @@ from collections.abc import Callable
 import limits
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from fleet.errors import SetupFailed
-from fleet.web import boundary
-from netboot.api import problems
+from fleet.base.web import boundary
+from netboot import problems
 from netboot.api.counters import Counters
 from netboot.api.peers import source_of
+from standalone.base.errors import SetupFailed
 
 # Monitoring must keep working while the control node is flooded with requests.
 EXEMPT_PATHS = frozenset({"/healthz", "/readyz"})

@@ -7,22 +7,23 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import BaseModel, Field, StrictBool
 from starlette.responses import PlainTextResponse
 
-from catalogue.subjects import installations, members
-from catalogue.subjects import machines as records
-from fleet.careful import Setting
-from fleet.cluster import servers
-from fleet.hardware import Hardware
-from fleet.host.inventory_groups import with_inventory_groups
-from fleet.models import DiskSelector, Event, Grant, InstallStatus, Machine, example
-from fleet.names import RFC1123_LABEL
-from fleet.registry import approval, events, grants, installs, machines
-from fleet.states import MachineState
-from fleet.web.pages import link_next_page
-from netboot.api.access import ForOperators
+from catalogue.cluster import members
+from catalogue.machines import installations, records
+from fleet.base.frozen import example
+from fleet.base.names import RFC1123_LABEL
+from fleet.base.web.pages import link_next_page
+from fleet.machines.ansible.inventory_groups import with_inventory_groups
+from fleet.machines.careful import Setting
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.hardware import Hardware
+from fleet.machines.records import DiskSelector, Event, Grant, InstallStatus, Machine
+from fleet.machines.registry import approval, events, grants, installs, machines
+from fleet.machines.states import MachineState
+from netboot.access import ForOperators
 from netboot.api.changes import By, submit
 from netboot.api.enrol import Enrolment, enrolments
-from netboot.api.problems import documented
 from netboot.boot import log_files
+from netboot.problems import documented
 from netboot.services import REFERENCE, MachineReference, Use, utc_now
 
 router = APIRouter(prefix="/api/v1/machines", tags=["machines"], dependencies=[ForOperators])
@@ -41,7 +42,7 @@ class NewMachine(BaseModel, extra="forbid"):
 
     model_config = example(name="node-3")
 
-    # The pattern is only documented here. fleet.names checks the name, with a clearer error.
+    # The pattern is only documented here. fleet.base.names checks the name, with a clearer error.
     name: Annotated[
         str, Field(json_schema_extra={"pattern": f"^{RFC1123_LABEL.pattern}$", "maxLength": 63})
     ]
@@ -253,7 +254,7 @@ def retire_machine(
     is then 202, and its header `Location` leads to the audit entry, which gets the outcome.
     """
     found = show_machine(machine, services) if drain else None
-    if found and servers.LABEL in found.labels and found.state is not MachineState.RETIRED:
+    if found and LABEL in found.labels and found.state is not MachineState.RETIRED:
         submit(services, by, members.retire_machine, {"machine": found.name}, force=force)
         response.status_code = 202
         response.headers["Location"] = f"/api/v1/audit?change={by.change}"

@@ -5,15 +5,22 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, ConfigDict, Field
 
-from fleet.health.disk_history import DiskHistory
-from fleet.health.models import Delivery, FleetRow, History, MachineHealth, NotificationSetup
-from fleet.redaction import Redactor
-from fleet.registry import alerts, fleet_list, health, health_history, machines, smart_history
-from fleet.remote_text import sanitize
+from fleet.health.stored import alerts
+from fleet.machines.readings.disk_history import DiskHistory
+from fleet.machines.readings.records import (
+    Delivery,
+    FleetRow,
+    History,
+    MachineHealth,
+    NotificationSetup,
+)
+from fleet.machines.registry import fleet_list, health, health_history, machines, smart_history
 from monitor import delivery
-from netboot.api.access import ForOperators
-from netboot.api.problems import documented
+from netboot.access import ForOperators
+from netboot.problems import documented
 from netboot.services import MachineReference, Use, utc_now
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 router = APIRouter(prefix="/api/v1", tags=["monitoring"], dependencies=[ForOperators])
 

@@ -5,13 +5,14 @@ from typing import Annotated, Literal
 from fastapi import APIRouter
 from pydantic import BaseModel, Field
 
-from catalogue.subjects.installations import approve_installs
-from fleet.disk_choice import InstallRequest, NewPc
-from fleet.models import Machine, example
-from fleet.registry import approval
-from netboot.api.access import ForOperators
+from catalogue.machines.installations import approve_installs
+from fleet.base.frozen import example
+from fleet.machines.installation.disk_choice import InstallRequest, NewPc
+from fleet.machines.records import Machine
+from fleet.machines.registry import approval
+from netboot.access import ForOperators
 from netboot.api.changes import By, submit
-from netboot.api.problems import documented
+from netboot.problems import documented
 from netboot.services import Use, utc_now
 
 router = APIRouter(prefix="/api/v1/new-pcs", tags=["machines"], dependencies=[ForOperators])

@@ -7,8 +7,8 @@ from pydantic import BaseModel
 from sqlalchemy.exc import SQLAlchemyError
 from starlette.responses import Response
 
-from netboot.api.metrics import CONTENT_TYPE
-from netboot.api.problems import NotReady, documented
+from netboot.metrics import CONTENT_TYPE
+from netboot.problems import NotReady, documented
 from netboot.services import Use
 
 logger = logging.getLogger(__name__)

@@ -2,8 +2,8 @@
 
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from fleet import active
-from fleet.settings import Settings
+from fleet.home import active
+from fleet.home.settings import Settings
 from netboot.api.limits import BOOT_PREFIXES
 
 

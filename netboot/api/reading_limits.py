@@ -5,13 +5,13 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from pydantic import BaseModel, ConfigDict, Field
 
-from catalogue.subjects import alerts
-from fleet.health.limits import ALL, Limit
-from fleet.registry import limits
-from netboot.api.access import ForOperators
+from catalogue.health import alerts
+from fleet.machines.limits import ALL, Limit
+from fleet.machines.registry import limits
+from netboot.access import ForOperators
 from netboot.api.changes import By, submit
 from netboot.api.conditions import Name
-from netboot.api.problems import documented
+from netboot.problems import documented
 from netboot.services import Use
 
 router = APIRouter(prefix="/api/v1/limits", tags=["monitoring"], dependencies=[ForOperators])

@@ -3,10 +3,10 @@
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from fleet.host.screens import take_screenshot
-from fleet.registry import machines
-from netboot.api.access import ForOperators
-from netboot.api.problems import documented
+from fleet.machines.registry import machines
+from fleet.machines.screens import take_screenshot
+from netboot.access import ForOperators
+from netboot.problems import documented
 from netboot.services import MachineReference, Use
 
 router = APIRouter(tags=["machines"], dependencies=[ForOperators])

@@ -4,13 +4,13 @@ from typing import Annotated
 
 from fastapi import APIRouter, Body
 
-from catalogue.subjects import settings
-from fleet.editable import editing
-from fleet.editable.listing import listing
-from fleet.editable.models import Change, Difference, Edit, Proposal, Setting
-from netboot.api.access import ForOperators
+from catalogue.home import settings
+from catalogue.home.editable import editing
+from catalogue.home.editable.listing import listing
+from fleet.home.editable.views import Change, Difference, Edit, Proposal, Setting
+from netboot.access import ForOperators
 from netboot.api.changes import By, submit
-from netboot.api.problems import documented
+from netboot.problems import documented
 from netboot.services import Use
 
 router = APIRouter(prefix="/api/v1/settings", tags=["settings"], dependencies=[ForOperators])

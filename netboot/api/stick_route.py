@@ -9,9 +9,9 @@ from fastapi import APIRouter
 from starlette.background import BackgroundTask
 from starlette.responses import FileResponse
 
-from netboot.api.access import ForOperators
-from netboot.api.problems import documented
+from netboot.access import ForOperators
 from netboot.boot.seeding import ARCHIVE_RESPONSE
+from netboot.problems import documented
 from netboot.services import Use
 from netboot.stick import make_stick
 

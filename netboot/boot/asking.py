@@ -6,8 +6,8 @@ from urllib.parse import parse_qsl
 
 from pydantic import ValidationError
 
-from fleet.models import Frozen
-from fleet.registry.discovery import BootFacts
+from fleet.base.frozen import Frozen
+from fleet.machines.registry.discovery import BootFacts
 
 LONGEST_QUERY = 4096
 _MOST_FIELDS = 20

@@ -2,9 +2,9 @@
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from netboot.api.metrics import Metrics
 from netboot.boot import grub_route, script_route, start_route
 from netboot.boot.rendering import GRUB_LOCAL_BOOT, LOCAL_BOOT, script
+from netboot.metrics import Metrics
 
 PATHS = {
     start_route.PATH: LOCAL_BOOT,

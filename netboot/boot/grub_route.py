@@ -1,7 +1,7 @@
 """GET /boot/grub: what a UEFI PC does that has started shim and GRUB.
 
-GRUB's configuration (tasks/assets/grub.cfg) runs the answer, and then boots a local disk. No answer
-claims a boot grant or names a seed: the waiting system does that.
+GRUB's configuration (tasks/machines/assets/grub.cfg) runs the answer, and then boots a local disk.
+No answer claims a boot grant or names a seed: the waiting system does that.
 """
 
 import asyncio
@@ -12,8 +12,8 @@ from typing import Literal
 from fastapi import APIRouter, Request
 from starlette.responses import Response
 
-from fleet.boot import assets, kernel_options
-from fleet.registry import loaders
+from fleet.machines.installation import assets, kernel_options
+from fleet.machines.registry import loaders
 from netboot.boot import offers, script_route, seeding
 from netboot.boot.asking import System, grub_report_of
 from netboot.boot.documented import GRUB_ASKED, GRUB_SCRIPT

@@ -3,14 +3,14 @@
 from fastapi import APIRouter
 from pydantic import BaseModel
 
-from fleet.errors import MusterError
-from fleet.hardware import Hardware
-from fleet.models import example
-from fleet.registry import installs
-from netboot.api.access import Token
-from netboot.api.problems import documented
+from fleet.base.frozen import example
+from fleet.machines.hardware import Hardware
+from fleet.machines.registry import installs
+from netboot.access import Token
 from netboot.boot.seeding import INSPECTION_PATH
+from netboot.problems import documented
 from netboot.services import Use, utc_now
+from standalone.base.errors import MusterError
 
 router = APIRouter(tags=["boot"])
 

@@ -12,8 +12,8 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Path
 from starlette.responses import Response
 
-from netboot.api.problems import documented
 from netboot.boot.rendering import KEEP
+from netboot.problems import documented
 
 _SECTOR = 512
 # iPXE loads the program at 0x7c00, where a boot sector belongs too. The search therefore runs from

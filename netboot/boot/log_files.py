@@ -7,10 +7,10 @@ import os
 from datetime import datetime
 from pathlib import Path
 
-from fleet.models import Grant
-from fleet.redaction import Redactor
-from fleet.remote_text import sanitize
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Grant
+from standalone.base.redaction import Redactor
+from standalone.base.remote_text import sanitize
 
 LARGEST_LOG = 4 * 1024 * 1024
 LONGEST_LINE = 1000

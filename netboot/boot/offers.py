@@ -9,14 +9,14 @@ import re
 from collections.abc import Iterable, Set
 from pathlib import Path
 
-from fleet.boot import assets
-from fleet.host.atomic_files import atomic_write
-from fleet.host.worker_thread import WorkerThread
-from fleet.registry import loaders
-from fleet.registry.database import Registry
-from fleet.registry.loaders import Loader
-from fleet.settings import Settings
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.registry import loaders
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.loaders import Loader
 from netboot.services import utc_now
+from standalone.base.atomic_files import atomic_write
 
 logger = logging.getLogger(__name__)
 

@@ -6,9 +6,9 @@ from urllib.parse import urlsplit
 
 from starlette.responses import Response
 
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
-from netboot.seed.rendering import environment_of
+from fleet.home.settings import Settings
+from netboot.templating import environment_of
+from standalone.base.errors import SetupFailed
 
 MEDIA_TYPE = "text/plain; charset=utf-8"
 # Characters that are safe in a command of iPXE or GRUB: no `$` and nothing that ends the command.

@@ -7,14 +7,14 @@ from urllib.parse import parse_qsl
 from fastapi import APIRouter, Depends, Request
 from pydantic import BaseModel, Field, ValidationError
 
-from fleet.errors import InvalidRequest, MusterError
-from fleet.models import example
-from fleet.registry import installs
-from fleet.registry.installs import Phase
-from netboot.api.access import Token
-from netboot.api.problems import documented
+from fleet.base.frozen import example
+from fleet.machines.registry import installs
+from fleet.machines.registry.installs import Phase
+from netboot.access import Token
 from netboot.boot.seeding import REPORT_PATH
+from netboot.problems import documented
 from netboot.services import Use, utc_now
+from standalone.base.errors import InvalidRequest, MusterError
 
 router = APIRouter(tags=["boot"])
 

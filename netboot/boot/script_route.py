@@ -20,18 +20,18 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 from starlette.responses import Response
 
-from fleet.boot import assets, kernel_options
-from fleet.errors import MusterError
-from fleet.models import Grant, GrantKind, Machine
-from fleet.registry import events, grants, loaders
-from fleet.registry.grants import Claim
-from fleet.registry.tables import EventRow
+from fleet.machines.installation import assets, kernel_options
+from fleet.machines.records import Grant, GrantKind, Machine
+from fleet.machines.registry import events, grants, loaders
+from fleet.machines.registry.grants import Claim
+from fleet.machines.registry.tables import EventRow
 from netboot.boot import seeding
 from netboot.boot.asking import facts_of, linux_of
 from netboot.boot.documented import ASKED, SCRIPT
 from netboot.boot.installed_disk import signature_of
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render, script
 from netboot.services import Services, utc_now
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 

@@ -6,11 +6,11 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Path, Query, Request
 from starlette.responses import Response
 
-from fleet.errors import TokenUnknown
-from fleet.registry import seeds
-from netboot.api.problems import documented
+from fleet.machines.registry import seeds
 from netboot.boot import seeding
+from netboot.problems import documented
 from netboot.services import Use, utc_now
+from standalone.base.errors import TokenUnknown
 
 router = APIRouter(tags=["boot"])
 

@@ -10,15 +10,14 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
-from fleet.boot import assets, kernel_options
-from fleet.boot.assets import AssetsUnusable, Manifest
-from fleet.errors import SetupFailed
-from fleet.host.addresses import is_real
-from fleet.host.apt_sources import debian_sources, find_mirrors
-from fleet.host.checksums import sha256_of
-from fleet.models import DiskSelector, Grant, GrantKind, Machine
-from fleet.registry.seeds import Fetched
-from fleet.settings import Settings
+from fleet.base.checksums import sha256_of
+from fleet.base.host.addresses import is_real
+from fleet.home.apt.sources import debian_sources, find_mirrors
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets, kernel_options
+from fleet.machines.installation.assets import AssetsUnusable, Manifest
+from fleet.machines.records import DiskSelector, Grant, GrantKind, Machine
+from fleet.machines.registry.seeds import Fetched
 from netboot.boot.installed_disk import signature_of
 from netboot.boot.rendering import boot_base
 from netboot.first_boot.installer import machines_url, operator_keys, own_certificate
@@ -28,6 +27,7 @@ from netboot.seed.overlay import HOME, render_inspection_seed, render_seed, rend
 from netboot.seed.preseed import kernel_arguments, render_preseed
 from netboot.seed.values import InspectionValues, ReportValues, SeedValues
 from netboot.seed.waiting import WaitingValues, waiting_files
+from standalone.base.errors import SetupFailed
 
 REPORT_PATH = "/api/v1/installs/report"
 INSPECTION_PATH = "/api/v1/installs/inspection"

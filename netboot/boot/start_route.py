@@ -5,10 +5,10 @@ import logging
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from fleet.errors import SetupFailed
 from netboot.boot.documented import SCRIPT
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render, script
 from netboot.services import Use
+from standalone.base.errors import SetupFailed
 
 logger = logging.getLogger(__name__)
 

@@ -16,14 +16,14 @@ from urllib.parse import urlsplit
 
 from sqlalchemy.exc import SQLAlchemyError
 
-from fleet.errors import SetupFailed
-from fleet.host.namespaces import open_datagram_socket, parse_namespace_bind
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Grant
-from fleet.registry import installs
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.host.namespaces import open_datagram_socket, parse_namespace_bind
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.settings import Settings
+from fleet.machines.records import Grant
+from fleet.machines.registry import installs
+from fleet.machines.registry.database import Registry
 from netboot.boot.log_files import append, log_path, readable
+from standalone.base.errors import SetupFailed
 
 logger = logging.getLogger(__name__)
 

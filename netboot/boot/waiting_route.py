@@ -13,17 +13,17 @@ from pydantic import ValidationError
 from sqlalchemy.orm import Session
 from starlette.responses import PlainTextResponse, Response
 
-from fleet import firmware_setup
-from fleet.errors import InvalidRequest, MusterError
-from fleet.hardware import Hardware
-from fleet.models import Grant, GrantKind, Machine
-from fleet.registry import events, grants, installs, seeds, waiting
-from fleet.registry.discovery import BootFacts
-from netboot.api.problems import documented
+from fleet.machines import firmware_setup
+from fleet.machines.hardware import Hardware
+from fleet.machines.records import Grant, GrantKind, Machine
+from fleet.machines.registry import events, grants, installs, seeds, waiting
+from fleet.machines.registry.discovery import BootFacts
 from netboot.boot import seeding, waiting_screen
 from netboot.boot.inspection_route import Inspection
+from netboot.problems import documented
 from netboot.seed.waiting import WAITING_PATH
 from netboot.services import Services, Use, utc_now
+from standalone.base.errors import InvalidRequest, MusterError
 
 router = APIRouter(tags=["boot"])
 

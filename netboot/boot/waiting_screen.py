@@ -3,10 +3,10 @@
 import textwrap
 from collections.abc import Sequence
 
-from fleet import firmware_setup
-from fleet.messages import Text
-from fleet.models import Machine
-from fleet.states import MachineState
+from fleet.base.messages import Text
+from fleet.machines import firmware_setup
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 
 _APPROVE = (
     "To install Debian on it, approve it in Mission Control, or run:\n"

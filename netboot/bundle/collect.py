@@ -5,13 +5,13 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime
 
-from fleet.backup.contents import refuse_unfinished_restore
-from fleet.errors import MusterError, SetupFailed, UnknownMachine
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import Settings
+from fleet.backups.contents import refuse_unfinished_restore
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry, open_registry
 from netboot.bundle import parts, private, probe
 from netboot.bundle.pseudonyms import Pseudonyms
 from netboot.doctor.observe import find_machine, normal_mac
+from standalone.base.errors import MusterError, SetupFailed, UnknownMachine
 
 _Filter = Callable[[Pseudonyms, str], str]
 _FIELDS, _LOG, _PROSE = Pseudonyms.fields, Pseudonyms.log, Pseudonyms.prose

@@ -11,20 +11,20 @@ from typing import Literal, get_origin
 
 from sqlalchemy.orm import Session
 
-from fleet.boot import assets
 from fleet.cluster import credentials
-from fleet.conditions import current
-from fleet.configuration.product import COMMAND, IS_INSTALLED, version
-from fleet.errors import SetupFailed
-from fleet.host import privileges
-from fleet.models import Machine
-from fleet.registry import events, grants, installs, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.state.survey import damaged_files, empty_files
+from fleet.health import current
+from fleet.home import privileges
+from fleet.home.settings import Settings
+from fleet.home.state.survey import damaged_files, empty_files
+from fleet.machines.installation import assets
+from fleet.machines.records import Machine
+from fleet.machines.registry import events, grants, installs, machines
+from fleet.machines.registry.database import Registry
 from netboot.boot import log_files
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose, diagnose_host
+from standalone.base.errors import SetupFailed
+from standalone.base.product import COMMAND, IS_INSTALLED, version
 
 Lines = Iterator[str]
 

@@ -14,15 +14,15 @@ from urllib.parse import urlsplit
 from pydantic import SecretStr
 from sqlalchemy.orm import Session
 
-from fleet.cluster import job_names
-from fleet.cluster.servers import LABEL
-from fleet.configuration import written
-from fleet.configuration.product import PRODUCT
-from fleet.configuration.secrets import forms_of
-from fleet.keys import Keyring
-from fleet.registry import installs, machines
-from fleet.settings import Settings
+from fleet.base import written
+from fleet.cluster.jobs import names as job_names
+from fleet.home.ansible_secrets import forms_of
+from fleet.home.keys import Keyring
+from fleet.home.settings import Settings
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry import installs, machines
 from netboot.bundle.pseudonyms import WORD
+from standalone.base.product import PRODUCT
 
 Names = Iterator[tuple[str, str | None]]
 

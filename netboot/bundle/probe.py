@@ -4,9 +4,9 @@ import re
 from pathlib import Path
 
 from clients.ssh.shell import Shell
-from fleet.errors import SetupFailed
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import SetupFailed
 
 _SMART = re.compile(
     r"(Device|Device Model|Model \w+|Vendor|Product|Revision|Firmware Version|.* Capacity|Missing"

@@ -7,7 +7,7 @@ from contextlib import suppress
 from functools import partial
 from ipaddress import IPv6Address, ip_address
 
-from fleet.redaction import Redactor
+from standalone.base.redaction import Redactor
 
 WORD = r"[^\W_]+"
 _ALONE = r"(?<![^\W_])(?:{})(?![^\W_])"

@@ -6,11 +6,11 @@ The API and the command line both use this module.
 from datetime import UTC, datetime, timedelta
 
 from clients.prefect.client import Prefect
-from fleet.errors import IllegalTransition
-from fleet.models import Job
-from fleet.registry import jobs
-from fleet.registry.database import Registry
-from fleet.states import JobState
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState
+from standalone.base.errors import IllegalTransition
 
 _LATE = timedelta(hours=1)
 

@@ -14,13 +14,13 @@ from datetime import UTC, datetime
 
 from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
-from clients.prefect.models import MACHINE_TAG, FlowRun
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Job
-from fleet.registry import jobs
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.states import JobState
+from clients.prefect.responses import MACHINE_TAG, FlowRun
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState
 from netboot.dispatch import job_control, unsubmitted
 
 logger = logging.getLogger(__name__)

@@ -20,18 +20,19 @@ from clients.prefect import failures
 from clients.prefect.client import Prefect
 from clients.prefect.environment import results_dir
 from clients.prefect.failures import can_begin_again, never_began
-from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
-from fleet import todo
-from fleet.host import locks, processes
-from fleet.host.atomic_files import atomic_write
-from fleet.host.worker_thread import WorkerThread
-from fleet.models import Job
-from fleet.registry import jobs, machines, provisioning, reboots
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.state.reading import warn_once
-from fleet.states import JobState, MachineState
+from clients.prefect.responses import FAILED_STATES, FINAL_STATES, FlowRun, RunState
+from fleet.base.processes import marked
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.home.state.reading import warn_once
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs, machines, provisioning, reboots
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState, MachineState
 from netboot.dispatch import job_control, unsubmitted
+from standalone.base import locks
+from standalone.base.atomic_files import atomic_write
 
 logger = logging.getLogger(__name__)
 
@@ -185,8 +186,8 @@ class Reconciler(WorkerThread):
             # Check the state again: a run reports its end to Prefect before it releases its lock.
             if state is None or not self._is_still(run):
                 continue
-            left = processes.marked(processes.RUN_MARK, run.id)
-            ended = processes.end(left, grace=_ENDING_SECONDS)
+            left = marked.marked(marked.RUN_MARK, run.id)
+            ended = marked.end(left, grace=_ENDING_SECONDS)
             logger.warning("run %s is lost (%d processes ended): %s", run.name, ended, state)
             # Its flows lived in the same process, and no other pass would look at them.
             self._orchestrator.settle_children(run.id, state, LOST)
@@ -217,10 +218,10 @@ class Reconciler(WorkerThread):
                 # Kill a cancelled flow at once, or it would report itself as crashed; the next pass
                 # finds it lost and marks it cancelled.
                 silenced = run.state_type == "CANCELLING"
-                left = processes.marked(processes.PREFECT_RUN_MARK, run.id)
-                ended = processes.end(left, grace=_ENDING_SECONDS, at_once=silenced)
-                left = processes.marked(processes.RUN_MARK, run.id)
-                ended += processes.end(left, grace=_ENDING_SECONDS)
+                left = marked.marked(marked.PREFECT_RUN_MARK, run.id)
+                ended = marked.end(left, grace=_ENDING_SECONDS, at_once=silenced)
+                left = marked.marked(marked.RUN_MARK, run.id)
+                ended += marked.end(left, grace=_ENDING_SECONDS)
                 logger.warning("run %s is %s: %d processes ended", run.name, run.state_type, ended)
 
     def _cancel_needless(self) -> None:

@@ -2,9 +2,9 @@
 
 from datetime import datetime
 
-from fleet import todo
-from fleet.models import Job
-from fleet.settings import Settings
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
 
 FLOW = "handle-call-home"
 

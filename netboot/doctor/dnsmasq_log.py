@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 
-from netboot.doctor.model import Lease, Transfer
+from netboot.doctor.observations import Lease, Transfer
 
 _LINE = re.compile(r"(?P<stamp>\w{3} [ \d]\d \d\d:\d\d:\d\d) dnsmasq-(?P<part>dhcp|tftp)\S*: ")
 # What dnsmasq serves, at its start, and what it answers.

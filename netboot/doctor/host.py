@@ -1,6 +1,6 @@
 """Diagnostic rules for problems on this host that affect every PC. Pure."""
 
-from netboot.doctor.model import Case, Finding, blocks, warns
+from netboot.doctor.observations import Case, Finding, blocks, warns
 
 
 def api_down(case: Case) -> Finding | None:

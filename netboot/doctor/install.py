@@ -2,11 +2,11 @@
 
 from datetime import timedelta
 
-from fleet.boot.firmware import package_for
-from fleet.models import Event, GrantKind
-from fleet.registry.waiting import is_waiting
-from fleet.states import MachineState
-from netboot.doctor.model import Case, Finding, blocks, warns
+from fleet.machines.installation.firmware import package_for
+from fleet.machines.records import Event, GrantKind
+from fleet.machines.registry.waiting import is_waiting
+from fleet.machines.states import MachineState
+from netboot.doctor.observations import Case, Finding, blocks, warns
 
 _ERRORS = 400
 _SERVER_ERRORS = 500

@@ -10,7 +10,7 @@ from datetime import datetime
 
 from pydantic import BaseModel, ConfigDict, ValidationError
 
-from netboot.doctor.model import Request
+from netboot.doctor.observations import Request
 
 _FAILED = re.compile(r"[45]\d\d")
 

@@ -11,18 +11,18 @@ from sqlalchemy.exc import SQLAlchemyError
 from sqlalchemy.orm import Session
 
 from clients.dhcp_probe import servers_on
-from fleet.boot import assets
-from fleet.boot.firmware import PACKAGES
-from fleet.errors import MusterError
-from fleet.host.addresses import own_addresses
-from fleet.host.apt_sources import find_mirrors
-from fleet.models import Machine
-from fleet.pki import authority
-from fleet.registry import events, grant_rules, grants, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.host.addresses import own_addresses
+from fleet.home.apt.sources import find_mirrors
+from fleet.home.pki import authority
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.installation.firmware import PACKAGES
+from fleet.machines.records import Machine
+from fleet.machines.registry import events, grant_rules, grants, machines
+from fleet.machines.registry.database import Registry
 from netboot.doctor import dnsmasq_log, nginx_log
-from netboot.doctor.model import Case, Host, Request
+from netboot.doctor.observations import Case, Host, Request
+from standalone.base.errors import MusterError
 
 # Older log lines are ignored: people diagnose a PC soon after it failed to boot.
 WINDOW = timedelta(hours=2)

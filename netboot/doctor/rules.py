@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 
 from netboot.doctor import host, install, secure_boot, wire
-from netboot.doctor.model import Case, Finding, Host, Severity
+from netboot.doctor.observations import Case, Finding, Host, Severity
 
 Rule = Callable[[Case], Finding | None]
 

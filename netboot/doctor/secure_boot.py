@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from netboot.doctor.model import Case, Finding, Severity, blocks
+from netboot.doctor.observations import Case, Finding, Severity, blocks
 
 SHIM, GRUB = "bootnetx64.efi", "grubx64.efi"
 _NEEDED = (SHIM, GRUB, "amd64/grub/grub.cfg")

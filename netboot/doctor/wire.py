@@ -2,9 +2,9 @@
 
 from datetime import timedelta
 
-from fleet.states import MachineState
+from fleet.machines.states import MachineState
 from netboot.doctor import secure_boot
-from netboot.doctor.model import Case, Finding, blocks
+from netboot.doctor.observations import Case, Finding, blocks
 
 # Architectures that Debian 13 amd64 can boot (RFC 4578 and IANA's "Processor Architecture Types").
 BIOS, UEFI_X64, UEFI_X64_OLD, HTTP_X64 = 0, 7, 9, 16

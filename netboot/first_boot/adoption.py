@@ -6,9 +6,9 @@ from collections.abc import Mapping
 from fnmatch import fnmatchcase
 from pathlib import Path, PurePosixPath
 
-from fleet.errors import SetupFailed
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 from netboot.first_boot.installer import system_check
+from standalone.base.errors import SetupFailed
 
 ADMIN = "muster"
 _TEMPLATES = Path(__file__).resolve().parent / "templates"

@@ -14,10 +14,10 @@ from functools import partial
 from pathlib import Path, PurePosixPath
 from urllib.parse import urlsplit
 
-from fleet.errors import SetupFailed
-from fleet.pki.authority import authority_of
-from fleet.settings import Settings
-from netboot.seed.rendering import environment_of
+from fleet.home.pki.authority import authority_of
+from fleet.home.settings import Settings
+from netboot.templating import environment_of
+from standalone.base.errors import SetupFailed
 
 UNIT_NAME = "muster-first-boot.service"
 SCRIPT_PATH = "/usr/local/lib/muster/muster_first_boot.py"

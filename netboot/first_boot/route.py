@@ -3,8 +3,8 @@
 from fastapi import APIRouter
 from starlette.responses import Response
 
-from netboot.api.problems import documented
 from netboot.first_boot.installer import INSTALL_PATH, installer
+from netboot.problems import documented
 from netboot.services import Use
 
 router = APIRouter(tags=["machines"])

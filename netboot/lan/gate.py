@@ -7,10 +7,10 @@ from starlette.responses import FileResponse
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from fleet.boot import assets
-from fleet.settings import Settings
-from fleet.web.boundary import Boundary
-from netboot.api import problems
+from fleet.base.web.boundary import Boundary
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from netboot import problems
 
 _FILES = ("/assets/", "/debian/")
 _API = ("/boot/", "/api/", "/first-boot/")

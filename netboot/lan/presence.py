@@ -7,18 +7,18 @@ from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from clients.prefect.client import Prefect
-from fleet.errors import MusterError
-from fleet.host.addresses import own_addresses
-from fleet.host.atomic_files import atomic_write
-from fleet.host.network_cards import Card
-from fleet.host.worker_thread import WorkerThread
-from fleet.own_names import OwnNames, mdns_cards, mdns_choices, own_names, record_mdns_name
-from fleet.pki.authority import authority_of, ensure, server_names
-from fleet.pki.page import ensure_page
-from fleet.settings import Settings
+from fleet.base.host.addresses import own_addresses
+from fleet.base.host.network_cards import Card
+from fleet.base.processes.worker_thread import WorkerThread
+from fleet.home.own_names import OwnNames, mdns_cards, mdns_choices, own_names, record_mdns_name
+from fleet.home.pki.authority import authority_of, ensure, server_names
+from fleet.home.pki.page import ensure_page
+from fleet.home.settings import Settings
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import MusterError
 
 if TYPE_CHECKING:
-    from clients.mdns_names import Announcer
+    from standalone.member.mdns_names import Announcer
 
 logger = logging.getLogger(__name__)
 
@@ -46,7 +46,7 @@ class Presence(WorkerThread):
             self._withdraw()
         if card is None:
             return
-        from clients.mdns_names import Announcer  # noqa: PLC0415 - only needed on a LAN
+        from standalone.member.mdns_names import Announcer  # noqa: PLC0415 - only needed on a LAN
 
         name = None
         try:

@@ -11,12 +11,12 @@ from datetime import UTC, datetime
 import uvicorn
 from starlette.types import ASGIApp
 
-from fleet import lan
-from fleet.host.listening import listen
-from fleet.host.network_cards import Card, read_cards
-from fleet.pki.authority import RENEW_BEFORE, authority_of, ensure, read_facts, server_names
-from fleet.settings import Settings
-from fleet.web.server import Server
+from fleet.base.host.listening import listen
+from fleet.base.host.network_cards import Card, read_cards
+from fleet.base.web.server import Server
+from fleet.home import lan
+from fleet.home.pki.authority import RENEW_BEFORE, authority_of, ensure, read_facts, server_names
+from fleet.home.settings import Settings
 from netboot.lan.gate import Gate
 
 logger = logging.getLogger(__name__)

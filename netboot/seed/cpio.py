@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import PurePosixPath
 
-from fleet.boot import cpio
-from fleet.boot.cpio import Entry
+from fleet.machines.installation import cpio
+from fleet.machines.installation.cpio import Entry
 
 _PADDING = 512
 

@@ -8,8 +8,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from posixpath import dirname
 
-from fleet.boot.assets import BASE_SYSTEM, MANIFEST, Manifest
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import BASE_SYSTEM, MANIFEST, Manifest
 from netboot.seed.cpio import CpioFile
 from netboot.seed.overlay import (
     CONFIRMATION,
@@ -28,7 +28,7 @@ START_SCRIPT = "/usr/lib/debian-installer-startup.d/S05muster"
 DEBIAN_SOURCES = f"{HOME}/debian.sources"
 # On the installed system, where the first boot's unit expects them.
 SOURCE, BOOT_FILES = "/usr/local/src/muster", "/var/lib/muster-setup/boot-files.tar"
-ENABLE = "cli/console/enable.sh"
+ENABLE = "standalone/first_boot/enable.sh"
 """The script in the source that enables that unit."""
 # Of 2 GB, the firmware, the kernel and built-in graphics keep up to a fifth.
 _LEAST_KILOBYTES = 1_600_000

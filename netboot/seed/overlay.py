@@ -9,10 +9,10 @@ import json
 from collections.abc import Sequence
 from posixpath import dirname
 
-from fleet.boot import firmware, kernel_options
-from fleet.firmware_setup import BOOT_MENU_FAILED
-from fleet.host.apt_sources import AptSource
-from fleet.models import SMALLEST_DISK, TOO_SMALL
+from fleet.home.apt.sources import AptSource
+from fleet.machines.firmware_setup import BOOT_MENU_FAILED
+from fleet.machines.installation import firmware, kernel_options
+from fleet.machines.records import SMALLEST_DISK, TOO_SMALL
 from netboot.first_boot.installer import UNIT_NAME, RenderedFile, first_boot_files
 from netboot.seed.cpio import CpioFile, write_cpio, write_tar
 from netboot.seed.preseed import render_preseed, render_wipe_answers

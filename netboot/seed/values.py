@@ -14,10 +14,10 @@ from pathlib import PurePosixPath
 from typing import Literal
 from urllib.parse import urlsplit
 
-from fleet.boot import kernel_options
-from fleet.boot.assets import BASE_SYSTEM
-from fleet.errors import InvalidRequest
-from fleet.names import check_name
+from fleet.base.names import check_name
+from fleet.machines.installation import kernel_options
+from fleet.machines.installation.assets import BASE_SYSTEM
+from standalone.base.errors import InvalidRequest
 
 SelectorKind = Literal["serial", "id", "smallest"]
 Firmware = Literal["bios", "uefi"]

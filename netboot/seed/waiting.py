@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from urllib.parse import urlsplit
 
-from fleet.registry.waiting import ASK_EVERY
+from fleet.machines.registry.waiting import ASK_EVERY
 from netboot.seed.cpio import CpioFile
 from netboot.seed.overlay import HOME, LANGUAGE_HOOK
 from netboot.seed.rendering import render

@@ -1,1 +1,1 @@
-"""Changes to a running machine: commands, packages and power."""
+"""Install, configure, wake and switch off machines."""

@@ -4,9 +4,9 @@ import json
 from typing import Literal
 
 from clients.ssh.shell import Shell
-from fleet.errors import HostKeysChanged, InvalidRequest, Unreachable
-from fleet.operations.power import is_switched_off
-from fleet.remote_text import sanitize
+from fleet.machines.operations.power import is_switched_off
+from standalone.base.errors import HostKeysChanged, InvalidRequest, Unreachable
+from standalone.base.remote_text import sanitize
 
 _LOGIND = ("org.freedesktop.login1", "/org/freedesktop/login1", "org.freedesktop.login1.Manager")
 _INHIBITORS = ("busctl", "--json=short", "call", *_LOGIND, "ListInhibitors")

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 from typing import TypeVar
 
-from fleet.errors import MusterError
-from fleet.host import polling
+from standalone.base import polling
+from standalone.base.errors import MusterError
 
 T = TypeVar("T")
 

@@ -10,11 +10,11 @@ from ipaddress import IPv4Interface, ip_address
 import psutil
 
 from clients.ssh.shell import Shell
-from fleet.errors import InvalidRequest, MusterError, SetupFailed
-from fleet.host.namespaces import parse_namespace_bind, run_in_namespace
-from fleet.models import Machine
-from fleet.operations.power import magic_packet
-from fleet.settings import Settings
+from fleet.base.host.namespaces import parse_namespace_bind, run_in_namespace
+from fleet.home.settings import Settings
+from fleet.machines.operations.power import magic_packet
+from fleet.machines.records import Machine
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 from tasks.machines import systemd
 from tasks.machines.waiting import wait_until
 

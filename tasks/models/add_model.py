@@ -6,14 +6,14 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from clients import hub_gguf
-from fleet.cluster.model_fit import gigabytes
-from fleet.errors import InvalidRequest
-from fleet.host.checksums import sha256_of
-from fleet.host.locks import exclusively
-from fleet.settings import Settings
-from tasks.cache import Progress, writing
-from tasks.models.file_download import download_file
-from tasks.models.model import NAME, Model, PinnedFile
+from fleet.base.checksums import sha256_of
+from fleet.home.settings import Settings
+from fleet.models.fit import gigabytes
+from standalone.base.errors import InvalidRequest
+from standalone.base.locks import exclusively
+from tasks.base.cache import Progress, writing
+from tasks.base.file_download import download_file
+from tasks.models.description import NAME, Model, PinnedFile
 from tasks.models.model_files import locate
 from tasks.models.own_models import inspect, remember
 

@@ -5,8 +5,8 @@ configured. A Muster home created by such a version keeps this rule until its ow
 """
 
 from clients.model_hub import is_offline
-from fleet.settings import Settings
-from tasks.pip_download import is_managed
+from fleet.home.settings import Settings
+from tasks.base.pip_download import is_managed
 
 _MARKER = "hub-downloads"
 _SIGNS_OF_USE = ("expert.json", "prefect/prefect.db")

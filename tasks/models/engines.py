@@ -1,9 +1,10 @@
 """Which llama.cpp a machine can get, by its architecture and its graphics cards. Pure."""
 
-from fleet.cluster.model_fit import architecture_of
-from fleet.graphics import cards_of
-from fleet.models import Frozen, Machine
-from tasks.llama_cpp.toolchain import FOR_CARDS, Level
+from fleet.base.frozen import Frozen
+from fleet.machines.records import Machine
+from fleet.models.fit import architecture_of
+from fleet.models.graphics import cards_of
+from tasks.models.toolchain import FOR_CARDS, Level
 
 _LEVELS: tuple[Level, ...] = ("x86-64", "x86-64-v2", "x86-64-v3", "x86-64-v3")
 

@@ -12,7 +12,9 @@ from pathlib import Path
 
 from clients import model_hub
 from clients.model_hub import HubFile
-from fleet.embedder_store import (
+from fleet.base.checksums import sha256_of
+from fleet.home.settings import Settings
+from fleet.models.embedder_store import (
     DIMENSION,
     FOLDER,
     GRAPH,
@@ -23,9 +25,7 @@ from fleet.embedder_store import (
     is_intact,
     put_in_place,
 )
-from fleet.host.checksums import sha256_of
-from fleet.settings import Settings
-from tasks.cache import writing
+from tasks.base.cache import writing
 
 SOURCES = {
     # The ONNX export of Hugging Face's Transformers.js; `check` compares it with the original.

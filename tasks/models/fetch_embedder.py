@@ -13,9 +13,9 @@ from pathlib import Path
 
 import httpx
 
-from fleet import embedder_store as store
-from fleet.errors import DeadlineExceeded, InvalidRequest, SetupFailed
-from fleet.host.checksums import receive
+from fleet.base.checksums import receive
+from fleet.models import embedder_store as store
+from standalone.base.errors import DeadlineExceeded, InvalidRequest, SetupFailed
 
 DEADLINE_SECONDS = 900.0
 _READ_TIMEOUT = 30.0

@@ -9,8 +9,8 @@ import struct
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from fleet.errors import InvalidRequest
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.errors import InvalidRequest
 
 Read = Callable[[int], bytes]
 """Returns the requested number of bytes, or fewer at the end of the file."""

@@ -1,6 +1,6 @@
-"""Alias of `python -m tasks.llama_cpp.llama_serve`."""
+"""Alias of `python -m standalone.member.llama_serve`."""
 
-from tasks.llama_cpp.llama_serve import main
+from standalone.member.llama_serve import main
 
 if __name__ == "__main__":
     raise SystemExit(main())

@@ -6,12 +6,12 @@ from collections.abc import Iterable
 
 import psutil
 
-from fleet.cluster.model_fit import SPARE_MEMORY, gigabytes
-from fleet.model_sizes import DECIDES_FROM, billions_in
-from fleet.models import Frozen
-from tasks.llama_cpp.toolchain import cpu_level, read_cpu_flags
+from fleet.base.frozen import Frozen
+from fleet.models.fit import SPARE_MEMORY, gigabytes
+from fleet.models.sizes import DECIDES_FROM, billions_in
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, call_seconds, fits_card
+from tasks.models.toolchain import cpu_level, read_cpu_flags
 
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})

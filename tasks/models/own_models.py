@@ -9,20 +9,20 @@ import yaml
 from pydantic import ValidationError, field_validator
 
 from clients.model_hub import Location, is_offline
-from fleet.cluster.model_fit import gigabytes
-from fleet.cluster.model_list import own_path
-from fleet.configuration.written import read_written, read_yaml, yaml_line
-from fleet.errors import SetupFailed
-from fleet.host.atomic_files import atomic_write
-from fleet.host.locks import exclusively
-from fleet.local_expert import ModelOffer, read_choice
-from fleet.models import Frozen
-from fleet.settings import Settings
-from fleet.state.formats import YAML_END, YAML_START
-from fleet.state.reading import warn_if_empty
-from tasks.cache import Progress
+from fleet.base.frozen import Frozen
+from fleet.base.written import read_written, read_yaml, yaml_line
+from fleet.home.settings import Settings
+from fleet.home.state.formats import YAML_END, YAML_START
+from fleet.home.state.reading import warn_if_empty
+from fleet.models.fit import gigabytes
+from fleet.models.listing import own_path
+from fleet.models.local_expert import ModelOffer, read_choice
+from standalone.base.atomic_files import atomic_write
+from standalone.base.errors import SetupFailed
+from standalone.base.locks import exclusively
+from tasks.base.cache import Progress
+from tasks.base.file_download import beginning
 from tasks.models.download_policy import why_not_automatic
-from tasks.models.file_download import beginning
 from tasks.models.gguf_header import Header, read_header
 from tasks.models.model_choice import Choice, Host, advise, choose, fits, read_host
 from tasks.models.model_files import (

@@ -3,15 +3,16 @@
 from collections.abc import Iterable, Mapping, Sequence
 from types import MappingProxyType
 
-from fleet.cluster.model_fit import free_memory, gigabytes, largest_file, misfit
-from fleet.cluster.model_trials import Trial, measured
-from fleet.hardware import Hardware
-from fleet.models import Frozen, Machine
-from tasks.llama_cpp.toolchain import Level
+from fleet.base.frozen import Frozen
+from fleet.machines.hardware import Hardware
+from fleet.machines.records import Machine
+from fleet.models.fit import free_memory, gigabytes, largest_file, misfit
+from fleet.models.trials import Trial, measured
 from tasks.models.engines import Supply, level_of, needs_ssse3_build
 from tasks.models.model_choice import choose
 from tasks.models.model_files import Model
 from tasks.models.speed import Host, Speed, call_seconds
+from tasks.models.toolchain import Level
 
 _X86_BUILDS = Supply()
 # The share of a machine's memory that a model may have.

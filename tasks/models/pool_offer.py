@@ -2,7 +2,7 @@
 
 import math
 
-from fleet.cluster.model_offer import Holder, Offer
+from fleet.models.offer import Holder, Offer
 from tasks.models.pooling import Pool, Site
 from tasks.models.speed import start_seconds
 

@@ -7,14 +7,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from fleet.cluster.model_fit import SPARE_MEMORY, free_memory, gigabytes, largest_file, memory_limit
-from fleet.cluster.model_trials import Trial
-from fleet.errors import InvalidRequest
-from fleet.hardware import Hardware
-from fleet.models import Frozen, Machine
+from fleet.base.frozen import Frozen
+from fleet.machines.hardware import Hardware
+from fleet.machines.records import Machine
+from fleet.models.fit import SPARE_MEMORY, free_memory, gigabytes, largest_file, memory_limit
+from fleet.models.trials import Trial
+from standalone.base.errors import InvalidRequest
 from tasks.models import speed
+from tasks.models.description import Model
 from tasks.models.engines import Supply, level_of
-from tasks.models.model import Model
 from tasks.models.model_choice import fits, is_free, is_rated, longest_call
 from tasks.models.placement import QUICK, Place, host_of, measured_speed, place
 from tasks.models.speed import Host, Speed

@@ -7,8 +7,8 @@ Nomad does not start while a host volume is missing.
 import shutil
 from pathlib import Path
 
-from fleet.settings import Settings
-from tasks.cache import writing
+from fleet.home.settings import Settings
+from tasks.base.cache import writing
 
 _PATTERNS = (
     "openai/whisper-*/*.json",

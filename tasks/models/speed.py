@@ -8,10 +8,10 @@ from collections.abc import Mapping, Sequence
 
 from pydantic import Field
 
-from fleet.model_sizes import PLANNER_TURN, TOOL_TURN
-from fleet.models import Frozen
-from tasks.llama_cpp.toolchain import Kind, Level, cpu_kind
+from fleet.base.frozen import Frozen
+from fleet.models.sizes import PLANNER_TURN, TOOL_TURN
 from tasks.models.model_files import Model
+from tasks.models.toolchain import Kind, Level, cpu_kind
 
 # In bytes a second, for machines that did not measure it: DDR2, DDR3, DDR4.
 _BANDWIDTH: Mapping[Level, float] = {

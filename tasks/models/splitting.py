@@ -8,9 +8,10 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from types import MappingProxyType
 
-from fleet.cluster.model_fit import free_memory, gigabytes
-from fleet.errors import InvalidRequest
-from fleet.models import Frozen, Machine
+from fleet.base.frozen import Frozen
+from fleet.machines.records import Machine
+from fleet.models.fit import free_memory, gigabytes
+from standalone.base.errors import InvalidRequest
 from tasks.models.engines import Supply
 from tasks.models.model_files import Model
 

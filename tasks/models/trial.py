@@ -8,11 +8,11 @@ from typing import Any, Literal, NamedTuple
 
 import httpx
 
-from fleet.cluster.model_trials import Verdict
-from fleet.host import progress
-from fleet.model_sizes import ANSWERS_FROM, DECIDES_FROM, billions_in, is_planner
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
+from fleet.base.frozen import Frozen
+from fleet.models.sizes import ANSWERS_FROM, DECIDES_FROM, billions_in, is_planner
+from fleet.models.trials import Verdict
+from standalone.base import progress
+from standalone.base.remote_text import sanitize
 
 Lane = Literal["grammar", "tools"]
 

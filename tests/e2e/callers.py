@@ -8,10 +8,10 @@ import uuid
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from fleet.errors import SetupFailed
-from fleet.host.namespaces import connect
-from fleet.settings import Settings
+from fleet.base.host.namespaces import connect
+from fleet.home.settings import Settings
 from lab.addresses import lab_names, lab_subnet
+from standalone.base.errors import SetupFailed
 
 _ACCEPTED = 202
 _TIMEOUT = 10.0

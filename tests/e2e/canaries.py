@@ -15,7 +15,7 @@ from urllib.parse import quote
 import httpx
 from sqlalchemy import MetaData, create_engine, select
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 _LOOK_SECONDS = 0.05
 # A process has its final command line soon after its first: fork, then exec.

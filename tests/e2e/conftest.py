@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import forget_settings, free_port
 from tests.support.browser import browser_page
 from tests.support.laboratory import require_laboratory

@@ -12,9 +12,9 @@ import httpx
 import psutil
 from pydantic import SecretStr
 
-from cli.laboratory.machines import laboratory_settings
-from fleet.host import processes
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.home.settings import Settings
+from runtime.up.laboratory.machines import laboratory_settings
 from tests.support.backups import await_first_backup, keep_kit, stop_hourly_backups
 from tests.support.cluster_up import Muster, muster_up, settings_of
 from tests.support.health import Receiver, receiving
@@ -56,7 +56,7 @@ class Lab:
 
     def own_processes(self, words: str) -> list[psutil.Process]:
         """The processes of this `up` with these words in their command line."""
-        own = processes.marked(processes.HOME_MARK, str(self.settings.home))
+        own = marked.marked(marked.HOME_MARK, str(self.settings.home))
         return [each for each in own if words in " ".join(each.cmdline())]
 
 

@@ -12,9 +12,9 @@ import pytest
 from playwright.sync_api import Page, expect
 from sqlalchemy import create_engine, text
 
-from fleet.redaction import MASK
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.home.settings import Settings
+from fleet.machines.states import MachineState
+from standalone.base.redaction import MASK
 from tests.e2e.canaries import (
     CommandLines,
     error_bodies,

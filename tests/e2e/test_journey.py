@@ -6,7 +6,7 @@ import httpx
 import pytest
 from playwright.sync_api import expect
 
-from fleet import todo
+from fleet.home import todo
 from tests.e2e.owner import Owner
 from tests.support.browser import browser_page
 from tests.support.mission_control import needs_you, press, row, sign_in, visit

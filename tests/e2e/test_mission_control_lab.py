@@ -10,9 +10,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from clients.prefect.access import PrefectAuth, sign_in_link
-from fleet import todo
-from fleet.models import Job
-from fleet.states import JobState, MachineState
+from fleet.home import todo
+from fleet.machines.records import Job
+from fleet.machines.states import JobState, MachineState
 from lab import machine as laboratory
 from netboot.first_boot.installer import TOKEN_PATH, UNIT_NAME
 from tests.e2e.conftest import StartStand

@@ -10,11 +10,11 @@ import psutil
 
 from clients.prefect.access import PrefectAuth
 from clients.prefect.failures import NOT_RECORDED
-from clients.prefect.models import FAILED_STATES, FINAL_STATES, FlowRun, RunState
-from fleet import todo
-from fleet.host import processes
-from fleet.models import Job, Machine
-from fleet.states import ACTIVE_JOB_STATES, JobState, MachineState
+from clients.prefect.responses import FAILED_STATES, FINAL_STATES, FlowRun, RunState
+from fleet.base.processes import marked
+from fleet.home import todo
+from fleet.machines.records import Job, Machine
+from fleet.machines.states import ACTIVE_JOB_STATES, JobState, MachineState
 from tests.support.muster_up import Stand
 
 _JOB_OF_RUN = {
@@ -187,7 +187,7 @@ def _leftovers(stand: Stand, ended: set[str]) -> tuple[str, ...]:
     found: list[str] = []
     for process in stand.marked():
         try:
-            run_id = process.environ().get(processes.RUN_MARK)
+            run_id = process.environ().get(marked.RUN_MARK)
             command = " ".join(process.cmdline())[:100]
         except psutil.Error:
             continue

@@ -15,11 +15,11 @@ import httpx
 import pytest
 import uvicorn
 
-from cli.laboratory.cluster_programs import ensure_consul
 from clients.prefect.client import Prefect
-from fleet.registry.database import Registry
-from fleet.settings import Settings, load_settings
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.registry.database import Registry
 from netboot.app import create_app
+from runtime.up.laboratory.cluster_programs import ensure_consul
 from tests.conftest import free_port, shared_server
 from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.consul import Consul

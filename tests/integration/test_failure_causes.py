@@ -5,12 +5,12 @@ import subprocess
 import pytest
 
 from agent_app.tools.machines.ssh import summary
-from cli.output.failure import host_error
 from clients.ssh.shell import CommandResult
-from fleet.errors import SetupFailed
-from fleet.host.programs import captured, run_checked
-from tasks.ansible.events import EventReader
-from tasks.local_expert.server import ModelServer
+from runtime.terminal.failure import host_error
+from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured, run_checked
+from tasks.machines.ansible.events import EventReader
+from tasks.models.local.server import ModelServer
 
 BURIED = ["sh", "-c", "exec >&2; seq 9000; ls /absent; seq 9001 9900; exit 1"]
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 PYTEST = Path(sys.executable).with_name("pytest")
 

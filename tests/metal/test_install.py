@@ -10,8 +10,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet.models import Event
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
+from fleet.machines.records import Event
 from lab import pc
 from tests.metal.picture import draw
 from tests.metal.up_stand import UpStand, up_stand

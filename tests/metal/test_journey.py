@@ -15,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import pc
 from lab.control_node import MODEL
 from lab.machine import get_machine

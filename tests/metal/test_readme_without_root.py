@@ -15,8 +15,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.host.namespaces import run_in_namespace
-from fleet.settings import CHECKOUT
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.settings import CHECKOUT
 from lab import machine, pc
 from lab.addresses import lab_names
 from lab.proxy_process import ensure_proxy

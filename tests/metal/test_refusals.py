@@ -7,11 +7,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from fleet.boot.assets import live_id
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import live_id
 from lab import pc
 from lab.pc_store import NewDisk
-from tasks.assets.archive_key import ArchiveKey
+from tasks.machines.assets.archive_key import ArchiveKey
 from tests.e2e.boot_disks import bootable_disk
 from tests.support.pcs import PcStand, pc_stand
 

@@ -14,9 +14,9 @@ from pathlib import Path
 
 import pytest
 
-from fleet.host import qmp
-from fleet.host.ssh_options import ssh_command
-from fleet.models import Machine
+from fleet.machines import qmp
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import ssh_command
 from lab import pc
 from lab.pc_store import list_pcs, save_pc
 from lab.store import machine_folder

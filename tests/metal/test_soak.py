@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from tests.e2e.drill import Lab
-from tests.e2e.test_fault_drill import lab as lab  # noqa: PLC0414 - the fixture
+from tests.e2e.health.test_fault_drill import lab as lab  # noqa: PLC0414 - the fixture
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(3000)]

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.host.namespaces import namespace_path, run_in_namespace
-from fleet.settings import CHECKOUT
+from fleet.base.host.namespaces import namespace_path, run_in_namespace
+from fleet.home.settings import CHECKOUT
 from lab import pc
 from tests.conftest import free_port
 from tests.metal.test_install import PHASES, reached, show

@@ -10,7 +10,7 @@ from pathlib import Path
 from shutil import rmtree
 from typing import Any
 
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from tests.conftest import free_port
 from tests.support.pcs import PcStand, link_assets, require_pc_host, tell
 from tests.support.waiting import wait_for

@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 from agent_app.assembly import assembled
-from agent_app.models import Message, Role, Signal
+from agent_app.records import Message, Role, Signal
 from agent_app.services import Services
-from fleet.keys import KeyRole
-from fleet.settings import Settings
+from fleet.home.keys import KeyRole
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 
 T = TypeVar("T")

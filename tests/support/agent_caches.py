@@ -10,7 +10,7 @@ from typing import Any
 from agent_app.conversation import meaning_model
 from agent_app.intents import language, matcher
 from agent_app.memory import probe, vectors
-from fleet.messages import LOCALES
+from fleet.base.messages import LOCALES
 from tests.support.agent_matcher import ACTION_TABLE, LANGUAGES
 
 

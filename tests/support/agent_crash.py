@@ -11,8 +11,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
-from agent_app.models import Caller, Risk, ToolResult
-from agent_app.tools.model import Tool
+from agent_app.approvals.tool import Tool
+from agent_app.records import Caller, Risk, ToolResult
 from tests.support.agent_gate import ME, open_room, tool
 
 

@@ -13,13 +13,13 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Policy
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
+from agent_app.approvals.tool import Tool
 from agent_app.events import Hub
-from agent_app.models import Approval, ApprovalState, Caller, Risk, Signal, ToolResult
+from agent_app.records import Approval, ApprovalState, Caller, Risk, Signal, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
-from agent_app.tools.model import Tool
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 MACHINE_SCHEMA: dict[str, Any] = {
     "type": "object",

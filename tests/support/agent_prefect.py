@@ -18,7 +18,7 @@ import httpx
 
 from clients.prefect.access import PrefectAuth
 from clients.prefect.environment import prefect_environment
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from tests.support.flows import stage_environment
 
 START_SECONDS = 180.0
@@ -48,7 +48,7 @@ class PrefectStage:
         log = (self.settings.home / "server.log").open("ab")
         with log:
             self.server = subprocess.Popen(
-                [sys.executable, "-m", "cli.up.prefect_server"],
+                [sys.executable, "-m", "runtime.prefect.server"],
                 cwd=CHECKOUT,
                 env=self.environment,
                 stdout=log,

@@ -9,7 +9,7 @@ from agent_app.routing.answer import Answer
 from agent_app.routing.completion import Completion
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.scripted_expert import Script, ScriptedExpert
 
 HELLO = {"messages": [{"role": "user", "content": "hello"}]}

@@ -20,6 +20,7 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Policy
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
+from agent_app.approvals.tool import Arguments, Tool
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.turns import Turn
 from agent_app.events import Hub
@@ -29,20 +30,19 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.reminders.book import Reminders
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.services import Services
+from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
-from agent_app.tools.model import Arguments, Tool
-from agent_app.voice.engines import SpeechEngines
 from agent_app.web_server import WebServer
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.redaction import Redactor
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.redaction import Redactor
 from tests.conftest import free_port
 
 T = TypeVar("T")

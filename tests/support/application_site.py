@@ -24,20 +24,21 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader, TaskLog
 from clients.ssh.compose import Runner
 from clients.volume_backups import VolumeBackups
-from fleet.audit import Requester
-from fleet.backup import status
-from fleet.cluster import job_details, job_secrets, volumes
+from fleet.applications import changes, fit, job_files, job_secrets, records
+from fleet.applications.compose.portable import ComposeChoices
+from fleet.applications.compose.source import Source, uploaded
+from fleet.applications.description import Description
+from fleet.backups import status
+from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
-from fleet.cluster.deployments import JobReport, JobState
-from fleet.compose import changes, fit, records
-from fleet.compose.description import Description
-from fleet.compose.portable import ComposeChoices
-from fleet.compose.source import Source, uploaded
-from fleet.configuration import job_files
-from fleet.keys import Keyring, KeyRole
-from fleet.registry import audit, events, health
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.cluster.jobs import details
+from fleet.cluster.jobs.deployments import JobReport, JobState
+from fleet.health.stored.checks import record_checks
+from fleet.home.audit import Requester
+from fleet.home.keys import Keyring, KeyRole
+from fleet.home.settings import Settings
+from fleet.machines.registry import audit, events
+from fleet.machines.registry.database import open_registry
 from tests.support.agent import agent_settings
 from tests.support.backups import PASSWORD, create_cheap_repository
 
@@ -163,8 +164,8 @@ class ApplicationSite:
                 TaskLog(allocation="a1", machine="nas", task="main", stream="stderr", text=text)
             ]
 
-        def source(_: object, name: str, version: int | None = None) -> job_details.Source:
-            return job_details.Source(job=state(name).name, version=version or 0, text="")
+        def source(_: object, name: str, version: int | None = None) -> details.Source:
+            return details.Source(job=state(name).name, version=version or 0, text="")
 
         def survey(runner: Runner, _: str = "") -> fit.Host:
             return fit.Host(runner.shell.machine.name, is_prepared=True)
@@ -211,7 +212,7 @@ class ApplicationSite:
     def check_health(self) -> None:
         with self._registry.write() as session:
             checks = [pc.check(_ago(0)) for pc in self._fleet.pcs.values()]
-            health.record_checks(session, checks, self._fleet._settings)
+            record_checks(session, checks, self._fleet._settings)
 
 
 def _ago(days: float) -> datetime:

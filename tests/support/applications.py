@@ -1,12 +1,12 @@
 """An application as a deployment leaves it in the home."""
 
+from fleet.applications import records
+from fleet.applications.compose.application import Application
+from fleet.applications.job_files import JobFile
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
-from fleet.compose import records
-from fleet.compose.application import Application
-from fleet.configuration.job_files import JobFile
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 from tests.support.cluster import ready_machine
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 
 from playwright.sync_api import Page, expect
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.browser import browser_page
 from tests.support.mission_control import press, sign_in, visit
 

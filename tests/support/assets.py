@@ -4,7 +4,13 @@ import hashlib
 from datetime import UTC, datetime
 from pathlib import Path
 
-from fleet.boot.assets import BOOT_FILES, MANIFEST, RELEASE_FILES, AssetFile, Manifest
+from fleet.machines.installation.assets import (
+    BOOT_FILES,
+    MANIFEST,
+    RELEASE_FILES,
+    AssetFile,
+    Manifest,
+)
 
 
 def make_version(folder: Path, version_id: str, *, content: bytes = b"x", day: int = 1) -> Manifest:

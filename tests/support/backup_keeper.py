@@ -11,11 +11,11 @@ from pathlib import Path
 
 import jinja2
 
-from fleet.backup.repository import Repository
-from fleet.registry.database import open_registry
-from fleet.settings import CHECKOUT, Settings
-from tasks.backup import setup
-from tasks.ssh import ensure_key
+from fleet.backups.repository import Repository
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.registry.database import open_registry
+from tasks.backups import setup
+from tasks.machines.ssh import ensure_key
 from tests.conftest import free_port
 from tests.support.backups import create_cheap_repository, small_disk
 from tests.support.health import add_ready

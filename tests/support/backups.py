@@ -16,13 +16,13 @@ from sqlalchemy import create_engine, text
 
 from agent_app.storage.store import Store
 from clients.restic_keys import quick_key
-from fleet.backup import contents, volume_status
-from fleet.host import locks
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
-from tasks.backup import restore, setup  # noqa: F401 - imported once, not by each forked command
-from tasks.volumes.folder import SCRIPT, RemoteFolder
+from fleet.backups import contents, volume_status
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
+from standalone.base import locks
+from tasks.backups import restore, setup  # noqa: F401 - imported once, not by each forked command
+from tasks.backups.volumes.folder import SCRIPT, RemoteFolder
 from tests.support.command_line import run_muster
 from tests.support.health import add_ready
 from tests.support.waiting import wait_for

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from urllib.parse import urlencode
 
-from fleet.boot import assets
-from fleet.boot.assets import AssetFile, Manifest
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.installation.assets import AssetFile, Manifest
 from netboot.boot.rendering import LOCAL_BOOT, render
 
 UUID = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.presses import record_presses
 
 # Chromium without its own user interface: a new page takes a third of the CPU time.

@@ -18,7 +18,6 @@ from typing import TYPE_CHECKING, TypeVar
 
 import yaml
 
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from clients.cluster import connection as asked
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
@@ -26,22 +25,24 @@ from clients.cluster.recovery import survivors
 from clients.cluster.voters import is_heard
 from clients.errors import Refused, ServiceUnreachable
 from fleet.cluster import credentials, servers
-from fleet.cluster.deployments import Deployment, JobReport, JobState, Plan
+from fleet.cluster.jobs import templates
+from fleet.cluster.jobs.deployments import Deployment, JobReport, JobState, Plan
 from fleet.cluster.status import ClusterStatus
-from fleet.configuration import job_templates
-from fleet.models import Machine
-from fleet.redaction import Redactor
-from fleet.settings import CHECKOUT, Settings
-from fleet.states import MachineState
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.cluster_label import CLIENT, LABEL, SERVER
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 from lab import machine as laboratory
 from lab.addresses import lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from standalone.base.redaction import Redactor
 from tasks import inventory
-from tasks.ansible import playbook_runs
-from tasks.ansible.results import Event, PlaybookResult
-from tasks.nomad.deployment import follow
-from tasks.retry import retry_transient
-from tasks.ssh import ensure_operator_key, pin_host_keys
+from tasks.base.retry import retry_transient
+from tasks.cluster.deployment import follow
+from tasks.machines.ansible import playbook_runs
+from tasks.machines.ansible.results import Event, PlaybookResult
+from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 from tests.support.laboratory import inside, require_laboratory
 from tests.support.laboratory import laboratory as laboratory_of
 from tests.support.originals import copy, original
@@ -102,7 +103,7 @@ class Cluster:
     def choose(self) -> None:
         """Choose the servers among all machines."""
         for choice in servers.choose(list(self.machines.values())):
-            labels = {servers.LABEL: servers.SERVER if choice.is_server else servers.CLIENT}
+            labels = {LABEL: SERVER if choice.is_server else CLIENT}
             name = choice.machine.name
             self.machines[name] = choice.machine.model_copy(update={"labels": labels})
 
@@ -207,7 +208,7 @@ class Cluster:
         return inside(self.settings, name, "sh", "-c", script).count("ok")
 
     def _web(self, variables: Mapping[str, object]) -> str:
-        return job_templates.render(self.settings.site, "web", variables)
+        return templates.render(self.settings.site, "web", variables)
 
     def on_nomad(self, work: Callable[[Jobs], T]) -> T:
         return self.ask_nomad(lambda nomad: work(Jobs(nomad)))

@@ -10,14 +10,16 @@ from typing import Any, cast
 from unittest.mock import patch
 
 from fleet.cluster import servers
-from fleet.cluster.deployments import Deployment
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.cluster.jobs.deployments import Deployment
+from fleet.home.settings import Settings
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.records import Machine
 from flows import deploy_job, recover_cluster, replace_machine
-from flows.runtime import step
+from flows.runtime import standing_schedules, step
 from flows.runtime.runs import Run
-from flows.steps import join_cluster, leave_cluster, standing_schedules
-from tasks.ansible.results import End, PlaybookResult
+from flows.steps.cluster import join as join_cluster
+from flows.steps.cluster import leave as leave_cluster
+from tasks.machines.ansible.results import End, PlaybookResult
 
 _LOG = logging.getLogger(__name__)
 
@@ -61,7 +63,7 @@ class Flows:
     def label(self, parts: Mapping[str, str]) -> None:
         for each in self.fleet():
             if each.id in parts:
-                labels = {**each.labels, servers.LABEL: parts[each.id]}
+                labels = {**each.labels, LABEL: parts[each.id]}
                 self.machines[each.name] = each.model_copy(update={"labels": labels})
 
     def _play(self, playbook: str, machines: Sequence[Machine], *tags: str) -> None:

@@ -11,14 +11,15 @@ from pathlib import Path
 import pytest
 import yaml
 
-from cli.laboratory.cluster_programs import VERSIONS, ensure_consul, ensure_nomad
-from cli.laboratory.fallback_repository import Binary, write_repository
 from fleet.cluster import credentials
-from fleet.cluster.model_list import own_path
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.models.listing import own_path
 from lab.store import fallback_folder
 from lab.teardown import cleanup_leftovers
-from tasks.assets.archive_key import ArchiveKey
+from runtime.lab_access import VERSIONS
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from runtime.up.laboratory.fallback_repository import Binary, write_repository
+from tasks.machines.assets.archive_key import ArchiveKey
 from tasks.models.model_files import read_catalogue
 from tests.conftest import forget_settings, free_port
 from tests.support.agent_prefect import PrefectStage

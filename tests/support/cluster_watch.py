@@ -4,10 +4,10 @@ import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from fleet.conditions.finding import Finding
-from fleet.registry import watches
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.base.finding import Finding
+from fleet.health.stored import watches
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry
 from monitor.cluster_watch import ClusterWatch, Observer
 from tests.support.waiting import wait_for
 

@@ -6,7 +6,7 @@ from typing import Literal, get_args
 import yaml
 from pydantic import BaseModel
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 Event = Literal["deploy", "restart", "edit", "crash", "power-cut"]
 EVENTS: tuple[Event, ...] = get_args(Event)

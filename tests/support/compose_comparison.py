@@ -14,8 +14,8 @@ from typing import Any
 
 import httpx
 
-from fleet.host.namespaces import run_in_namespace
-from fleet.pki.authority import authority_of
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki.authority import authority_of
 from lab import machine as laboratory
 from lab.addresses import lab_names
 from tests.support.compose_cases import EVENTS, Case, Event, Observation

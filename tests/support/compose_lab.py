@@ -5,11 +5,11 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
-from fleet import todo
-from fleet.backup.repository import is_configured
+from fleet.backups.repository import is_configured
 from fleet.cluster import credentials
 from fleet.cluster.servers import is_server
-from fleet.pki.authority import authority_of
+from fleet.home import todo
+from fleet.home.pki.authority import authority_of
 from lab.addresses import lab_names, lab_subnet
 from tests.support.backups import keep_kit
 from tests.support.kernel_machine import INSTALL, in_container

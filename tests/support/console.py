@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 
-from cli.console.terminal import COLUMNS, ROWS, Terminal
+from standalone.first_boot.terminal import COLUMNS, ROWS, Terminal
 from tests.support.waiting import wait_for
 
 

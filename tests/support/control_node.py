@@ -17,22 +17,22 @@ from pathlib import Path
 import yaml
 from playwright.sync_api import Page, expect
 
-from agent_app.voice.downloads import piper_files, whisper_files
-from agent_app.voice.language import speech_language
+from agent_app.speech.downloads import piper_files, whisper_files
+from agent_app.speech.language import speech_language
 from cli.chat.websocket import WebSocket
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
-from cli.laboratory.control_agent import bring_models, expert_packages
 from clients import model_hub
-from fleet.host.checksums import sha256_of
-from fleet.host.namespaces import connect, run_in_namespace
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.checksums import sha256_of
+from fleet.base.host.namespaces import connect, run_in_namespace
+from fleet.home.settings import CHECKOUT, Settings
 from lab import control_node, teardown
 from lab.addresses import lab_names
 from lab.image import ensure_base
 from lab.machine import LabMachine, console_command
 from lab.proxy_process import ensure_proxy
 from lab.wheels import bring_wheels
-from tasks.ssh import ensure_operator_key
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from runtime.up.laboratory.control_agent import bring_models, expert_packages
+from tasks.machines.ssh import ensure_operator_key
 from tests.support import sandbox_client, speech
 from tests.support.browser import browser_page
 from tests.support.laboratory import require_laboratory

@@ -5,10 +5,10 @@ from datetime import datetime
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from fleet.models import Machine
-from fleet.registry.discovery import BootFacts, seen_together
-from fleet.registry.tables import MachineRow
-from fleet.states import MachineState
+from fleet.machines.records import Machine
+from fleet.machines.registry.discovery import BootFacts, seen_together
+from fleet.machines.registry.tables import MachineRow
+from fleet.machines.states import MachineState
 
 
 def find_pc(session: Session, mac: str, smbios_uuid: str) -> Machine | None:

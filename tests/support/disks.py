@@ -15,7 +15,7 @@ from collections.abc import Callable
 from itertools import count
 from pathlib import Path
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 FILES = CHECKOUT / "roles" / "common" / "files"
 HANGS = "exec sleep 60"

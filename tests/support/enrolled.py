@@ -3,12 +3,12 @@
 import base64
 from datetime import UTC, datetime
 
-from fleet.models import Machine
-from fleet.registry import enrolment, events, jobs, machines, tokens
-from fleet.registry.database import Registry
-from fleet.registry.enrolment import Accepted, Refused
-from fleet.registry.reports import CallHome
-from fleet.states import JobState, MachineState
+from fleet.machines.records import Machine
+from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.enrolment import Accepted, Refused
+from fleet.machines.registry.reports import CallHome
+from fleet.machines.states import JobState, MachineState
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 BOOT = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"

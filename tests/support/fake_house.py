@@ -18,8 +18,8 @@ import numpy as np
 import numpy.typing as npt
 import soxr
 
-from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
-from fleet.settings import Settings
+from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
+from fleet.home.settings import Settings
 from lab.addresses import lab_names, lab_subnet
 from tests.support import speech
 from tests.support.laboratory import inside

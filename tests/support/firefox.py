@@ -11,7 +11,7 @@ from io import BufferedRWPair
 from pathlib import Path
 from typing import Any
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.conftest import free_port
 from tests.support.browser import SCREENSHOTS
 from tests.support.waiting import wait_for

@@ -11,17 +11,17 @@ from typing import TypeVar
 import yaml
 from playwright.sync_api import Page, expect
 
-from cli.console.setup import BOOT_FILES
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
-from fleet.boot.assets import live_id
-from fleet.host.checksums import sha256_of
-from fleet.host.namespaces import run_in_namespace
-from fleet.settings import Settings
+from fleet.base.checksums import sha256_of
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import live_id
 from lab import machine
 from lab.addresses import lab_names, lab_subnet
 from lab.provision import InjectedFile, machine_files
 from lab.wheels import WHEELS, bring_wheels
-from tasks.assets.asset_transfer import export_version
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from standalone.first_boot.setup import BOOT_FILES
+from tasks.machines.assets.asset_transfer import export_version
 from tests.support import compose_images
 from tests.support.browser import browser_page
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
@@ -176,7 +176,7 @@ def as_installed(settings: Settings, name: str) -> FirstPc:
     (inventory / "static.yaml").write_text(yaml.safe_dump({"all": {"vars": variables}}))
     _copy_checkout(root / _SOURCE)
     (root / _SOURCE / "source.json").write_text("{}")
-    pc.shell(f"sh /{_SOURCE}/cli/console/enable.sh")
+    pc.shell(f"sh /{_SOURCE}/standalone/first_boot/enable.sh")
     built = Settings(home=built_assets(settings, "test-assets"))
     export_version(built, str(live_id(built)), Path(f"{root}{BOOT_FILES}"), lambda *_: None)
     return pc

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tasks.ansible.playbook_runs import private_parent
+from tasks.machines.ansible.playbook_runs import private_parent
 from tests.support.flows import Stage, playbook
 
 FAILS = """

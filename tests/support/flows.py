@@ -18,22 +18,22 @@ from typing import Any
 import httpx
 import psutil
 
-from cli.laboratory.machines import laboratory_settings
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket, prefect_environment
-from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet import todo
-from fleet.host import processes
-from fleet.models import Job, Machine
-from fleet.registry import enrolment, jobs, machines, tokens
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.reports import CallHome
-from fleet.settings import CHECKOUT, Settings
+from clients.prefect.responses import FINAL_STATES, FlowRun
+from fleet.base.processes import marked as processes
+from fleet.home import todo
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.records import Job, Machine
+from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
 from lab import teardown
 from lab.provision import InjectedFile
-from tasks.ssh import ensure_operator_key
+from runtime.up.laboratory.machines import laboratory_settings
+from tasks.machines.ssh import ensure_operator_key
 from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
 
@@ -349,7 +349,7 @@ def set_stage(port: int) -> Iterator[Stage]:
     settings.secrets_file.touch(mode=0o600)
     settings.secrets_file.write_text(json.dumps({"site_secret": CANARY, "nested": [{"a": CANARY}]}))
     environment = stage_environment(settings)
-    server = [sys.executable, "-m", "cli.up.prefect_server"]
+    server = [sys.executable, "-m", "runtime.prefect.server"]
     try:
         with running(server, environment, settings.logs_dir / "server.log"):
             node = _boot(settings)

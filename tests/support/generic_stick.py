@@ -11,12 +11,12 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from cli.generic_stick import make_generic_stick
-from fleet.host import qmp
-from fleet.host.apt_sources import Mirrors, debian_sources
-from fleet.host.namespaces import open_listening_socket
-from fleet.pki.authority import Authority, ensure
-from fleet.settings import Settings
+from cli.commands.generic_stick import make_generic_stick
+from fleet.base.host.namespaces import open_listening_socket
+from fleet.home.apt.sources import Mirrors, debian_sources
+from fleet.home.pki.authority import Authority, ensure
+from fleet.home.settings import Settings
+from fleet.machines import qmp
 from lab import network, pc
 from lab.addresses import PROXY_PORT, lab_names
 from lab.store import machine_folder

@@ -7,9 +7,9 @@ from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from cli.laboratory.fallback_repository import Binary, write_repository
-from fleet.settings import Settings
-from tasks.assets.archive_key import ArchiveKey
+from fleet.home.settings import Settings
+from runtime.up.laboratory.fallback_repository import Binary, write_repository
+from tasks.machines.assets.archive_key import ArchiveKey
 
 
 def fake_binary(folder: Path, name: str, version: str) -> Binary:

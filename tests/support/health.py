@@ -7,9 +7,9 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from fleet.models import Machine
-from fleet.registry.database import Registry
-from fleet.registry.tables import MachineRow
+from fleet.machines.records import Machine
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import MachineRow
 
 URL_SECRET = "made-up-topic-4711"
 

@@ -12,22 +12,22 @@ from pathlib import Path
 from typing import TypeVar
 from unittest.mock import patch
 
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
-from cli.output.progress import Reporter
-from cli.packages import CONTROL_PLANE, ensure_packages
-from fleet.boot.assets import live_dir
-from fleet.host import processes
-from fleet.host.namespaces import namespace_path, run_in_namespace
-from fleet.models import Machine
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.base.host.namespaces import namespace_path, run_in_namespace
+from fleet.base.processes import marked
+from fleet.home.settings import Settings
+from fleet.machines.installation.assets import live_dir
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
 from lab import machine as lab_machine
 from lab import network
 from lab.addresses import allocate_number, lab_names, lab_subnet
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
 from lab.store import load_record
+from runtime.packages import CONTROL_PLANE, ensure_packages
+from runtime.terminal.progress import Reporter
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from tests.support.cluster import digest, make_site
 from tests.support.flows import running
 from tests.support.laboratory import inside, laboratory
@@ -167,8 +167,8 @@ def home_network(folder: Path, leases: dict[str, int]) -> Iterator[HomeNetwork]:
         make_site(folder / "site", variables)
         settings = Settings(home=base.home, site=folder / "site", agent=False)
         _fake_boot_files(settings)
-        mark = (processes.HOME_MARK, str(settings.home))
-        stack.callback(lambda: processes.end(processes.marked(*mark), grace=2.0))
+        mark = (marked.HOME_MARK, str(settings.home))
+        stack.callback(lambda: marked.end(marked.marked(*mark), grace=2.0))
         yield HomeNetwork(settings, leases, stack)
 
 

@@ -3,7 +3,7 @@
 import shutil
 from pathlib import Path
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 
 

@@ -5,7 +5,7 @@ import sys
 import sysconfig
 from pathlib import Path
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 _PIP = (sys.executable, "-m", "pip")
 

@@ -13,10 +13,10 @@ from typing import Any
 
 import yaml
 
+from fleet.base.host.namespaces import connect
 from fleet.cluster import credentials, servers
-from fleet.data_disk import MOUNT
-from fleet.host.namespaces import connect
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.data_disk import MOUNT
 from lab.addresses import lab_names
 from tests.conftest import free_port
 from tests.support.backups import keep_kit, stop_hourly_backups

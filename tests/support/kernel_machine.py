@@ -14,19 +14,19 @@ from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from cli.registry import known_machines
 from clients.ssh.shell import Shell
-from fleet.errors import MusterError
-from fleet.host import qmp
-from fleet.host.locks import exclusively
-from fleet.host.namespaces import namespace_path
-from fleet.settings import Settings
+from fleet.base.host.namespaces import namespace_path
+from fleet.home.settings import Settings
+from fleet.machines import qmp
 from lab import machine as laboratory
 from lab import network
 from lab.addresses import lab_names, lab_subnet
 from lab.image import ensure_base
 from lab.qemu import OLD_CPU, PROGRAM
 from lab.store import load_record
+from runtime.opening import known_machines
+from standalone.base.errors import MusterError
+from standalone.base.locks import exclusively
 from tests.support.waiting import wait_for
 
 SECONDS = 900.0

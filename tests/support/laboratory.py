@@ -14,7 +14,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import machine, network, teardown
 from lab.addresses import lab_names
 from lab.cgroups import CGROUP_ROOT

@@ -10,15 +10,15 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
-from cli.output.progress import Reporter
-from cli.packages import ensure_packages
-from cli.up.control_plane import environment
-from fleet import lan
-from fleet.host.namespaces import run_in_namespace
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home import lan
+from fleet.home.settings import CHECKOUT, Settings
 from lab import network
 from lab.addresses import lab_names, lab_subnet
 from netboot.stick import PACKAGES
+from runtime.packages import ensure_packages
+from runtime.terminal.progress import Reporter
+from runtime.up.control_plane import environment
 from tests.conftest import free_port
 from tests.support.pcs import PcStand, link_assets, require_pc_host
 

@@ -13,14 +13,14 @@ from pathlib import Path
 from typing import Any
 
 from agent_app.sandbox.compose import _downloaded
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
-from cli.laboratory.control_agent import expert_packages
-from fleet.host import processes
-from fleet.host.checksums import sha256_of
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.checksums import sha256_of
+from fleet.base.processes import marked
+from fleet.home.settings import CHECKOUT, Settings
 from lab import machine, network, pc
 from lab.proxy_process import ensure_proxy
 from lab.wheels import WHEELS, bring_wheels
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from runtime.up.laboratory.control_agent import expert_packages
 from tests.support.backups import keep_kit
 from tests.support.cluster import make_site
 from tests.support.control_node import NAME, Node
@@ -87,7 +87,7 @@ class Laptop:
         with (self.folder / f"{arguments[0]}.out").open("wb") as out:
             command = self._command(*arguments)
             process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=out, stderr=out)
-        self.stand.running.callback(processes.end_child, process, grace=60)
+        self.stand.running.callback(marked.end_child, process, grace=60)
         return process
 
     def said(self, command: str = "up") -> str:
@@ -113,8 +113,8 @@ class Laptop:
 
     def kill_all(self) -> None:
         """As a power cut would."""
-        while left := processes.marked("MUSTER_HOME", str(self.settings.home)):
-            processes.end(left, grace=10, at_once=True)
+        while left := marked.marked("MUSTER_HOME", str(self.settings.home)):
+            marked.end(left, grace=10, at_once=True)
 
     def use(self) -> None:
         """Make a stick, a cluster with a job, backups and a schedule.

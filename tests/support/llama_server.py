@@ -20,9 +20,9 @@ from pathlib import Path
 import httpx
 import pytest
 
-from fleet.settings import Settings
-from tasks.llama_cpp import build_cache, llama_engine
+from fleet.home.settings import Settings
 from tasks.models import model_files
+from tasks.models.llama_cpp import build_cache, llama_engine
 
 SMALL_MODEL = "smollm2-135m"
 # It leaves out the instructions and the tools' schemas, which would take a CPU a minute to read.

@@ -13,17 +13,17 @@ from pathlib import Path
 import pytest
 from sqlalchemy import update
 
+from fleet.applications import records
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.release import release_of
+from fleet.applications.job_files import JobFile
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
-from fleet.compose import records
-from fleet.compose.application import Application
-from fleet.compose.release import release_of
-from fleet.configuration.job_files import JobFile
-from fleet.host.ssh_options import write_known_hosts
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.registry.tables import MachineRow
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import MachineRow
+from fleet.machines.ssh_options import write_known_hosts
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
 

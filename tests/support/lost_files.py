@@ -3,15 +3,15 @@
 import shutil
 from pathlib import Path
 
-from fleet.backup import status, volume_status
+from fleet.applications import records
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.release import release_of
+from fleet.applications.job_files import JobFile
+from fleet.backups import status, volume_status
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.volumes import Volume
-from fleet.compose import records
-from fleet.compose.application import Application
-from fleet.compose.release import release_of
-from fleet.configuration.job_files import JobFile
-from tasks.volumes.repository import VolumeRepository
+from tasks.backups.volumes.repository import VolumeRepository
 from tests.support.backups import FolderWithoutSsh
 from tests.support.cluster import ready_machine
 from tests.support.loopback_member import Member

@@ -4,7 +4,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 
 def build_manual(folder: Path, builder: str) -> None:

@@ -6,7 +6,7 @@ from contextlib import suppress
 
 from zeroconf import DNSAddress, DNSIncoming, DNSOutgoing, DNSQuestion, DNSRecord
 
-from fleet.host.namespaces import run_in_namespace
+from fleet.base.host.namespaces import run_in_namespace
 
 
 def ask_mdns(netns: str, source: str, name: str, seconds: float = 0.5) -> set[str]:

@@ -4,9 +4,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from agent_app.memory.reference import compare
-from fleet.models import Machine
-from fleet.settings import load_settings
-from fleet.states import MachineState
+from fleet.home.settings import load_settings
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 from tasks.models.export_embedder import export_embedder, installed
 
 

@@ -11,10 +11,10 @@ from pathlib import Path
 import pytest
 
 from clients.ssh import compose
+from fleet.applications import bundle
 from fleet.cluster.volumes import Volume
-from fleet.compose import bundle
-from fleet.settings import Settings
-from tasks.volumes.applications import certify
+from fleet.home.settings import Settings
+from tasks.applications.volumes import certify
 from tests.support.cluster import ready_machine
 from tests.support.pxe import running, wait_until
 

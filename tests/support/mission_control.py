@@ -12,9 +12,9 @@ from typing import Any
 import httpx
 from playwright.sync_api import Locator, Page, expect
 
-from cli.agent_keys import ensure_local_keys, read_key
-from cli.dev.page_checks import node_modules
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.local_keys import ensure_local_keys, read_key
+from fleet.home.settings import CHECKOUT, Settings
+from tests.runner.page_checks import node_modules
 from tests.support.waiting import wait_for
 
 _AXE = """async () => (await axe.run({ resultTypes: ["violations"], preload: false })).violations

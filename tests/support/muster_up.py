@@ -13,17 +13,17 @@ from typing import IO, Any
 import httpx
 import psutil
 
-from cli.laboratory.machines import laboratory_settings
 from clients.prefect.client import Prefect
-from clients.prefect.models import FlowRun, RunState
-from fleet.host import processes
-from fleet.models import Job, Machine
-from fleet.registry import jobs, machines
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import CHECKOUT, Settings
+from clients.prefect.responses import FlowRun, RunState
+from fleet.base.processes import marked as processes
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.records import Job, Machine
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import Registry, open_registry
 from lab import machine as lab_machine
 from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
+from runtime.up.laboratory.machines import laboratory_settings
 
 PLAYBOOKS = Path(__file__).parent / "playbooks"
 TICKS = "var/log/muster-ticks"

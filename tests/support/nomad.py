@@ -10,8 +10,9 @@ from typing import Any
 import httpx
 import psutil
 
-from cli.laboratory.cluster_programs import VERSIONS, ensure_nomad
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
+from runtime.lab_access import VERSIONS
+from runtime.up.laboratory.cluster_programs import ensure_nomad
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
 

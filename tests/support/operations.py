@@ -11,17 +11,17 @@ import pytest
 
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet import todo
-from fleet.models import Event, Machine
-from fleet.operations.models import MachineResult, read_results
-from fleet.registry import enrolment, events, jobs, machines, tokens
-from fleet.registry.database import Registry
-from fleet.registry.reports import CallHome
-from fleet.settings import Settings
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import MachineResult, read_results
+from fleet.machines.records import Event, Machine
+from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy, stop_proxy
-from tasks.ssh import ensure_operator_key, pin_host_keys
+from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 from tests.support.flows import Stage
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for

@@ -10,7 +10,7 @@ from pathlib import Path
 
 from filelock import FileLock
 
-from fleet.settings import CHECKOUT, load_settings
+from fleet.home.settings import CHECKOUT, load_settings
 from tests.support.updates import git
 
 # An older household would begin with overdue backups.

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tasks.pip_download import Distribution
+from tasks.base.pip_download import Distribution
 
 _BACKEND = """\
 import pathlib

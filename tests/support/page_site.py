@@ -19,16 +19,16 @@ from playwright.sync_api import Browser, Locator, Page, WebSocketRoute, expect
 from sqlalchemy import update
 
 from agent_app.web.api.cluster import Cluster
+from catalogue.home.editable.editing import edit_now
 from clients.prefect.client import Prefect
-from clients.prefect.models import MACHINE_TAG
-from fleet import todo
-from fleet.cluster import job_names
+from clients.prefect.responses import MACHINE_TAG
+from fleet.cluster.jobs import names as job_names
 from fleet.cluster.status import Member
-from fleet.editable.editing import edit_now
-from fleet.editable.models import Edit
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.tables import MachineRow
-from fleet.settings import Settings
+from fleet.home import todo
+from fleet.home.editable.views import Edit
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.tables import MachineRow
 from tests.conftest import forget_settings, free_port, shared_server
 from tests.support.agent import agent_settings
 from tests.support.agent_prefect import PrefectStage, prefect_stage

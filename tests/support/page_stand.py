@@ -7,8 +7,8 @@ from ipaddress import IPv4Network
 from pathlib import Path
 from typing import Any
 
-from fleet.host import processes
-from fleet.settings import Settings
+from fleet.base.processes import marked
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.cluster import make_site
 from tests.support.muster_up import Stand
@@ -42,7 +42,7 @@ def started_stand() -> Iterator[Stand]:
 
 @contextmanager
 def attached_stand(home: Path) -> Iterator[Stand]:
-    started = processes.marked(processes.HOME_MARK, str(home))
+    started = marked.marked(marked.HOME_MARK, str(home))
     assert started, f"no `muster up` runs in {home}"
     variables = started[0].environ()
     chosen: dict[str, Any] = {

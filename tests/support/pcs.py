@@ -17,28 +17,29 @@ import httpx
 import pytest
 from filelock import FileLock
 
-from cli.laboratory.machines import laboratory_settings
-from cli.laboratory.pcs import find_by_mac
-from cli.output.progress import Reporter
-from cli.packages import ensure_packages
-from cli.up.control_plane import environment
-from cli.up.migrate_registry import make_registry
-from fleet.errors import MusterError
-from fleet.host import processes, qmp
-from fleet.models import DiskSelector, Event, Machine
-from fleet.registry import approval, events, installs, machines
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.processes import marked
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines import qmp
+from fleet.machines.records import DiskSelector, Event, Machine
+from fleet.machines.registry import approval, events, installs, machines
+from fleet.machines.registry.database import Registry, open_registry
 from lab import network, pc, pxe
 from lab.addresses import lab_names, lab_subnet
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import PcRecord, load_pc, save_pc
 from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
-from tasks.assets.asset_pins import accept
-from tasks.assets.netboot_build import build_assets, find_unpinned
-from tasks.assets.udebs import UnpinnedPackages
-from tasks.ssh import ensure_operator_key
+from runtime.packages import ensure_packages
+from runtime.terminal.progress import Reporter
+from runtime.up.control_plane import environment
+from runtime.up.laboratory.machines import laboratory_settings
+from runtime.up.laboratory.pcs import find_by_mac
+from runtime.up.migrate_registry import make_registry
+from standalone.base.errors import MusterError
+from tasks.machines.assets.asset_pins import accept
+from tasks.machines.assets.netboot_build import build_assets, find_unpinned
+from tasks.machines.assets.udebs import UnpinnedPackages
+from tasks.machines.ssh import ensure_operator_key
 from tests.conftest import free_port
 
 ASSETS_SECONDS = 1800.0
@@ -85,7 +86,7 @@ class PcStand:
         """End and remove all of it, also after a failed test."""
         self.stop_api()
         self.registry.close()
-        processes.end(processes.marked(processes.HOME_MARK, str(self.settings.home)), grace=2.0)
+        marked.end(marked.marked(marked.HOME_MARK, str(self.settings.home)), grace=2.0)
         cleanup_leftovers(self.settings)
 
     def machine(self, name: str) -> Machine | None:
@@ -235,7 +236,7 @@ def link_assets(settings: Settings, *, with_base: bool = True) -> None:
     if with_base:
         shared = built_assets(settings)
     else:
-        with patch("tasks.assets.base_system.wanted", return_value=None):
+        with patch("tasks.machines.assets.base_system.wanted", return_value=None):
             shared = built_assets(settings, "test-assets-short")
     (settings.home / "assets").symlink_to(shared / "assets")
 

@@ -12,8 +12,8 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet.host.namespaces import run_in_namespace
-from fleet.pki.authority import Authority, ensure
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki.authority import Authority, ensure
 from tests.support.pxe import running, wait_until
 
 DOMAIN, TOKEN = "muster.home.test", "the-right-one"

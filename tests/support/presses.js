@@ -1,5 +1,5 @@
 // Runs in every page of the browser tests. When a button's or form's handler is called, it logs the
-// stack at which the control was made, for cli/dev/presses.py.
+// stack at which the control was made, for tests/runner/presses.py.
 
 document.addEventListener("readystatechange", async () => {
   const main = document.querySelector("script[type=module][src$='/main.js']")?.src;

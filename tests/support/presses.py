@@ -1,4 +1,4 @@
-"""Records which of the page's buttons and forms a browser presses, for cli/dev/presses.py."""
+"""Records which of the page's buttons and forms a browser presses, for tests/runner/presses.py."""
 
 import re
 from collections.abc import Callable, Iterable
@@ -8,8 +8,8 @@ from typing import Any
 
 from playwright.sync_api import Browser, BrowserContext, ConsoleMessage, Page
 
-from cli.dev import presses
-from cli.dev.presses import Control
+from tests.runner import presses
+from tests.runner.presses import Control
 
 _FRAME = re.compile(r"/static/\w+/([\w/]+\.js):(\d+):(\d+)")
 

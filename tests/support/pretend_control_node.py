@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import chdir, contextmanager
 from pathlib import Path
 
-from fleet.host import control_node
+from fleet.home import control_node
 from tests.support.empty_network import empty_network
 
 _CLONE_FS, _CLONE_NEWNS, _CLONE_NEWUTS = 0x200, 0x20000, 0x4000000

@@ -20,8 +20,8 @@ from typing import Any
 import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from fleet.host.namespaces import run_in_namespace
-from fleet.settings import CHECKOUT
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.settings import CHECKOUT
 
 ROLE = CHECKOUT / "roles" / "pxe_server"
 SERVER, CLIENT, NETWORK = "10.214.2.1", "10.214.2.9", "10.214.2.0"

@@ -14,11 +14,11 @@ from typing import Any
 
 import httpx
 
-from cli.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from fleet.cluster import credentials, servers
-from fleet.errors import Unreachable
-from fleet.models import Machine
-from fleet.settings import Settings, load_settings
+from fleet.home.settings import Settings, load_settings
+from fleet.machines.records import Machine
+from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from standalone.base.errors import Unreachable
 from tests.conftest import free_port
 from tests.support.cluster import ready_machine
 

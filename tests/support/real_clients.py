@@ -14,9 +14,9 @@ from uv import find_uv_bin
 
 from agent_app.web_server import WebServer
 from bench.conversation.player import player
-from cli.dev.programs import install_environment
-from fleet.keys import Keyring, KeyRole
-from fleet.settings import Settings, load_settings
+from fleet.home.keys import Keyring, KeyRole
+from fleet.home.settings import Settings, load_settings
+from tests.runner.programs import install_environment
 from tests.support import speech
 from tests.support.empty_network import empty_network
 from tests.support.meaning import embedding_cache

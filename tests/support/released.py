@@ -11,15 +11,15 @@ from typing import Any, cast
 
 import yaml
 
+from agent_app.approvals.tool import Tool
 from agent_app.assembly import own_tools
-from agent_app.tools.model import Tool
 from agent_app.tools.runs.flows import FlowTools
 from catalogue.deployments import deployment_of
 from catalogue.entries import deployed
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.models import Deployment
-from fleet.settings import Settings
+from clients.prefect.responses import Deployment
+from fleet.home.settings import Settings
 from tests.support.stored_homes import DATA
 
 

@@ -2,8 +2,8 @@
 
 import os
 
-from fleet.host.processes import HOME_MARK, marked
-from fleet.settings import Settings
+from fleet.base.processes.marked import HOME_MARK, marked
+from fleet.home.settings import Settings
 from lab.addresses import lab_names
 from lab.network import namespaces_of
 from lab.teardown import mounts_below

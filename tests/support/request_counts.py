@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import httpx
 from prometheus_client.parser import text_string_to_metric_families
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 
 def api_requests(settings: Settings) -> int:

@@ -5,8 +5,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from clients.voice.gate import AWAKE_SECONDS
-from fleet import rooms
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.rooms import records as rooms
 from tests.support import speech
 from tests.support.fake_house import FakeHouse, espeak
 from tests.support.waiting import wait_for

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from cli.dev.programs import ensure_rclone
-from fleet.errors import MusterError
-from fleet.host.namespaces import connect, namespace_path
-from fleet.settings import Settings
+from fleet.base.host.namespaces import connect, namespace_path
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
+from tests.runner.programs import ensure_rclone
 from tests.support.waiting import wait_for
 
 PORT = 9000

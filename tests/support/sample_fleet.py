@@ -10,15 +10,16 @@ from typing import Any
 from sqlalchemy import insert, select
 from sqlalchemy.orm import Session
 
-from fleet.hardware import Disk, Hardware, Nic, Partition
-from fleet.health.exporter import Filesystem
-from fleet.health.readings import Readings
-from fleet.health.rules import Check
-from fleet.health.smart import SmartDisk
-from fleet.registry import events, health
-from fleet.registry.tables import HEALTH_SAMPLES, MachineRow, new_id
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.health.stored.checks import record_checks
+from fleet.home.settings import Settings
+from fleet.machines.hardware import Disk, Hardware, Nic, Partition
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.exporter import Filesystem
+from fleet.machines.readings.smart import SmartDisk
+from fleet.machines.readings.table import Readings
+from fleet.machines.registry import events
+from fleet.machines.registry.tables import HEALTH_SAMPLES, MachineRow, new_id
+from fleet.machines.states import MachineState
 
 GB = 10**9
 HARDWARE = Hardware(
@@ -153,7 +154,7 @@ def add_machine(
                 Check(machine, at, readings=constant.model_copy(update=varying | readings))
             )
     # No monitor runs, so the last check has to stay valid.
-    health.record_checks(session, checks, settings.model_copy(update={"health_every": 86_400}))
+    record_checks(session, checks, settings.model_copy(update={"health_every": 86_400}))
 
 
 def copy_machines(session: Session, names: Sequence[str]) -> None:

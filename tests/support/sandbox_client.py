@@ -10,10 +10,10 @@ import sys
 
 from PIL import Image, ImageDraw, ImageFont
 
-from agent_app.models import Caller
+from agent_app.records import Caller
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools import code_runner, vision
-from fleet.settings import Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 
 EXPECTED = {"code_runner": "42\n", "vision": "Kernel panic"}
 

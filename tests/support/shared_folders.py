@@ -2,11 +2,13 @@
 
 from collections.abc import Sequence
 
-from fleet.cluster import credentials, job_names, volumes
-from fleet.compose import privileges, records
-from fleet.compose.application import Application
-from fleet.configuration.job_files import JobFile
-from fleet.settings import Settings
+from fleet.applications import records
+from fleet.applications.compose import privileges
+from fleet.applications.compose.application import Application
+from fleet.applications.job_files import JobFile
+from fleet.cluster import credentials, volumes
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
 
 
 def application(name: str, *paths: str, back_up: Sequence[str] = ()) -> Application:

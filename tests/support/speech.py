@@ -6,11 +6,11 @@ from functools import cache
 import numpy as np
 import soxr
 
-from agent_app.voice import formats
-from agent_app.voice.engines import SpeechEngines
-from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
-from fleet.host.async_tasks import run_blocking
-from fleet.settings import Settings
+from agent_app.speech import formats
+from agent_app.speech.engines import SpeechEngines
+from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
+from fleet.base.processes.async_tasks import run_blocking
+from fleet.home.settings import Settings
 
 USER_VOICE = "en_US-john-medium"
 

@@ -16,12 +16,12 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from cli.laboratory.cluster_programs import ensure_nomad
-from fleet.configuration.job_templates import render_own
-from fleet.settings import CHECKOUT, Settings
-from flows.steps.expert_jobs import split_variables, variables_for
-from tasks.llama_cpp import build_cache
+from fleet.cluster.jobs.templates import render_own
+from fleet.home.settings import CHECKOUT, Settings
+from flows.steps.models.jobs import split_variables, variables_for
+from runtime.up.laboratory.cluster_programs import ensure_nomad
 from tasks.models.gguf_header import read_header
+from tasks.models.llama_cpp import build_cache
 from tasks.models.model_files import Model
 from tasks.models.splitting import Part, Team
 from tests.support.waiting import wait_for

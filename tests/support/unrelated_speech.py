@@ -8,8 +8,8 @@ from itertools import cycle
 
 import yaml
 
-from agent_app.voice.models import INPUT_RATE, SAMPLE_BYTES
-from fleet.settings import CHECKOUT
+from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
+from fleet.home.settings import CHECKOUT
 from tests.support import speech
 from tests.support.fake_house import espeak
 

@@ -12,8 +12,8 @@ from pathlib import Path
 from threading import Thread
 
 from bench.disk import Disk
-from fleet.host.atomic_files import atomic_write
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
+from standalone.base.atomic_files import atomic_write
 
 
 def git(folder: Path, *words: str) -> str:

@@ -4,10 +4,10 @@ import uuid
 from contextlib import closing
 from datetime import UTC, datetime
 
-from fleet.registry import enrolment, jobs, machines, tokens
-from fleet.registry.database import open_registry
-from fleet.registry.reports import CallHome
-from tasks.ssh import pin_host_keys
+from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.registry.database import open_registry
+from fleet.machines.registry.reports import CallHome
+from tasks.machines.ssh import pin_host_keys
 from tests.support.cluster import Cluster
 
 

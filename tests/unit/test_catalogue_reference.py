@@ -6,7 +6,7 @@ from agent_app.intents.subjects import Entry, built_in, command_of
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
 from cli.grammar import RENAMED
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_matcher import MATCHER
 
 PAGE = CHECKOUT / "docs/reference/catalogue.md"

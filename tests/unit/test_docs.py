@@ -12,7 +12,7 @@ from typer.core import TyperGroup
 
 from agent_app.tools.manual.search import manual
 from cli.main import app
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.manual_site import build_manual
 
 PAGES = [
@@ -21,7 +21,7 @@ PAGES = [
     *CHECKOUT.glob("roles/*/README.md"),
 ]
 FILE = re.compile(
-    r"`((?:agent_app|cli|clients|fleet|flows|lab|netboot|tasks|tests)/[\w./-]+\.\w+)`"
+    r"`((?:agent_app|cli|clients|fleet|flows|lab|netboot|runtime|standalone|tasks|tests)/[\w./-]+\.\w+)`"
 )
 MUSTER: Any = typer.main.get_command(app)
 COMMAND = re.compile(r"(?:^|`|\./|bin/|&& )muster ([a-z-][^`\n#|;&>]*)", re.M)
@@ -41,7 +41,7 @@ def test_pages_have_unique_names() -> None:
 def test_code_and_messages_name_pages_that_exist() -> None:
     # Owners edit static.yaml, so it never changes.
     search = ["git", "grep", "-IhoE", r"\bdocs/[a-z/-]+\.md(#[a-z0-9-]+)?", "--", ":!tests"]
-    search += [":!fleet/compose/known_images.yaml"]  # it cites other projects' manuals
+    search += [":!fleet/applications/compose/known_images.yaml"]  # it cites other projects' manuals
     search += [":!inventory/static.yaml", ":!*.md"]
     for reference in set(subprocess.check_output(search, cwd=CHECKOUT, text=True).split()):
         path, _, anchor = reference.partition("#")

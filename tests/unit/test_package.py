@@ -8,9 +8,9 @@ from pathlib import Path
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from fleet.configuration import product
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from hatch_build import name_installed_command
+from standalone.base import product
 
 ROOMS = [path.parent for path in CHECKOUT.glob("*/__init__.py")]
 NOT_IN_THE_WHEEL = {"bench", "tests"}
@@ -44,7 +44,7 @@ def test_every_import_comes_from_a_pinned_package():
         for room in ROOMS
         if room.name not in NOT_IN_THE_WHEEL
         for path in room.rglob("*.py")
-        if path != CHECKOUT / "cli/dev/ansible_lint.py"  # a script of `./muster test`
+        if path != CHECKOUT / "tests/runner/ansible_lint.py"  # a script of `./muster test`
         for name in _always_imported(path)
         if name not in ours and name not in sys.stdlib_module_names
     }

@@ -7,12 +7,13 @@ import sys
 
 import pytest
 
-from fleet.configuration.job_templates import render_file
-from fleet.settings import CHECKOUT
-from fleet.telemetry import TELEMETRY_OFF
+from fleet.base.telemetry import TELEMETRY_OFF
+from fleet.cluster.jobs.templates import render_file
+from fleet.home.settings import CHECKOUT
 
-# The wheel's launcher imports no library before `cli`.
-PACKAGES = {path.parent.name for path in CHECKOUT.glob("*/__init__.py")} - {"muster_product"}
+# The wheel's launcher imports no library before `cli`, and `standalone` none at all.
+EXEMPT = {"muster_product", "standalone"}
+PACKAGES = {path.parent.name for path in CHECKOUT.glob("*/__init__.py")} - EXEMPT
 
 
 @pytest.mark.parametrize("package", sorted(PACKAGES))

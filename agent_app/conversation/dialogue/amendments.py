@@ -13,7 +13,7 @@ from agent_app.intents.meaning.sentence import Kind, Tokens, values
 from agent_app.intents.results import Match, edited
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.question import parse_question
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 MARKERS = "<corrections>|<additions>|<repeats>|<narrowing>|<padding>"
 AGGREGATES = ("most", "least", "total", "average")

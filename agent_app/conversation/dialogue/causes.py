@@ -1,9 +1,9 @@
 """The questions behind "why?" and "which ones?". Pure."""
 
-from agent_app.conversation.choices import subjects_of
+from agent_app.conversation.dialogue.choices import subjects_of
 from agent_app.conversation.dialogue.context import Context
 from agent_app.conversation.dialogue.steps import QUERY, Abilities, joined
-from agent_app.conversation.thread import Exchange
+from agent_app.conversation.dialogue.thread import Exchange
 from agent_app.intents.results import Match, edited
 
 _SYMPTOMS = {

@@ -6,11 +6,11 @@ from dataclasses import dataclass
 
 from agent_app.conversation.dialogue.references import Reference
 from agent_app.conversation.dialogue.steps import joined, selection_of, terms
-from agent_app.conversation.thread import Exchange
+from agent_app.conversation.dialogue.thread import Exchange
 from agent_app.intents.results import Match
-from fleet.errors import MusterError
-from fleet.models import Machine
-from fleet.selection import select
+from fleet.machines.records import Machine
+from fleet.machines.selection import select
+from standalone.base.errors import MusterError
 
 _ORDINALS = {"first": 0, "second": 1, "third": 2, "last": -1}
 _PAIR = 2

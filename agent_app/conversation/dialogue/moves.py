@@ -21,15 +21,15 @@ from agent_app.conversation.dialogue.references import (
 from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import QUERY, on, selection_of
+from agent_app.conversation.dialogue.thread import Exchange, Pending, Thread
 from agent_app.conversation.dialogue.undo import Undoer, undoing
 from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_only, pattern, without
-from agent_app.conversation.thread import Exchange, Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match, Plan, edited
 from agent_app.intents.tokens import Kind
-from agent_app.models import Approval, ApprovalState
+from agent_app.records import Approval, ApprovalState
 from agent_app.tools.query.question import parse_question
-from fleet.messages import join_and
+from fleet.base.messages import join_and
 
 _MOST_NAMED = 8
 _OPENING = rf"^(?:(?:<regrets>(?=,)|{MARKERS})\b[\s,.!:–-]*)+"

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 from agent_app.conversation.dialogue.references import THOSE, Reference
 from agent_app.conversation.dialogue.words import has, pattern, unquoted, without
-from fleet.messages import fold
-from fleet.models import Machine
+from fleet.base.messages import fold
+from fleet.machines.records import Machine
 
 _LONGEST = 6
 _WORD = re.compile(r"[\w'’-]+")

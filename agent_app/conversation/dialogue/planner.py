@@ -15,10 +15,10 @@ from agent_app.conversation.dialogue.references import HERE, REFERRING, Referenc
 from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import Abilities, on
+from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Pending, Thread
 from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel
-from agent_app.conversation.thread import INSTEAD, SAME, Pending, Thread
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.sentence import Site
@@ -26,8 +26,8 @@ from agent_app.intents.results import Ambiguity, Match
 from agent_app.intents.subjects import takes_text
 from agent_app.intents.tokens import clean
 from agent_app.memory.facts import Memory
-from agent_app.models import Approval, Risk
-from fleet.models import Machine
+from agent_app.records import Approval, Risk
+from fleet.machines.records import Machine
 
 _LIFETIME = timedelta(minutes=30)
 _SPECIAL = "<undo>|<wanting>|<blanks>|<somethings>|<daemons>|<relatives>|<open_heads>|" + ORDERING

@@ -39,7 +39,7 @@ from agent_app.intents.subjects import takes_text
 from agent_app.intents.tokens import QUOTED
 from agent_app.tools.query.question import parse_question
 from agent_app.tools.troubleshooting.question import parse_complaint
-from fleet.messages import fold
+from fleet.base.messages import fold
 
 BLANK = "zqc"
 """Stands for a value that the sentence lacks."""

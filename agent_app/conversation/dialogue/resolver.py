@@ -16,13 +16,13 @@ from agent_app.conversation.dialogue.steps import (
     selection_of,
     terms,
 )
+from agent_app.conversation.dialogue.thread import Exchange, found_in, holds
 from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.thread import Exchange, found_in, holds
 from agent_app.intents.results import Match
-from agent_app.models import ToolResult
-from agent_app.tools.query.model import NEEDS
+from agent_app.records import ToolResult
+from agent_app.tools.query.arguments import NEEDS
 from agent_app.tools.query.question import parse_question
-from fleet.messages import join_and, translate
+from fleet.base.messages import join_and, translate
 
 _ROLL_CALLS = (["awake"], ["machines"])
 Look = Callable[[str, Mapping[str, Any]], Awaitable[ToolResult]]

@@ -10,14 +10,14 @@ from dataclasses import dataclass, replace
 
 from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.steps import terms
+from agent_app.conversation.dialogue.thread import Pending
 from agent_app.conversation.dialogue.words import form, has, without
 from agent_app.conversation.meaning_model import Act
-from agent_app.conversation.thread import Pending
 from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.meaning.sentence import Kind, Token, Tokens, values
 from agent_app.intents.results import Match
 from agent_app.tools.query.question import parse_question
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 # Chosen on tests/data/meaning/development-follow-ups.yaml.
 _LIKELY, _SURE = 0.35, 0.45

@@ -8,7 +8,7 @@ from agent_app.intents.formats import Action
 from agent_app.intents.results import Match, edited
 from agent_app.intents.slots import text_for
 from catalogue.parameters import Parameter
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 QUERY = "query_fleet"
 _EVERY = frozenset({ALL, "machines"})

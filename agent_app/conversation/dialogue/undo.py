@@ -3,7 +3,7 @@
 from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
-from agent_app.conversation.thread import Exchange
+from agent_app.conversation.dialogue.thread import Exchange
 from catalogue.inverses import Step, inverse_steps
 from clients.errors import ServiceUnreachable
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from agent_app.intents.formats import Strict, read_file
 from agent_app.intents.tokens import unquoted
-from fleet.messages import fold
+from fleet.base.messages import fold
 
 _FOLDER = Path(__file__).with_name("words")
 _CLASS = re.compile(r"(?<!\?P)<(\w+)>")

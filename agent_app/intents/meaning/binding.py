@@ -15,8 +15,8 @@ from agent_app.intents.meaning.typed_values import named_value, retagged, typed_
 from agent_app.intents.slots import as_argument, text_for
 from agent_app.intents.typos import Speller
 from catalogue.operation import Risk
-from fleet.messages import fold
-from fleet.selection import ALL
+from fleet.base.messages import fold
+from fleet.machines.selection import ALL
 
 _NAME = re.compile(r"[a-z0-9][a-z0-9._+-]{1,62}")
 _OPEN_SLOTS = {Kind.SOFTWARE: "program", Kind.JOB: "program", Kind.NAME: "name"}

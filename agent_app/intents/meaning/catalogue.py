@@ -12,8 +12,8 @@ from agent_app.intents.formats import Action, read_file
 from agent_app.intents.selections import WordLists, word_classes
 from agent_app.intents.subjects import read_subjects
 from catalogue.operation import Risk
-from fleet.errors import SetupFailed
-from fleet.messages import LOCALES, fold
+from fleet.base.messages import LOCALES, fold
+from standalone.base.errors import SetupFailed
 
 FOLDER = Path(__file__).parent
 NONE = "none"

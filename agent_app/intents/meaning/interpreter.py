@@ -14,8 +14,8 @@ from agent_app.intents.meaning.typed_values import retagged
 from agent_app.intents.normalize import phrase
 from agent_app.intents.selections import is_class_word
 from catalogue.operation import Risk
-from fleet.messages import fold
-from fleet.selection import ALL
+from fleet.base.messages import fold
+from fleet.machines.selection import ALL
 
 Scorer = Callable[[Sequence[str]], Awaitable[Sequence[Mapping[str, float]]]]
 """Returns each text's scores by intent."""

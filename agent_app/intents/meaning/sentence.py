@@ -11,7 +11,7 @@ from agent_app.intents.language import Language
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.selections import Site, is_class_word, tag
 from agent_app.intents.tokens import QUOTED, Kind, Token, Tokens, clean, split, values, with_spans
-from fleet.selection import ALL
+from fleet.machines.selection import ALL
 
 __all__ = ["PLACEHOLDERS", "Kind", "Site", "Token", "Tokenizer", "Tokens", "mask", "values"]
 

@@ -10,8 +10,8 @@ from agent_app.intents.meaning.catalogue import Catalogue, Intent
 from agent_app.intents.selections import words
 from agent_app.intents.slots import as_argument, named_values, split_command, text_for
 from agent_app.intents.tokens import Kind, Token, Tokens, merged, values
-from fleet.messages import fold, word_list
-from fleet.selection import ALL
+from fleet.base.messages import fold, word_list
+from fleet.machines.selection import ALL
 
 
 def retagged(

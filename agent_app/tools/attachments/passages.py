@@ -8,7 +8,7 @@ from functools import cache
 from itertools import pairwise
 
 from agent_app.sandbox.documents import Document
-from fleet.messages import fold, word_list
+from fleet.base.messages import fold, word_list
 
 _PASSAGE = 600
 # Without its ending, a word also finds its other forms and the compounds that it is part of.

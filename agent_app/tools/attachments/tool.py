@@ -8,10 +8,11 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.events import Hub
-from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import plain
+from agent_app.records import Caller, ToolResult
 from agent_app.routing.router import Router
 from agent_app.sandbox.documents import Document, is_document, read_document
 from agent_app.sandbox.workspaces import Workspace
@@ -26,8 +27,7 @@ from agent_app.tools.attachments.passages import (
     passages_of,
 )
 from agent_app.tools.code_runner import verbatim
-from agent_app.tools.model import Arguments, Tool, takes, tool
-from fleet.messages import join_and, localized, translate
+from fleet.base.messages import join_and, localized, translate
 
 # Sizes in bytes, for a model on a CPU: it reads about 100 a second, and its context has 4,096
 # tokens. A table of numbers takes one token for two bytes.

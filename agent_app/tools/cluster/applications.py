@@ -6,26 +6,26 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 
+from agent_app.approvals.tool import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused, translated
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.tools.cluster import drafts
 from agent_app.tools.cluster.drafts import Attachment, Deployed, Planned, Wish
-from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from clients import app_store
 from clients.cluster.connection import on_nomad
 from clients.cluster.job_details import JobDetails
 from clients.errors import NotFound
 from clients.muster_api import MusterApi
-from fleet.cluster.job_history import History
-from fleet.compose.portable import label_of
-from fleet.compose.source import MAX_FILES
-from fleet.configuration.job_variables import Variable
-from fleet.errors import MusterError
-from fleet.messages import Text, localized, translate
-from fleet.redaction import MASK
-from fleet.settings import Settings
-from fleet.store import entries
+from fleet.applications.compose.portable import label_of
+from fleet.applications.compose.source import MAX_FILES
+from fleet.applications.job_history import History
+from fleet.applications.store import entries
+from fleet.base.messages import Text, localized, translate
+from fleet.cluster.jobs.variables import Variable
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
+from standalone.base.redaction import MASK
 
 _SECONDS = 180.0
 _TEXT = {"type": "string"}

@@ -6,21 +6,21 @@ from dataclasses import dataclass
 from datetime import datetime
 from urllib.parse import urlencode
 
+from agent_app.approvals.tool import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import one_line
-from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.query.history import time_of
+from catalogue.backups.previews.volume_placing import history
 from catalogue.restores import shown_time
-from catalogue.volume_placing import history
 from clients.muster_api import MusterApi
-from fleet.backup.choice import cautions
-from fleet.backup.overview import StoredBackup
-from fleet.backup.volume_backups import BackupEntry, inner_path
+from fleet.backups.choice import cautions
+from fleet.backups.overview import StoredBackup
+from fleet.backups.volume_backups import BackupEntry, inner_path
+from fleet.base.messages import localized, translate
+from fleet.base.sizes import size_text
 from fleet.cluster.volumes import Volume
-from fleet.messages import localized, translate
-from fleet.settings import Settings
-from fleet.sizes import size_text
+from fleet.home.settings import Settings
 
 _SECONDS, _LISTING_SECONDS = 120.0, 30
 _MOST_ENTRIES = 80

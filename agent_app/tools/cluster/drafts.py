@@ -10,28 +10,30 @@ from pydantic import Base64Bytes, BaseModel, Field
 from agent_app.sandbox import store_file
 from agent_app.sandbox.compose import read_compose
 from agent_app.storage.secrets import AgentRedactor
-from catalogue.application_placing import summary
-from catalogue.deploying import review
-from catalogue.first_application import offer
+from catalogue.applications.previews.deploying import review
+from catalogue.applications.previews.first_application import offer
+from catalogue.applications.previews.placing import summary
 from catalogue.operation import Cluster
 from clients import app_store
-from fleet.cluster import job_secrets
-from fleet.cluster.deployments import SetUp, is_musters
-from fleet.cluster.job_details import Source
-from fleet.cluster.job_secrets import Secrets
-from fleet.compose import backup_choices, environment, left_out, portable, privileges, records
-from fleet.compose import source as compose
-from fleet.compose.addresses import substitutes
-from fleet.compose.application import Application
-from fleet.configuration import job_files, job_variables, written
-from fleet.configuration.job_files import JobFile
-from fleet.configuration.job_variables import Variable
-from fleet.errors import InvalidRequest
-from fleet.messages import localized
-from fleet.models import Frozen, Machine
-from fleet.settings import Settings
-from fleet.store.notes import Notes, notes_of
-from fleet.store.origin import Origin
+from fleet.applications import environment, job_files, job_secrets, records
+from fleet.applications.compose import backup_choices, left_out, portable, privileges
+from fleet.applications.compose import source as compose
+from fleet.applications.compose.addresses import substitutes
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.origin import Origin
+from fleet.applications.job_files import JobFile
+from fleet.applications.store.notes import Notes, notes_of
+from fleet.base import written
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from fleet.cluster.jobs import variables as job_variables
+from fleet.cluster.jobs.deployments import SetUp, is_musters
+from fleet.cluster.jobs.details import Source
+from fleet.cluster.jobs.secrets import Hide, Secrets, masked, unmasked
+from fleet.cluster.jobs.variables import Variable
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import InvalidRequest
 
 _PORT_FIELDS = 20
 _NO_VOLUME = "missing compatible host volumes"
@@ -123,7 +125,7 @@ class Deployed:
     shown: str
     values: Mapping[str, str]
     secrets: Secrets
-    mask: job_secrets.Hide
+    mask: Hide
     application: Application | None
     origin: Origin | None = None
     file: JobFile | None = None
@@ -153,7 +155,7 @@ def _version(home: Path, source: Source, file: JobFile | None, redact: AgentReda
     # A job that Nomad's own tools have deployed has its secrets among its variables.
     own = (file or JobFile(text=source.text, variables=source.variables)).secrets()
     secrets = own.then(job_secrets.read(home, source.job))
-    mask = partial(job_secrets.masked, hide=secrets.hider(), redact=redact)
+    mask = partial(masked, hide=secrets.hider(), redact=redact)
     values = job_variables.expressions(source.variables)
     kept = (file.application, file.origin) if file else (None, None)
     return Deployed(source, mask(source.text), values, secrets, mask, *kept, file)
@@ -204,11 +206,11 @@ def _decoded(path: str, data: bytes) -> str:
         raise compose.refusal("compose-unreadable", file=path, cause=error) from None
 
 
-def _content(file: Attachment, kept: bytes, mask: job_secrets.Hide) -> bytes:
+def _content(file: Attachment, kept: bytes, mask: Hide) -> bytes:
     if file.text is None:
         return kept if file.data is None else file.data
     before = _decoded(file.path, kept) if file.data is None else ""
-    text = job_secrets.unmasked(file.text, mask(before), before, mask)
+    text = unmasked(file.text, mask(before), before, mask)
     # A browser's text box has only \n.
     return (text.replace("\n", "\r\n") if b"\r\n" in kept else text).encode(errors="replace")
 
@@ -317,7 +319,7 @@ def store_variables(settings: Settings, wish: Wish) -> list[Variable]:
 
 def _unmasked(wish: Wish, base: Deployed | None) -> str:
     shown, source, mask = (base.shown, base.source.text, base.mask) if base else ("", "", str)
-    return job_secrets.unmasked(job_files.pasted(wish.text), shown, source, mask)
+    return unmasked(job_files.pasted(wish.text), shown, source, mask)
 
 
 def _compose(wish: Wish, base: Deployed | None) -> compose.Source:

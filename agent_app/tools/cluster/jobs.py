@@ -4,19 +4,19 @@ import asyncio
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
-from agent_app.models import Caller, ToolResult
+from agent_app.approvals.tool import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
+from agent_app.records import Caller, ToolResult
 from agent_app.storage.secrets import AgentRedactor
-from agent_app.tools.model import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from clients.cluster.connection import on_nomad
 from clients.cluster.job_overview import JobOverview
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.muster_api import MusterApi
-from fleet.cluster.deployments import EXPLAINED, Capacity, JobState
-from fleet.cluster.job_history import History
-from fleet.messages import translate
-from fleet.settings import Settings
+from fleet.applications.job_history import History
+from fleet.base.messages import translate
+from fleet.cluster.jobs.deployments import EXPLAINED, Capacity, JobState
+from fleet.home.settings import Settings
 
 T = TypeVar("T")
 _SECONDS = 60.0

@@ -3,15 +3,15 @@
 from collections.abc import Sequence
 from functools import partial
 
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolFailed, as_tool_refusal
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.own_host import examine, submit
+from catalogue.home import own_host
 from catalogue.requests import title
-from catalogue.subjects import own_host
-from fleet.local_expert import LocalExpertStatus, ModelOffer, read_status
-from fleet.messages import localized, translate
-from fleet.settings import Settings
+from fleet.base.messages import localized, translate
+from fleet.home.settings import Settings
+from fleet.models.local_expert import LocalExpertStatus, ModelOffer, read_status
 
 _MODEL = {
     "type": "string",

@@ -1,16 +1,16 @@
 """Tools that read the status of the cluster and its jobs."""
 
-from agent_app.models import Caller, ToolResult
+from agent_app.approvals.tool import Arguments, Tool, tool
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.cluster.applications import ApplicationTools
 from agent_app.tools.cluster.backups import RestoreTools
 from agent_app.tools.cluster.jobs import JobTools
 from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.sentences import machines_sentence
-from agent_app.tools.model import Arguments, Tool, tool
 from clients.cluster.connection import read_status
 from clients.muster_api import MusterApi
 from fleet.cluster import servers
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 _SECONDS = 60.0
 

@@ -6,12 +6,12 @@ from typing import Any
 
 from babel.dates import format_timedelta
 
-from agent_app.models import Caller, ToolResult
 from agent_app.plain_text import one_line
-from fleet.conditions.finding import Finding
-from fleet.conditions.model import Condition, Mute, Status
-from fleet.keys import KeyRole
-from fleet.messages import translate
+from agent_app.records import Caller, ToolResult
+from fleet.base.finding import Finding
+from fleet.base.messages import translate
+from fleet.health.conditions import Condition, Mute, Status
+from fleet.home.keys import KeyRole
 
 _SHOWN = 8
 _WITH_REMEDY = 3

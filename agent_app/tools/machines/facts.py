@@ -7,9 +7,9 @@ from functools import partial
 from typing import Any
 
 from agent_app.approvals.titles import machines_in
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.approvals.tool import Arguments, Tool, takes
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.tools.machines.ssh import check_pinned
-from agent_app.tools.model import Arguments, Tool, takes
 from catalogue.entries import facts
 from catalogue.fact import Fact
 from catalogue.look import Answer, Redact, contents, failed, look, plain_rows, table
@@ -17,10 +17,10 @@ from catalogue.parameters import as_arguments, values_in
 from catalogue.requests import selected
 from catalogue.schemas import SELECTION
 from clients.muster_api import MusterApi
-from fleet.errors import MusterError
-from fleet.messages import translate
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 _SECONDS = 180
 

@@ -2,15 +2,15 @@
 
 from dataclasses import dataclass
 
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.approvals.tool import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.tools.machines.operations import submitted
-from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
-from catalogue.subjects import alerts
+from catalogue.health import alerts
 from clients.muster_api import MusterApi
-from fleet.health.limits import ALL, new_limit, reading_named
-from fleet.health.readings import LIMITED, Reading
-from fleet.messages import translate, word_list
-from fleet.settings import Settings
+from fleet.base.messages import translate, word_list
+from fleet.home.settings import Settings
+from fleet.machines.limits import ALL, new_limit, reading_named
+from fleet.machines.readings.table import LIMITED, Reading
 
 _WHICH = {
     "reading": {"type": "string", "maxLength": 63, "description": ", ".join(LIMITED)},

@@ -8,12 +8,12 @@ from dataclasses import replace
 from functools import cache, partial
 
 from agent_app.approvals.canonical import canonical
+from agent_app.approvals.tool import Arguments, Tool
 from agent_app.errors import as_tool_refusal, translated
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines import ssh
-from agent_app.tools.model import Arguments, Tool
 from catalogue.command_risk import judge_command
 from catalogue.confirmation import harm_of, loses_data, name_to_type
 from catalogue.deployments import deployment_of
@@ -25,11 +25,11 @@ from catalogue.schemas import tool_schema
 from clients.errors import NotAllowed
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import LANGUAGES, Worded, translate
-from fleet.models import Machine
-from fleet.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
-from fleet.settings import Settings
+from fleet.base.messages import LANGUAGES, Worded, translate
+from fleet.home.settings import Settings
+from fleet.machines.operations.changes import ChangePreview, ChangeReceipt, ChangeRequest
+from fleet.machines.records import Machine
+from standalone.base.errors import InvalidRequest, MusterError
 
 _AT_ONCE = 16
 _SPARE_SECONDS = 30

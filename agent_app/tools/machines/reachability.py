@@ -9,11 +9,11 @@ import signal
 from collections.abc import Awaitable, Callable, Sequence
 
 from clients.errors import ServiceUnreachable
-from fleet.errors import MusterError
-from fleet.host.ssh_options import proxy_command
-from fleet.messages import localized
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.messages import localized
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_options import proxy_command
+from standalone.base.errors import MusterError
 
 SECONDS = 2.5
 _SSH_PORT = 22

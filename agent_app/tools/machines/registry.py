@@ -8,8 +8,9 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.control_node import todo_entries
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.conditions import Conditions
 from agent_app.tools.machines.registry_text import (
@@ -23,14 +24,13 @@ from agent_app.tools.machines.registry_text import (
     why_failing,
 )
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
-from agent_app.tools.model import Arguments, Tool, takes
 from clients.cluster.consul import Consul
 from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
-from fleet.errors import MusterError
-from fleet.messages import translate
-from fleet.models import Job
-from fleet.settings import Settings
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
+from standalone.base.errors import MusterError
 
 _MACHINE = {
     "type": "string",

@@ -9,10 +9,10 @@ from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.wording import describe, moment
 from clients.cluster.consul import HealthCheck
-from fleet.messages import join_and, translate
-from fleet.models import Event, Job, Machine
-from fleet.states import JobState, MachineState
-from fleet.todo import Listed
+from fleet.base.messages import join_and, translate
+from fleet.home.todo import Listed
+from fleet.machines.records import Event, Job, Machine
+from fleet.machines.states import JobState, MachineState
 
 _SHOWN_MACHINES = 100
 

@@ -1,19 +1,19 @@
 """Tools that list and cancel scheduled operations."""
 
-from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes, tool
+from agent_app.approvals.tool import Arguments, Tool, takes, tool
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.own_host import submit
 from catalogue.entries import operation_of_tool, operations
+from catalogue.home import own_host
 from catalogue.plans import PLAN_FLOW, Step, in_sequence
 from catalogue.requests import arguments_of, title
-from catalogue.subjects import own_host
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.models import Schedule
+from clients.prefect.responses import Schedule
 from clients.prefect.schedules import find_schedule
-from fleet.messages import LANGUAGES, join_and, translate
-from fleet.operations.output import visible_to
-from fleet.schedules import describe_when
-from fleet.settings import Settings
+from fleet.base.messages import LANGUAGES, join_and, translate
+from fleet.base.schedules import describe_when
+from fleet.home.settings import Settings
+from fleet.machines.operations.output import visible_to
 
 _MACHINE = {"type": "string", "description": "Only schedules that include this machine."}
 

@@ -10,11 +10,11 @@ from agent_app.runs.run_endings import full_stop, subject
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.predicates import Predicates
 from agent_app.tools.query.wording import FRESH
-from clients.prefect.models import FINAL_STATES, FlowRun
-from fleet.health.readings import READINGS
-from fleet.messages import Text, translate
-from fleet.models import Machine
-from fleet.states import MachineState
+from clients.prefect.responses import FINAL_STATES, FlowRun
+from fleet.base.messages import Text, translate
+from fleet.machines.readings.table import READINGS
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 
 _SUMMARY = [reading.name for reading in READINGS.values() if reading.column]
 _SHOWN = 30

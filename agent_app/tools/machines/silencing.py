@@ -7,21 +7,21 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
+from agent_app.approvals.tool import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.control_node import failed_requests_by_id
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.tools.machines.conditions import covers
 from agent_app.tools.machines.operations import submitted
-from agent_app.tools.model import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
-from catalogue.subjects import alerts
+from catalogue.health import alerts
 from clients.muster_api import MusterApi
-from fleet.conditions.finding import id_of
-from fleet.conditions.model import Condition
-from fleet.messages import LANGUAGES, localized, translate, word_list
-from fleet.schedules import parse_until
-from fleet.settings import Settings
-from fleet.todo import SEVERAL
+from fleet.base.finding import id_of
+from fleet.base.messages import LANGUAGES, localized, translate, word_list
+from fleet.base.schedules import parse_until
+from fleet.health.conditions import Condition
+from fleet.home.settings import Settings
+from fleet.home.todo import SEVERAL
 
 _ID: dict[str, Any] = {"type": "string", "minLength": 1, "maxLength": 400}
 _WHICH = {

@@ -5,17 +5,17 @@ from collections.abc import Callable
 
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import ToolResult
 from agent_app.plain_text import one_line, plain
+from agent_app.records import ToolResult
 from agent_app.runs.run_endings import code_block
 from clients.ssh.client import CommandInterrupted, run_bounded
-from fleet.errors import HostKeysChanged
-from fleet.failure_output import cause_in
-from fleet.host.children import Ended
-from fleet.messages import Text, localized
-from fleet.models import Machine
-from fleet.remote_text import show_command
-from fleet.settings import Settings
+from fleet.base.messages import Text, localized
+from fleet.base.processes.children import Ended
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from standalone.base.errors import HostKeysChanged
+from standalone.base.failure_output import cause_in
+from standalone.base.remote_text import show_command
 
 LONGEST_SECONDS = 600
 USUAL_SECONDS = 30

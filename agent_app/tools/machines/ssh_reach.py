@@ -4,17 +4,17 @@ import asyncio
 import shlex
 from collections.abc import Sequence
 
+from agent_app.approvals.tool import MACHINE, Arguments, Tool, takes, tool
 from agent_app.control_node import ssh_key
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.machines.ssh import run_on_machine
-from agent_app.tools.model import MACHINE, Arguments, Tool, takes, tool
 from clients.muster_api import MusterApi, chosen_machine
-from fleet.errors import MusterError, Unreachable
-from fleet.host.ssh_logins import Login, login
-from fleet.host.ssh_options import ssh_options
-from fleet.messages import translate
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.ssh_logins import Login, login
+from fleet.machines.ssh_options import ssh_options
+from standalone.base.errors import MusterError, Unreachable
 
 _SECONDS = 8.0
 _AT_ONCE = 16

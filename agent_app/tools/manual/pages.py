@@ -6,7 +6,7 @@ from urllib.parse import quote
 
 from markdown_it import MarkdownIt
 
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
 
 _MARKDOWN = MarkdownIt().enable("table").disable("inline")
 _LINK = re.compile(r"(?P<image>!?)\[(?P<label>[^\]]*)\]\((?P<target>[^)\s]+)\)")

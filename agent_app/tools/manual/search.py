@@ -13,8 +13,8 @@ import yaml
 
 from agent_app.intents.lexicon import lexicons, tokenize
 from agent_app.tools.manual.pages import passages_of, read_page, route
-from fleet.models import Frozen
-from fleet.settings import CHECKOUT
+from fleet.base.frozen import Frozen
+from fleet.home.settings import CHECKOUT
 
 _LONGEST_QUESTION = 2000
 # The share of a question, weighted by the rarity of its words, that a passage must contain.

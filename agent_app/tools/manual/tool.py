@@ -1,11 +1,11 @@
 """Answers with a passage of the manual and a link to it."""
 
+from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.memory.embedder import Embedder
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.manual.meaning import ManualSearch
-from agent_app.tools.model import Arguments, Tool, takes
-from fleet.messages import translate
-from fleet.settings import Settings
+from fleet.base.messages import translate
+from fleet.home.settings import Settings
 
 
 def manual_tool(settings: Settings, embedder: Embedder) -> Tool:

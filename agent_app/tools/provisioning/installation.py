@@ -7,28 +7,28 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from agent_app.approvals.tool import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, Preview, Risk, ToolResult
 from agent_app.plain_text import one_line
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.tools.machines.operations import examined, preview_of, submitted
-from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
     inspection_text,
     waiting_text,
 )
+from catalogue.machines import installations
 from catalogue.requests import title
 from catalogue.schemas import ACCEPTANCE
-from catalogue.subjects import installations
 from clients.muster_api import MusterApi, chosen_machine
-from fleet.disk_choice import fingerprint
-from fleet.errors import MusterError
-from fleet.hardware import Disk, Hardware
-from fleet.messages import either, localized, translate
-from fleet.models import DiskSelector, Machine
-from fleet.names import check_name
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.base.messages import either, localized, translate
+from fleet.base.names import check_name
+from fleet.home.settings import Settings
+from fleet.machines.hardware import Disk, Hardware
+from fleet.machines.installation.disk_choice import fingerprint
+from fleet.machines.records import DiskSelector, Machine
+from fleet.machines.states import MachineState
+from standalone.base.errors import MusterError
 
 NEW = "(new)"
 """The `machine` value that selects the only PC awaiting approval."""

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 
 from agent_app.plain_text import one_line
 from clients.muster_api import Diagnosis, Inspection
-from fleet.disk_choice import NewPc
-from fleet.hardware import Hardware
-from fleet.install_plans import disk_line, pc_line
-from fleet.messages import Text, translate
-from fleet.models import Machine
+from fleet.base.messages import Text, translate
+from fleet.machines.hardware import Hardware
+from fleet.machines.install_plans import disk_line, pc_line
+from fleet.machines.installation.disk_choice import NewPc
+from fleet.machines.records import Machine
 
 _LONGEST = 120
 _GIB = 1024**3

@@ -2,21 +2,21 @@
 
 from collections.abc import Sequence
 
+from agent_app.approvals.tool import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.errors import ToolFailed
-from agent_app.models import Caller, Origin, Preview, Risk, ToolResult
+from agent_app.records import Caller, Origin, Preview, Risk, ToolResult
 from agent_app.tools.machines.operations import OperationTools, preview_of, submitted
-from agent_app.tools.model import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
+from catalogue.cluster.members import retire_machine
+from catalogue.machines.records import remove_machine
 from catalogue.requests import Request
 from catalogue.schemas import ACCEPTANCE
-from catalogue.subjects.machines import remove_machine
-from catalogue.subjects.members import retire_machine
 from clients.muster_api import MusterApi
-from fleet.cluster import servers
-from fleet.install_plans import pc_line
-from fleet.messages import localized, translate
-from fleet.models import Machine
-from fleet.names import check_name
+from fleet.base.messages import localized, translate
+from fleet.base.names import check_name
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.install_plans import pc_line
+from fleet.machines.records import Machine
 
 _SHOWN = 5
 _CAREFUL = {"type": "boolean", "description": "Keep its host name, passwords and other settings."}
@@ -41,7 +41,7 @@ class MemberTools(ToolSet):
         return preview_of(await self._examine(await self._meant(given)))
 
     async def _examine(self, machine: Machine) -> Request:
-        entry = retire_machine if servers.LABEL in machine.labels else remove_machine
+        entry = retire_machine if LABEL in machine.labels else remove_machine
         return await self._operations.examine(entry, {"machine": machine.name})
 
     async def _meant(self, given: Arguments) -> Machine:
@@ -82,7 +82,7 @@ class MemberTools(ToolSet):
     async def remove_machine(self, given: Arguments, caller: Caller) -> ToolResult:
         """Take a machine out of the cluster. Its disk is not touched."""
         machine = await self._meant(given)
-        if servers.LABEL in machine.labels:
+        if LABEL in machine.labels:
             return await self._operations.tool(retire_machine).run(given, caller)
         await submitted(self._api, remove_machine, given, caller.language)
         text = translate("member-removed", caller.language, machine=machine.name)

@@ -4,13 +4,13 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from statistics import fmean
 
-from agent_app.models import ToolResult
+from agent_app.records import ToolResult
+from agent_app.tools.query.arguments import ARITHMETIC, Query
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.model import ARITHMETIC, Query
 from agent_app.tools.query.predicates import Past, Predicates
 from agent_app.tools.query.wording import SHOWN, listed, value_text
-from fleet.health.readings import Value
-from fleet.messages import translate
+from fleet.base.messages import translate
+from fleet.machines.readings.table import Value
 
 Table = Mapping[str, Mapping[str, Value]]
 """Values by machine and attribute."""

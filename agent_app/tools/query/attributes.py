@@ -6,10 +6,10 @@ Every reading is one. This file adds those from the registry, and those that com
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 
-from fleet.hardware import Disk, Hardware
-from fleet.health.models import Energy
-from fleet.health.readings import READINGS, Readings, Unit, Value
-from fleet.models import Machine
+from fleet.machines.hardware import Disk, Hardware
+from fleet.machines.readings.records import Energy
+from fleet.machines.readings.table import READINGS, Readings, Unit, Value
+from fleet.machines.records import Machine
 
 _GIB, _GB = 1024**3, 1000**3
 

@@ -8,14 +8,14 @@ from statistics import fmean
 from pydantic import ValidationError
 
 from agent_app.errors import ToolRefused
-from agent_app.models import ToolResult
 from agent_app.plain_text import one_line
-from agent_app.tools.query.model import Query
+from agent_app.records import ToolResult
+from agent_app.tools.query.arguments import Query
 from agent_app.tools.query.wording import SHOWN, moment
-from fleet.health.models import Sample
-from fleet.messages import localized, translate
-from fleet.models import Event
-from fleet.operations.models import MachineResult
+from fleet.base.messages import localized, translate
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.readings.records import Sample
+from fleet.machines.records import Event
 
 WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 # Kinds of timeline events, and outcomes of operations.

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from agent_app.tools.query.arguments import Condition
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.model import Condition
 from agent_app.tools.query.wording import value_text
-from fleet.health.readings import Value
-from fleet.messages import join_and, translate
+from fleet.base.messages import join_and, translate
+from fleet.machines.readings.table import Value
 
 Past = Mapping[str, Mapping[str, str]]
 """The `statistic` and the `period` that each attribute's values stand for."""

@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 
 from agent_app.errors import ToolRefused
 from agent_app.intents.lexicon import Token, lexicons, tokenize
+from agent_app.tools.query.arguments import ARITHMETIC, FULL, Query
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.model import ARITHMETIC, FULL, Query
-from fleet.health.readings import BUSY_PERCENT
+from fleet.machines.readings.table import BUSY_PERCENT
 
 _LONGEST = 300
 _ALL_RANKS = 1000

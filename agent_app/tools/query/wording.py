@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 
 from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
-from fleet.health.readings import Value
-from fleet.messages import join_and, translate
-from fleet.models import Machine
+from fleet.base.messages import join_and, translate
+from fleet.machines.readings.table import Value
+from fleet.machines.records import Machine
 
 SHOWN = 8
 """The maximum number of items in an answer's text; the rest go into the details."""

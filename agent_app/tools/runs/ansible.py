@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from agent_app.approvals.tool import MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused, as_tool_refusal
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.model import MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.tools.runs.playbooks import (
     LONGEST_LIMIT,
     PROVISION,
@@ -16,11 +16,11 @@ from agent_app.tools.runs.playbooks import (
     Playbooks,
     still_reached,
 )
-from catalogue.playbooks import check_playbook, settled_limit
+from catalogue.machines.previews.playbooks import check_playbook, settled_limit
 from clients.muster_api import MusterApi, chosen_machine
-from fleet.messages import Text, translate, translations
-from fleet.models import Machine
-from fleet.settings import Settings
+from fleet.base.messages import Text, translate, translations
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
 
 _TAG = {"type": "string", "pattern": "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", "maxLength": 100}
 

@@ -4,18 +4,18 @@ from dataclasses import dataclass, replace
 from functools import partial
 
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.models import Caller, Preview, ToolResult
-from agent_app.tools.model import Arguments, Tool
+from agent_app.approvals.tool import Arguments, Tool
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.runs.playbooks import Playbooks, digest_in, still_reached
+from catalogue.backups.runs import setup_backup
 from catalogue.entries import operation_of_tool
+from catalogue.home.editable.editing import REPOSITORY
+from catalogue.home.editable.listing import label
+from catalogue.machines.provisioning import provision_machine, run_playbook
 from catalogue.operation import refusal
-from catalogue.subjects.backup_runs import setup_backup
-from catalogue.subjects.provisioning import provision_machine, run_playbook
 from clients.muster_api import MusterApi
-from fleet.editable.editing import REPOSITORY
-from fleet.editable.listing import label
-from fleet.editable.models import Change
-from fleet.messages import Text, translate
+from fleet.base.messages import Text, translate
+from fleet.home.editable.views import Change
 
 
 @dataclass(frozen=True)

@@ -14,18 +14,18 @@ from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.approvals.tool import Arguments, Tool, takes
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
-from agent_app.tools.model import Arguments, Tool, takes
 from agent_app.tools.schemas import inlined
 from catalogue.entries import all_operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
-from clients.prefect.models import Deployment
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.messages import translate
-from fleet.settings import Settings
+from clients.prefect.responses import Deployment
+from fleet.base.messages import translate
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 

@@ -11,17 +11,17 @@ from typing import Any
 from pydantic import ValidationError
 
 from agent_app.errors import ToolRefused
-from agent_app.models import Preview
+from agent_app.records import Preview
 from agent_app.tools.machines.reachability import Silent, unreachable_error
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW, reason_of
-from clients.prefect.models import Artifact, FlowRun
-from fleet.cluster.plan_digest import DIGEST_ARTIFACT
-from fleet.errors import MusterError
-from fleet.messages import Text, translate
-from fleet.models import Machine
-from fleet.run_effects import EFFECTS, Effects, in_words
-from fleet.settings import Settings
+from clients.prefect.responses import Artifact, FlowRun
+from fleet.base.messages import Text, translate
+from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT
+from fleet.home.settings import Settings
+from fleet.machines.ansible.run_effects import EFFECTS, Effects, in_words
+from fleet.machines.records import Machine
+from standalone.base.errors import MusterError
 
 LONGEST_LIMIT = 32_768
 """The flow's maximum length for a comma-separated list of machines, in characters."""

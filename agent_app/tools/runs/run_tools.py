@@ -7,31 +7,31 @@ from functools import partial
 from itertools import groupby
 from typing import Any
 
+from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.control_node import todo_entries
 from agent_app.errors import ToolFailed, ToolRefused, as_tool_refusal
-from agent_app.models import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
 from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.machines.sentences import run_sentence, runs_sentence
-from agent_app.tools.model import Arguments, ToolSet, takes, tool
 from agent_app.tools.own_host import examine, submit
 from agent_app.tools.plan import PlanTools, accepting, steps_left
 from agent_app.tools.runs.flows import machine_in, risk_of
 from agent_app.tools.runs.playbooks import LONGEST_LIMIT
 from catalogue.confirmation import harm_of
 from catalogue.entries import all_operations, deployed
+from catalogue.home import own_host
+from catalogue.machines.previews.playbooks import EVERY_MACHINE
 from catalogue.operation import Operation
 from catalogue.outdated import RENEWED, arguments_again, parameters_again
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
-from catalogue.playbooks import EVERY_MACHINE
 from catalogue.requests import Request, title
 from catalogue.schemas import ACCEPTANCE
-from catalogue.subjects import own_host
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import NOT_RECORDED, reason_of
-from clients.prefect.models import (
+from clients.prefect.responses import (
     FAILED_STATES,
     FINAL_STATES,
     MACHINE_TAG,
@@ -40,11 +40,11 @@ from clients.prefect.models import (
     LogLine,
     RunState,
 )
-from fleet import flow_names
-from fleet.messages import LANGUAGES, localized, translate
-from fleet.operations.models import read_results
-from fleet.operations.output import visible_to
-from fleet.settings import Settings
+from fleet.base.messages import LANGUAGES, localized, translate
+from fleet.home import flow_names
+from fleet.home.settings import Settings
+from fleet.machines.operations.output import visible_to
+from fleet.machines.operations.results import read_results
 
 LAST, FAILED = "last", "failed"
 _SHOWN = 10

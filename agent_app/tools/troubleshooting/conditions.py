@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from agent_app.tools.machines.conditions import concerned, is_approval
 from agent_app.tools.troubleshooting.findings import Finding, Report, call
-from fleet.conditions.model import Condition
-from fleet.messages import Text
+from fleet.base.messages import Text
+from fleet.health.conditions import Condition
 
 
 def with_conditions(

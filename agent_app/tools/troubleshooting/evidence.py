@@ -6,12 +6,13 @@ from typing import Annotated
 from pydantic import Field, ValidationError
 
 from agent_app.errors import ToolFailed
-from catalogue import probes
+from catalogue.machines import probes
 from clients.ssh.client import error_output, run_bounded
-from fleet.health.readings import LIMITED, MEMORY_FULL_PERCENT
-from fleet.host.ssh_logins import login
-from fleet.models import Frozen, Machine
-from fleet.settings import Settings
+from fleet.base.frozen import Frozen
+from fleet.home.settings import Settings
+from fleet.machines.readings.table import LIMITED, MEMORY_FULL_PERCENT
+from fleet.machines.records import Machine
+from fleet.machines.ssh_logins import login
 
 SECONDS = 100
 _OUTPUT_LIMIT = 2**20

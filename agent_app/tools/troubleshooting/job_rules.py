@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from agent_app.tools.troubleshooting.findings import Finding, call
 from clients.cluster.task_failures import TaskFailure
-from fleet.cluster.deployments import JobReport
-from fleet.messages import Text
+from fleet.base.messages import Text
+from fleet.cluster.jobs.deployments import JobReport
 
 
 def job_findings(

@@ -10,13 +10,13 @@ from typing import Any
 
 from agent_app.tools.troubleshooting.evidence import Apt, Evidence, FullFilesystem, Process, Unit
 from agent_app.tools.troubleshooting.findings import Finding, call
+from fleet.base.messages import Text
 from fleet.cluster.aftermath import Aftermath
-from fleet.errors import MusterError, Unreachable
-from fleet.health.readings import BUSY_PERCENT
-from fleet.host.ssh_options import moved_server
-from fleet.messages import Text
-from fleet.models import Event, Machine
-from fleet.operations.units import SERVICE
+from fleet.machines.operations.units import SERVICE
+from fleet.machines.readings.table import BUSY_PERCENT
+from fleet.machines.records import Event, Machine
+from fleet.machines.ssh_options import moved_server
+from standalone.base.errors import MusterError, Unreachable
 
 _IO_WAIT_PERCENT = 30
 _WORTH_CLEANING = 200 * 10**6

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 
 from agent_app.intents.lexicon import lexicons, tokenize
-from fleet.operations.units import SERVICE
+from fleet.machines.operations.units import SERVICE
 
 SYMPTOMS = ("heat", "unit", "updates", "disk", "slow", "down", "failing")
 """Symptoms in matching order, most specific first."""

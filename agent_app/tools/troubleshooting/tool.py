@@ -6,10 +6,10 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
+from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, ToolResult
-from agent_app.tools.model import Arguments, Tool, takes
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.query.history import event_line, matches
 from agent_app.tools.query.wording import listed, moment
 from agent_app.tools.troubleshooting import evidence, machine_rules
@@ -25,16 +25,17 @@ from clients.cluster.task_failures import task_failures
 from clients.errors import NotFound
 from clients.muster_api import MusterApi
 from clients.ssh.client import CommandInterrupted
-from fleet.cluster import replacement, servers
-from fleet.cluster.deployments import JobState
-from fleet.cluster.job_history import History
-from fleet.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
-from fleet.messages import Text, localized, translate
-from fleet.models import Machine
-from fleet.names import near_names
-from fleet.operations.units import SERVICE
-from fleet.selection import select
-from fleet.settings import Settings
+from fleet.applications.job_history import History
+from fleet.backups import replacement
+from fleet.base.messages import Text, localized, translate
+from fleet.base.names import near_names
+from fleet.cluster import servers
+from fleet.cluster.jobs.deployments import JobState
+from fleet.home.settings import Settings
+from fleet.machines.operations.units import SERVICE
+from fleet.machines.records import Machine
+from fleet.machines.selection import select
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed, UnknownMachine
 
 _MOST_TARGETS = 8
 _RECENT = timedelta(hours=24)

@@ -7,8 +7,8 @@ from datetime import datetime
 from typing import Any
 
 from agent_app.runs.tasks import Fault, State
-from fleet.messages import translate
-from fleet.operations.units import SERVICE
+from fleet.base.messages import translate
+from fleet.machines.operations.units import SERVICE
 
 _UNITS = frozenset({"asked", "unit"})
 

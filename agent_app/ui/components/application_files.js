@@ -25,7 +25,7 @@ on("run", ({ data: { id, deployment, state } }) => {
     changedBy.set(`${id} ${state}`);
 });
 
-/** A name's bytes that are not UTF-8, read as Latin-1. See fleet/file_names.py. @param {string} path */
+/** A name's bytes that are not UTF-8, read as Latin-1. See fleet/base/file_names.py. @param {string} path */
 const readable = path => path.replace(/[\uef80-\uefff]/g, byte => String.fromCharCode(byte.charCodeAt(0) - 0xef00));
 
 /** @param {string} name @param {Api["FileEntry"]} entry */

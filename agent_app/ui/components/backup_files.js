@@ -16,7 +16,7 @@ import { table } from "./table.js";
 /** A folder on the way to the open one. @typedef {{text: string, folder: string}} Step */
 
 const TYPING_MS = 400;
-// As in fleet/backup/choice.py.
+// As in fleet/backups/choice.py.
 const CLOCK_SKEW_MS = 600_000;
 
 /** @param {string} at */

@@ -6,7 +6,7 @@ export const MISSING = "–";
 
 const DETAILS = / ?\[Details: ((?:[^[\]\n]|\[[^[\]\n]*\]?)*)\]?\.?/g;
 
-/** An error's text without raw output, and that output. See fleet/error_details.py. @param {string} text */
+/** An error's text without raw output, and that output. See fleet/base/error_details.py. @param {string} text */
 export const splitDetails = text => [
   text.replace(DETAILS, ""),
   [...new Set([...text.matchAll(DETAILS)].map(found => found[1]))].join("\n"),

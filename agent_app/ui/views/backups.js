@@ -20,10 +20,10 @@ import { label, t } from "../lib/texts.js";
 /** @typedef {State["volumes"][number]} VolumeRow */
 
 const SETTINGS = ["settings", "backup"];
-// As MAX_AGE in fleet/backup/problems.py.
+// As MAX_AGE in fleet/backups/problems.py.
 const OLD_MS = 2 * 86_400_000;
 const ROWS = 7;
-// As MOUNT in fleet/data_disk.py.
+// As MOUNT in fleet/machines/data_disk.py.
 const DATA_DISK = "/srv/muster-disk";
 
 /** @param {Maybe<string>} at */

@@ -68,7 +68,7 @@ function repository(setting) {
   return [overrideNote(setting), h("ul", { class: "items" }, item)];
 }
 
-/** As can_keep in fleet/backup/defaults.py: the control node only with a data disk, and after the other PCs.
+/** As can_keep in fleet/backups/defaults.py: the control node only with a data disk, and after the other PCs.
  * @param {string[]} ready */
 function useKeepers(ready) {
   const { data, error } = useFirstSteps();

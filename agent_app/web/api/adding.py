@@ -9,8 +9,8 @@ from starlette.responses import Response, StreamingResponse
 from agent_app.web.api.machines import Name
 from agent_app.web.context import Requester, Use
 from clients.muster_api import MusterApi
-from fleet.errors import InvalidRequest
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from standalone.base.errors import InvalidRequest
 
 router = APIRouter(tags=["machines"])
 

@@ -9,11 +9,11 @@ from urllib.parse import urlsplit
 from fastapi import APIRouter, Query
 
 from agent_app.web.context import Use
-from fleet.host.addresses import lan_address
-from fleet.host.listening import http_url, is_loopback
-from fleet.models import Frozen
-from fleet.pki.authority import authority_of, phone_host
-from fleet.settings import Settings
+from fleet.base.frozen import Frozen
+from fleet.base.host.addresses import lan_address
+from fleet.base.host.listening import http_url, is_loopback
+from fleet.home.pki.authority import authority_of, phone_host
+from fleet.home.settings import Settings
 
 router = APIRouter(tags=["models"])
 _EVERY_ADDRESS = frozenset({"0.0.0.0", "::"})  # noqa: S104 - compared, not bound

@@ -17,19 +17,19 @@ from starlette.requests import ClientDisconnect
 
 from agent_app.approvals.policy import PLAIN_REASONS, Verdict
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, Risk
+from agent_app.records import Caller, Risk
 from agent_app.tools.machines.ssh import check_pinned
 from agent_app.web.api.audit import audited
 from agent_app.web.context import Requester, Use
 from clients.ssh.application_files import FileListing, RemotePath, deployed, sudo_on, volume_of
-from clients.ssh.files_member import MOST_ENTRIES
-from fleet import active
-from fleet.compose.commands import exec_command, main_service
-from fleet.errors import ConfigurationFailed, InvalidRequest
-from fleet.file_names import readable, unescaped
-from fleet.keys import KeyRole
-from fleet.messages import localized, translations
-from fleet.models import Frozen
+from fleet.applications.commands import exec_command, main_service
+from fleet.base.file_names import readable, unescaped
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized, translations
+from fleet.home import active
+from fleet.home.keys import KeyRole
+from standalone.base.errors import ConfigurationFailed, InvalidRequest
+from standalone.member.application_files import MOST_ENTRIES
 
 router = APIRouter(tags=["cluster"])
 

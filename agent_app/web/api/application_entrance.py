@@ -9,9 +9,9 @@ from agent_app.web.context import Requester
 from clients.ssh.application_files import deployed
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.compose import addresses
-from fleet.messages import translations
-from fleet.store.notes import notes_of
+from fleet.applications.compose import addresses
+from fleet.applications.store.notes import notes_of
+from fleet.base.messages import translations
 
 router = APIRouter(tags=["cluster"])
 

@@ -5,10 +5,10 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import Field
 
-from agent_app.models import Approval, ApprovalState
+from agent_app.records import Approval, ApprovalState
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
-from fleet.web.pages import link_next_page
+from fleet.base.web.pages import link_next_page
 
 router = APIRouter(tags=["approvals"])
 ApprovalId = Annotated[str, Path(pattern=r"^[A-Za-z0-9-]{1,64}$")]

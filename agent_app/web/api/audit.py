@@ -7,8 +7,9 @@ from typing import Annotated
 from fastapi import APIRouter, Query, Request, Response
 
 from agent_app.web.context import Use
-from fleet import audit
-from fleet.web.pages import link_next_page
+from fleet.base.web.pages import link_next_page
+from fleet.home import audit
+from fleet.machines.operations.results import AuditEntry
 
 router = APIRouter(tags=["audit"])
 
@@ -20,7 +21,7 @@ async def entries(
     services: Use,
     limit: Annotated[int, Query(ge=1, le=1000)] = 100,
     before: Annotated[int | None, Query(ge=1, le=2**31 - 1)] = None,
-) -> tuple[audit.AuditEntry, ...]:
+) -> tuple[AuditEntry, ...]:
     """Who asked for which change, and how it ended. Newest first; `before` is an entry's id."""
     await services.on_main(services.gate.outbox.send(services.api))
     found = await services.on_main(services.api.audit(limit=limit, before=before))

@@ -7,8 +7,8 @@ from fastapi import APIRouter, Path, Query
 from agent_app.storage.secrets import cleaned
 from agent_app.web.api.runs import Run, summaries
 from agent_app.web.context import Use, UseWeb
-from fleet.backup.overview import BackupContents, BackupOverview
-from fleet.backup.volume_backups import BackupFolder
+from fleet.backups.overview import BackupContents, BackupOverview
+from fleet.backups.volume_backups import BackupFolder
 
 router = APIRouter(tags=["backups"])
 _FLOWS = (

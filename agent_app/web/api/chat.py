@@ -10,7 +10,7 @@ from fastapi.responses import JSONResponse
 from pydantic import BaseModel, Field
 from sse_starlette import EventSourceResponse, ServerSentEvent
 
-from agent_app.models import Message
+from agent_app.records import Message
 from agent_app.web.auth.roles import namespace
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import (
@@ -24,8 +24,8 @@ from agent_app.web.context import (
 )
 from agent_app.web.problems import NoAnswerInTime
 from agent_app.web.turns import StartedTurn, TurnResult
-from fleet.keys import Key
-from fleet.web.pages import link_next_page
+from fleet.base.web.pages import link_next_page
+from fleet.home.keys import Key
 
 MAIN = "main"
 _PING_SECONDS = 15

@@ -12,14 +12,14 @@ from clients.cluster.job_details import JobDetails
 from clients.cluster.job_overview import JobOverview
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
-from fleet.cluster import job_names
-from fleet.cluster.deployments import Capacity, JobReport, JobState, TaskLog, is_musters
-from fleet.cluster.job_details import TaskEvent, Usage
-from fleet.cluster.job_history import History
+from fleet.applications import job_files
+from fleet.applications.job_history import History
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translations
+from fleet.cluster.jobs import names as job_names
+from fleet.cluster.jobs.deployments import Capacity, JobReport, JobState, TaskLog, is_musters
+from fleet.cluster.jobs.details import TaskEvent, Usage
 from fleet.cluster.status import Member
-from fleet.configuration import job_files
-from fleet.messages import translations
-from fleet.models import Frozen
 
 router = APIRouter(tags=["cluster"])
 # A query parameter, because the names of periodic jobs' runs contain a slash.

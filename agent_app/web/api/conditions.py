@@ -12,10 +12,10 @@ from agent_app.tools.machines.conditions import concerned, covers, is_approval
 from agent_app.web.api.todo import TodoEntry, described
 from agent_app.web.context import Use
 from agent_app.web.remedies import Remedies, remedies_of, without_ssh_output
-from fleet.conditions.model import Condition, Mute
-from fleet.errors import MusterError
-from fleet.host import control_node
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.health.conditions import Condition, Mute
+from fleet.home import control_node
+from standalone.base.errors import MusterError
 
 router = APIRouter(tags=["status"])
 

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 from fastapi import APIRouter, Query, Request
 from pydantic import BaseModel
 
-from agent_app.models import Signal
+from agent_app.records import Signal
 from agent_app.web.api.audit import audited
 from agent_app.web.auth.roles import as_seen_by
 from agent_app.web.bodies import StrictBody

@@ -17,23 +17,21 @@ from clients.cluster.model_jobs import ModelJob
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.served_models import ServedModel, served, stopped_pool, trial_of
 from clients.muster_api import chosen_machine
-from fleet.cluster import (
-    model_choices,
-    model_fit,
-    model_list,
-    model_offer,
-    model_trials,
-    pool_pauses,
-    servers,
-)
-from fleet.cluster.model_choices import ModelChoice
-from fleet.cluster.model_fit import Misfit
-from fleet.cluster.model_list import ListedModel
-from fleet.cluster.model_offer import Offer
-from fleet.cluster.model_trials import Trial
-from fleet.errors import InvalidRequest
-from fleet.local_expert import LocalExpertStatus, read_status
-from fleet.models import Frozen, Machine
+from fleet.base.frozen import Frozen
+from fleet.cluster import servers
+from fleet.machines.records import Machine
+from fleet.models import choices as model_choices
+from fleet.models import fit as model_fit
+from fleet.models import listing, pool_pauses
+from fleet.models import offer as model_offer
+from fleet.models import trials as model_trials
+from fleet.models.choices import ModelChoice
+from fleet.models.fit import Misfit
+from fleet.models.listing import ListedModel
+from fleet.models.local_expert import LocalExpertStatus, read_status
+from fleet.models.offer import Offer
+from fleet.models.trials import Trial
+from standalone.base.errors import InvalidRequest
 
 router = APIRouter(tags=["models"])
 
@@ -131,7 +129,7 @@ async def cluster_models(web: UseWeb) -> list[ServedModel]:
     settings = web.services.settings
     jobs = await web.cluster.on_nomad(model_jobs.read)
     trials = await asyncio.to_thread(model_trials.read, settings)
-    models = await asyncio.to_thread(model_list.listed_models, settings.home)
+    models = await asyncio.to_thread(listing.listed_models, settings.home)
     pause = await asyncio.to_thread(pool_pauses.read, settings)
     waiting = {
         *await asyncio.to_thread(pool_pauses.resting, settings),
@@ -160,7 +158,7 @@ async def model_options(name: Name, web: UseWeb) -> Options:
         lambda nomad: Jobs(nomad).memory_in_use(besides=model_jobs.own_jobs(Jobs(nomad)))
     )
     taken += await asyncio.to_thread(model_fit.reserved, web.services.settings, members)
-    has_engine = model_fit.architecture_of(machine) in model_list.engine_architectures()
+    has_engine = model_fit.architecture_of(machine) in listing.engine_architectures()
 
     def misfit(model: ListedModel) -> Misfit | None:
         if (now.state, now.model, now.is_split) == ("serving", model.name, False):
@@ -181,7 +179,7 @@ async def _machine_models(
     settings = web.services.settings
     jobs = await web.cluster.on_nomad(model_jobs.read)
     choices = await asyncio.to_thread(model_choices.read, settings)
-    models = await asyncio.to_thread(model_list.listed_models, settings.home)
+    models = await asyncio.to_thread(listing.listed_models, settings.home)
     trials = await asyncio.to_thread(model_trials.read, settings)
     rows = [
         machine_model(each, jobs, choices.get(each.id, ModelChoice()), models, trials)

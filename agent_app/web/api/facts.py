@@ -17,9 +17,9 @@ from catalogue.fact import Fact
 from catalogue.look import Answer, ColumnKind, Redact, columns, plain_rows
 from catalogue.panel import Button, Tone
 from catalogue.parameters import values_in
-from fleet.errors import InvalidRequest, MusterError
-from fleet.messages import LANGUAGES, has_message, translate, translations
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import LANGUAGES, has_message, translate, translations
+from standalone.base.errors import InvalidRequest, MusterError
 
 router = APIRouter(tags=["machines"])
 

@@ -11,7 +11,7 @@ from agent_app.sandbox.workspaces import FILE_LIMIT, Workspace
 from agent_app.web.api.chat import MAIN
 from agent_app.web.context import CONVERSATION_PATTERN, ConversationName, Use
 from agent_app.web.problems import UnknownFile
-from fleet.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest
 
 router = APIRouter(tags=["files"])
 

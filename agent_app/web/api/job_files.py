@@ -18,15 +18,15 @@ from agent_app.web.api.audit import audited
 from agent_app.web.api.cluster import JobName, history
 from agent_app.web.context import Requester, Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
-from fleet.cluster import job_secrets
-from fleet.cluster.job_details import Version
-from fleet.configuration import job_files, job_templates
-from fleet.configuration.job_variables import Variable
-from fleet.configuration.product import PRODUCT
-from fleet.errors import MusterError
-from fleet.messages import LANGUAGES, translate
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
+from fleet.applications import job_files, job_secrets
+from fleet.base.frozen import Frozen
+from fleet.base.messages import LANGUAGES, translate
+from fleet.cluster.jobs import templates
+from fleet.cluster.jobs.details import Version
+from fleet.cluster.jobs.variables import Variable
+from standalone.base.errors import MusterError
+from standalone.base.product import PRODUCT
+from standalone.base.remote_text import sanitize
 
 Approved = Annotated[
     str, Query(max_length=64, description="A failed run's `approved`, to read that file instead.")
@@ -51,7 +51,7 @@ class Text(Frozen):
 async def choices(services: Use) -> Choices:
     """The names of the site's job files, and of Muster's own."""
     site = await asyncio.to_thread(job_files.names, services.settings.site)
-    muster = job_templates.names(PRODUCT)
+    muster = templates.names(PRODUCT)
     return Choices(site=[name for name in site if name not in muster], muster=muster)
 
 

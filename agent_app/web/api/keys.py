@@ -10,12 +10,12 @@ from agent_app.web.auth.access import LOCAL
 from agent_app.web.auth.links import Invitation, invitation_for
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseKey, UseWeb
+from catalogue.home import own_host
 from catalogue.requests import titles
-from catalogue.subjects import own_host
-from fleet.errors import InvalidRequest
-from fleet.keys import Forbidden, Key, KeyRole, NewKey, outside_denied, wants_logs
-from fleet.messages import localized, translations
-from fleet.remote_text import sanitize
+from fleet.base.messages import localized, translations
+from fleet.home.keys import Forbidden, Key, KeyRole, NewKey, outside_denied, wants_logs
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import sanitize
 
 router = APIRouter(tags=["keys"])
 

@@ -7,9 +7,9 @@ from fastapi import APIRouter, Query, Request
 
 from agent_app.errors import translated
 from agent_app.web.context import Use
-from fleet.backup import page_restore
-from fleet.backup.page_restore import Restoration
-from fleet.errors import MusterError
+from fleet.backups import page_restore
+from fleet.backups.page_restore import Restoration
+from standalone.base.errors import MusterError
 
 router = APIRouter()
 

@@ -9,7 +9,7 @@ from agent_app.lists.store import Edit, Item
 from agent_app.lists.words import SHOPPING, ListName, items_in, list_named
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use
-from fleet.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES
 
 ItemId = Annotated[int, Path(ge=1, le=2**62)]
 

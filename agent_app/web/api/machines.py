@@ -5,22 +5,24 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 from fastapi.responses import PlainTextResponse
 
+from agent_app.web.api.wording import Texts, event_texts
 from agent_app.web.context import Use
-from agent_app.web.wording import Texts, event_texts
 from clients.muster_api import Diagnosis, Inspection
-from fleet.disk_choice import NewPc
-from fleet.event_tone import EventTone, tone_of
-from fleet.health.disk_history import DiskHistory
-from fleet.health.models import FleetRow, History
-from fleet.health.readings import READINGS, Unit
-from fleet.messages import translations
-from fleet.models import Event, Frozen, Grant, GrantKind, InstallStatus, Machine
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translations
+from fleet.machines.event_tone import EventTone, tone_of
+from fleet.machines.installation.disk_choice import NewPc
+from fleet.machines.readings.disk_history import DiskHistory
+from fleet.machines.readings.records import FleetRow, History
+from fleet.machines.readings.table import READINGS, Unit
+from fleet.machines.records import Event, Grant, GrantKind, InstallStatus, Machine
 
 router = APIRouter(tags=["machines"])
 Name = Annotated[
     str, Path(pattern=r"^[A-Za-z0-9][A-Za-z0-9.:_-]{0,252}$", description="Or its id.")
 ]
-# Values of `fleet.registry.installs.Phase`; importing it would load SQLAlchemy into the agent.
+# Values of `fleet.machines.registry.installs.Phase`; importing it would load SQLAlchemy into the
+# agent.
 _INSPECTION = ["started", "inspected"]
 _INSTALLATION = ["started", "disk-chosen", "partitioned", "base-installed", "finished"]
 

@@ -8,7 +8,7 @@ from fastapi.responses import FileResponse
 from agent_app.tools.manual.pages import Page, PageTitle
 from agent_app.tools.manual.search import Passage, manual
 from clients.errors import NotFound
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 # The diagrams have their own style sheets.
 _IMAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"

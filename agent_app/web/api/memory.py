@@ -6,11 +6,11 @@ from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import BaseModel, Field
 
 from agent_app.memory.rows import Remembered
-from agent_app.models import Recalled
+from agent_app.records import Recalled
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
-from fleet.web.pages import link_next_page
+from fleet.base.web.pages import link_next_page
 
 LONGEST = 4_000
 _LARGEST_ID = 2**62

@@ -15,10 +15,10 @@ from agent_app.routing.probe import ServerTest
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, UseKey, UseWeb
-from fleet.errors import InvalidRequest
-from fleet.keys import Key, outside_denied
-from fleet.messages import translations
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translations
+from fleet.home.keys import Key, outside_denied
+from standalone.base.errors import InvalidRequest
 
 router = APIRouter(tags=["models"])
 

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 
 from agent_app.web.context import Use
-from fleet.health.models import Delivery, NotificationSetup
+from fleet.machines.readings.records import Delivery, NotificationSetup
 
 router = APIRouter(tags=["notifications"])
 

@@ -12,13 +12,13 @@ from catalogue.entries import operations
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
 from catalogue.site import own_operations
-from fleet.messages import has_message, translate
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import has_message, translate
 
 router = APIRouter(tags=["tools"])
 Kind = Literal["text", "number", "flag", "list", "names", "command", "pairs", "file", "files"]
 Group = Literal["software", "power", "services", "users", "storage", "jobs", "system", "own"]
-# By the name of the operation's module in catalogue/subjects.
+# By the name of the operation's module in the catalogue.
 _GROUPS: dict[str, Group] = {
     "packages": "software",
     "power": "power",
@@ -28,7 +28,7 @@ _GROUPS: dict[str, Group] = {
     "disks": "storage",
     "space": "storage",
     "jobs": "jobs",
-    "applications": "jobs",
+    "lifecycle": "jobs",
 }
 
 

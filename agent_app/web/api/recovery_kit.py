@@ -4,12 +4,12 @@ from fastapi import APIRouter, Request
 from starlette.responses import Response
 
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, Risk
+from agent_app.records import Caller, Risk
 from agent_app.tools.backups import KIT_TOOL
 from agent_app.web.api import kit_restore
 from agent_app.web.context import UseKey, UseWeb
-from fleet.backup.repository import kit_text
-from fleet.messages import localized
+from fleet.backups.repository import kit_text
+from fleet.base.messages import localized
 
 router = APIRouter(tags=["backups"])
 router.include_router(kit_restore.router)

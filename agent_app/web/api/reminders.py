@@ -8,14 +8,14 @@ from fastapi import APIRouter, Path, Query
 from pydantic import Field
 
 from agent_app.errors import UnknownReminder
-from agent_app.reminders import model
+from agent_app.reminders import reminder as model
 from agent_app.reminders.book import owner_of
-from agent_app.reminders.model import Kind, Reminder
+from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.web.auth.roles import namespace, stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
-from fleet.keys import Key, KeyRole
-from fleet.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES
+from fleet.home.keys import Key, KeyRole
 
 ReminderId = Annotated[int, Path(ge=1, le=2**62)]
 Words = Annotated[str, Field(max_length=1000)]

@@ -5,8 +5,8 @@ import asyncio
 from fastapi import APIRouter
 
 from agent_app.web.context import Use
-from fleet.messages import translations
-from fleet.room_overview import ShownRoom, overview
+from fleet.base.messages import translations
+from fleet.rooms.overview import ShownRoom, overview
 
 router = APIRouter(tags=["rooms"])
 

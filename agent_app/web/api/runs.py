@@ -11,23 +11,30 @@ from pydantic import BaseModel
 
 from agent_app.tools.machines.schedules import schedule_title
 from agent_app.tools.runs.run_tools import machines_of, may_retry
-from agent_app.web.context import Services, Use
-from agent_app.web.wording import (
+from agent_app.web.api.wording import (
     Texts,
     action_titles,
     in_all_languages,
     request_titles,
     result_texts,
 )
+from agent_app.web.context import Services, Use
 from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.failures import NOT_RECORDED, reason_of, without_own_traceback
-from clients.prefect.models import FAILED_STATES, MACHINE_TAG, Artifact, FlowRun, LogLine, Schedule
-from fleet.cluster import job_names
-from fleet.configuration import job_files
-from fleet.operations.models import MachineResult, read_results
-from fleet.schedules import describe_when
-from fleet.todo import SEVERAL
-from fleet.web.pages import link_next_page
+from clients.prefect.responses import (
+    FAILED_STATES,
+    MACHINE_TAG,
+    Artifact,
+    FlowRun,
+    LogLine,
+    Schedule,
+)
+from fleet.applications import job_files
+from fleet.base.schedules import describe_when
+from fleet.base.web.pages import link_next_page
+from fleet.cluster.jobs import names as job_names
+from fleet.home.todo import SEVERAL
+from fleet.machines.operations.results import MachineResult, read_results
 
 router = APIRouter(tags=["runs"])
 _LOG_LINES = 200

@@ -5,11 +5,11 @@ from dataclasses import replace
 from fastapi import APIRouter
 
 from agent_app.errors import ToolRefused
-from fleet.messages import localized
-from fleet.models import Frozen
-from fleet.updater import service
-from fleet.updater.source import source_of
-from fleet.updater.state import UpdateStatus, Workplace, short
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized
+from standalone.updater import service
+from standalone.updater.source import source_of
+from standalone.updater.state import UpdateStatus, Workplace, short
 
 router = APIRouter(tags=["update"])
 

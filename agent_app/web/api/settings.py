@@ -5,11 +5,11 @@ from typing import Annotated
 from fastapi import APIRouter, Body
 
 from agent_app.web.context import Use
-from fleet.editable.models import Edit, Proposal, Setting
-from fleet.health.limits import Limit
-from fleet.health.readings import LIMITED, Unit
-from fleet.messages import translations
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import translations
+from fleet.home.editable.views import Edit, Proposal, Setting
+from fleet.machines.limits import Limit
+from fleet.machines.readings.table import LIMITED, Unit
 
 router = APIRouter(tags=["settings"])
 

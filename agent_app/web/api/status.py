@@ -11,14 +11,14 @@ from pydantic import BaseModel
 
 from agent_app.control_node import todo_entries
 from agent_app.web.context import Services, Use, UseWeb
-from fleet.configuration.product import version
-from fleet.errors import MusterError
-from fleet.first_steps import Step, checklist
-from fleet.host.sleep import Wakefulness, read_wakefulness
-from fleet.local_expert import LocalExpertState, LocalExpertStatus, read_status
-from fleet.pki.authority import authority_of, read_facts
-from fleet.pki.page import https_urls
-from fleet.settings import Settings
+from fleet.health.first_steps import Step, checklist
+from fleet.home.pki.authority import authority_of, read_facts
+from fleet.home.pki.page import https_urls
+from fleet.home.settings import Settings
+from fleet.home.sleep import Wakefulness, read_wakefulness
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, read_status
+from standalone.base.errors import MusterError
+from standalone.base.product import version
 
 _NEIGHBOUR_SECONDS = 1.5
 # Muster's services start in parallel. One that is unreachable for longer has failed.

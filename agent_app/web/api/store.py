@@ -10,14 +10,14 @@ from agent_app.web.api.cluster import JobName
 from agent_app.web.context import Requester, Use
 from clients import app_store
 from clients.errors import NotFound
-from fleet.compose import records
-from fleet.errors import MusterError
-from fleet.messages import localized, translations
-from fleet.models import Frozen
-from fleet.remote_text import sanitize
-from fleet.store import entries
-from fleet.store.entries import Card
-from fleet.store.notes import Notes, notes_of
+from fleet.applications import records
+from fleet.applications.store import entries
+from fleet.applications.store.entries import Card
+from fleet.applications.store.notes import Notes, notes_of
+from fleet.base.frozen import Frozen
+from fleet.base.messages import localized, translations
+from standalone.base.errors import MusterError
+from standalone.base.remote_text import sanitize
 
 router = APIRouter(tags=["cluster"])
 Language = Annotated[str, Query(max_length=20)]

@@ -6,9 +6,9 @@ from pydantic import Field
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
 from clients.muster_api import on_behalf_of
-from fleet import audit
-from fleet.editable.models import Change
-from fleet.settings import Settings
+from fleet.home import audit
+from fleet.home.editable.views import Change
+from fleet.home.settings import Settings
 
 router = APIRouter(tags=["settings"])
 

@@ -13,11 +13,11 @@ from agent_app.control_node import read_todo, request_id
 from agent_app.tools.runs.run_tools import may_retry
 from agent_app.web.context import Services, Use
 from clients.prefect.client import AsyncPrefect
-from fleet import todo
-from fleet.error_details import with_details
-from fleet.errors import MusterError
-from fleet.models import Frozen
-from fleet.settings import Settings
+from fleet.base.error_details import with_details
+from fleet.base.frozen import Frozen
+from fleet.home import todo
+from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 router = APIRouter(tags=["runs"])
 _TITLE = re.compile(r"(?P<at>[\d :-]{19}Z) · [^·]* · (?P<step>.*?): (?P<cause>.*)")

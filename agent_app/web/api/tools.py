@@ -6,13 +6,13 @@ from typing import Any, Literal
 from fastapi import APIRouter
 from pydantic import Field
 
-from agent_app.models import Caller, Origin, Reach, ToolResult
+from agent_app.records import Caller, Origin, Reach, ToolResult
 from agent_app.web.api.chat import MAIN
 from agent_app.web.auth.roles import stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey, UseWeb
-from fleet.messages import LANGUAGES
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.messages import LANGUAGES
 
 router = APIRouter(tags=["tools"])
 

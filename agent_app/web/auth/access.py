@@ -22,11 +22,11 @@ from agent_app.web.auth.roles import require_route
 from agent_app.web.auth.sign_ins import SignIns, cookie_name, is_own_request, sent_cookie
 from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
-from fleet.errors import InvalidRequest, MusterError
-from fleet.host.followed_addresses import present_url
-from fleet.host.listening import is_loopback
-from fleet.keys import Key, Keyring, digest_of
-from fleet.settings import Settings
+from fleet.base.host.followed_addresses import present_url
+from fleet.base.host.listening import is_loopback
+from fleet.home.keys import Key, Keyring, digest_of
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest, MusterError
 
 OPEN_PATHS = frozenset({"/", "/healthz"})
 TRUST_PATHS = frozenset({"/trust", "/browser-ca.crt"})

@@ -8,11 +8,11 @@ from urllib.parse import urlsplit
 
 from starlette.responses import HTMLResponse
 
-from fleet.host.addresses import own_addresses
-from fleet.messages import LANGUAGES, translate
-from fleet.own_names import own_names, serves_lan
-from fleet.pki.page import https_urls
-from fleet.settings import Settings
+from fleet.base.host.addresses import own_addresses
+from fleet.base.messages import LANGUAGES, translate
+from fleet.home.own_names import own_names, serves_lan
+from fleet.home.pki.page import https_urls
+from fleet.home.settings import Settings
 
 _RESOLVER = Path("/etc/resolv.conf")
 # Nobody can register these, and routers put their clients' names below them.

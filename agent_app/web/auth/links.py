@@ -11,11 +11,11 @@ from starlette.types import Scope
 from agent_app.web.auth.access import LOCAL, headers_of, key_of, sent_key
 from agent_app.web.auth.sign_ins import LINK_SECONDS
 from agent_app.web.problems import KeyNeeded
-from fleet.host.addresses import own_addresses
-from fleet.host.listening import is_loopback
-from fleet.pki.authority import authority_of, read_facts
-from fleet.pki.page import https_urls, trust_url
-from fleet.settings import Settings
+from fleet.base.host.addresses import own_addresses
+from fleet.base.host.listening import is_loopback
+from fleet.home.pki.authority import authority_of, read_facts
+from fleet.home.pki.page import https_urls, trust_url
+from fleet.home.settings import Settings
 
 
 class Trust(BaseModel):

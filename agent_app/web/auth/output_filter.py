@@ -4,8 +4,8 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from agent_app.web.auth.access import KEY
-from fleet.keys import Key, KeyRole
-from fleet.operations.output import json_visible_to
+from fleet.home.keys import Key, KeyRole
+from fleet.machines.operations.output import json_visible_to
 
 
 class OutputFilter:

@@ -10,8 +10,8 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from agent_app.web import problems
 from agent_app.web.auth.access import SESSION_PATH, TRUST_PATHS, headers_of, refuse
 from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
-from fleet.host.listening import is_loopback
-from fleet.settings import Settings
+from fleet.base.host.listening import is_loopback
+from fleet.home.settings import Settings
 
 
 def is_exposed(scope: Scope) -> bool:

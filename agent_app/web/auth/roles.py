@@ -4,8 +4,8 @@ import re
 from typing import Any
 
 from agent_app.llm.location import is_outside
-from agent_app.models import Signal
-from fleet.keys import Forbidden, Key, KeyRole, logs_denied
+from agent_app.records import Signal
+from fleet.home.keys import Forbidden, Key, KeyRole, logs_denied
 
 # Patterns for "METHOD /path". Everything else needs an operator, so a new route starts closed.
 _ROUTES = {

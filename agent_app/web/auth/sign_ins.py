@@ -13,8 +13,8 @@ from urllib.parse import urlsplit
 
 from agent_app.approvals.rows import moment
 from agent_app.storage.store import Store
-from fleet.keys import digest_of
-from fleet.settings import Settings
+from fleet.home.keys import digest_of
+from fleet.home.settings import Settings
 
 LINK_SECONDS = 600
 # People type a link from a control node's screen, so it has no characters that look alike.

@@ -9,7 +9,7 @@ from collections import OrderedDict
 from collections.abc import Callable
 from typing import NamedTuple
 
-from fleet.keys import digest_of
+from fleet.home.keys import digest_of
 
 TICKET_SECONDS = 30
 _MOST_TICKETS = 1_000

@@ -11,13 +11,13 @@ from pydantic import BaseModel, Field, ValidationError
 from starlette.datastructures import UploadFile
 from starlette.formparsers import MultiPartException, MultiPartParser
 
-from agent_app.voice.errors import InvalidAudio
-from agent_app.voice.models import INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES, Segment
+from agent_app.speech.errors import InvalidAudio
+from agent_app.speech.results import INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES, Segment
 from agent_app.web.auth.roles import may_reach
 from agent_app.web.context import Use, UseKey, UseWeb
 from agent_app.web.protocols.gateway import AGENT
-from fleet.errors import InvalidRequest
-from fleet.keys import KeyRole, outside_denied
+from fleet.home.keys import KeyRole, outside_denied
+from standalone.base.errors import InvalidRequest
 
 MAX_SECONDS = 300
 MAX_CHARACTERS = 4096
@@ -52,7 +52,7 @@ class _InMemoryParser(MultiPartParser):
 
 @router.post("/transcriptions", summary="Transcribe the recording in the form field `file`")
 async def transcriptions(request: Request, web: UseWeb, key: UseKey) -> Response:
-    from agent_app.voice import formats  # noqa: PLC0415 - loads FFmpeg
+    from agent_app.speech import formats  # noqa: PLC0415 - loads FFmpeg
 
     if not may_reach(key, web.services.settings.stt_url):
         raise outside_denied()
@@ -86,7 +86,8 @@ async def transcriptions(request: Request, web: UseWeb, key: UseKey) -> Response
 
 @router.post("/speech", summary="Speak a text", response_class=Response)
 async def speech(body: SpeechRequest, services: Use, key: UseKey) -> Response:
-    from agent_app.voice import formats, spoken_text  # noqa: PLC0415 - loads FFmpeg
+    from agent_app.speech import formats  # noqa: PLC0415 - loads FFmpeg
+    from agent_app.voice import spoken_text  # noqa: PLC0415 - loads FFmpeg
 
     if not may_reach(key, services.settings.tts_url):
         raise outside_denied()

@@ -8,9 +8,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from agent_app.approvals.policy import may_decide
-from agent_app.models import Origin, Risk
+from agent_app.records import Origin, Risk
 from agent_app.web.turns import TurnResult
-from fleet.messages import translate
+from fleet.base.messages import translate
 
 _SHOWN_LINES, _SPOKEN_LINES = 60, 5
 _OPENING_QUESTION = re.compile(r"[^.?\n]+\?")

@@ -7,7 +7,7 @@ from fastapi import APIRouter
 from pydantic import BaseModel, Field
 
 from agent_app.web.context import Use
-from fleet.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest
 
 MOST_TEXTS = 2048
 # Small batches let the agent's own turns use the model in between.

@@ -22,17 +22,17 @@ from starlette.types import Receive, Scope, Send
 from agent_app.errors import NoExpert
 from agent_app.llm.experts import AUTO, Expert, answers_to
 from agent_app.llm.tool_choice import demands_tool_call, unknown_choices
-from agent_app.models import Reach
+from agent_app.records import Reach
 from agent_app.routing.answer import Answer
 from agent_app.routing.records import AllFailed, BrokenOff, NobodySees
 from agent_app.routing.router import Router
 from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require
 from agent_app.web.protocols.background_requests import is_background_request
-from fleet.errors import MusterError
-from fleet.host.async_tasks import cancel_all
-from fleet.keys import Forbidden, KeyRole
-from fleet.models import Frozen
+from fleet.base.frozen import Frozen
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import Forbidden, KeyRole
+from standalone.base.errors import MusterError
 
 AGENT = "muster"
 """The model name that selects the agent itself."""

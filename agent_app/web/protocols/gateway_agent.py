@@ -11,7 +11,7 @@ from typing import Any
 from fastapi import Request, Response
 from fastapi.responses import JSONResponse, StreamingResponse
 
-from agent_app.models import Origin, Signal
+from agent_app.records import Origin, Signal
 from agent_app.web.auth.access import key_of
 from agent_app.web.context import Web
 from agent_app.web.protocols.background_requests import own_words
@@ -19,7 +19,7 @@ from agent_app.web.protocols.closing import closing
 from agent_app.web.protocols.gateway import AGENT, Problem, problem_of
 from agent_app.web.protocols.openai_chats import conversation_for
 from agent_app.web.turns import StartedTurn, TurnResult, result_of
-from fleet.errors import MusterError
+from standalone.base.errors import MusterError
 
 _PREVIEW_SECONDS = 30.0
 

@@ -22,13 +22,13 @@ from mcp_types import (
 )
 from starlette.types import Receive, Scope, Send
 
+from agent_app.approvals.tool import Tool as OurTool
+from agent_app.approvals.tool import takes
 from agent_app.errors import UnknownApproval
 from agent_app.llm.tool_list import as_asked
-from agent_app.models import ApprovalState, Caller, Origin, Reach, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, Reach, Risk, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.tools.machines.conditions import listed_once
-from agent_app.tools.model import Tool as OurTool
-from agent_app.tools.model import takes
 from agent_app.tools.schemas import inlined, portable
 from agent_app.tools.toolbox import Offer, Toolbox, compact, next_calls
 from agent_app.web.api.status import VERSION
@@ -36,8 +36,8 @@ from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require, stored_name
 from agent_app.web.context import Web
 from agent_app.web.turns import StartedTurn
-from fleet.errors import InvalidRequest, MusterError
-from fleet.keys import Key, KeyRole
+from fleet.home.keys import Key, KeyRole
+from standalone.base.errors import InvalidRequest, MusterError
 
 CONVERSATION = "mcp"
 APPROVAL_STATE = "approval_state"

@@ -11,11 +11,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from agent_app.conversation.conversations import LONGEST_TEXT
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.web.auth.roles import namespace, stored_name
 from agent_app.web.context import Services
 from agent_app.web.protocols.background_requests import own_words, text_of
-from fleet.keys import Key, digest_of
+from fleet.home.keys import Key, digest_of
 
 _COPIED_MESSAGES = 40
 _CANDIDATES = """

@@ -8,7 +8,7 @@ from typing import Any
 from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from fleet.web.problems import MEDIA_TYPE
+from fleet.base.web.problems import MEDIA_TYPE
 
 _PREFIX = "/v1/"
 # People leave out the /v1, or their client adds another, and some clients add a slash.

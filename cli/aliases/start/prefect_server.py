@@ -1,6 +1,6 @@
-"""Alias of `python -m cli.up.prefect_server`."""
+"""Alias of `python -m runtime.prefect.server`."""
 
-from cli.up.prefect_server import main
+from runtime.prefect.server import main
 
 if __name__ == "__main__":
     raise SystemExit(main())

@@ -1,6 +1,6 @@
-"""Alias of `python -m cli.up.migrate_registry`."""
+"""Alias of `python -m runtime.up.migrate_registry`."""
 
-from cli.up.migrate_registry import main
+from runtime.up.migrate_registry import main
 
 if __name__ == "__main__":
     raise SystemExit(main())

@@ -1,4 +1,4 @@
-### What a PC has recovered from by itself, and its batteries: fleet/conditions/rules/recovery.py.
+### What a PC has recovered from by itself, and its batteries: fleet/health/rules/recovery.py.
 
 condition-unplanned-restart = { $cause ->
         [panic] Neustart nach einer Kernel-Panic

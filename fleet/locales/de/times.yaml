@@ -1,5 +1,5 @@
 ---
-# Tokens of fleet/schedules.py, and the phrases that mean them: lower case, no punctuation.
+# Tokens of fleet/base/schedules.py, and the phrases that mean them: lower case, no punctuation.
 "": [um, am, an, gegen, und, aber, erst, diesen, nächsten]
 oclock: [uhr]
 every: [jede, jeden, jedem, immer, täglich, jeden tag, jedem tag]

@@ -1,5 +1,5 @@
 ---
-# Tokens of fleet/schedules.py, and the phrases that mean them: lower case, no punctuation.
+# Tokens of fleet/base/schedules.py, and the phrases that mean them: lower case, no punctuation.
 "": [at, "on", around, and, but, only, this, next]
 oclock: [o clock, oclock]
 every: [every, each, daily, every day, each day]

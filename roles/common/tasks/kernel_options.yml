@@ -4,7 +4,7 @@
     path: /etc/default/grub.d
   register: common_grub
 
-# The installer writes the same file: fleet/boot/kernel_options.py.
+# The installer writes the same file: fleet/machines/installation/kernel_options.py.
 - name: Write the kernel options
   ansible.builtin.copy:
     content: |

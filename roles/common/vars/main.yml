@@ -1,5 +1,5 @@
 ---
-# What the careful mode leaves as the owner has it. fleet/careful.py has the same list, for the preview.
+# What the careful mode leaves as the owner has it. fleet/machines/careful.py has the same list, for the preview.
 __common_careful: "{{ muster_careful | default(false) | bool }}"
 __common_kept: >-
   {{ ['hostname', 'passwords', 'ssh', 'clock', 'docker', 'updates', 'journal', 'swap', 'dns', 'mdns']

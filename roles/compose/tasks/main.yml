@@ -60,7 +60,7 @@
   diff: false
   vars:
     __compose_product: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | default(role_path ~ '/../..', true) }}"
-    __compose_pack: ["{{ ansible_playbook_python }}", -I, "{{ __compose_product }}/fleet/compose/bundle.py"]
+    __compose_pack: ["{{ ansible_playbook_python }}", -I, "{{ __compose_product }}/fleet/applications/bundle.py"]
 
 - name: Remove the modules of earlier runners
   ansible.builtin.command:

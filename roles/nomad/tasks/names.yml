@@ -8,7 +8,7 @@
     mode: "0644"
     directory_mode: "0755"
   loop:
-    - { src: "{{ __nomad_product }}/clients/mdns_names.py", dest: /usr/local/lib/muster-job-names/ }
+    - { src: "{{ __nomad_product }}/standalone/member/mdns_names.py", dest: /usr/local/lib/muster-job-names/ }
     - { src: job_names.py, dest: /usr/local/lib/muster-job-names/ }
     - { src: muster-job-names.service, dest: /etc/systemd/system/ }
   register: nomad_announcer

@@ -1,5 +1,5 @@
 ---
-# A rollback removes these files by their names: see fleet/updater/control_node.py.
+# A rollback removes these files by their names: see standalone/updater/control_node.py.
 - name: Install the script that ends Nomad's tasks
   ansible.builtin.copy:
     src: "{{ provisioning_api_source }}/roles/nomad/files/nomad-stop-tasks"

@@ -5,7 +5,7 @@
       - "{{ provisioning_api_checkout }}/.venv/bin/python"
       - -P
       - -m
-      - tasks.control_node.owner_settings
+      - tasks.home.control_node.owner_settings
       - "{{ __provisioning_api_own_site }}/muster.toml"
   register: provisioning_api_owner_settings
   changed_when: "'changed' in provisioning_api_owner_settings.stdout"

@@ -1,7 +1,7 @@
 ---
 - name: Find out where this Muster came from
   ansible.builtin.command:
-    argv: ["{{ ansible_playbook_python }}", -B, -E, -S, -m, fleet.updater.source]
+    argv: ["{{ ansible_playbook_python }}", -B, -E, -S, -m, standalone.updater.source]
     chdir: "{{ provisioning_api_source }}"
   delegate_to: localhost
   become: false

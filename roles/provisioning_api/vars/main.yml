@@ -22,7 +22,7 @@ __provisioning_api_packages:
 __provisioning_api_x86_packages: [grub-pc-bin]
 # For the agent's tools code_runner and vision, and to parse Compose files.
 __provisioning_api_sandbox_packages: [bubblewrap, docker-compose, libseccomp2, tesseract-ocr]
-# For llama.cpp: its library, and the compiler (tasks/llama_cpp/toolchain.py) if no ready-made one fits the CPU.
+# For llama.cpp: its library, and the compiler (tasks/models/toolchain.py) if no ready-made one fits the CPU.
 __provisioning_api_expert_packages: [libgomp1]
 __provisioning_api_build_packages: [cmake, g++, ninja-build]
 
@@ -53,6 +53,8 @@ __provisioning_api_parts:
   - prefect.yaml
   - pyproject.toml
   - roles
+  - runtime
+  - standalone
   - tasks
 
 # The owner's folder of playbook, inventory and roles, where it is another than the checkout.
@@ -113,7 +115,7 @@ __provisioning_api_units:
 __provisioning_api_effective: >-
   {{ __provisioning_api_settings | combine(provisioning_api_moved_settings, provisioning_api_settings) }}
 __provisioning_api_has_agent: "{{ __provisioning_api_effective.agent | bool }}"
-# The same rule as in cli/up/preflight.py: serve a model, unless the settings name other experts.
+# The same rule as in runtime/up/preflight.py: serve a model, unless the settings name other experts.
 __provisioning_api_has_expert: >-
   {{ (__provisioning_api_has_agent | bool) and (__provisioning_api_effective.local_expert | bool)
      and not __provisioning_api_effective.experts | default([]) }}

@@ -10,10 +10,10 @@ from typing import Any
 import httpx
 import pytest
 
-from agent_app.voice import formats
-from agent_app.voice.models import INPUT_RATE
-from fleet.keys import KeyRole
-from fleet.settings import CHECKOUT, Settings
+from agent_app.speech import formats
+from agent_app.speech.results import INPUT_RATE
+from fleet.home.keys import KeyRole
+from fleet.home.settings import CHECKOUT, Settings
 from tests.support.real_clients import home_assistant_python, new_key, only_loopback, served_agent
 from tests.support.speech import silence, synthesize, transcribe
 

@@ -9,7 +9,7 @@ import httpx
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
 from tests.support.browser import browser_page
 from tests.support.real_clients import new_key, only_loopback, open_webui_program, served_agent
 from tests.support.scripted_expert import ScriptedExpert

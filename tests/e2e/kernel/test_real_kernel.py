@@ -13,7 +13,7 @@ from playwright.sync_api import expect
 
 from clients.ssh import data_disk
 from clients.ssh.shell import Shell
-from fleet.data_disk import BACKUPS, MOUNT
+from fleet.machines.data_disk import BACKUPS, MOUNT
 from tests.conftest import forget_settings
 from tests.support.browser import browser_page, take_screenshot
 from tests.support.compose_lab import ComposeLab, push

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from fleet.backup.repository import is_configured, read_kit
+from fleet.backups.repository import is_configured, read_kit
 from tests.support.backups import await_first_backup, stop_hourly_backups
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import approve, press, row, visit

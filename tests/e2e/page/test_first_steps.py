@@ -8,9 +8,9 @@ import pytest
 from playwright.sync_api import Page, expect
 from sqlalchemy import update
 
-from fleet import todo
-from fleet.registry.tables import MachineRow
-from fleet.states import MachineState
+from fleet.home import todo
+from fleet.machines.registry.tables import MachineRow
+from fleet.machines.states import MachineState
 from lab import machine as laboratory
 from tests.support.mission_control import needs_you, press, row, visit
 from tests.support.muster_up import Stand, wait_until

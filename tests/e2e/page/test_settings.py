@@ -3,8 +3,8 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from fleet.backup import status
-from fleet.backup.repository import repository_of
+from fleet.backups import status
+from fleet.backups.repository import repository_of
 from tests.support.health import URL_SECRET, receiving
 from tests.support.mission_control import (
     approve,

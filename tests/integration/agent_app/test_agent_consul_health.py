@@ -11,7 +11,7 @@ from agent_app.tools.machines.registry import RegistryTools
 from clients.cluster.consul import Consul
 from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.agent_gate import ME, open_room
 from tests.support.waiting import wait_for

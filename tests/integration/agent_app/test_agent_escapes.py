@@ -17,11 +17,11 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.code_runner import COMMANDS, make_tools
-from fleet.host.children import Stop, run_child
-from fleet.settings import Settings
+from fleet.base.processes.children import Stop, run_child
+from fleet.home.settings import Settings
 from tests.support.agent_escape_table import ESCAPES, SYSCALLS, Escape
 
 pytestmark = pytest.mark.skipif(shutil.which("bwrap") is None, reason="there is no bubblewrap")

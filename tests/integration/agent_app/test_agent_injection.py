@@ -14,13 +14,13 @@ import pytest
 
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed
-from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
 from agent_app.tools.machines.registry_text import events_text, machine_text, todo_text, why_failing
 from agent_app.tools.machines.sentences import machine_sentence
 from clients.muster_api import chosen_machine
-from fleet.errors import MusterError
-from fleet.models import Event, Machine
-from fleet.states import MachineState
+from fleet.machines.records import Event, Machine
+from fleet.machines.states import MachineState
+from standalone.base.errors import MusterError
 from tests.support.agent_gate import Calls, Room, open_room, tool
 from tests.support.agent_injections import injections
 

@@ -8,7 +8,7 @@ import sys
 import pytest
 
 from clients.voice.wav import read_wav
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from tests.support import quiet_journey, speech
 from tests.support.sealed_network import destinations_of
 

@@ -19,14 +19,14 @@ from websockets.asyncio.server import ServerConnection, serve
 from agent_app.rooms import child, service
 from clients.ssh import sound
 from clients.voice.connection import CHUNK_BYTES, CHUNK_SECONDS
-from fleet import rooms
-from fleet.host.async_tasks import cancel_all
-from fleet.host.locks import exclusively, is_held
-from fleet.keys import Keyring, room_of
-from fleet.models import Machine
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.base.processes.async_tasks import cancel_all
+from fleet.home.keys import Keyring, room_of
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
+from fleet.rooms import records as rooms
+from standalone.base.locks import exclusively, is_held
 from tests.conftest import free_port
 from tests.integration.cli.test_talk_session import LISTENING, Frame
 from tests.support import speech

@@ -15,8 +15,8 @@ import pytest
 from bench import __main__ as bench_main
 from bench.experts import experts
 from bench.figures import Figure
-from fleet.host.processes import HOME_MARK, end, marked
-from fleet.settings import CHECKOUT
+from fleet.base.processes.marked import HOME_MARK, end, marked
+from fleet.home.settings import CHECKOUT
 from tests.support.waiting import wait_for
 
 START_SECONDS = 120

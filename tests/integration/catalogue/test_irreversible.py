@@ -14,16 +14,17 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from agent_app.errors import ChallengeFailed, ToolRefused
-from agent_app.models import Origin, Risk
+from agent_app.records import Origin, Risk
 from catalogue import restores
 from catalogue.entries import all_operations, operation_of_tool
 from clients.errors import ServiceUnreachable
 from clients.prefect.failures import PREVIEW
-from fleet.backup.repository import Repository, own_kit, write_kit
-from fleet.cluster import servers, upgrades, volumes
+from fleet.backups.repository import Repository, own_kit, write_kit
+from fleet.cluster import upgrades, volumes
 from fleet.cluster.credentials import folder_of
-from fleet.cluster.plan_digest import DIGEST_ARTIFACT, digest_of
-from tasks.volumes.backup import store
+from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT, digest_of
+from fleet.machines.cluster_label import LABEL
+from tasks.backups.save_volumes import store
 from tests.integration.agent_app.tools.test_operation_tools import (
     approval_when,
     approve,
@@ -68,9 +69,13 @@ def own(site, sqlite_api, monkeypatch):  # noqa: F811
         "clients.cluster.recovery.answering": AsyncMock(return_value={"node-1"}),
         "clients.cluster.workload.snapshot": AsyncMock(side_effect=ServiceUnreachable("No leader")),
         "clients.cluster.backups.verify": Mock(),
-        "catalogue.volume_placing.on_nomad": AsyncMock(return_value=[SimpleNamespace(job="notes")]),
-        "tasks.volumes.folder.RemoteFolder.state": Mock(return_value="used"),
-        "tasks.volumes.folder.RemoteFolder.layout": Mock(return_value=SimpleNamespace(inner={})),
+        "catalogue.backups.previews.volume_placing.on_nomad": AsyncMock(
+            return_value=[SimpleNamespace(job="notes")]
+        ),
+        "tasks.backups.volumes.folder.RemoteFolder.state": Mock(return_value="used"),
+        "tasks.backups.volumes.folder.RemoteFolder.layout": Mock(
+            return_value=SimpleNamespace(inner={})
+        ),
         "cli.operation_run.follow": Mock(),
     }
     for name, fake in fakes.items():
@@ -137,8 +142,8 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
     patch("cli.operation_run._has_terminal", lambda: True)
     patch(restores, "of_cluster", lambda *_: restores.of_members(["node-1"], ["notes"]))
     if tool == "replace_machine":
-        patch("catalogue.replacing.control_node", lambda _: None)
-        patch("catalogue.replacing._answers", lambda *_: False)
+        patch("catalogue.cluster.previews.replacing.control_node", lambda _: None)
+        patch("catalogue.cluster.previews.replacing._answers", lambda *_: False)
         patch("clients.cluster.voters.is_heard", AsyncMock(return_value=False))
         patch("clients.cluster.connection.answering", AsyncMock(return_value={"node-1"}))
     origins = [Origin.PAGE, *([] if entry.by_hand else [Origin.CHAT, Origin.VOICE, Origin.MCP])]
@@ -149,7 +154,7 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
 
     def at_the_terminal():
         for name in ("node-1", "node-2", "node-3"):
-            enrol(sqlite_api, name, **{servers.LABEL: "server"})
+            enrol(sqlite_api, name, **{LABEL: "server"})
         if tool == "restore_volume":
             back_up_photos(own, fixture("tmp_path"))
         assert 1 == command(answer="y\n").exit_code
@@ -198,7 +203,7 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
 
 
 def test_a_broken_cluster_is_restored_from_any_file(own, sqlite_api, fake_restore, tmp_path):
-    enrol(sqlite_api, "node-1", **{servers.LABEL: "server"})
+    enrol(sqlite_api, "node-1", **{LABEL: "server"})
     (file := tmp_path / "from a stick").touch()
     assert "running jobs failed" in muster(own, f"cluster restore '{file}' --plan").stdout
     assert 0 == muster(own, f"cluster restore '{file}'", "n\n").exit_code

@@ -8,12 +8,12 @@ import pytest
 from sqlalchemy import delete
 
 from agent_app.errors import ChallengeFailed, ToolRefused
-from agent_app.models import Origin
-from fleet.backup.repository import Repository, own_kit, write_kit
-from fleet.disk_choice import fingerprint
-from fleet.editable import store
-from fleet.registry import audit, machines
-from fleet.registry.tables import GrantRow
+from agent_app.records import Origin
+from fleet.backups.repository import Repository, own_kit, write_kit
+from fleet.home.configuration import editable_store
+from fleet.machines.installation.disk_choice import fingerprint
+from fleet.machines.registry import audit, machines
+from fleet.machines.registry.tables import GrantRow
 from tests.integration.agent_app.tools.test_operation_tools import approval_when, approve
 from tests.integration.catalogue.test_one_path import alone, muster, post  # noqa: F401
 from tests.support.agent import run_agent
@@ -91,9 +91,12 @@ class Site:
         """Whether the change was made. It is then undone for the next entrance."""
         with self.api.registry.write() as session:
             row = machines.locked(session, self.nas)
-            is_done, row.state = case.done(row.state, store.read(self.settings.home)), "discovered"
+            is_done, row.state = (
+                case.done(row.state, editable_store.read(self.settings.home)),
+                "discovered",
+            )
             session.execute(delete(GrantRow))
-        store.write(self.settings.home, {})
+        editable_store.write(self.settings.home, {})
         return is_done
 
 
@@ -170,7 +173,7 @@ def test_no_entrance_loses_the_backups_without_a_word(alone, sqlite_api, monkeyp
 def test_a_secret_setting_stays_out_of_the_plan_and_the_log(alone, sqlite_api):  # noqa: F811
     line = "settings add notify_urls json://127.0.0.1:9/hunter22"
     plan = muster(alone, f"{line} --plan --json").output
-    assert ({}, True) == (store.read(alone.home), "notify_urls" in plan)
+    assert ({}, True) == (editable_store.read(alone.home), "notify_urls" in plan)
     assert [0, 1] == [muster(alone, line).exit_code for _ in range(2)]
     with sqlite_api.registry.read() as session:
         assert "hunter22" not in plan + repr(audit.listing(session))

@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 
 from agent_app.approvals.audit_outbox import AuditOutbox
 from agent_app.errors import ChallengeFailed, ToolRefused
-from agent_app.models import Origin
+from agent_app.records import Origin
 from agent_app.tools.undo import undo_steps
 from catalogue import entries
 from catalogue.audit_log import AuditLog
@@ -23,12 +23,12 @@ from cli.commands.audit import audit as show_audit
 from cli.main import app
 from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
-from fleet.audit import Requester
-from fleet.cluster import servers
-from fleet.errors import InvalidRequest
-from fleet.messages import Text
-from fleet.registry import audit
+from fleet.base.messages import Text
+from fleet.home.audit import Requester
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry import audit
 from netboot.app import create_app
+from standalone.base.errors import InvalidRequest
 from tests.conftest import free_port
 from tests.integration.agent_app.tools.test_operation_tools import (
     approve,
@@ -147,7 +147,7 @@ def test_an_agent_with_another_key_changes_groups_by_a_flow(site, sqlite_api):  
 
 def test_the_api_drains_a_member_on_request(site, sqlite_api, monkeypatch):  # noqa: F811
     monkeypatch.setattr("catalogue.operation.Cluster.answering", lambda _: [])
-    enrol(sqlite_api, "node-1", **{servers.LABEL: "client"})
+    enrol(sqlite_api, "node-1", **{LABEL: "client"})
     assert "leaves the cluster:" in muster(site, "machine retire node-1 --plan").stdout
     assert "cluster" not in muster(site, "machine retire lab-1 --plan").stdout
     with closing(Prefect(site)) as client:
@@ -181,7 +181,7 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
     monkeypatch.setattr("clients.cluster.recovery.answering", fake_answering)
     monkeypatch.setattr("cli.operation_run.follow", lambda *_, **__: None)
     for name in ("node-1", "node-2", "node-3"):
-        enrol(sqlite_api, name, **{servers.LABEL: "server"})
+        enrol(sqlite_api, name, **{LABEL: "server"})
     preview = muster(site, "cluster recover --plan").stdout.strip()
     assert "node-2, node-3 must stay off" in preview
     assert [0, 0] == [muster(site, "cluster recover", each).exit_code for each in ("n\n", "y\n")]

@@ -15,7 +15,7 @@ from unittest.mock import AsyncMock, Mock, patch
 
 import pytest
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.waiting import wait_for

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 ASCII = {"LC_ALL": "C", "PYTHONUTF8": "0"}
 LATIN = {"PYTHONIOENCODING": "latin-1"}

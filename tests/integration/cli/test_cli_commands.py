@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from cli.packages import FOR_REAL_PCS
-from fleet.host import locks
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
+from runtime.packages import FOR_REAL_PCS
+from standalone.base import locks
 from tests.support.command_line import run_muster
 
 

@@ -8,12 +8,12 @@ import httpx
 import pytest
 from typer.testing import CliRunner
 
-from cli import flow_run
-from cli.flow_run import RunFailed, follow
 from cli.main import make_app
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet.operations.models import RESULTS
+from fleet.machines.operations.results import RESULTS
+from runtime.terminal import flow_run
+from runtime.terminal.flow_run import RunFailed, follow
 from tests.integration.agent_app.tools.test_operation_tools import site
 from tests.support.waiting import wait_for
 

@@ -10,9 +10,9 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.commands.lab import app
-from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from lab import teardown
+from standalone.base.errors import InvalidRequest, SetupFailed, UnknownMachine
 from tests.support.laboratory import require_laboratory
 
 
@@ -87,7 +87,7 @@ def test_an_ordinary_user_is_told_to_be_root(lab_home: Path) -> None:
         "except Exception as error:\n    print(type(error).__name__, error)"
     )
     result = subprocess.run(
-        [sys.executable, "-c", f"import fleet.settings, lab.packages\n{script}"],
+        [sys.executable, "-c", f"import fleet.home.settings, lab.packages\n{script}"],
         cwd=CHECKOUT,
         capture_output=True,
         text=True,

@@ -14,7 +14,7 @@ from cli.voice.devices import Devices
 from clients.voice.connection import CHUNK_BYTES, Endpoint
 from clients.voice.gate import Gate, wake_word_detector
 from clients.voice.session import talk_from_files, talk_live
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
 from tests.support import speech
 

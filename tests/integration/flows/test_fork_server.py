@@ -14,7 +14,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.waiting import wait_for
 
 CLIENT = CHECKOUT / "flows" / "runtime" / "fork_client.py"

@@ -27,23 +27,24 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket
 from clients.volume_backups import VolumeBackups
-from fleet import todo
-from fleet.backup import status
-from fleet.cluster import job_names, job_secrets, servers, volumes
+from fleet.applications import job_files, job_secrets, records
+from fleet.applications.compose.application import Application
+from fleet.applications.job import job_of
+from fleet.applications.job_files import JobFile
+from fleet.backups import status
+from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
-from fleet.compose import records
-from fleet.compose.application import Application
-from fleet.compose.job import job_of
-from fleet.configuration import job_files
-from fleet.configuration.job_files import JobFile
-from fleet.host.ssh_options import write_known_hosts
-from fleet.redaction import Redactor
-from fleet.registry import machines
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.tables import MachineRow
-from fleet.settings import CHECKOUT, Settings
+from fleet.cluster.jobs import names as job_names
+from fleet.home import todo
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.tables import MachineRow
+from fleet.machines.ssh_options import write_known_hosts
 from monitor.notifier import Notifier
-from tasks.nomad.deployment import deploy
+from standalone.base.redaction import Redactor
+from tasks.cluster.deployment import deploy
 from tests.conftest import free_port
 from tests.support.agent_prefect import PrefectStage, prefect_stage
 from tests.support.backups import PASSWORD, create_cheap_repository
@@ -149,7 +150,7 @@ def failing_machines(prefect: PrefectStage, registry: Registry, says: Path) -> I
     values = {"address": "127.0.0.1", "variables": {"ansible_port": port}}
     values |= {"ssh_host_keys": [(top / "host.pub").read_text().strip()]}
     with registry.write() as session:
-        session.execute(update(MachineRow).values(**values, labels={servers.LABEL: "server"}))
+        session.execute(update(MachineRow).values(**values, labels={LABEL: "server"}))
         for machine in machines.listing(session):
             write_known_hosts(settings, machine)
     with subprocess.Popen(["/usr/sbin/sshd", "-De", "-f", top / "sshd.conf"]) as sshd:

@@ -7,17 +7,17 @@ import sys
 
 import pytest
 
-from fleet.host import progress
-from fleet.host.stall_timeout import killed_when_stalled
-from fleet.settings import CHECKOUT
+from fleet.base.processes.stall_timeout import killed_when_stalled
+from fleet.home.settings import CHECKOUT
 from flows.runtime.watchdog import watched
+from standalone.base import progress
 from tests.support.waiting import wait_for
 
 RUN = """
 import asyncio, logging, signal, subprocess, sys, time
 from fleet.host import progress
-from fleet.host.children import run_child
-from fleet.settings import Settings
+from fleet.base.processes.children import run_child
+from fleet.home.settings import Settings
 from flows.runtime.watchdog import watched
 
 def shell(script):

@@ -8,10 +8,10 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.errors import SetupFailed
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from lab.image import ensure_base
 from lab.processes import wait_until
+from standalone.base.errors import SetupFailed
 from tests.support.laboratory import require_laboratory
 
 pytestmark = pytest.mark.root
@@ -52,7 +52,7 @@ def test_a_killed_build_ends_whole_and_the_next_begins_anew(empty_cache: Setting
     base."""
     images = empty_cache.cache_dir / "lab"
     script = (
-        "from fleet.settings import load_settings\nfrom lab.image import ensure_base\n"
+        "from fleet.home.settings import load_settings\nfrom lab.image import ensure_base\n"
         "ensure_base(load_settings(), lambda step: print(step, flush=True))"
     )
     with subprocess.Popen(

@@ -11,9 +11,8 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.errors import SetupFailed, UnknownMachine
-from fleet.host.namespaces import connect, open_listening_socket
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import connect, open_listening_socket
+from fleet.home.settings import CHECKOUT, Settings
 from lab import machine, teardown
 from lab.addresses import lab_names, lab_subnet
 from lab.image import ensure_base
@@ -21,6 +20,7 @@ from lab.machine import LabMachine
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
 from lab.store import find_record, load_record, machine_folder
+from standalone.base.errors import SetupFailed, UnknownMachine
 from tests.support.laboratory import host_network, inside, laboratory, traces
 
 pytestmark = pytest.mark.root
@@ -233,7 +233,7 @@ def test_a_lost_base_is_named(lab: Settings) -> None:
 def test_a_host_with_version_2_groups_alone_carries_machines(lab: Settings) -> None:
     """Where only version 2 is mounted, and no systemd runs, a machine boots whole all the same."""
     script = (
-        "import subprocess, sys\nfrom fleet.settings import load_settings\n"
+        "import subprocess, sys\nfrom fleet.home.settings import load_settings\n"
         "from lab import cgroups, machine, teardown\nsettings = load_settings()\n"
         "assert cgroups.detect_kind() is cgroups.CgroupKind.UNIFIED\n"
         "machine.boot(settings, 'node-1')\n"

@@ -11,15 +11,15 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.commands.lab import app
-from cli.output.progress import Reporter
-from cli.packages import ensure_packages
-from fleet.errors import InvalidRequest, SetupFailed, UnknownMachine
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import accelerator, network, pc, pxe, teardown
 from lab.addresses import lab_names
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import NewDisk, load_pc
 from lab.processes import ProcessMark, executable, is_alive, wait_until
+from runtime.packages import ensure_packages
+from runtime.terminal.progress import Reporter
+from standalone.base.errors import InvalidRequest, SetupFailed, UnknownMachine
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
 

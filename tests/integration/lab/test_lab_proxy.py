@@ -18,7 +18,7 @@ import httpx
 import pytest
 import uvicorn
 
-from fleet.host.apt_sources import Mirrors
+from fleet.home.apt.sources import Mirrors
 from lab.proxy import make_app, make_client
 from lab.proxy_cache import ArchiveCache
 

@@ -10,9 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.errors import InvalidRequest, MusterError, SetupFailed
-from fleet.host.namespaces import namespace_path
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import namespace_path
+from fleet.home.settings import CHECKOUT, Settings
 from lab import machine, teardown
 from lab.addresses import lab_names
 from lab.machine_processes import find_processes
@@ -20,6 +19,7 @@ from lab.processes import is_alive, mark_process, wait_until
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy, find_proxy, stop_proxy
 from lab.store import lab_folder, load_record, machine_folder
+from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 from tests.support.laboratory import inside, laboratory, traces
 
 pytestmark = pytest.mark.root
@@ -117,7 +117,7 @@ def test_a_machine_without_its_keepers_is_found_and_ended(lab: Settings, victim:
 def test_what_a_killed_command_left_is_cleaned_up(lab: Settings) -> None:
     """Killed in the middle of a boot, a command leaves a machine that the next one removes."""
     script = (
-        "from fleet.settings import load_settings\nfrom lab import machine, proxy_process\n"
+        "from fleet.home.settings import load_settings\nfrom lab import machine, proxy_process\n"
         "proxy_process.ensure_proxy(load_settings())\nmachine.boot(load_settings(), 'node-1')\n"
         "machine.boot(load_settings(), 'node-2')\n"
     )

@@ -9,12 +9,12 @@ import httpx
 import pytest
 from sqlalchemy.orm import Session
 
-from fleet.errors import NameTaken
-from fleet.registry import enrolment, events, jobs, machines, tokens
-from fleet.registry.database import Registry
-from fleet.registry.reports import CallHome
+from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.reports import CallHome
 from netboot.services import utc_now
 from netboot.writer import GroupWriter
+from standalone.base.errors import NameTaken
 from tests.integration.conftest import host_key
 
 

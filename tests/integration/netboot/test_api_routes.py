@@ -7,11 +7,11 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet.registry import events, jobs, machines, tokens
-from fleet.registry.database import Registry
-from fleet.registry.tables import GrantRow
-from fleet.settings import Settings
-from fleet.states import JobState
+from fleet.home.settings import Settings
+from fleet.machines.registry import events, jobs, machines, tokens
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import GrantRow
+from fleet.machines.states import JobState
 
 UNKNOWN_ID = "00000000-0000-4000-8000-000000000000"
 

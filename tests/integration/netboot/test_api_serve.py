@@ -15,10 +15,10 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet.errors import SetupFailed
-from fleet.host.namespaces import connect
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import connect
+from fleet.home.settings import CHECKOUT, Settings
 from netboot import serve
+from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
 
 

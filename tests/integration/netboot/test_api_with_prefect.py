@@ -10,15 +10,15 @@ import pytest
 
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet.errors import IllegalTransition
-from fleet.models import Job
-from fleet.registry import jobs, machines
-from fleet.registry.database import Registry, open_registry
-from fleet.settings import Settings
-from fleet.states import JobState
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.states import JobState
 from monitor.address_watch import AddressWatch
 from netboot.dispatch import job_control
 from netboot.dispatch.outbox import HANDLE_CALL_HOME, Outbox
+from standalone.base.errors import IllegalTransition
 from tests.conftest import free_port
 from tests.support.agent_prefect import PrefectStage
 from tests.support.health import add_ready

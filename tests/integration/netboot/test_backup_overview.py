@@ -9,20 +9,20 @@ from pathlib import Path
 import pytest
 from fastapi.testclient import TestClient
 
-from cli.agent_keys import ensure_local_keys, read_key
 from clients.prefect.client import Prefect
 from clients.restic import Restic
-from fleet import todo
-from fleet.backup import overview, status
-from fleet.backup.overview import BackupOverview, Listing
-from fleet.backup.repository import Repository
-from fleet.keys import digest_of
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.backups import overview, status
+from fleet.backups.overview import BackupOverview, Listing
+from fleet.backups.repository import Repository
+from fleet.home import todo
+from fleet.home.keys import digest_of
+from fleet.home.local_keys import ensure_local_keys, read_key
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import open_registry
 from netboot.app import create_app
 from netboot.backup_index import BackupIndex
-from tasks.backup.fetch import check
-from tasks.backup.save import save
+from tasks.backups.fetch import check
+from tasks.backups.save import save
 from tests.support.backups import PASSWORD, create_cheap_repository, settings_below, small_disk, use
 from tests.support.waiting import wait_for
 

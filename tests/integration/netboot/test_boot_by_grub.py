@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from fleet.boot import assets
-from fleet.registry import machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
 from netboot.boot import offers
 from netboot.boot.rendering import GRUB_LOCAL_BOOT
 from tests.support import pxe

@@ -12,9 +12,9 @@ import httpx
 import pytest
 from sqlalchemy import event, text
 
-from fleet.registry import discovery, events, grants, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry import discovery, events, grants, machines
+from fleet.machines.registry.database import Registry
 from netboot.api import limits as limits_room
 from netboot.boot import script_route, seeding
 from tests.support.boot import Pc, boots_own_disk, fetch_token, is_wiping, make_assets, report_token

@@ -20,26 +20,27 @@ from hypothesis.stateful import RuleBasedStateMachine, invariant, rule, run_stat
 from sqlalchemy import event, text
 
 from clients.prefect.client import Prefect
-from fleet.boot import assets
-from fleet.errors import MusterError
-from fleet.models import DiskSelector, GrantKind, Machine
-from fleet.registry import discovery, enrolment, grants, installs, machines, seeds
-from fleet.registry.database import Registry
-from fleet.registry.enrolment import Accepted
-from fleet.registry.grant_rules import FETCH_LIFE
-from fleet.registry.installs import Phase
-from fleet.registry.reports import CallHome
-from fleet.registry.seeds import Fetched
-from fleet.settings import Settings
-from fleet.states import MachineState
-from netboot.api.metrics import Metrics
-from netboot.boot import grub_route, lookups, script_route, seeding
-from netboot.boot.lookups import BootLookups
-from netboot.boot.moved import MovedMachines
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.records import DiskSelector, GrantKind, Machine
+from fleet.machines.registry import discovery, enrolment, grants, installs, machines, seeds
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.enrolment import Accepted
+from fleet.machines.registry.grant_rules import FETCH_LIFE
+from fleet.machines.registry.installs import Phase
+from fleet.machines.registry.reports import CallHome
+from fleet.machines.registry.seeds import Fetched
+from fleet.machines.states import MachineState
+from netboot import boot_lookups
+from netboot.boot import grub_route, script_route, seeding
 from netboot.boot.rendering import LOCAL_BOOT
 from netboot.boot.script_route import decide
+from netboot.boot_lookups import BootLookups
+from netboot.metrics import Metrics
+from netboot.moved_machines import MovedMachines
 from netboot.services import Services
 from netboot.writer import GroupWriter
+from standalone.base.errors import MusterError
 from tests.support.boot import (
     Pc,
     boots_own_disk,
@@ -405,7 +406,7 @@ def test_a_wiping_script_needs_a_live_grant_of_its_own(
         _forget_the_disk(registry)
     caplog.set_level(logging.CRITICAL)
     # Who asks at once does so within one turn of the loop here.
-    monkeypatch.setattr(lookups, "GATHER_SECONDS", 0)
+    monkeypatch.setattr(boot_lookups, "GATHER_SECONDS", 0)
     # A host that stands still for a while is no fault of the route.
     monkeypatch.setattr(script_route, "LOOK_SECONDS", 600.0)
     chosen = Settings(home=tmp_path / "home")

@@ -8,10 +8,10 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet.boot import assets
-from fleet.registry import discovery, events, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.installation import assets
+from fleet.machines.registry import discovery, events, machines
+from fleet.machines.registry.database import Registry
 from netboot.boot.rendering import LOCAL_BOOT
 from tests.support.boot import (
     PACKAGE,

@@ -12,14 +12,14 @@ from pathlib import Path
 import pytest
 
 from clients.dhcp_probe import servers_on
-from fleet.host.namespaces import run_in_namespace
-from fleet.models import DiskSelector, GrantKind
-from fleet.pki import authority
-from fleet.registry import grants, installs, seeds
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.discovery import BootFacts
-from fleet.settings import Settings
-from netboot.doctor.model import Host
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki import authority
+from fleet.home.settings import Settings
+from fleet.machines.records import DiskSelector, GrantKind
+from fleet.machines.registry import grants, installs, seeds
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.discovery import BootFacts
+from netboot.doctor.observations import Host
 from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose
 from tests.support.discovery import see_pc

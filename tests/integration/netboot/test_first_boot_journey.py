@@ -15,10 +15,10 @@ from typing import Any
 
 import pytest
 
-from fleet.registry import jobs, machines, tokens
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.states import JobState, MachineState
+from fleet.home.settings import Settings
+from fleet.machines.registry import jobs, machines, tokens
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState, MachineState
 from netboot.first_boot import installer as first_boot
 
 HOST_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"

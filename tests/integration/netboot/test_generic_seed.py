@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.boot.assets import MANIFEST
+from fleet.machines.installation.assets import MANIFEST
 from netboot.seed import generic
 from netboot.seed.generic import GenericValues, checksums, generic_files
 from netboot.seed.overlay import INSTALLED_MARK

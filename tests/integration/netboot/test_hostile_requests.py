@@ -9,9 +9,9 @@ from typing import Any
 import httpx
 import pytest
 
-from fleet.registry import jobs, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import Registry
 from tests.integration.conftest import OPERATOR_KEY, bearer
 
 JINJA = "{{ lookup('pipe', 'touch /tmp/muster-owned') }}"

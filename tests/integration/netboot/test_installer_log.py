@@ -10,13 +10,13 @@ from typing import Any
 
 import pytest
 
-from fleet.host.namespaces import run_in_namespace
-from fleet.models import DiskSelector, Grant, GrantKind
-from fleet.registry import grants, seeds
-from fleet.registry.database import Registry, open_registry
-from fleet.registry.discovery import BootFacts
-from fleet.registry.seeds import Fetched
-from fleet.settings import Settings
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.settings import Settings
+from fleet.machines.records import DiskSelector, Grant, GrantKind
+from fleet.machines.registry import grants, seeds
+from fleet.machines.registry.database import Registry, open_registry
+from fleet.machines.registry.discovery import BootFacts
+from fleet.machines.registry.seeds import Fetched
 from netboot.boot import log_files, syslog
 from tests.support.discovery import see_pc
 from tests.support.waiting import wait_for

@@ -11,9 +11,9 @@ from collections.abc import Iterator
 import httpx
 import pytest
 
-from fleet import lan
-from fleet.pki.authority import authority_of, read_facts
-from fleet.settings import CHECKOUT, Settings
+from fleet.home import lan
+from fleet.home.pki.authority import authority_of, read_facts
+from fleet.home.settings import CHECKOUT, Settings
 from tests.conftest import free_port
 
 ADDRESS = "127.0.0.1"

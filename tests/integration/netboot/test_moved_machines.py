@@ -11,12 +11,12 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.main import app
-from fleet.models import Machine
-from fleet.registry import machines, tokens
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from netboot.boot import moved
-from netboot.boot.moved import MovedMachines
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.registry import machines, tokens
+from fleet.machines.registry.database import Registry
+from netboot import moved_machines
+from netboot.moved_machines import MovedMachines
 from netboot.writer import GroupWriter
 from tests.conftest import free_port
 from tests.integration.agent_app.tools.test_agent_ssh import SSHD, keygen, pin, sshd
@@ -93,7 +93,7 @@ def test_a_machine_is_not_moved_by_a_question(
     case: str,
 ) -> None:
     """Anybody can ask for its boot script, and it may have two cards."""
-    monkeypatch.setattr(moved, "FOLLOW_SECONDS", 3.0)
+    monkeypatch.setattr(moved_machines, "FOLLOW_SECONDS", 3.0)
     settings, key = server
     is_other = case == "another machine answers"
     before = GONE if is_other else OTHER_CARD

@@ -9,12 +9,12 @@ import pytest
 
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet import todo
-from fleet.models import Job
-from fleet.registry import jobs
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.states import JobState
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState
 from netboot.dispatch.outbox import Outbox
 
 

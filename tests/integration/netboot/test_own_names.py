@@ -15,15 +15,15 @@ import httpx
 import pytest
 from zeroconf import DNSNsec, DNSOutgoing
 
-from clients import mdns_names
-from clients.mdns_names import Announcer
-from fleet.errors import SetupFailed
-from fleet.health.readings import parse_readings
-from fleet.host.namespaces import run_in_namespace
-from fleet.own_names import own_names
-from fleet.pki.authority import authority_of, read_facts
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.own_names import own_names
+from fleet.home.pki.authority import authority_of, read_facts
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.readings.table import parse_readings
 from netboot.lan.presence import Presence
+from standalone.base.errors import SetupFailed
+from standalone.member import mdns_names
+from standalone.member.mdns_names import Announcer
 from tests.support import pxe
 from tests.support.mdns import ask_mdns, ask_records
 from tests.support.pxe import CLIENT, SERVER, Wire
@@ -161,7 +161,7 @@ def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binar
     proxy = {"name": "ingress", "address": SERVER, "check": {"ttl": "1h", "status": "passing"}}
     services = [proxy, *({"name": name, "tags": each} for name, each in tags.items())]
     (config := wire.folder / "consul.json").write_text(json.dumps({"services": services}))
-    for source in ("clients/mdns_names.py", "roles/nomad/files/job_names.py"):
+    for source in ("standalone/member/mdns_names.py", "roles/nomad/files/job_names.py"):
         (wire.folder / Path(source).name).write_bytes((CHECKOUT / source).read_bytes())
     consul = [str(consul_binary), "agent", "-dev", "-node=pc-a", f"-config-file={config}"]
     log = wire.folder / "names.out"
@@ -183,7 +183,7 @@ def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binar
 
 
 def test_an_application_reports_its_lost_name_and_takes_it_back(wire: Wire) -> None:
-    for source in ("clients/mdns_names.py", "roles/nomad/files/job_names.py"):
+    for source in ("standalone/member/mdns_names.py", "roles/nomad/files/job_names.py"):
         text = (CHECKOUT / source).read_text().replace("/run/muster-compose", str(wire.folder))
         (wire.folder / Path(source).name).write_text(text.replace("= 20.0", "= 0.0"))
     (wire.folder / "notes.address").write_text(SERVER)

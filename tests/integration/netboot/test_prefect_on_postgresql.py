@@ -14,15 +14,15 @@ import clients.prefect.client
 import netboot.dispatch.reconciler
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet import todo
-from fleet.host import locks
-from fleet.models import Job
-from fleet.registry import jobs, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
-from fleet.states import JobState, MachineState
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.records import Job
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.states import JobState, MachineState
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
+from standalone.base import locks
 from tests.conftest import free_port
 from tests.integration.conftest import Api
 from tests.support.agent_prefect import PrefectStage

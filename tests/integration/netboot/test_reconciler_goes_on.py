@@ -10,13 +10,13 @@ import pytest
 from clients.errors import Refused
 from clients.prefect.client import Prefect
 from clients.prefect.environment import results_dir
-from clients.prefect.models import FlowRun, LogLine, RunState
-from fleet import todo
-from fleet.registry import jobs, machines
-from fleet.registry.database import Registry
-from fleet.registry.tables import JobRow
-from fleet.settings import Settings
-from fleet.states import JobState, MachineState
+from clients.prefect.responses import FlowRun, LogLine, RunState
+from fleet.home import todo
+from fleet.home.settings import Settings
+from fleet.machines.registry import jobs, machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import JobRow
+from fleet.machines.states import JobState, MachineState
 from netboot.dispatch.reconciler import Reconciler
 
 FAILED = RunState(

@@ -8,9 +8,8 @@ from typing import Any
 from prefect.settings import PREFECT_API_URL, temporary_settings
 
 from fleet.cluster import credentials
-from fleet.settings import Settings
-from flows.runtime import deployments
-from flows.steps import standing_schedules
+from fleet.home.settings import Settings
+from flows.runtime import deployments, standing_schedules
 from tests.support.agent_prefect import PrefectStage
 from tests.support.waiting import wait_for
 

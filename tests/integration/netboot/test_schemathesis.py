@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import Registry
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 

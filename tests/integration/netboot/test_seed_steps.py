@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.firmware_setup import BOOT_MENU_FAILED
+from fleet.machines.firmware_setup import BOOT_MENU_FAILED
 from netboot.seed.overlay import install_files
 from netboot.seed.values import ReportValues
 from tests.support.seed import ARMOUR, CERTIFICATE, OPERATOR_KEY, REPORT, FakeMachine, seed_values

@@ -13,15 +13,15 @@ from sqlalchemy import update
 from typer.testing import CliRunner
 
 from cli.main import make_app
-from fleet.cluster import job_names
-from fleet.errors import UnknownMachine
-from fleet.hardware import read_hardware
-from fleet.models import GrantKind
-from fleet.registry import events, grants, machines
-from fleet.registry.database import open_registry
-from fleet.registry.tables import MachineRow
-from fleet.settings import Settings
+from fleet.cluster.jobs import names as job_names
+from fleet.home.settings import Settings
+from fleet.machines.hardware import read_hardware
+from fleet.machines.records import GrantKind
+from fleet.machines.registry import events, grants, machines
+from fleet.machines.registry.database import open_registry
+from fleet.machines.registry.tables import MachineRow
 from netboot.boot import log_files
+from standalone.base.errors import UnknownMachine
 from tests.conftest import free_port
 from tests.integration.agent_app.tools.test_agent_ssh import keygen, pin, sshd
 from tests.support.sample_fleet import add_new_pc

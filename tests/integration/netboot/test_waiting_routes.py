@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from fleet.boot import assets, kernel_options
-from fleet.firmware_setup import BOOT_MENU_FAILED
-from fleet.models import Machine
-from fleet.registry import installs, machines, variables
-from fleet.registry.database import Registry
-from fleet.registry.waiting import is_waiting
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.firmware_setup import BOOT_MENU_FAILED
+from fleet.machines.installation import assets, kernel_options
+from fleet.machines.records import Machine
+from fleet.machines.registry import installs, machines, variables
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.waiting import is_waiting
 from tests.integration.netboot.test_boot_routes import approve, ask, kinds, report
 from tests.support.boot import Pc, cpio_files, make_assets
 

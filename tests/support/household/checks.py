@@ -11,7 +11,7 @@ from functools import partial
 
 import httpx
 
-from fleet.state import survey
+from fleet.home.state import survey
 from netboot.dispatch.reconciler import LOST
 from tests.support.control_node import NAME
 from tests.support.household import advice, saved_files

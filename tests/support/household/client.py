@@ -9,7 +9,7 @@ from threading import Event, Thread
 
 import httpx
 
-from fleet.host.namespaces import run_in_namespace
+from fleet.base.host.namespaces import run_in_namespace
 from tests.support.lan import LanStand
 from tests.support.mdns import ask_mdns
 

@@ -18,9 +18,9 @@ from pathlib import Path
 import httpx
 from playwright.sync_api import Page, expect
 
-from fleet import data_disk
-from fleet.host.namespaces import run_in_namespace
-from fleet.pki.authority import authority_of
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki.authority import authority_of
+from fleet.machines import data_disk
 from lab.machine import console_command
 from tests.support.browser import browser_page, take_screenshot
 from tests.support.compose_images import push

@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
-from fleet.settings import load_settings
+from fleet.home.settings import load_settings
 from tests.support.compose_images import layer, libraries
 
 Image = tuple[dict[str, Any], list[bytes]]

@@ -15,9 +15,9 @@ from threading import Thread
 
 import yaml
 
-from clients.mdns_names import Announcer
-from fleet.backup.repository import repository_of
-from fleet.host.namespaces import run_in_namespace
+from fleet.backups.repository import repository_of
+from fleet.base.host.namespaces import run_in_namespace
+from standalone.member.mdns_names import Announcer
 from tests.support import compose_images
 from tests.support.compose_lab import SERVE_IMAGES, docker_settings
 from tests.support.control_node import NAME

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from fleet.pki.authority import authority_of
+from fleet.home.pki.authority import authority_of
 from lab import machine
 from lab.provision import machine_files
 from tests.support.control_node import NAME, Node

@@ -7,7 +7,7 @@ from pathlib import Path
 import agent_app
 from agent_app import control_node
 from agent_app.control_node import pinned_host_keys, todo_entries
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.meaning import ready_machine
 
 PATHS = re.compile(r"\b(todo_file|ssh_key_file|known_hosts_path|known_hosts_dir)\b")

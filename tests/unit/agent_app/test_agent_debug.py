@@ -10,7 +10,7 @@ from typing import Any
 
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
-from fleet.redaction import Redactor
+from standalone.base.redaction import Redactor
 
 
 def recording(home: Path, work: Any, **more: Any) -> Any:

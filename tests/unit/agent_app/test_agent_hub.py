@@ -7,7 +7,7 @@ import threading
 from agent_app import events as hub_module
 from agent_app.events import Hub, Watcher
 from agent_app.storage.logs import logs_redacted
-from fleet.redaction import MASK, Redactor
+from standalone.base.redaction import MASK, Redactor
 
 
 async def take(watcher: Watcher, count: int) -> list[int]:

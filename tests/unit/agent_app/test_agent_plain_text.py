@@ -12,8 +12,8 @@ from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import Limits, Usage, judge, parse_files
 from agent_app.sandbox.workspaces import COUNT_LIMIT, FILE_LIMIT, Workspace, check_name
-from fleet.host.children import Stop
-from fleet.settings import Settings
+from fleet.base.processes.children import Stop
+from fleet.home.settings import Settings
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,8 @@ from agent_app.events import Hub
 from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.store import Store
-from clients.prefect.models import FlowRun
-from fleet.settings import Settings
+from clients.prefect.responses import FlowRun
+from fleet.home.settings import Settings
 
 
 def ended(name: str) -> FlowRun:

@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 
 from agent_app.storage.secrets import AgentRedactor
-from fleet.configuration.secrets import read_secrets
-from fleet.redaction import MASK
-from fleet.settings import Settings
+from fleet.home.ansible_secrets import read_secrets
+from fleet.home.settings import Settings
+from standalone.base.redaction import MASK
 
 
 @pytest.mark.parametrize("saved", ["{}\n", "API_KEY='{}'", "Bearer {}"])

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from agent_app.storage.store import Store
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 
 @pytest.fixture

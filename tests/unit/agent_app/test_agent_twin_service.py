@@ -34,7 +34,7 @@ from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.routing.router import Router
 from agent_app.twin_service import TwinService
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, Run, open_room, tool
 from tests.support.agent_matcher import MATCHER
 from tests.support.agent_talk import machines

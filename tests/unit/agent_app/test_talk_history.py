@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 from itertools import pairwise
 
 from agent_app.conversation.lane_history import Asked, Pair, as_messages, talk_history
-from agent_app.models import Message, Role
+from agent_app.records import Message, Role
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 

@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 import pytest
 
 from catalogue.entries import facts, operations
-from catalogue.subjects import journal, users
-from fleet.errors import InvalidRequest
-from fleet.settings import CHECKOUT
+from catalogue.machines import journal, users
+from fleet.home.settings import CHECKOUT
+from standalone.base.errors import InvalidRequest
 
 
 def checked(entry, name, value):

@@ -5,8 +5,8 @@ from types import SimpleNamespace
 import pytest
 
 from catalogue.confirmation import Harm, Source, harm_of, needed
+from catalogue.machines.groups import add_to_group
 from catalogue.operation import Risk
-from catalogue.subjects.groups import add_to_group
 
 JOB, QUORUM, DATA = (
     [SimpleNamespace(kind=kind, needs_force=kind != "job")] for kind in ("job", "quorum", "data")

@@ -10,14 +10,14 @@ from hypothesis import strategies as st
 from typer.testing import CliRunner
 
 from catalogue.entries import all_operations, operations
+from catalogue.machines.packages import install_packages, plan_text
 from catalogue.parameters import values_in
 from catalogue.requests import title
 from catalogue.site import read_operations
-from catalogue.subjects.packages import install_packages, plan_text
 from cli.main import app
-from fleet.errors import InvalidRequest
-from fleet.messages import has_message
-from fleet.operations import apt, units
+from fleet.base.messages import has_message
+from fleet.machines.operations import apt, units
+from standalone.base.errors import InvalidRequest
 from tasks.machines.systemd import inhibitors_in
 
 MOTD = """\

@@ -8,25 +8,26 @@ from types import SimpleNamespace
 import pytest
 import yaml
 
-from catalogue import guard, leaving, requests, restores
+from catalogue import guard, requests, restores
+from catalogue.applications.previews.shared_folders import Placing
 from catalogue.entries import deployed, operations
 from catalogue.guard import Situation
+from catalogue.machines.commands import disturbance_of
+from catalogue.machines.previews import leaving
 from catalogue.operation import Disturbance
 from catalogue.parameters import values_in
-from catalogue.shared_folders import Placing
-from catalogue.subjects.commands import disturbance_of
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import CommandResult
-from fleet.cluster import model_choices
-from fleet.cluster.model_choices import PARTIAL, ModelChoice
+from fleet.base.messages import LANGUAGES
+from fleet.cluster.impact import Allocation
 from fleet.cluster.status import ClusterStatus, Member
-from fleet.errors import InvalidRequest
-from fleet.messages import LANGUAGES
-from fleet.operations.impact import Allocation
-from fleet.run_effects import Effects, in_words
-from fleet.settings import CHECKOUT
-from flows.steps.playbook_report import Reporter
-from tasks.ansible.events import EventReader
+from fleet.home.settings import CHECKOUT
+from fleet.machines.ansible.run_effects import Effects, in_words
+from fleet.models import choices as model_choices
+from fleet.models.choices import PARTIAL, ModelChoice
+from flows.playbooks.report import Reporter
+from standalone.base.errors import InvalidRequest
+from tasks.machines.ansible.events import EventReader
 
 OFF, REBOOT = Disturbance("off"), Disturbance("reboot")
 

@@ -6,17 +6,18 @@ from types import SimpleNamespace
 
 import pytest
 
-from catalogue import guard, leaving
+from catalogue import guard
 from catalogue.disturbance import Disturbance
 from catalogue.entries import operations
-from catalogue.probes.deletion import mounts_in, reached
+from catalogue.machines.commands import disturbance_of
+from catalogue.machines.previews import leaving
 from catalogue.requests import assess, examine
-from catalogue.subjects.commands import disturbance_of
-from fleet.backup import status, volume_status
-from fleet.backup.repository import Repository, SftpLogin, keepers, own_kit, write_kit
-from fleet.backup.volume_problems import is_only_on
-from fleet.errors import InvalidRequest
-from fleet.settings import Settings
+from fleet.backups import status, volume_status
+from fleet.backups.repository import Repository, SftpLogin, keepers, own_kit, write_kit
+from fleet.backups.volume_problems import is_only_on
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest
+from standalone.member.probes.deletion import mounts_in, reached
 
 WIPE, RETIRE = Disturbance(wipes=True), Disturbance(retires=True)
 SAVED = datetime(2026, 3, 14, 12, tzinfo=UTC)

@@ -9,13 +9,13 @@ from unittest.mock import MagicMock
 import typer
 from fastapi import APIRouter
 
-from agent_app.tools.model import tool
+from agent_app.approvals.tool import tool
 from agent_app.web.app import create_app
 from catalogue.entries import all_operations, facts
 from catalogue.operation import Risk
 from cli.grammar import DECLARED_AS
 from cli.main import app as command_line
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support import released
 from tests.unit.netboot.test_api_docs import app  # noqa: F401
 

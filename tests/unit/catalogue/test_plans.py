@@ -7,7 +7,7 @@ import pytest
 from catalogue.entries import operation_of_tool, operations
 from catalogue.inverses import inverse_steps
 from catalogue.plans import may_enable
-from fleet.operations.models import MachineResult
+from fleet.machines.operations.results import MachineResult
 
 
 def changed(machine: str, undo: dict[str, Any] | None, step: int = 0) -> MachineResult:

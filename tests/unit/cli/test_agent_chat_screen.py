@@ -10,13 +10,13 @@ from hypothesis import given
 from hypothesis import strategies as st
 from rich.console import Console
 
-from cli.agent_keys import ensure_local_keys, read_key
 from cli.chat.screen import Screen, as_diff, as_preview, printable
 from cli.chat.texts import is_sentence, is_yes, title_of
-from fleet.errors import SetupFailed
-from fleet.messages import language_of
-from fleet.registry.tokens import digest
-from fleet.settings import Settings
+from fleet.base.messages import language_of
+from fleet.home.local_keys import ensure_local_keys, read_key
+from fleet.home.settings import Settings
+from fleet.machines.registry.tokens import digest
+from standalone.base.errors import SetupFailed
 
 
 @pytest.mark.parametrize(

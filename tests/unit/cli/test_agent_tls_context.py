@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from clients.agent_tls import tls_context
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 
 def test_a_bad_ca_file_names_the_cause(tmp_path):

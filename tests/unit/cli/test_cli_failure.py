@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from cli.commands.assets_build import build_by_flow
-from cli.output.failure import host_error
-from cli.registry import registry
-from fleet.errors import DiskFull, MusterError, SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from runtime.opening import registry
+from runtime.terminal.failure import host_error
+from standalone.base.errors import DiskFull, MusterError, SetupFailed
 
 
 def os_error(number: int) -> OSError:
@@ -73,7 +73,7 @@ def test_a_run_that_would_fail_for_want_of_a_package_is_not_started(
     settings: Settings, monkeypatch: pytest.MonkeyPatch
 ):
     """It would say so only after it had fetched all of Debian's installer."""
-    monkeypatch.setattr("cli.packages.missing_packages", lambda _: ("gpg",))
+    monkeypatch.setattr("runtime.packages.missing_packages", lambda _: ("gpg",))
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     monkeypatch.setattr(shutil, "which", lambda _: "/usr/bin/dpkg-query")
     with pytest.raises(SetupFailed) as told:

@@ -10,8 +10,8 @@ from typer.testing import CliRunner
 
 from cli.groups import MEANT
 from cli.main import app, make_app
-from cli.up.session import LabRequest
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
+from runtime.up.session import LabRequest
 
 COMMANDS = (
     "",
@@ -64,7 +64,7 @@ def test_who_describes_a_laboratory_gets_one(
         seen.append(lab)
         return 0
 
-    monkeypatch.setattr("cli.up.session.run", run)
+    monkeypatch.setattr("runtime.up.session.run", run)
     assert 0 == CliRunner().invoke(app, ["up", *options.split()]).exit_code
     assert [machines] == [wish.machines for wish in seen]
 
@@ -134,7 +134,7 @@ def test_help_loads_the_settings_only_for_a_site_with_operations(tmp_path, has_o
     command = [sys.executable, "-X", "importtime", "-m", "cli", "--help"]
     environment = {"MUSTER_CONFIG": str(config)}
     done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
-    assert has_operations == ("fleet.settings" in done.stderr)
+    assert has_operations == ("fleet.home.settings" in done.stderr)
 
 
 def test_a_listing_loads_no_other_command() -> None:
@@ -146,7 +146,7 @@ def test_a_listing_loads_no_other_command() -> None:
 def test_a_short_command_loads_little() -> None:
     """What only the laboratory, templates or another database need would double its time."""
     slow = {"jinja2", "lab.machine", "prefect", "psutil", "sqlalchemy.dialects.postgresql", "yaml"}
-    modules = "cli.main, cli.registry, fleet.registry.installs"
+    modules = "cli.main, runtime.opening, fleet.machines.registry.installs"
     code = f"import sys, {modules}; cli.main.app; print({slow} & {{*sys.modules}})"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
     assert "set()" == loaded.strip()

@@ -10,10 +10,10 @@ import pytest
 from rich.console import Console
 
 from cli import main
-from cli.output.next_command import UP, UpFailed, next_command
-from cli.output.progress import Reporter
-from cli.up import preflight, session
-from fleet.errors import SetupFailed
+from runtime.terminal.next_command import UP, UpFailed, next_command
+from runtime.terminal.progress import Reporter
+from runtime.up import preflight, session
+from standalone.base.errors import SetupFailed
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from cli.lab_access import pass_on
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import control_node, machine
+from runtime.lab_access import pass_on
 
 
 def test_a_running_control_node_takes_the_command_over(

@@ -4,10 +4,16 @@ from datetime import UTC, datetime
 
 import pytest
 
-from cli.laboratory.progress import Enrolment, MachineProgress, decide_enrolment, describe, problem
-from cli.laboratory.watch import Boot
-from fleet.models import Job, Machine
-from fleet.states import JobState, MachineState
+from fleet.machines.records import Job, Machine
+from fleet.machines.states import JobState, MachineState
+from runtime.up.laboratory.progress import (
+    Enrolment,
+    MachineProgress,
+    decide_enrolment,
+    describe,
+    problem,
+)
+from runtime.up.laboratory.watch import Boot
 
 NOW = datetime(2026, 1, 1, tzinfo=UTC)
 

@@ -10,7 +10,7 @@ from cli.grammar import DECLINED_WITH_ZERO, RENAMED, SUPERSEDED
 from cli.main import app
 from cli.output.help_text import OVERVIEW
 from cli.output.usage import label, meaning
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 PAGE = CHECKOUT / "docs/reference/cli.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k cli_reference"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from cli.output import render
+from runtime.terminal import render
 
 COLUMNS = ("name", "state", "reason")
 

@@ -2,9 +2,9 @@
 
 from datetime import UTC, datetime, timedelta
 
-from cli.flow_run import Progress
-from clients.prefect.models import LogLine
-from tasks.ansible.events import Event, log_line
+from clients.prefect.responses import LogLine
+from runtime.terminal.flow_run import Progress
+from tasks.machines.ansible.events import Event, log_line
 
 
 def printed(*events: Event) -> list[str]:

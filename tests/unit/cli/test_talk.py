@@ -8,7 +8,7 @@ import pytest
 from clients.voice.connection import CHUNK_SECONDS
 from clients.voice.gate import AWAKE_SECONDS, Gate
 from clients.voice.wav import read_wav
-from fleet.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest
 
 
 def seconds_sent(gate: Gate, state: str, seconds: int) -> int:

@@ -11,7 +11,7 @@ import pytest
 from clients.errors import Conflict, NotFound, Refused, ServiceUnreachable
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect, Prefect
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 STATE = {"type": "COMPLETED", "name": "Completed", "timestamp": "2026-11-24T10:00:00Z"}
 Answer = Callable[[httpx.Request], httpx.Response]

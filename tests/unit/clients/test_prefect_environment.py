@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from clients.prefect.environment import prefect_environment
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 
 def test_prefect_writes_into_the_home_alone(tmp_path: Path):

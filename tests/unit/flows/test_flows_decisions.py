@@ -21,10 +21,10 @@ from clients.prefect.failures import (
     without_own_traceback,
     work_name,
 )
-from clients.prefect.models import FlowRun, RunState, machine_of
-from fleet.errors import InvalidRequest, MusterError, PlaybookFailed, UnknownMachine
-from fleet.settings import CHECKOUT, Settings
+from clients.prefect.responses import FlowRun, RunState, machine_of
+from fleet.home.settings import CHECKOUT, Settings
 from flows.handle_call_home import give_up_on_reboots, handle_call_home
+from flows.playbooks.report import Reporter
 from flows.provision_machine import provision_machine
 from flows.record_failure import record_failure
 from flows.run_playbook import (
@@ -36,11 +36,11 @@ from flows.run_playbook import (
 )
 from flows.runtime.deployments import recorded
 from flows.runtime.failures import Work, redactor, work_of
-from flows.steps.configure import unless_lost
-from flows.steps.playbook_report import Reporter
-from tasks.ansible import playbook_runs
-from tasks.ansible.results import End, HostCounts, PlaybookResult, TaskFailure, error_of
-from tests.unit.tasks.test_inventory_view import machine
+from flows.steps.machines.configure import unless_lost
+from standalone.base.errors import InvalidRequest, MusterError, PlaybookFailed, UnknownMachine
+from tasks.machines.ansible import playbook_runs
+from tasks.machines.ansible.results import End, HostCounts, PlaybookResult, TaskFailure, error_of
+from tests.unit.machines.test_inventory_view import machine
 
 NOW = datetime(2026, 1, 2, tzinfo=UTC)
 FLEET = [machine("node-1"), machine("node-2"), machine("new", address=None, ssh_host_keys=None)]

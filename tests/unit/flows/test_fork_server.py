@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from clients.prefect.environment import engine_socket
-from fleet.host.preload import status_of
-from fleet.settings import CHECKOUT, Settings
+from fleet.base.processes.preload import status_of
+from fleet.home.settings import CHECKOUT, Settings
 from flows.runtime import fork_client, fork_server
 from flows.runtime.deployments import engine_command
 

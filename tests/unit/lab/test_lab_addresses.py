@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab.addresses import allocate_number, lab_names, lab_subnet, proxy_url, ssh_proxy_entry
+from standalone.base.errors import SetupFailed
 
 SMALL = lab_subnet(Settings(lab_subnet="10.9.0.0/29"))
 NAMES = st.from_regex(r"[a-z][a-z0-9-]{0,20}", fullmatch=True)

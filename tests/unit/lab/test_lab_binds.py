@@ -4,8 +4,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.errors import SetupFailed
-from fleet.host.namespaces import NamespaceBind, open_listening_socket, parse_namespace_bind
+from fleet.base.host.namespaces import NamespaceBind, open_listening_socket, parse_namespace_bind
+from standalone.base.errors import SetupFailed
 
 
 @pytest.mark.parametrize(

@@ -5,15 +5,15 @@ from pathlib import Path
 
 import pytest
 
-from fleet.errors import SetupFailed
-from fleet.host.apt_sources import Mirrors
-from fleet.host.packages import not_installed
+from fleet.home.apt.packages import not_installed
+from fleet.home.apt.sources import Mirrors
 from lab import cgroups
 from lab.cgroups import CgroupKind, detect_kind, enter_group, plan_for
 from lab.image import base_name, find_keyring, source_lines
 from lab.launch import LaunchSpec, check_inner_path, nspawn_command
 from lab.processes import is_alive, mark_process, parse_stat
 from lab.teardown import mounts_below
+from standalone.base.errors import SetupFailed
 
 
 def launch_spec(kind: CgroupKind) -> LaunchSpec:

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from pydantic import ValidationError
 
-from cli.laboratory.pcs import PcLaboratory, find_by_mac
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from lab import pxe
 from lab.addresses import lab_subnet
 from lab.pc import last_lines
 from lab.pc_store import NewDisk
 from lab.qemu import DiskSpec, Firmware, PcSpec, find_ovmf, qemu_command
+from runtime.up.laboratory.pcs import PcLaboratory, find_by_mac
 
 CODE = Path("/firmware/code.fd")
 

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from fleet.errors import SetupFailed
 from netboot.first_boot import installer
 from netboot.first_boot.adoption import Access, Account, choose_access
+from standalone.base.errors import SetupFailed
 
 CLIENT = "192.0.2.7"
 UBUNTU = "ID=ubuntu\nID_LIKE=debian"

@@ -7,7 +7,7 @@ import pytest
 from starlette.types import Message, Receive, Scope, Send
 
 from netboot.api.limits import BodyLimit
-from netboot.api.problems import BodyTooLarge, BodyTooSlow
+from netboot.problems import BodyTooLarge, BodyTooSlow
 
 
 def _send_through(

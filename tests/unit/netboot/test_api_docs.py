@@ -7,8 +7,8 @@ import pytest
 from fastapi import FastAPI
 
 from clients.prefect.client import Prefect
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import open_registry
 from netboot.api import docs
 from netboot.app import create_app
 

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.errors import SetupFailed
 from netboot.api.limits import parse_rate
 from netboot.api.peers import client_address, parse_networks, source_of
+from standalone.base.errors import SetupFailed
 
 TRUSTED = parse_networks(["10.0.0.1", "10.1.0.0/16", "fd00::/8"])
 

@@ -6,8 +6,8 @@ import pytest
 from starlette.exceptions import HTTPException
 
 from clients.errors import Refused, ServiceUnreachable
-from fleet import errors
-from netboot.api import problems
+from netboot import problems
+from standalone.base import errors
 
 
 @pytest.mark.parametrize(

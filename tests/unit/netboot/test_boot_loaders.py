@@ -2,7 +2,7 @@
 
 import pytest
 
-from fleet.registry.loaders import choose, is_member
+from fleet.machines.registry.loaders import choose, is_member
 from netboot.boot.asking import System, grub_report_of
 from netboot.boot.grub_route import next_step
 from netboot.boot.offers import ANY_MAC, offers

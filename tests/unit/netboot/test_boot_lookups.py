@@ -7,9 +7,9 @@ from typing import Any, cast
 
 import pytest
 
-from fleet.registry.discovery import BootFacts
-from netboot.boot import lookups
-from netboot.boot.lookups import GATHER_SECONDS, BootLookup, BootLookups
+from fleet.machines.registry.discovery import BootFacts
+from netboot import boot_lookups
+from netboot.boot_lookups import GATHER_SECONDS, BootLookup, BootLookups
 from netboot.writer import GroupWriter
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -45,7 +45,7 @@ def test_requests_during_a_lookup_do_not_wait_again(monkeypatch: pytest.MonkeyPa
 
     async def play() -> None:
         monkeypatch.setattr(asyncio.get_running_loop(), "time", lambda: clock)
-        monkeypatch.setattr(lookups.asyncio, "sleep", sleep)
+        monkeypatch.setattr(boot_lookups.asyncio, "sleep", sleep)
         await asyncio.gather(made.look_up(FACTS, NOW), made.look_up(FACTS, NOW))
         await late[0]
 

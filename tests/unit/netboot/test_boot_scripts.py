@@ -6,13 +6,13 @@ from urllib.parse import urlencode
 import pytest
 from jinja2 import Environment
 
-from fleet.errors import SetupFailed
-from fleet.registry.discovery import NO_UUID
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry.discovery import NO_UUID
 from netboot.boot.asking import LONGEST_QUERY, facts_of
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render
 from netboot.boot.script_route import NEEDS_64_BITS
-from netboot.seed.rendering import read_templates
+from netboot.templating import read_templates
+from standalone.base.errors import SetupFailed
 from tests.support.boot import Pc
 
 GOLDEN = Path(__file__).parent / "golden"

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 from netboot.doctor import dnsmasq_log, nginx_log
-from netboot.doctor.model import Lease
+from netboot.doctor.observations import Lease
 
 NOW = datetime(2026, 11, 24, 21, 10, tzinfo=UTC)
 FIRMWARE = """\

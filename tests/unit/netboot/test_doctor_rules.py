@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from fleet.models import DiskSelector, Event, Grant, GrantKind, Machine
-from fleet.states import MachineState
-from netboot.doctor.model import Case, Host, Lease, Request, Severity, Transfer
+from fleet.machines.records import DiskSelector, Event, Grant, GrantKind, Machine
+from fleet.machines.states import MachineState
+from netboot.doctor.observations import Case, Host, Lease, Request, Severity, Transfer
 from netboot.doctor.rules import diagnose, diagnose_host
 
 NOW = datetime(2026, 11, 24, 12, 0, tzinfo=UTC)

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from fleet.errors import SetupFailed
-from fleet.pki.authority import authority_of
-from fleet.settings import Settings
+from fleet.home.pki.authority import authority_of
+from fleet.home.settings import Settings
 from netboot.first_boot import installer
 from netboot.first_boot.installer import RenderedFile
+from standalone.base.errors import SetupFailed
 
 URL = "http://10.213.0.1:8100"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s me@here"

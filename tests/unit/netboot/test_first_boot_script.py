@@ -11,10 +11,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.hardware import read_hardware, x86_64_level
-from fleet.names import RESERVED_NAMES
-from fleet.registry.reports import HOST_KEY_TYPES
-from fleet.settings import CHECKOUT
+from fleet.base.names import RESERVED_NAMES
+from fleet.home.settings import CHECKOUT
+from fleet.machines.hardware import read_hardware, x86_64_level
+from fleet.machines.registry.reports import HOST_KEY_TYPES
 
 SCRIPT = CHECKOUT / "netboot" / "first_boot" / "templates" / "muster_first_boot.py"
 

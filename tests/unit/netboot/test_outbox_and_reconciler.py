@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from clients.prefect.failures import attempts, can_begin_again, never_began
-from clients.prefect.models import FlowRun, RunState
-from fleet.models import Job
-from fleet.states import JobState
+from clients.prefect.responses import FlowRun, RunState
+from fleet.machines.records import Job
+from fleet.machines.states import JobState
 from netboot.dispatch import outbox
 from netboot.dispatch.reconciler import (
     is_for_its_hook,

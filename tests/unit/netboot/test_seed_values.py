@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from fleet.errors import InvalidName, InvalidRequest
 from netboot.seed.cpio import CpioFile, write_cpio
 from netboot.seed.overlay import install_files, render_inspection_seed, render_seed
 from netboot.seed.preseed import kernel_arguments, render_preseed
 from netboot.seed.values import DiskSelector, InspectionValues, ReportValues
+from standalone.base.errors import InvalidName, InvalidRequest
 from tests.support.seed import CERTIFICATE, INSPECTION, REPORT, seed_values
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from netboot.boot.seeding import _time_zone
 
 

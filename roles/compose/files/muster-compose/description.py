@@ -13,7 +13,7 @@ _SIGNS_OF_A_START = ("written.json", "record.json")
 
 
 def describe(folder: str) -> Any:
-    """fleet/compose/description.py explains the answer."""
+    """fleet/applications/description.py explains the answer."""
     top = Path(folder).resolve()
     asides = (Path(f"{top}.muster-restore"), top / ".muster-restore")
     found: Any = {

@@ -8,7 +8,8 @@ from typing import Any, NamedTuple
 
 import front
 
-# As in fleet/compose/release.py. A request to these would at best end up in their logs.
+# As in fleet/applications/compose/release.py. A request to these would at best end up in their
+# logs.
 _OTHER_PORTS = {1883, 2222, 3306, 5432, 5672, 6379, 6881, 8883, 11211, 22000, 25565, 27017, 51413}
 _FIRST_USER_PORT = 1024
 _MOST_PORTS = 16

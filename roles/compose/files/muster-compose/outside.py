@@ -1,8 +1,8 @@
 """An application's folders outside its own: those on the data disk, and those in its backup.
 
 A release's `joined` maps each path in the backup to its place in the volume. That place stays
-empty, and tasks/volumes/joined.sh mounts the path there for a backup or a restore. A restore on
-another machine fills the place itself, and the containers then mount that.
+empty, and tasks/backups/volumes/joined.sh mounts the path there for a backup or a restore. A
+restore on another machine fills the place itself, and the containers then mount that.
 """
 
 import os

@@ -20,7 +20,8 @@ from engine import Failed
 from layout import load, store
 from ports import RUN
 
-# Within PROXY_RANGE of fleet/compose/addresses.py, and outside the pools that Docker masquerades.
+# Within PROXY_RANGE of fleet/applications/compose/addresses.py, and outside the pools that Docker
+# masquerades.
 ADDRESS = "172.16.254.80"
 KEPT = Path("/var/lib/muster-compose/names")
 # It outlasts a boot, after which nginx could be quicker than the port's owner.

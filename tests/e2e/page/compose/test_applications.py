@@ -15,8 +15,8 @@ from playwright.sync_api import Page, expect
 
 from clients.cluster.connection import on_nomad
 from clients.cluster.nomad import Nomad
-from fleet.host.namespaces import run_in_namespace
-from fleet.pki.authority import authority_of
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki.authority import authority_of
 from lab import machine as laboratory
 from lab.addresses import lab_names
 from tests.support.backups import stop_hourly_backups

@@ -9,9 +9,9 @@ import httpx
 import pytest
 from playwright.sync_api import expect
 
+from fleet.base.host.namespaces import run_in_namespace
 from fleet.cluster import credentials, volumes
 from fleet.cluster.servers import is_server
-from fleet.host.namespaces import run_in_namespace
 from lab.addresses import lab_names
 from tests.support.app_store import write_store
 from tests.support.browser import CHROMIUM, chromium, take_screenshot

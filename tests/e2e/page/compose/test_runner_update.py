@@ -16,9 +16,9 @@ from typing import Any
 
 import pytest
 
-from fleet.compose import bundle
-from fleet.compose.job import RUNNER
-from fleet.settings import Settings
+from fleet.applications import bundle
+from fleet.applications.job import RUNNER
+from fleet.home.settings import Settings
 from lab import machine as laboratory
 from lab.proxy_process import ensure_proxy
 from tests.conftest import forget_settings, free_port

@@ -16,13 +16,13 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from cli.laboratory.machines import laboratory_settings
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
-from fleet.host.namespaces import run_in_namespace
-from fleet.pki.authority import authority_of
-from fleet.settings import Settings
+from fleet.base.host.namespaces import run_in_namespace
+from fleet.home.pki.authority import authority_of
+from fleet.home.settings import Settings
 from lab.addresses import lab_names
+from runtime.up.laboratory.machines import laboratory_settings
 from tests.conftest import forget_settings, free_port
 from tests.support import compose_images
 from tests.support.app_store import write_store

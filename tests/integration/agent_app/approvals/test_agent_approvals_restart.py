@@ -12,8 +12,8 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.models import Approval, ApprovalState
-from fleet.settings import CHECKOUT
+from agent_app.records import Approval, ApprovalState
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_crash import effects, write_tool
 from tests.support.agent_gate import open_room, until
 

@@ -9,10 +9,10 @@ from typing import Any
 
 import pytest
 
+from agent_app.approvals.tool import Tool
 from agent_app.routing.router import Router
-from agent_app.tools.model import Tool
-from fleet.host import locks
-from fleet.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
+from standalone.base import locks
 from tests.support.agent import Stage, agent_settings, ended_well, meta_of, run_agent
 from tests.support.agent_router import HELLO, ask, run, settings
 from tests.support.scripted_expert import Script, ScriptedExpert

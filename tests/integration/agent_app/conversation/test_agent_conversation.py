@@ -10,7 +10,7 @@ import pytest
 from agent_app.errors import NoExpert
 from agent_app.memory import windows
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.storage.store import Store
 
 T = TypeVar("T")

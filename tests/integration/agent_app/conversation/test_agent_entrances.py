@@ -11,7 +11,7 @@ import websockets
 from mcp.client.client import Client
 from mcp.client.streamable_http import streamable_http_client
 
-from agent_app.models import Message, Origin, Role
+from agent_app.records import Message, Origin, Role
 from agent_app.web_server import WebServer
 from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.agent_memory import conversations_in

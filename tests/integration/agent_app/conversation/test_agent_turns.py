@@ -13,11 +13,11 @@ from typing import Any
 import psutil
 import pytest
 
+from agent_app.approvals.tool import Arguments, Tool
 from agent_app.conversation import conversations
-from agent_app.models import Approval, ApprovalState, Caller, Risk, Role, ToolResult
-from agent_app.tools.model import Arguments, Tool
-from fleet.keys import KeyRole
-from fleet.settings import Settings
+from agent_app.records import Approval, ApprovalState, Caller, Risk, Role, ToolResult
+from fleet.home.keys import KeyRole
+from fleet.home.settings import Settings
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import Stage, agent_settings, ended_well, meta_of, run_agent, staged
 from tests.support.scripted_expert import Script, ScriptedExpert

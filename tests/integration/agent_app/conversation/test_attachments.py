@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.models import Signal
+from agent_app.records import Signal
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.attachments.tool import EXCERPT, PART
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent

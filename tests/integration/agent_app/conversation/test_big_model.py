@@ -14,10 +14,10 @@ from agent_app.approvals.gate import Gate
 from agent_app.conversation.talk import TALK_PROMPT
 from agent_app.errors import ToolFailed
 from agent_app.llm.experts import Expert
-from agent_app.models import Message, Origin, Role
+from agent_app.records import Message, Origin, Role
 from bench.conversation.player import player
-from fleet.editable import store
-from fleet.keys import KeyRole
+from fleet.home.configuration import editable_store
+from fleet.home.keys import KeyRole
 from tests.support.scripted_expert import Fault, Script, ScriptedExpert
 from tests.support.waiting import until
 
@@ -58,7 +58,7 @@ class House:
     def reset(self) -> None:
         self.conversation = uuid4().hex
         self.big.script, self.small.script = fake_model("big"), fake_model("small")
-        store.write(self.router.settings.home, {})
+        editable_store.write(self.router.settings.home, {})
         self.serve()
         self.serve(self.big, self.small)
 
@@ -127,7 +127,7 @@ def test_a_command_needs_no_model(house: House) -> None:
 def test_the_best_model_within_the_limit_answers(
     house: House, origin: Origin, limit: int, talks: str, acts: str
 ) -> None:
-    store.write(house.router.settings.home, {"answer_wait": limit})
+    editable_store.write(house.router.settings.home, {"answer_wait": limit})
     talk, action = house.say(QUESTION, origin), house.say(ORDER, origin)
     assert (talks, acts) == (talk.meta["model"], action.meta["model"])
     assert "add_to_list" == action.meta["tool"]

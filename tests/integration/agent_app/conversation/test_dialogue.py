@@ -13,7 +13,7 @@ from agent_app.conversation.turns import UNEXPECTED_ERROR
 from bench.conversation.player import player
 from bench.conversation.scoring import Dialogue, Reply, unasked, verdict
 from bench.understanding import read_dialogues
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 Play = Callable[[Dialogue], list[Reply]]
 

@@ -12,9 +12,9 @@ import pytest
 from agent_app.conversation.drafts import finished_words
 from agent_app.conversation.talk import TALK_PREFIX
 from agent_app.llm.experts import Expert
-from agent_app.models import HOME_ONLY
-from fleet.keys import KeyRole
-from tasks.local_expert.server import prefix_options
+from agent_app.records import HOME_ONLY
+from fleet.home.keys import KeyRole
+from tasks.models.local.server import prefix_options
 from tests.conftest import free_port
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.llama_server import SMALL_MODEL, LlamaServer, llama_server

@@ -1,4 +1,4 @@
-"""What becomes of a small model's call. tests/e2e/test_small_model.py runs the real 3B."""
+"""What becomes of a small model's call. tests/e2e/models/test_small_model.py runs the real 3B."""
 
 import asyncio
 import math

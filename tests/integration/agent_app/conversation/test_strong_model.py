@@ -16,8 +16,8 @@ import pytest
 from agent_app.pipeline.session import MAX_TOOL_ROUNDS
 from bench.conversation.player import Player, player
 from bench.conversation.scoring import Dialogue, Reply
-from fleet.host import locks
-from fleet.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
+from standalone.base import locks
 from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until

@@ -13,12 +13,12 @@ from unittest.mock import AsyncMock, patch
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
+from agent_app.approvals.tool import MACHINE, Tool, takes
 from agent_app.conversation import follow_ups
-from agent_app.models import Caller, Message, Origin, Risk, ToolResult
+from agent_app.records import Caller, Message, Origin, Risk, ToolResult
 from agent_app.runs.task_log import TaskLog
-from agent_app.tools.model import MACHINE, Tool, takes
 from bench.conversation.player import Player, _until, player
-from fleet.keys import Keyring, KeyRole
+from fleet.home.keys import Keyring, KeyRole
 from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.scripted_expert import Script, ScriptedExpert
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 CHAT = """
 import json, sys

@@ -11,11 +11,11 @@ from unittest.mock import AsyncMock
 import pytest
 
 from agent_app.intents.meaning.catalogue import Catalogue
-from agent_app.models import ApprovalState
+from agent_app.records import ApprovalState
 from bench.understanding import RecordingAgent, read_sentences, recording_agent
 from clients.muster_api import MusterApi
-from fleet.keys import Keyring, KeyRole
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.keys import Keyring, KeyRole
+from fleet.home.settings import CHECKOUT, Settings
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.agent_matcher import MATCHER
 from tests.support.meaning import FLEET, embedding_cache

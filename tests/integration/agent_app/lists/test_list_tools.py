@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
+from agent_app.approvals.tool import tool
 from agent_app.errors import ToolRefused
 from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.lists.store import MOST_ITEMS, MOST_LISTS, Lists
 from agent_app.lists.words import ListName
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.storage.store import Store
 from agent_app.tools.lists import ListTools
-from agent_app.tools.model import tool
-from fleet.errors import InvalidRequest
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
+from standalone.base.errors import InvalidRequest
 from tests.support.agent import agent_settings, staged
 
 MATCHER = Matcher.load()

@@ -11,7 +11,7 @@ from agent_app.llm.tokens import CannotCount, TokenCounts, count_tokens
 from agent_app.memory import windows
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.windows import MESSAGE_OVERHEAD, used
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.storage.store import Store
 from tests.conftest import free_port
 from tests.support.llama_server import SMALL_MODEL, llama_server

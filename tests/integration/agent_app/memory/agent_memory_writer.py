@@ -20,7 +20,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.memory.vectors import NumpyEngine
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.storage.store import Store
 from tests.support.agent_memory import WordVectors
 

@@ -16,11 +16,11 @@ from agent_app.errors import NoEmbedder
 from agent_app.memory import embedder as embedders
 from agent_app.memory.embedder import SWITCH_ON, LazyEmbedder, choose_embedder, verify
 from agent_app.memory.reference import TOLERANCE, compare, reference
-from cli.up.embeddings import fetch_in_background
 from clients.model_hub import Offline
-from fleet.embedder_store import changing, find_model
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.models.embedder_store import changing, find_model
+from runtime.up.embeddings import fetch_in_background
+from standalone.base.errors import SetupFailed
 from tasks.models.export_embedder import export_embedder
 from tests.support.agent_memory import memory_in, until
 from tests.support.agent_web import web_stage

@@ -20,7 +20,7 @@ import pytest
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_memory import DIMENSION, WordVectors, vectors
 
 # CHAOS_KILLS=200 is the full run.

@@ -9,9 +9,9 @@ import pytest
 
 from agent_app.errors import UnknownMemory
 from agent_app.memory.facts import LONGEST
-from agent_app.models import Recalled
-from fleet.errors import InvalidRequest
-from fleet.redaction import MASK
+from agent_app.records import Recalled
+from standalone.base.errors import InvalidRequest
+from standalone.base.redaction import MASK
 from tests.support.agent_memory import WordVectors, memory_in, until
 
 

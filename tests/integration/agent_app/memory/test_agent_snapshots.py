@@ -21,10 +21,10 @@ from agent_app.errors import ApprovalsOpen, BadSnapshot, UnknownSnapshot
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import AUTOMATIC_KEPT, Snapshots
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.storage.store import Store
-from fleet.errors import InvalidRequest
-from fleet.redaction import Redactor
+from standalone.base.errors import InvalidRequest
+from standalone.base.redaction import Redactor
 from tests.support.agent_memory import WordVectors
 
 CANARY = "hunter2canary"

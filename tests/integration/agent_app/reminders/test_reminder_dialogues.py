@@ -12,7 +12,7 @@ from anyio.from_thread import start_blocking_portal
 from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.web_server import WebServer
-from fleet.keys import Keyring, KeyRole
+from fleet.home.keys import Keyring, KeyRole
 from tests.support.agent import agent_settings
 from tests.support.waiting import wait_for
 

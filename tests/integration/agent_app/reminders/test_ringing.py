@@ -16,10 +16,10 @@ from agent_app.conversation.conversations import Conversations
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
 from agent_app.reminders.book import MOST, Reminders
-from agent_app.reminders.model import Kind, Reminder
+from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.reminders.ringing import Ringer
 from agent_app.storage.store import SCHEMA_DIR, Store
-from fleet.errors import InvalidRequest, MusterError
+from standalone.base.errors import InvalidRequest, MusterError
 
 BERLIN = ZoneInfo("Europe/Berlin")
 

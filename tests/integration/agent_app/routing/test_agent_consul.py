@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 
 from agent_app.routing.router import Router
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.consul import Consul
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until

@@ -22,7 +22,7 @@ from pipecat.tests.utils import run_test
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.routing.records import BrokenOff, RoutingRecord
 from agent_app.routing.router import Router
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.scripted_expert import Script, ScriptedExpert
 

@@ -17,7 +17,7 @@ from agent_app.llm.relay import Upstream
 from agent_app.routing.circuit_breaker import Seen
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.agent_router import HELLO
 from tests.support.llama_server import (

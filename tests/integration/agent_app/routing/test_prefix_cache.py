@@ -7,7 +7,7 @@ import httpx
 
 from agent_app.llm.experts import Expert
 from agent_app.routing.prefix_cache import PrefixCache
-from tasks.local_expert.server import prefix_options
+from tasks.models.local.server import prefix_options
 from tests.conftest import free_port
 from tests.support.llama_server import SMALL_MODEL, llama_server
 

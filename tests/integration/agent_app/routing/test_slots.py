@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from agent_app.routing.router import Router
-from tasks.local_expert.server import prefix_options, server_command
+from tasks.models.local.server import prefix_options, server_command
 from tasks.models.model_files import find_model
 from tests.conftest import free_port
 from tests.support.agent_router import heard

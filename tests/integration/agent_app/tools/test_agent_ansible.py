@@ -11,7 +11,7 @@ import pytest
 
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ToolRefused
-from agent_app.models import ApprovalState
+from agent_app.records import ApprovalState
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.runs.ansible import AnsibleTools

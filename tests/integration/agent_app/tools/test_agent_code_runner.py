@@ -15,11 +15,11 @@ import psutil
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.code_runner import make_tools
-from fleet.errors import SetupFailed
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
+from standalone.base.errors import SetupFailed
 from tests.support.waiting import wait_for
 
 needs_bwrap = pytest.mark.skipif(shutil.which("bwrap") is None, reason="there is no bubblewrap")
@@ -170,9 +170,9 @@ def test_killing_the_agent_ends_the_code(tmp_path: Path) -> None:
     """kill -9 of the process that asked takes the sandbox along."""
     program = textwrap.dedent(f"""
         import asyncio, pathlib
-        from agent_app.models import Caller
+        from agent_app.records import Caller
         from agent_app.tools.code_runner import make_tools
-        from fleet.settings import Settings
+        from fleet.home.settings import Settings
         (tool,) = make_tools(Settings(home=pathlib.Path({str(tmp_path)!r})))
         asyncio.run(tool.run(
             {{"language": "shell", "code": "setsid sleep 827364 & sleep 827364", "seconds": 100}},

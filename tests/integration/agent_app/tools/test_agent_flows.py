@@ -11,7 +11,7 @@ import httpx
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import ApprovalState, Caller, Risk
+from agent_app.records import ApprovalState, Caller, Risk
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.runs.flows import FlowTools

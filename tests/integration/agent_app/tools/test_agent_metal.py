@@ -11,17 +11,17 @@ import pytest
 
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed, ToolFailed, ToolRefused
-from agent_app.models import Approval, ApprovalState
+from agent_app.records import Approval, ApprovalState
 from agent_app.tools.provisioning.installation import NEW, InstallationTools
 from agent_app.tools.provisioning.new_pcs import NewPcTools
 from clients.errors import Refused
 from clients.muster_api import MusterApi
-from fleet.disk_choice import InstallRequest
-from fleet.hardware import read_hardware
-from fleet.models import Grant, GrantKind, Machine
-from fleet.registry import grants, installs, machines
-from fleet.registry.database import Registry
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.hardware import read_hardware
+from fleet.machines.installation.disk_choice import InstallRequest
+from fleet.machines.records import Grant, GrantKind, Machine
+from fleet.machines.registry import grants, installs, machines
+from fleet.machines.registry.database import Registry
 from tests.integration.conftest import Api
 from tests.support.agent_gate import ME, Room, open_room
 

@@ -15,9 +15,9 @@ import pytest
 from agent_app.errors import ToolFailed
 from agent_app.sandbox.sandbox import PROGRAM, Job, Limits
 from agent_app.sandbox.service import run_in_service
-from fleet.errors import SetupFailed
-from fleet.host.children import Stop
-from fleet.settings import Settings
+from fleet.base.processes.children import Stop
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 from tests.support import sandbox_client
 from tests.support.waiting import wait_for
 

@@ -19,10 +19,14 @@ import psutil
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import ToolResult
+from agent_app.records import ToolResult
 from agent_app.tools.machines.ssh import run_on_machine
 from clients.ssh.client import make_command
-from fleet.errors import (
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.selection import select
+from fleet.machines.ssh_options import known_hosts_path
+from standalone.base.errors import (
     HostKeysChanged,
     MusterError,
     SetupFailed,
@@ -30,11 +34,7 @@ from fleet.errors import (
     Unreachable,
     VerificationFailed,
 )
-from fleet.host.ssh_options import known_hosts_path
-from fleet.models import Machine
-from fleet.selection import select
-from fleet.settings import Settings
-from tests.unit.tasks.test_inventory_view import machine
+from tests.unit.machines.test_inventory_view import machine
 
 SSHD = shutil.which("sshd", path="/usr/sbin:/usr/bin")
 pytestmark = pytest.mark.skipif(SSHD is None, reason="there is no sshd")

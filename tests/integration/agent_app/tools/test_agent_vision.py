@@ -14,12 +14,12 @@ import pytest
 from PIL import Image, ImageDraw, ImageFont
 
 from agent_app.errors import NoExpert, ToolRefused
-from agent_app.models import Caller, Risk, ToolResult
+from agent_app.records import Caller, Risk, ToolResult
 from agent_app.sandbox.pictures import PIXEL_LIMIT, SIZE_LIMIT
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.vision import Ask, Screen, make_tools
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 needs_tesseract = pytest.mark.skipif(
     shutil.which("tesseract") is None, reason="there is no tesseract"

@@ -13,16 +13,16 @@ from agent_app.approvals.policy import Policy, Rule
 from agent_app.conversation.briefing import open_conditions
 from agent_app.errors import ToolRefused
 from agent_app.intents.results import Match
-from agent_app.models import ApprovalState, Caller, ToolResult
+from agent_app.records import ApprovalState, Caller, ToolResult
 from agent_app.tools.cluster.status import make_tools
 from agent_app.tools.machines.limits import LimitTools
 from agent_app.tools.machines.registry import RegistryTools
 from agent_app.tools.machines.silencing import SilencingTools
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from clients.muster_api import MusterApi
-from fleet import todo
-from fleet.keys import Forbidden
-from fleet.registry import alerts
+from fleet.health.stored import alerts
+from fleet.home import todo
+from fleet.home.keys import Forbidden
 from tests.conftest import free_port
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent_gate import Room, open_room, until

@@ -10,7 +10,7 @@ from agent_app.errors import ToolRefused
 from agent_app.sandbox import documents
 from agent_app.sandbox.documents import MOST_CHARACTERS, MOST_PAGES, Document, read_document
 from agent_app.sandbox.workspaces import Workspace
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.documents import LETTER, pdf, shown
 
 RUSSIAN = "Уважаемый клиент, вода будет отключена двенадцатого января. Просим оплатить счёт."

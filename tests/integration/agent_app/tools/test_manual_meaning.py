@@ -8,7 +8,7 @@ import yaml
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.tools.manual.meaning import ManualSearch
 from agent_app.tools.manual.search import Passage, manual
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.meaning import embedding_cache
 
 QUESTIONS = yaml.safe_load((CHECKOUT / "tests/data/manual-questions.yaml").read_text("utf-8"))

@@ -12,21 +12,22 @@ from typer.testing import CliRunner
 
 from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
-from agent_app.models import ApprovalState, Risk
+from agent_app.records import ApprovalState, Risk
 from catalogue.entries import operations
 from catalogue.operation import Disturbance
 from cli.main import app
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
-from fleet.cluster import servers
-from fleet.cluster.plan_digest import digest_of
-from fleet.errors import InvalidRequest, MusterError
-from fleet.keys import Forbidden, KeyRole
-from fleet.registry import machines
-from fleet.registry.machines import locked
+from fleet.cluster.jobs.plan_digest import digest_of
+from fleet.home.keys import Forbidden, KeyRole
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry import machines
+from fleet.machines.registry.machines import locked
+from flows.runtime.records import Records
 from flows.runtime.runs import Run
-from flows.steps import perform
-from flows.steps.records import Records
+from flows.steps.guarding import check
+from flows.steps.operations import perform
+from standalone.base.errors import InvalidRequest, MusterError
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
 from tests.support.agent_gate import ME, until
@@ -158,12 +159,12 @@ def test_a_reboot_of_the_control_node_waits_for_other_runs(site, sqlite_api, pre
     with closing(Prefect(site)) as client:
         other = client.create_run("run-playbook/run-playbook", {}, idempotency_key="w", name="busy")
         prefect.set_state(other.id, "RUNNING")
-        perform.check(run, changes, ["muster", "run"])
+        check(run, changes, ["muster", "run"])
         assert [] == told
         hurried = replace(run, settings=site.model_copy(update={"lock_timeout": 0}))
         with pytest.raises(InvalidRequest, match="interrupts work in progress"):
-            perform.check(hurried, changes, ["muster"])
-        perform.check(run, changes, ["muster"])
+            check(hurried, changes, ["muster"])
+        check(run, changes, ["muster"])
     assert [True] == ["run-playbook (busy)" in each for each in told]
 
 
@@ -176,7 +177,7 @@ def test_the_api_keeps_a_member_that_the_cluster_may_need(site, sqlite_api, monk
     async def no_snapshot(settings, found):
         raise ServiceUnreachable("The cluster has no leader.")
 
-    monkeypatch.setattr("catalogue.leaving.present", fake_present)
+    monkeypatch.setattr("catalogue.machines.previews.leaving.present", fake_present)
     monkeypatch.setattr("clients.cluster.workload.snapshot", no_snapshot)
     enrol(sqlite_api, "server-1", cluster="server")
     post = partial(sqlite_api.http.post, headers=sqlite_api.as_operator)
@@ -326,7 +327,7 @@ def test_each_step_of_a_plan_is_judged_as_if_it_were_alone(site, prefect):
 
 
 def test_an_approval_is_bound_to_the_previewed_plan_and_loss(site, sqlite_api):
-    enrol(sqlite_api, "node-1", **{servers.LABEL: "server"})
+    enrol(sqlite_api, "node-1", **{LABEL: "server"})
     template = site.site / "nomad" / "web.nomad.j2"
     template.parent.mkdir()
     template.write_text('job "old" {}')
@@ -365,5 +366,5 @@ def test_the_command_line_previews_asks_and_schedules(site, sqlite_api):
     assert made["id"][-8:] in muster("schedule list").stdout
     assert 0 == muster(f"schedule cancel {made['id'][-8:]}").exit_code
     assert "Nothing is scheduled" in muster("schedule list").stdout
-    enrol(sqlite_api, "node-1", **{servers.LABEL: "server"})
+    enrol(sqlite_api, "node-1", **{LABEL: "server"})
     assert "add --force" in str(muster("power-off node-1 --yes").exception)

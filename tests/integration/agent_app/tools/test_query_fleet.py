@@ -7,17 +7,18 @@ from typing import Any
 import pytest
 
 from agent_app.intents.results import Match
-from agent_app.models import Caller
+from agent_app.records import Caller
+from agent_app.tools.machines.query import query_tool
 from agent_app.tools.query.question import parse_question
-from agent_app.tools.query.tool import query_tool
 from clients.muster_api import MusterApi
-from fleet.errors import MusterError
-from fleet.health.exporter import Filesystem
-from fleet.health.readings import Readings, parse_readings
-from fleet.health.rules import Check
-from fleet.operations.models import MachineResult
-from fleet.registry import events, health
-from fleet.settings import Settings
+from fleet.health.stored.checks import record_checks
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import MachineResult
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.exporter import Filesystem
+from fleet.machines.readings.table import Readings, parse_readings
+from fleet.machines.registry import events
+from standalone.base.errors import MusterError
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent_matcher import MATCHER
 
@@ -87,7 +88,7 @@ def fleet(sqlite_api: Api) -> Settings:
     rarely = api.settings.model_copy(update={"health_every": 600})
     with api.registry.write() as session:
         for each in checks:
-            health.record_checks(session, [each], rarely)
+            record_checks(session, [each], rarely)
         for outcome, detail in (("installed", "htop, vim-tiny"), ("restarted", "cron")):
             result = MachineResult.model_validate(
                 {"machine": "lab-1", "status": "ok", "outcome": outcome, "detail": detail}
@@ -130,9 +131,7 @@ def test_the_answer_says_why_a_graphics_card_is_unused(sqlite_api: Api) -> None:
     api.call_home(added["token"], api.report("lab-1", hardware=hardware)).raise_for_status()
     seen = parse_readings('muster_graphics{secure_boot="1"} 1\nmuster_gpu_bytes{id="10de:1c03"} 0')
     with api.registry.write() as session:
-        health.record_checks(
-            session, [Check(added["machine_id"], now, readings=seen)], api.settings
-        )
+        record_checks(session, [Check(added["machine_id"], now, readings=seen)], api.settings)
     assert "is not used: Secure Boot refuses" in ask(api.settings, "which gpu does lab-1 have")
     assert "ist ungenutzt: Secure Boot" in ask(api.settings, {"attributes": ["gpu"]}, "de")
 

@@ -6,12 +6,12 @@ from types import SimpleNamespace
 
 import pytest
 
-from agent_app.models import Caller
+from agent_app.records import Caller
 from agent_app.tools import vision
 from agent_app.tools.rooms import RoomTools
-from fleet import rooms
-from fleet.errors import MusterError
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.rooms import records as rooms
+from standalone.base.errors import MusterError
 from tests.integration.agent_app.tools.test_agent_vision import draw
 
 KITCHEN = Caller(conversation="room-kitchen", turn="t", requester="viewer:kitchen@room")

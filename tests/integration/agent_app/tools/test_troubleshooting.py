@@ -14,19 +14,19 @@ from pathlib import Path
 import pytest
 
 from agent_app.errors import ToolRefused
-from agent_app.models import Caller, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.troubleshooting.question import parse_complaint
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
-from cli.laboratory.machines import laboratory_settings
 from clients.muster_api import MusterApi
-from fleet.redaction import Redactor
-from fleet.registry import enrolment, machines
-from fleet.registry.reports import CallHome
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.machines.registry import enrolment, machines
+from fleet.machines.registry.reports import CallHome
 from lab import machine
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
-from tasks.ssh import ensure_operator_key, pin_host_keys
+from runtime.up.laboratory.machines import laboratory_settings
+from standalone.base.redaction import Redactor
+from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.laboratory import inside, laboratory
 from tests.support.nomad import dev_nomad

@@ -10,8 +10,8 @@ from agent_app.runs.run_endings import Ending, ending_text, waiting_text
 from agent_app.tools.machines.sentences import runs_sentence
 from catalogue.entries import operations
 from catalogue.parameters import values_in
-from clients.prefect.models import FlowRun
-from fleet.errors import MusterError
+from clients.prefect.responses import FlowRun
+from standalone.base.errors import MusterError
 from tests.integration.agent_app.tools.test_operation_tools import (
     approval_when,
     flow_tools,

@@ -11,16 +11,16 @@ from unittest.mock import AsyncMock
 import pytest
 
 from agent_app.assembly import own_tools
-from agent_app.conversation.choices import call_of
-from agent_app.conversation.thread import Choice
+from agent_app.conversation.dialogue.choices import call_of
+from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.turns import Turn
-from agent_app.models import ApprovalState, Caller
-from agent_app.reminders.model import OPERATORS
+from agent_app.records import ApprovalState, Caller
+from agent_app.reminders.reminder import OPERATORS
 from agent_app.reminders.ringing import RINGS_FOR, Ringer
 from agent_app.voice.room import announce_urgent
-from fleet import rooms
-from fleet.conditions.model import Condition
-from fleet.keys import ROOM_TOKEN, Forbidden, room_secret
+from fleet.health.conditions import Condition
+from fleet.home.keys import ROOM_TOKEN, Forbidden, room_secret
+from fleet.rooms import records as rooms
 from tests.integration.agent_app.voice.test_voice_calls import Agent, Play, play, spoken
 from tests.support.voice_client import VoiceClient
 

@@ -13,11 +13,11 @@ from typing import Any
 import openai
 import pytest
 
-from agent_app.voice import formats
-from agent_app.voice.engines import SpeechEngines
-from agent_app.voice.errors import SpeechUnavailable
-from agent_app.voice.process import ModelProcess
-from fleet.settings import Settings
+from agent_app.speech import formats
+from agent_app.speech.engines import SpeechEngines
+from agent_app.speech.errors import SpeechUnavailable
+from agent_app.speech.process import ModelProcess
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.speech import noise, silence, wav

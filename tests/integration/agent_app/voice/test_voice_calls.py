@@ -1,7 +1,7 @@
 """Voice calls to the whole agent, with real voice activity detection, Whisper and Piper.
 
 The API, its registry, and the definitions of the tools that a "yes" approves are real. The language
-model is a fake, and so is what the tools do to a machine: e2e/test_voice.py runs a real flow.
+model is a fake, and so is what the tools do to a machine: e2e/rooms/test_voice.py runs a real flow.
 """
 
 import asyncio
@@ -28,17 +28,17 @@ import uvicorn
 from pipecat.frames.protobufs import frames_pb2
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
-from agent_app.models import ApprovalState, Caller, Risk, Role, ToolResult
-from agent_app.tools.model import Arguments, Tool
-from agent_app.voice.errors import SpeechUnavailable
+from agent_app.approvals.tool import Arguments, Tool
+from agent_app.records import ApprovalState, Caller, Risk, Role, ToolResult
+from agent_app.speech.errors import SpeechUnavailable
 from agent_app.web_server import WebServer
 from clients.prefect.client import Prefect
-from fleet.keys import Keyring, KeyRole
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.registry.tables import MachineRow
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.home.keys import Keyring, KeyRole
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
+from fleet.machines.registry.tables import MachineRow
+from fleet.machines.states import MachineState
 from netboot.app import create_app
 from tests.conftest import free_port
 from tests.integration.conftest import host_key

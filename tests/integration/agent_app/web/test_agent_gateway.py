@@ -23,7 +23,7 @@ from agent_app.web.auth.access import Access
 from agent_app.web.auth.tickets import Tickets
 from agent_app.web.boundary import BodyLimit, Boundary
 from agent_app.web.protocols.gateway import routes
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until, wait_for

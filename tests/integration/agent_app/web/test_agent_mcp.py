@@ -10,7 +10,7 @@ from mcp.client.client import Client
 from mcp.client.streamable_http import streamable_http_client
 from mcp_types import CallToolResult
 
-from agent_app.models import Approval, ApprovalState, Origin
+from agent_app.records import Approval, ApprovalState, Origin
 from tests.support.agent_web import WebStage, web_stage
 
 

@@ -13,10 +13,10 @@ from unittest.mock import AsyncMock, Mock, patch
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, WebSocketRoute, expect
 
-from agent_app.models import Caller, Risk, Role
-from cli.dev.page_checks import vendored_files
-from fleet.keys import KeyRole
+from agent_app.records import Caller, Risk, Role
+from fleet.home.keys import KeyRole
 from tests.conftest import free_port
+from tests.runner.page_checks import vendored_files
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.browser import chromium
 from tests.support.mission_control import press, visit

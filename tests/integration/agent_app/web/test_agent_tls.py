@@ -13,10 +13,10 @@ import pytest
 
 from cli.chat.link import Link
 from cli.chat.websocket import WebSocket
-from cli.up.phone import https_lines
 from clients.voice.connection import Endpoint
 from clients.voice.session import talk_from_files
-from fleet.errors import SetupFailed
+from runtime.up.phone import https_lines
+from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
 from tests.support.agent_web import web_stage
 

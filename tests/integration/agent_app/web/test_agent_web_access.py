@@ -18,10 +18,10 @@ from websockets.sync.connection import Connection
 from agent_app.web.auth import tickets
 from agent_app.web.auth.access import FAILURES, OPEN_PATHS, TRUST_PATHS
 from agent_app.web_server import WebServer
-from cli.agent_keys import ensure_local_keys
-from cli.commands.sign_in import sign_in_lines
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.local_keys import ensure_local_keys
+from fleet.home.settings import Settings
+from runtime.terminal.sign_in import sign_in_lines
+from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
 from tests.support import released
 from tests.support.agent_web import WebStage, digest, web_stage

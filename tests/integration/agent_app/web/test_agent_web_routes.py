@@ -14,7 +14,7 @@ from typing import Any
 import httpx
 import pytest
 
-from agent_app.models import ApprovalState
+from agent_app.records import ApprovalState
 from tests.support.agent_web import DIFF, WebStage, web_stage
 
 PROGRAM = Path(sys.executable).with_name("schemathesis")

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from fleet.editable import store
+from fleet.home.configuration import editable_store
 from tests.support.agent import agent_settings
 from tests.support.mission_control import api_and_agent, post, press, sign_in
 
@@ -40,9 +40,9 @@ def test_the_first_operators_browser_sets_the_time_zone(
         expect(notice).to_have_count(0)
 
         assert post(settings, "time-zone", zone="Europe/Lisbon") is False
-        assert {"time_zone": "Asia/Kolkata"} == store.read(settings.home)
+        assert {"time_zone": "Asia/Kolkata"} == editable_store.read(settings.home)
 
-        store.write(settings.home, {})  # a home whose browsers are signed in already
+        editable_store.write(settings.home, {})  # a home whose browsers are signed in already
         page.reload()
         press(notice, "Change it, or set the PCs too")
         expect(page.get_by_role("dialog").get_by_label("Time zone")).to_have_value("Asia/Kolkata")

@@ -17,12 +17,12 @@ from agent_app.assembly import assembled
 from agent_app.web_server import WebServer
 from clients.prefect.client import Prefect
 from clients.ssh.shell import CommandResult
-from fleet import todo
-from fleet.keys import Keyring, KeyRole
-from fleet.operations.models import RESULTS, MachineResult
-from fleet.registry import events
-from fleet.remote_text import show_command
-from fleet.settings import Settings
+from fleet.home import todo
+from fleet.home.keys import Keyring, KeyRole
+from fleet.home.settings import Settings
+from fleet.machines.operations.results import RESULTS, MachineResult
+from fleet.machines.registry import events
+from standalone.base.remote_text import show_command
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import agent_settings
 from tests.support.agent_prefect import PrefectStage

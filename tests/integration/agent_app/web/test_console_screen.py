@@ -13,11 +13,11 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from agent_app.web.auth import links
-from cli.agent_keys import ensure_local_keys
-from cli.console import screen
-from fleet import console_link
-from fleet.console_link import ConsoleLink
-from fleet.settings import Settings
+from fleet.home import console_link
+from fleet.home.console_link import ConsoleLink
+from fleet.home.local_keys import ensure_local_keys
+from fleet.home.settings import Settings
+from runtime.console import screen
 from tests.conftest import free_port
 from tests.support.agent import agent_settings
 from tests.support.agent_web import web_stage

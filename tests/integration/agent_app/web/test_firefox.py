@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from cli.agent_keys import read_key
+from fleet.home.local_keys import read_key
 from tests.support import speech
 from tests.support.empty_network import empty_network
 from tests.support.firefox import ENTER, Firefox, firefox

@@ -26,19 +26,19 @@ from websockets.sync.client import connect as open_socket
 from agent_app.web.auth import links
 from agent_app.web.auth.sign_ins import cookie_name
 from cli import unit
-from cli.agent_keys import ensure_local_keys, read_key
-from cli.commands.sign_in import sign_in_lines
-from cli.up import phone
 from clients import lego
-from fleet.compose.addresses import MODEL_URL
-from fleet.host import locks
-from fleet.host.namespaces import connect, run_in_namespace
-from fleet.host.network_cards import Card
-from fleet.own_names import record_mdns_name
-from fleet.pki import public
-from fleet.pki.authority import Pair, authority_of, ensure, read_facts
-from fleet.settings import Settings
+from fleet.applications.compose.addresses import MODEL_URL
+from fleet.base.host.namespaces import connect, run_in_namespace
+from fleet.base.host.network_cards import Card
+from fleet.home.local_keys import ensure_local_keys, read_key
+from fleet.home.own_names import record_mdns_name
+from fleet.home.pki import public
+from fleet.home.pki.authority import Pair, authority_of, ensure, read_facts
+from fleet.home.settings import Settings
 from monitor import own_files
+from runtime.terminal.sign_in import sign_in_lines
+from runtime.up import phone
+from standalone.base import locks
 from tests.support.agent_web import web_stage
 from tests.support.browser import CHROMIUM, chromium, take_screenshot
 from tests.support.member_proxy import member
@@ -307,7 +307,7 @@ def test_an_application_reaches_only_the_models_and_only_with_a_key(
     cable: Wire, tmp_path: Path, front: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     # Only threads enter the namespaces, and the cards are read for the process.
-    monkeypatch.setattr("fleet.own_names.recent_cards", lambda: [Card("wire0", SERVER)])
+    monkeypatch.setattr("fleet.home.own_names.recent_cards", lambda: [Card("wire0", SERVER)])
 
     def status(path: str, headers: dict[str, str]) -> int | None:
         with suppress(httpx.TransportError), httpx.Client(trust_env=False, timeout=60) as client:

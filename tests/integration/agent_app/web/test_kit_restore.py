@@ -21,16 +21,16 @@ import pytest
 from playwright.sync_api import Browser, Page, Route, ViewportSize, expect
 
 from cli.control_node.page_restore import Node, answer, work
-from fleet.backup import contents, page_restore, status
-from fleet.backup.page_restore import Request
-from fleet.backup.repository import Repository, SftpLogin, kit_text, own_kit, write_kit
-from fleet.errors import InvalidRequest
-from fleet.pki.authority import authority_of, ensure
-from fleet.registry import machines
-from fleet.registry.database import open_registry
-from fleet.settings import CHECKOUT, Settings
-from tasks.backup.save import save
-from tasks.control_node.backup_disk import Filesystem
+from fleet.backups import contents, page_restore, status
+from fleet.backups.page_restore import Request
+from fleet.backups.repository import Repository, SftpLogin, kit_text, own_kit, write_kit
+from fleet.home.pki.authority import authority_of, ensure
+from fleet.home.settings import CHECKOUT, Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import open_registry
+from standalone.base.errors import InvalidRequest
+from tasks.backups.save import save
+from tasks.home.control_node.backup_disk import Filesystem
 from tests.conftest import forget_settings
 from tests.support import first_steps_page as owner
 from tests.support.agent import agent_settings
@@ -247,7 +247,7 @@ def test_the_earlier_muster_must_be_off(pc: NewPc, earlier: Earlier, is_same_mus
 def test_an_old_stick_is_told_to_update(
     pc: NewPc, earlier: Earlier, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("tasks.control_node.kit_preview.newest_revision", lambda: "0001")
+    monkeypatch.setattr("tasks.home.control_node.kit_preview.newest_revision", lambda: "0001")
     with pytest.raises(InvalidRequest, match="Update this one"):
         pc.look(earlier.kit)
 
@@ -262,7 +262,7 @@ def test_a_wrong_password_is_not_quoted(pc: NewPc, earlier: Earlier) -> None:
 def test_a_restore_that_has_touched_the_home_goes_on(pc: NewPc, earlier: Earlier) -> None:
     pc.start(pc.look(earlier.kit).backup)
     settings, command = pc.node.settings, pc.node.command
-    fail = "from tasks.backup import moves; moves.Move.apply = lambda *_: open('/missing/disk')"
+    fail = "from tasks.backups import moves; moves.Move.apply = lambda *_: open('/missing/disk')"
     faulty = [*command[:-2], "-c", f"{fail}; from cli.main import main; main()"]
     assert 1 == work(replace(pc.node, command=faulty))
     assert contents.unfinished_restore(settings).exists()

@@ -19,10 +19,10 @@ from anyio.from_thread import BlockingPortal, start_blocking_portal
 from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.web_server import WebServer
-from fleet.keys import Keyring, KeyRole
-from fleet.registry import enrolment, machines
-from fleet.registry.reports import CallHome
-from tasks.ssh import pin_host_keys
+from fleet.home.keys import Keyring, KeyRole
+from fleet.machines.registry import enrolment, machines
+from fleet.machines.registry.reports import CallHome
+from tasks.machines.ssh import pin_host_keys
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import agent_settings
 from tests.support.live_socket import open_socket, receive_until, request, watch

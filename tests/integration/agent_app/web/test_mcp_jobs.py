@@ -17,9 +17,9 @@ from mcp.client.streamable_http import streamable_http_client
 from playwright.sync_api import expect
 
 from agent_app.approvals.policy import Policy, Rule
-from fleet.compose import records
-from fleet.errors import MusterError
-from fleet.keys import Keyring, KeyRole
+from fleet.applications import records
+from fleet.home.keys import Keyring, KeyRole
+from standalone.base.errors import MusterError
 from tests.support.application_site import LOST, SECRETS, ApplicationSite, application_site
 from tests.support.browser import browser_page
 from tests.support.mission_control import press

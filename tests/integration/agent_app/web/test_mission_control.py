@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, WebSocketRoute, expect
 
-from fleet.hardware import Disk
-from fleet.health.exporter import Filesystem
-from fleet.registry import grants, installs, machines, seeds
-from fleet.registry.installs import Phase
+from fleet.machines.hardware import Disk
+from fleet.machines.readings.exporter import Filesystem
+from fleet.machines.registry import grants, installs, machines, seeds
+from fleet.machines.registry.installs import Phase
 from tests.support.approving import approve_pcs
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import (

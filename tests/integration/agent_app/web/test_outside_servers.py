@@ -12,7 +12,7 @@ from websockets.exceptions import ConnectionClosed
 from agent_app.assembly import assembled
 from agent_app.llm.experts import Expert
 from agent_app.web_server import WebServer
-from fleet.keys import digest_of
+from fleet.home.keys import digest_of
 from tests.integration.agent_app.web.test_roles import Agent
 from tests.support.agent import agent_settings
 from tests.support.live_socket import receive_until, request

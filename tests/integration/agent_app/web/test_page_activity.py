@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 import pytest
 from playwright.sync_api import Page, expect
 
-from cli.agent_keys import ensure_local_keys
 from clients.prefect.client import Prefect
-from fleet.registry import events, machines
+from fleet.home.local_keys import ensure_local_keys
+from fleet.machines.registry import events, machines
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site

@@ -10,12 +10,15 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 from sqlalchemy import update
 
-from fleet.cluster import job_names, servers, volumes
-from fleet.cluster.deployments import APPLICATION_META
-from fleet.compose import checks, records
-from fleet.editable.editing import edit_now
-from fleet.editable.models import Edit
-from fleet.registry.tables import MachineRow
+from catalogue.home.editable.editing import edit_now
+from fleet.applications import records
+from fleet.applications.compose import checks
+from fleet.cluster import volumes
+from fleet.cluster.jobs import names as job_names
+from fleet.cluster.jobs.deployments import APPLICATION_META
+from fleet.home.editable.views import Edit
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry.tables import MachineRow
 from tests.support.applications import file_of, record
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import post, press, row, serious_violations, visit
@@ -130,7 +133,7 @@ def test_the_first_application_offers_backups(page: Page, site: Site) -> None:
     page.route("**/api/job-files/plan", without_obstacles)
     press(page.locator("#first-steps li").filter(has_text="Run an application"), "Set up")
     page.get_by_label("Text of the Compose file").fill("services:\n  web: {image: films}\n")
-    label({servers.LABEL: "client"})
+    label({LABEL: "client"})
     try:
         press(page, "Show plan")
         expect(page.get_by_label("Also set up backups")).to_be_checked()

@@ -6,9 +6,9 @@ from contextlib import closing
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from fleet.compose import activity
-from fleet.registry.database import open_registry
-from fleet.settings import Settings
+from fleet.applications import activity
+from fleet.home.settings import Settings
+from fleet.machines.registry.database import open_registry
 from tests.conftest import free_port
 from tests.support.agent import agent_settings
 from tests.support.applications import record

@@ -7,9 +7,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agent_app.sandbox.compose import read_compose
-from fleet.compose.portable import ComposeChoices
-from fleet.compose.source import Source, uploaded
-from fleet.configuration import job_files
+from fleet.applications import job_files
+from fleet.applications.compose.portable import ComposeChoices
+from fleet.applications.compose.source import Source, uploaded
 from tests.integration.agent_app.web.test_page_applications import member  # noqa: F401
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, serious_violations, visit

@@ -11,12 +11,11 @@ from playwright.sync_api import Page, expect
 from sqlalchemy import update
 
 from agent_app.sandbox.compose import read_compose
-from fleet.cluster import servers
-from fleet.compose import records
-from fleet.compose.portable import ComposeChoices
-from fleet.compose.source import Source, uploaded
-from fleet.configuration import job_files
-from fleet.registry.tables import MachineRow
+from fleet.applications import job_files, records
+from fleet.applications.compose.portable import ComposeChoices
+from fleet.applications.compose.source import Source, uploaded
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry.tables import MachineRow
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import Site, edit_documents, sent_by
@@ -41,7 +40,7 @@ def member(site: Site) -> Iterator[None]:
     """Nomad does not know this member, so the plan tries no SSH connection."""
     change = update(MachineRow).filter_by(name="attic-1")
     with site.registry.write() as session:
-        session.execute(change.values(labels={servers.LABEL: "client"}))
+        session.execute(change.values(labels={LABEL: "client"}))
     yield
     with site.registry.write() as session:
         session.execute(change.values(labels={}))

@@ -12,16 +12,16 @@ import httpx
 import pytest
 from playwright.sync_api import Page, expect
 
-from cli.agent_keys import read_key
 from clients.prefect.client import Prefect
-from clients.prefect.models import FlowRun
-from fleet.backup import status, volume_status
-from fleet.backup.repository import Repository, own_kit, read_kit, write_kit
+from clients.prefect.responses import FlowRun
+from fleet.backups import status, volume_status
+from fleet.backups.repository import Repository, own_kit, read_kit, write_kit
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
-from tasks.backup.save import save
-from tasks.volumes.backup import store
-from tasks.volumes.check import check_volumes
+from fleet.home.local_keys import read_key
+from tasks.backups.save import save
+from tasks.backups.save_volumes import store
+from tasks.backups.volumes.check import check_volumes
 from tests.support.backups import PASSWORD, FolderWithoutSsh, create_cheap_repository
 from tests.support.browser import take_screenshot
 from tests.support.cluster import ready_machine

@@ -1,4 +1,4 @@
-"""The buttons that no longer story presses. cli/dev/presses.py lists those that are missing."""
+"""The buttons that no longer story presses. tests/runner/presses.py lists those that are missing."""
 
 import re
 from datetime import UTC, datetime
@@ -8,11 +8,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agent_app.web.remedies import remedies_of
+from fleet.base.finding import Finding, Fix
 from fleet.cluster.aftermath import Absent, Aftermath
-from fleet.conditions.finding import Finding, Fix
-from fleet.conditions.model import conditions
-from fleet.local_expert import ModelOffer
-from fleet.registry import events, machines
+from fleet.health.conditions import conditions
+from fleet.machines.registry import events, machines
+from fleet.models.local_expert import ModelOffer
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import needs_you, post, press, row, sign_in, visit
 from tests.support.page_site import (

@@ -6,10 +6,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from playwright.sync_api import Page, expect
 
-from fleet.health.readings import Readings
-from fleet.health.rules import Check
-from fleet.health.smart import SmartDisk
-from fleet.registry import health, machines
+from fleet.health.stored.checks import record_checks
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.smart import SmartDisk
+from fleet.machines.readings.table import Readings
+from fleet.machines.registry import machines
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site
 from tests.support.sample_fleet import add_machine
@@ -24,7 +25,7 @@ def record(site: Site, name: str, *readings: tuple[timedelta, Readings]) -> None
         add_machine(session, settings, name, hours=None)
         machine, now = machines.get(session, name).id, datetime.now(UTC)
         checks = [Check(machine, now - age, each) for age, each in readings]
-        health.record_checks(session, checks, settings)
+        record_checks(session, checks, settings)
 
 
 def test_charts_open_on_a_range_with_data(site: Site, page: Page) -> None:

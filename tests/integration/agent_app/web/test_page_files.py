@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from clients.prefect.client import Prefect
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.browser import take_screenshot
 from tests.support.loopback_member import loopback_member
 from tests.support.mission_control import approve, post, press, row, serious_violations, visit

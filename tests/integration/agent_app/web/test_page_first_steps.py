@@ -16,9 +16,9 @@ import pytest
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from playwright.sync_api import Browser, Page, expect
 
-from fleet.editable.editing import edit_now
-from fleet.editable.models import Edit
-from fleet.pki.authority import authority_of, ensure, load_certificate
+from catalogue.home.editable.editing import edit_now
+from fleet.home.editable.views import Edit
+from fleet.home.pki.authority import authority_of, ensure, load_certificate
 from tests.support import first_steps_page as owner
 from tests.support.browser import CHROMIUM, FLAGS, take_screenshot
 from tests.support.mission_control import post, press, serious_violations

@@ -9,8 +9,8 @@ import segno
 from playwright.sync_api import Page, expect
 
 from agent_app.web.page_texts import read_texts
-from cli.agent_keys import read_key
-from fleet.keys import Keyring
+from fleet.home.keys import Keyring
+from fleet.home.local_keys import read_key
 from tests.integration.agent_app.web.test_page_application_list import applications  # noqa: F401
 from tests.integration.agent_app.web.test_page_lost_files import member  # noqa: F401
 from tests.support.browser import take_screenshot

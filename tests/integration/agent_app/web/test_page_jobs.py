@@ -9,14 +9,13 @@ import httpx
 import pytest
 from playwright.sync_api import Page, expect
 
-from cli.agent_keys import read_key
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.prefect.client import Prefect
-from fleet.cluster import job_secrets
-from fleet.configuration import job_files
-from fleet.redaction import Redactor
-from tasks.nomad.deployment import deploy
+from fleet.applications import job_files, job_secrets
+from fleet.home.local_keys import read_key
+from standalone.base.redaction import Redactor
+from tasks.cluster.deployment import deploy
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from fleet.host.sleep import Wakefulness, write_wakefulness
+from fleet.home.sleep import Wakefulness, write_wakefulness
 from tests.support.mission_control import press, serious_violations, visit
 from tests.support.page_site import NEW_PC, Site
 

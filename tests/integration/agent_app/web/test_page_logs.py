@@ -8,9 +8,9 @@ import httpx
 import pytest
 from playwright.sync_api import Page, expect
 
-from cli.agent_keys import read_key
-from fleet import todo
-from fleet.cluster import job_names
+from fleet.cluster.jobs import names as job_names
+from fleet.home import todo
+from fleet.home.local_keys import read_key
 from tests.support.browser import take_screenshot
 from tests.support.command_line import run_muster
 from tests.support.live_socket import open_socket, request, watch

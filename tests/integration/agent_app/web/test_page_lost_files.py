@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from clients.prefect.client import Prefect
-from fleet.backup.repository import Repository, own_kit, write_kit
+from fleet.backups.repository import Repository, own_kit, write_kit
 from tests.support.backups import PASSWORD, create_cheap_repository
 from tests.support.browser import take_screenshot
 from tests.support.loopback_member import Member, loopback_member

@@ -12,12 +12,12 @@ from playwright.sync_api import Locator, Page, WebSocketRoute, expect
 from agent_app.web.api.facts import reading_of
 from catalogue.entries import facts
 from catalogue.look import Answer
-from catalogue.subjects.accounts import AuthorizedKey, User
-from catalogue.subjects.disks import Drive
-from catalogue.subjects.journal import Entry
-from catalogue.subjects.system import Service
-from fleet.messages import Text
-from fleet.registry import events, machines
+from catalogue.machines.accounts import AuthorizedKey, User
+from catalogue.machines.disks import Drive
+from catalogue.machines.journal import Entry
+from catalogue.machines.system import Service
+from fleet.base.messages import Text
+from fleet.machines.registry import events, machines
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site

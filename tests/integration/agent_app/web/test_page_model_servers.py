@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from agent_app.llm.connected import read_servers, servers_file
 from agent_app.routing.router import Router
-from fleet.keys import Keyring, KeyRole
+from fleet.home.keys import Keyring, KeyRole
 from tests.conftest import free_port
 from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import Site

@@ -19,11 +19,13 @@ from playwright.sync_api import Locator, Page, expect
 from sqlalchemy import update
 
 from agent_app.web.api.app_address import address_for
-from fleet.cluster import credentials, model_choices, servers
-from fleet.cluster.model_choices import ModelChoice
-from fleet.pki.authority import authority_of, ensure
-from fleet.registry import machines
-from fleet.registry.tables import MachineRow
+from fleet.cluster import credentials
+from fleet.home.pki.authority import authority_of, ensure
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry import machines
+from fleet.machines.registry.tables import MachineRow
+from fleet.models import choices
+from fleet.models.choices import ModelChoice
 from tests.support.mission_control import press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site, edit_documents
 from tests.support.sample_fleet import HARDWARE
@@ -43,9 +45,9 @@ def member(site: Site) -> Iterator[str]:
     with site.registry.write() as session:
         before = machines.get(session, MEMBER)
         hardware = HARDWARE.model_copy(update={"x86_64_level": 3})
-        session.execute(change.values(labels={servers.LABEL: "client"}, hardware=hardware))
+        session.execute(change.values(labels={LABEL: "client"}, hardware=hardware))
     folder.mkdir(exist_ok=True)
-    model_choices.record(site.settings, before.id, ModelChoice(model="mine", is_stopped=True))
+    choices.record(site.settings, before.id, ModelChoice(model="mine", is_stopped=True))
     own.write_text(OWN_MODEL)
     yield before.id
     own.unlink()
@@ -93,7 +95,7 @@ def test_a_model_is_chosen_started_and_stopped(page: Page, site: Site, member: s
     own, serve = row(page, MEMBER), "flow_serve_model"
     expect(own).to_contain_text(f"{HOSTILE}your choiceStopped")
     assert (serve, {"machine": MEMBER, "model": "mine"}) == call(page, own, "Start")
-    model_choices.record(site.settings, member, ModelChoice(model="mine"))
+    choices.record(site.settings, member, ModelChoice(model="mine"))
     expect(own).to_contain_text("Not running")
     assert ("flow_stop_model", {"machine": MEMBER}) == call(page, own, "Stop")
     press(own, "Choose a model")

@@ -10,8 +10,8 @@ from playwright.sync_api import Locator, Page, expect
 from agent_app.web.api.experts import MachineModel, PoolOffer
 from clients.cluster.model_jobs import ModelJob
 from clients.cluster.served_models import served, stopped_pool
-from fleet.cluster.model_offer import Holder, Offer
-from fleet.cluster.model_trials import Share, Trial
+from fleet.models.offer import Holder, Offer
+from fleet.models.trials import Share, Trial
 from tests.support.mission_control import serious_violations, visit
 from tests.support.page_site import edit_documents, sent_by
 

@@ -5,8 +5,8 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Page, expect
 
-from fleet import rooms
-from fleet.registry import machines
+from fleet.machines.registry import machines
+from fleet.rooms import records as rooms
 from tests.integration.agent_app.web.test_page_lists import card, fits_the_screen
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import approve, press, serious_violations

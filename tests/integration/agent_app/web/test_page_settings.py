@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from catalogue.home.editable import editing
 from clients.prefect.client import Prefect
-from fleet.backup.repository import Repository, own_kit, write_kit
-from fleet.editable import editing
-from fleet.editable.models import Change
+from fleet.backups.repository import Repository, own_kit, write_kit
+from fleet.home.editable.views import Change
 from tests.support.health import URL_SECRET, receiving
 from tests.support.mission_control import post, press, row, save, type_to_approve, visit
 from tests.support.page_site import Site

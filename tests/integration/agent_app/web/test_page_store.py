@@ -11,13 +11,14 @@ import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 from sqlalchemy import update
 
-from fleet.cluster import job_names, servers, volumes
-from fleet.cluster.deployments import APPLICATION_META
-from fleet.compose import records
-from fleet.configuration import job_files
-from fleet.editable.editing import edit_now
-from fleet.editable.models import Edit
-from fleet.registry.tables import MachineRow
+from catalogue.home.editable.editing import edit_now
+from fleet.applications import job_files, records
+from fleet.cluster import volumes
+from fleet.cluster.jobs import names as job_names
+from fleet.cluster.jobs.deployments import APPLICATION_META
+from fleet.home.editable.views import Edit
+from fleet.machines.cluster_label import LABEL
+from fleet.machines.registry.tables import MachineRow
 from tests.support.app_store import ALBUM, picture, plain_application, write_store
 from tests.support.applications import record
 from tests.support.browser import take_screenshot
@@ -52,7 +53,7 @@ def store(site: Site, tmp_path: Path) -> Iterator[Path]:
     (folder / "Apps/album/icon.png").write_bytes(picture())
     change = update(MachineRow).filter_by(name="attic-1")
     with site.registry.write() as session:
-        session.execute(change.values(labels={servers.LABEL: "client"}))
+        session.execute(change.values(labels={LABEL: "client"}))
     yield folder
     with site.registry.write() as session:
         session.execute(change.values(labels={}))

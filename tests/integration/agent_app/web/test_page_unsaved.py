@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from fleet.backup.repository import Repository, own_kit, write_kit
+from fleet.applications import records
+from fleet.backups.repository import Repository, own_kit, write_kit
 from fleet.cluster import credentials
-from fleet.compose import records
 from tests.support.backups import PASSWORD, create_cheap_repository
 from tests.support.browser import take_screenshot
 from tests.support.mission_control import row, visit

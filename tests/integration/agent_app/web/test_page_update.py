@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agent_app.web.api.self_update import Updates
-from fleet.updater.state import Attempt, Offer, UpdateStatus, now
+from standalone.updater.state import Attempt, Offer, UpdateStatus, now
 from tests.support.mission_control import press, visit
 from tests.support.page_site import HOSTILE, sent_by
 

@@ -17,7 +17,7 @@ from agent_app.approvals.gate import VIEWER_TOOLS
 from agent_app.assembly import assembled
 from agent_app.services import Services
 from agent_app.web_server import WebServer
-from fleet.keys import Keyring, KeyRole, digest_of
+from fleet.home.keys import Keyring, KeyRole, digest_of
 from tests.support.agent import agent_settings
 from tests.support.live_socket import open_socket, receive_until, request
 from tests.support.scripted_expert import Script, ScriptedExpert

@@ -8,11 +8,11 @@ from pathlib import Path
 
 import pytest
 
-from fleet import todo
-from fleet.cluster.model_offer import Offer
-from fleet.health.readings import Readings
-from fleet.health.rules import Check
-from fleet.registry import health
+from fleet.health.stored.checks import record_checks
+from fleet.home import todo
+from fleet.machines.readings.check import Check
+from fleet.machines.readings.table import Readings
+from fleet.models.offer import Offer
 from tests.conftest import free_port
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent_prefect import PrefectStage, entry_of, unique
@@ -64,7 +64,7 @@ def test_two_clients_see_a_change_and_polling_ends_with_them(
         now = datetime.now(UTC)
         check = Check(added["machine_id"], now, readings=Readings(at=now, load=1.5))
         with sqlite_api.registry.write() as session:
-            health.record_checks(session, [check], sqlite_api.settings)
+            record_checks(session, [check], sqlite_api.settings)
         for socket in (one, two):
             changed = receive_until(
                 socket, lambda m: m["kind"] == "data" and "data" in m and m["data"][0]["load"]

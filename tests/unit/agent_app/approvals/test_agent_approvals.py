@@ -15,7 +15,7 @@ from agent_app.errors import (
     ToolRefused,
     UnknownApproval,
 )
-from agent_app.models import ApprovalState, Origin, Risk
+from agent_app.records import ApprovalState, Origin, Risk
 from tests.support.agent_gate import (
     LAB,
     ME,

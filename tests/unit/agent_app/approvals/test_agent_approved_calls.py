@@ -12,9 +12,9 @@ from agent_app.errors import (
     ToolFailed,
     ToolRefused,
 )
-from agent_app.models import Approval, ApprovalState, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, Risk, ToolResult
 from clients.errors import ServiceUnreachable
-from fleet.errors import MusterError, UnknownMachine
+from standalone.base.errors import MusterError, UnknownMachine
 from tests.support.agent_gate import (
     LAB,
     ME,

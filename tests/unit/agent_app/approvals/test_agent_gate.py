@@ -10,11 +10,11 @@ from typing import Any
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
+from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
-from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
-from agent_app.tools.model import Tool
-from fleet.errors import MusterError
-from fleet.keys import Forbidden, KeyRole
+from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
+from fleet.home.keys import Forbidden, KeyRole
+from standalone.base.errors import MusterError
 from tests.support.agent_gate import (
     MACHINE_SCHEMA,
     ME,

@@ -17,8 +17,8 @@ from agent_app.approvals.policy import (
     scope_of,
 )
 from agent_app.approvals.policy_parser import read
-from agent_app.models import Origin, Risk
-from fleet.errors import SetupFailed
+from agent_app.records import Origin, Risk
+from standalone.base.errors import SetupFailed
 
 DENY_DB = Policy(deny=(Rule(tool="*", machine="db-*", risk=Risk.WRITE),))
 ALLOW_LAB = Policy(allow=(Rule(tool="ansible", machine="lab-*"),))

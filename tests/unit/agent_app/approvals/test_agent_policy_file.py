@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from agent_app.approvals.policy_file import PolicyFile
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 
 @pytest.fixture

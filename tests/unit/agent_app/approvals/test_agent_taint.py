@@ -11,10 +11,10 @@ from agent_app.conversation.commands import Commands
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolFailed
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import Risk, Role, ToolResult
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
+from agent_app.records import Risk, Role, ToolResult
 from agent_app.tools.memory import make_tools
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
 from tests.support.agent_matcher import MATCHER
 from tests.support.agent_talk import machines

@@ -4,8 +4,8 @@ import pytest
 
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ChallengeFailed, ToolRefused
-from agent_app.models import ApprovalState, Origin, Role
-from fleet.keys import KeyRole
+from agent_app.records import ApprovalState, Origin, Role
+from fleet.home.keys import KeyRole
 from tests.support.agent_gate import ME, Calls
 from tests.support.agent_talk import Talk, within
 

@@ -10,10 +10,10 @@ import pytest
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
-from agent_app.models import ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
 from clients.errors import ServiceUnreachable
-from fleet.errors import Unreachable as MachineUnreachable
-from fleet.keys import KeyRole
+from fleet.home.keys import KeyRole
+from standalone.base.errors import Unreachable as MachineUnreachable
 from tests.support.agent_gate import Calls, open_room, tool, until
 from tests.support.agent_matcher import MATCHER
 from tests.support.agent_talk import Talk, machines, within

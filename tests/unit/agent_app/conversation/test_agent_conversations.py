@@ -11,7 +11,7 @@ from agent_app.conversation.conversations import RESTARTED, Conversations
 from agent_app.conversation.turns import Turn
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
-from agent_app.models import Role, Signal
+from agent_app.records import Role, Signal
 from agent_app.storage.store import Store
 
 

@@ -11,9 +11,9 @@ from agent_app.intents.matcher import Matcher
 from agent_app.llm.errors import Fault
 from agent_app.llm.experts import Expert
 from agent_app.routing.records import AllFailed, Attempt, BrokenOff, NobodySees, NothingSaid
-from fleet.errors import MusterError
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.messages import LANGUAGES, word_list
+from fleet.base.messages import LANGUAGES, word_list
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
+from standalone.base.errors import MusterError
 
 DOWN = Attempt(expert="local", seconds=0, fault=Fault.REFUSED, words="it could not be reached")
 LATE = Attempt(expert="local", seconds=20, fault=Fault.SILENT, words="it did not begin")

@@ -6,8 +6,8 @@ import pytest
 import yaml
 
 from agent_app.conversation.claims import TOPICS, ClaimFilter, Part, Request, is_claim, kind_of
-from fleet.messages import LANGUAGES, translate
-from fleet.settings import CHECKOUT
+from fleet.base.messages import LANGUAGES, translate
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_matcher import MATCHER
 
 SETS = yaml.safe_load((CHECKOUT / "tests/data/claims.yaml").read_bytes())

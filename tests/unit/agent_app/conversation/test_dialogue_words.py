@@ -7,7 +7,7 @@ from agent_app.conversation.dialogue import nicknames
 from agent_app.conversation.dialogue.clauses import Clauses, in_order
 from agent_app.conversation.dialogue.words import languages, pattern
 from agent_app.intents.selections import Site
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 
 SITE = Site(machines=("lab-1", "lab-2"))
 

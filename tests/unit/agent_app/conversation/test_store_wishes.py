@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from agent_app.conversation.store_wishes import wish_in
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.app_store import plain_application, write_store
 
 

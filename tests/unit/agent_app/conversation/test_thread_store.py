@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.conversation.thread import Choice, Offer, Pending, Thread
+from agent_app.conversation.dialogue.thread import Choice, Offer, Pending, Thread
 from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match

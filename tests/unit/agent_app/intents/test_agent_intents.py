@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.results import Ambiguity, Match
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_matcher import MATCHER
 
 TABLE = yaml.safe_load(

@@ -20,7 +20,7 @@ from agent_app.intents.formats import Action
 from agent_app.intents.language import ACTIONS, FOLDER, WILDCARDS, Language
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.results import Match
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 from tests.support.agent_matcher import ACTION_TABLE, LANGUAGES, MATCHER
 
 MACHINES = ("lab-1", "node-3")

@@ -2,11 +2,11 @@
 
 import pytest
 
+from agent_app.approvals.tool import Tool
 from agent_app.approvals.validation import validate_arguments
 from agent_app.intents.results import Match
-from agent_app.models import Risk
-from agent_app.tools.model import Tool
-from fleet.settings import Settings
+from agent_app.records import Risk
+from fleet.home.settings import Settings
 from tests.support.agent_matcher import ACTION_TABLE, MATCHER
 from tests.support.released import unconnected_tools
 

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from agent_app.approvals.tool import Tool
 from agent_app.intents.matcher import Matcher
-from agent_app.tools.model import Tool
-from fleet.errors import SetupFailed
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 from tests.support import released
 
 FILE = r"""

@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from agent_app.intents.meaning.catalogue import FOLDER, Catalogue
 from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, values
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 from tests.support.agent_matcher import MATCHER
 
 CATALOGUE = Catalogue(MATCHER.actions)

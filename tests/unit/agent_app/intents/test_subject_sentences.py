@@ -14,7 +14,7 @@ from agent_app.intents.results import Match
 from catalogue.entries import operations
 from catalogue.operation import operation
 from catalogue.parameters import Arg
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 from tests.support.agent_matcher import MATCHER
 
 MACHINES = ("lab-1", "lab-2")

@@ -12,9 +12,9 @@ from agent_app.llm.relay import connect_limit
 from agent_app.routing.discovery import experts_from
 from agent_app.routing.router import Router
 from clients.cluster.consul import Service
-from fleet.errors import SetupFailed
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
-from fleet.settings import Settings
+from fleet.home.settings import Settings
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
+from standalone.base.errors import SetupFailed
 
 
 def test_an_entry_is_read_whole() -> None:

@@ -16,7 +16,7 @@ from agent_app.llm.messages import (
 )
 from agent_app.pipeline.llm_service import request_from
 from agent_app.routing.rules import load_rules
-from fleet.errors import SetupFailed
+from standalone.base.errors import SetupFailed
 
 CODER = Expert(name="coder", base_url="http://127.0.0.1:1/v1", model="m")
 PLAIN = CODER.model_copy(update={"tools": False, "model": None})

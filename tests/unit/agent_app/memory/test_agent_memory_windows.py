@@ -24,7 +24,7 @@ from agent_app.memory.windows import (
     to_summarise,
     window,
 )
-from agent_app.models import Message, Role
+from agent_app.records import Message, Role
 
 NOW = datetime(2026, 11, 24, tzinfo=UTC)
 

@@ -9,7 +9,7 @@ import pytest
 from agent_app.errors import NoEmbedder
 from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.sentence_model import find_sentence_model
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 POOLING = {"word_embedding_dimension": 768, "pooling_mode_mean_tokens": True}
 

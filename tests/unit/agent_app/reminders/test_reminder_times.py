@@ -8,11 +8,11 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from agent_app.intents.normalize import number_words
-from agent_app.reminders.model import duration, moment
 from agent_app.reminders.phrases import vocabulary
+from agent_app.reminders.reminder import duration, moment
 from agent_app.reminders.times import TimeMissing, next_ring, read_day, read_time
-from fleet.errors import InvalidRequest
-from fleet.schedules import When, parse_when
+from fleet.base.schedules import When, parse_when
+from standalone.base.errors import InvalidRequest
 
 BERLIN = ZoneInfo("Europe/Berlin")
 NOW = datetime(2027, 1, 4, 14, 0, tzinfo=BERLIN)  # a Monday

@@ -6,7 +6,7 @@ import pytest
 
 from agent_app.conversation.big_model import Repeat, asks_big_model, repeat
 from agent_app.llm.experts import Expert
-from agent_app.models import Role
+from agent_app.records import Role
 from agent_app.routing.choose import Candidate, actor, balanced, choose
 from agent_app.routing.deadlines import Signs
 from agent_app.routing.pace import Lane, longest_pause

@@ -7,12 +7,12 @@ import pytest
 from agent_app.llm.connected import Server
 from agent_app.llm.experts import local_expert, parse_experts
 from agent_app.llm.location import is_outside
-from agent_app.models import Reach
+from agent_app.records import Reach
 from agent_app.routing.reach import needs_permission, reachable
 from agent_app.routing.router import Router
-from fleet.errors import SetupFailed
-from fleet.keys import Keyring, KeyRole, digest_of
-from fleet.settings import Settings
+from fleet.home.keys import Keyring, KeyRole, digest_of
+from fleet.home.settings import Settings
+from standalone.base.errors import SetupFailed
 
 EXPERTS = parse_experts(
     [

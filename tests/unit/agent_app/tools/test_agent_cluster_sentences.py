@@ -12,10 +12,10 @@ from agent_app.tools.machines.sentences import (
     runs_sentence,
     state_words,
 )
-from clients.prefect.models import FlowRun, RunState
-from fleet.hardware import Hardware
-from fleet.models import Machine
-from fleet.states import MachineState
+from clients.prefect.responses import FlowRun, RunState
+from fleet.machines.hardware import Hardware
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 
 NOW = datetime(2026, 12, 19, 22, 30, tzinfo=UTC)
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.models import Risk
+from agent_app.records import Risk
 from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.tools.runs.ansible import playbook_parameters, settled_playbook, tags_of
 from agent_app.tools.runs.flows import machine_in, parameters_of, risk_of, tool_names
@@ -17,9 +17,9 @@ from catalogue.confirmation import harm_of
 from catalogue.entries import all_operations
 from clients.errors import NotFound
 from clients.muster_api import chosen_machine
-from clients.prefect.models import Artifact, Deployment, FlowRun, LogLine, RunState
-from fleet.models import Machine
-from fleet.states import MachineState
+from clients.prefect.responses import Artifact, Deployment, FlowRun, LogLine, RunState
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 
 NOW = datetime(2026, 11, 24, 10, tzinfo=UTC)
 

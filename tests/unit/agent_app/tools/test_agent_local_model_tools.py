@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolFailed
-from agent_app.models import Caller, Origin, Risk, ToolResult
+from agent_app.records import Caller, Origin, Risk, ToolResult
 from agent_app.tools.cluster.local_model import make_tools
-from agent_app.tools.model import Tool
-from fleet.host import locks
-from fleet.keys import KeyRole
-from fleet.local_expert import (
+from fleet.home.keys import KeyRole
+from fleet.home.settings import Settings
+from fleet.models.local_expert import (
     LocalExpertState,
     LocalExpertStatus,
     ModelOffer,
@@ -21,7 +21,7 @@ from fleet.local_expert import (
     read_choice,
     write_status,
 )
-from fleet.settings import Settings
+from standalone.base import locks
 
 OFFERS = tuple(
     ModelOffer(

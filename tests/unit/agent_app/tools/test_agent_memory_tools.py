@@ -11,7 +11,7 @@ from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.facts import Memory
 from agent_app.storage.store import Store
 from agent_app.tools.memory import make_tools
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.support.agent_gate import ME
 
 

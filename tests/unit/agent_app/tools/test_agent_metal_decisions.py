@@ -18,11 +18,11 @@ from agent_app.tools.provisioning.installation_text import (
     waiting_text,
 )
 from clients.muster_api import Diagnosis, Finding, Inspection
-from fleet.hardware import Disk, Hardware, Partition
-from fleet.install_plans import disk_line, install_plan
-from fleet.models import DiskSelector, Machine
-from fleet.states import MachineState
-from tests.unit.tasks.test_inventory_view import machine
+from fleet.machines.hardware import Disk, Hardware, Partition
+from fleet.machines.install_plans import disk_line, install_plan
+from fleet.machines.records import DiskSelector, Machine
+from fleet.machines.states import MachineState
+from tests.unit.machines.test_inventory_view import machine
 
 AT = datetime(2026, 11, 24, 21, 30, tzinfo=UTC)
 SMALL = Disk(

@@ -6,16 +6,16 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolRefused
 from agent_app.tools.machines.operations import OperationTools
-from agent_app.tools.model import Tool
 from agent_app.tools.runs.ansible import AnsibleTools
 from agent_app.tools.runs.playbooks import Playbooks
-from catalogue.playbooks import check_playbook
-from catalogue.subjects.provisioning import run_playbook
-from clients.prefect.models import FlowRun
-from fleet.errors import InvalidRequest
-from fleet.settings import CHECKOUT, Settings
+from catalogue.machines.previews.playbooks import check_playbook
+from catalogue.machines.provisioning import run_playbook
+from clients.prefect.responses import FlowRun
+from fleet.home.settings import CHECKOUT, Settings
+from standalone.base.errors import InvalidRequest
 
 SETTINGS = Settings(home=CHECKOUT / "var")
 WRITTEN = "var/agent/workspaces/0d6e/site.yml"

@@ -7,16 +7,16 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.models import Risk
+from agent_app.records import Risk
 from agent_app.tools.machines.reachability import (
     SECONDS,
     MachineSilent,
     unreachable_among,
     unreachable_error,
 )
-from fleet.models import Machine
-from fleet.settings import Settings
-from fleet.states import MachineState
+from fleet.home.settings import Settings
+from fleet.machines.records import Machine
+from fleet.machines.states import MachineState
 from tests.support.agent_gate import ME, Calls, open_room, tool
 
 # What stands for the network: a command that greets as sshd does, one that ends, one that hangs.

@@ -6,13 +6,13 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from agent_app.models import Risk
+from agent_app.records import Risk
 from catalogue.command_risk import judge_command, load_patterns, make_patterns
+from catalogue.machines.commands import run_command
 from catalogue.parameters import values_in
-from catalogue.subjects.commands import run_command
 from clients.ssh.client import Reached, judge_connection
-from fleet.errors import InvalidRequest
-from fleet.remote_text import show_command
+from standalone.base.errors import InvalidRequest
+from standalone.base.remote_text import show_command
 
 META = ";|&$`><\n\r\t\\\"'(){}[]*?~#! \0"
 READING = (

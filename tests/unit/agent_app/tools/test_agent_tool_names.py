@@ -3,7 +3,7 @@
 import ast
 import re
 
-from fleet.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT
 from tests.support.agent_matcher import ACTION_TABLE
 
 

@@ -5,11 +5,11 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from agent_app.tools.machines.sentences import machine_sentence, machines_sentence
-from fleet.conditions.finding import Finding
-from fleet.health.models import Health
-from fleet.health.readings import Readings
-from fleet.states import MachineState
-from tests.unit.tasks.test_inventory_view import machine
+from fleet.base.finding import Finding
+from fleet.machines.readings.records import Health
+from fleet.machines.readings.table import Readings
+from fleet.machines.states import MachineState
+from tests.unit.machines.test_inventory_view import machine
 
 THEN = datetime.now(UTC) - timedelta(days=2)
 

@@ -9,10 +9,10 @@ import pytest
 
 from agent_app.errors import ToolRefused
 from agent_app.intents.lexicon import lexicons
+from agent_app.tools.machines.query import PARAMETERS
+from agent_app.tools.query.arguments import Query
 from agent_app.tools.query.history import Period, time_of
-from agent_app.tools.query.model import Query
 from agent_app.tools.query.question import parse_question, read_question
-from agent_app.tools.query.tool import PARAMETERS
 
 NAMES, GROUPS = ("lab-1", "lab-2"), ("attic", "server")
 

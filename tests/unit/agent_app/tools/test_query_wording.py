@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 import pytest
 
 from agent_app.tools.query.answer import TableAnswer
+from agent_app.tools.query.arguments import Condition, Query
 from agent_app.tools.query.attributes import ATTRIBUTES
-from agent_app.tools.query.model import Condition, Query
 from agent_app.tools.query.predicates import Predicates
-from fleet.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES
 
 NOW = datetime(2026, 3, 1, tzinfo=UTC)
 OFFLINE = {"attribute": "status", "value": "online", "negate": True}

@@ -6,14 +6,14 @@ from typing import Any
 import pytest
 
 from agent_app.intents.results import Match
-from agent_app.models import ToolResult
+from agent_app.records import ToolResult
 from agent_app.tools.troubleshooting.conditions import with_conditions
 from agent_app.tools.troubleshooting.evidence import Evidence
 from agent_app.tools.troubleshooting.findings import Report, explain
 from agent_app.tools.troubleshooting.machine_rules import ProbeRules
 from agent_app.tools.troubleshooting.question import parse_complaint
-from fleet.conditions.model import Condition
-from fleet.messages import LANGUAGES, translate
+from fleet.base.messages import LANGUAGES, translate
+from fleet.health.conditions import Condition
 from tests.support.agent_matcher import MATCHER
 
 BUSY = {"pid": 70, "name": "miner", "cpu": 99, "memory": 10**6}

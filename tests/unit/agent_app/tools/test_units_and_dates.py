@@ -6,7 +6,7 @@ import pytest
 
 from agent_app.tools import dates, units
 from agent_app.voice.spoken_text import for_speech
-from fleet.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES
 from tests.support.agent_matcher import MATCHER
 
 TODAY = date(2027, 1, 4)

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agent_app.voice.language import languages, speech_language
+from agent_app.speech.language import languages, speech_language
+from agent_app.speech.vocabulary import correct_names, prefer_command, recognition_prompt
 from agent_app.voice.spoken_text import SpokenAnswer, clauses, for_speech
-from agent_app.voice.vocabulary import correct_names, prefer_command, recognition_prompt
 from tests.support.agent_matcher import MATCHER
 
 EN = speech_language("en")

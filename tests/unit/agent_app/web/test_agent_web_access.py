@@ -22,9 +22,9 @@ from agent_app.web.auth.access import (
 )
 from agent_app.web.auth.tickets import TICKET_SECONDS, Holder, Tickets
 from agent_app.web.problems import WrongPlace
-from fleet.errors import InvalidRequest
-from fleet.keys import Keyring
-from fleet.settings import Settings
+from fleet.home.keys import Keyring
+from fleet.home.settings import Settings
+from standalone.base.errors import InvalidRequest
 
 KEY = "correct-horse"
 DIGEST = hashlib.sha256(KEY.encode()).hexdigest()

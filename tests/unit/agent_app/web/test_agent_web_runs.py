@@ -9,7 +9,7 @@ from fastapi import Request, Response
 
 from agent_app.web.api.runs import runs
 from clients.prefect.client import AsyncPrefect
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 from tests.conftest import free_port
 
 

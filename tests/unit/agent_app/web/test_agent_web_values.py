@@ -11,18 +11,19 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pipecat.processors.frameworks.rtvi.models import BotOutputMessage
 
+from agent_app.approvals.tool import Tool
 from agent_app.errors import AlreadyDecided, ApprovalsOpen, NoExpert, ToolRefused, UnknownTool
 from agent_app.memory.embedder import SWITCH_ON
-from agent_app.models import Origin, Risk, Signal, ToolResult
-from agent_app.tools.model import Tool
+from agent_app.records import Origin, Risk, Signal, ToolResult
+from agent_app.voice import rtvi
 from agent_app.web import page, problems, socket
 from agent_app.web.api.status import degraded, preparing
 from agent_app.web.page_texts import read_texts, text_modules
-from agent_app.web.protocols import mcp_endpoint, rtvi
+from agent_app.web.protocols import mcp_endpoint
 from agent_app.web.turns import belongs, result_of
-from fleet.errors import InvalidRequest, MusterError
-from fleet.keys import Key
-from fleet.local_expert import LocalExpertState, LocalExpertStatus
+from fleet.home.keys import Key
+from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
+from standalone.base.errors import InvalidRequest, MusterError
 from tests.support.agent_matcher import MATCHER
 
 AT = datetime(2026, 11, 24, 12, 0, tzinfo=UTC)

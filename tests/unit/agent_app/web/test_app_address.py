@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from agent_app.web.api.app_address import base_url
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 HERE, PROXY = "http://localhost:9000/", "https://home.example/muster"
 EVERYWHERE = {"agent_host": "0.0.0.0"}

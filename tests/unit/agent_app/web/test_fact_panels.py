@@ -8,13 +8,13 @@ from agent_app.web.api.facts import panel_of, reading_of, values_of
 from catalogue.entries import facts, operations
 from catalogue.fact import Fact
 from catalogue.look import Answer, columns
+from catalogue.machines.accounts import User, keys_in
+from catalogue.machines.system import Service
 from catalogue.operation import Risk
-from catalogue.subjects.accounts import User, keys_in
-from catalogue.subjects.system import Service
-from fleet.errors import InvalidRequest
-from fleet.event_tone import tone_of
-from fleet.messages import Text, has_message
-from fleet.models import Event
+from fleet.base.messages import Text, has_message
+from fleet.machines.event_tone import tone_of
+from fleet.machines.records import Event
+from standalone.base.errors import InvalidRequest
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl"
 

@@ -8,7 +8,7 @@ from pydantic import Field
 from voluptuous_openapi import convert_to_voluptuous
 
 from agent_app.web.protocols.mcp_endpoint import _APPROVAL_TOOL, _SAY_TOOL, described
-from fleet.settings import CHECKOUT, Settings
+from fleet.home.settings import CHECKOUT, Settings
 from tests.integration.agent_app.tools.test_agent_tool_schemas import every_kind
 from tests.support import released
 

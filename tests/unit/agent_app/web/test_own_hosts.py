@@ -12,11 +12,11 @@ from starlette.responses import Response
 from agent_app.web.auth import hosts
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.tickets import Tickets
-from fleet.errors import SetupFailed
-from fleet.host import followed_addresses
-from fleet.host.network_cards import Card
-from fleet.own_names import mdns_cards, record_mdns_name
-from fleet.settings import Settings, load_settings
+from fleet.base.host import followed_addresses
+from fleet.base.host.network_cards import Card
+from fleet.home.own_names import mdns_cards, record_mdns_name
+from fleet.home.settings import Settings, load_settings
+from standalone.base.errors import SetupFailed
 
 OLD, NEW = "192.0.2.5", "198.51.100.7"
 CARDS = [Card("lo", "127.0.0.1"), Card("eth0", "169.254.3.3"), Card("eth0", NEW)]

@@ -6,9 +6,9 @@ import shlex
 import pytest
 
 from agent_app.web.remedies import RemedyCall, RemedyLink, remedies_of, without_ssh_output
-from cli.dev.page_checks import tool_names
-from fleet.conditions.model import Condition
-from fleet.messages import LANGUAGES, LOCALES, translate
+from fleet.base.messages import LANGUAGES, LOCALES, translate
+from fleet.health.conditions import Condition
+from tests.runner.page_checks import tool_names
 
 TEXTS = "".join(each.read_text("utf-8") for each in (LOCALES / "en").glob("conditions*.ftl"))
 KINDS = {each.replace("-", "_") for each in re.findall(r"condition-(\S+)-remedy =", TEXTS)}

@@ -11,8 +11,8 @@ from agent_app.storage.store import Store
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.sign_ins import SignIns, cookie_name
 from agent_app.web.auth.tickets import Tickets
-from fleet.keys import Keyring, digest_of
-from fleet.settings import Settings
+from fleet.home.keys import Keyring, digest_of
+from fleet.home.settings import Settings
 from tests.support.agent_gate import Clock
 
 

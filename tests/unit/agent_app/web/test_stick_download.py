@@ -8,7 +8,7 @@ from threading import Thread
 from types import SimpleNamespace
 
 from agent_app.web.api import adding
-from fleet.settings import Settings
+from fleet.home.settings import Settings
 
 
 def test_the_image_arrives_whole_and_in_pieces(tmp_path: Path) -> None:

@@ -1,0 +1,1 @@
+"""Recognise and synthesise speech, on this computer or on a server."""

@@ -1,0 +1,1 @@
+"""What the previews of applications' changes look at and say."""

@@ -1,0 +1,1 @@
+"""What the previews of restores and moves look at and say."""

@@ -1,0 +1,1 @@
+"""What the previews of the cluster's changes look at and say."""

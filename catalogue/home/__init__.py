@@ -1,0 +1,1 @@
+"""Operations on Muster itself: settings, keys, updates and the control node."""

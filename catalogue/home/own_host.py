@@ -1,0 +1,162 @@
+"""Keys, certificates, models, boot files and runs on Muster's own host.
+
+Where the work belongs to a layer above the catalogue, the command or route passes it in as a
+function.
+"""
+# ruff: noqa: PLC0415, ARG001 - slow imports; some parameters are only for the title
+
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Any, Literal
+
+from catalogue.operation import Change, HostSteps, StateSteps, refusal
+from catalogue.own_state import adapted, line
+from catalogue.parameters import Arg
+from catalogue.state import Host, State
+from fleet.base.messages import Text
+
+if TYPE_CHECKING:
+    from clients.prefect.client import Prefect
+
+Name = Annotated[str, line("What it applies to.")]
+Work = Annotated[Callable[[], Any], Arg("Makes the change.", internal=True, schema={})]
+Found = Annotated[Any, Arg("What the entrance has looked up.", internal=True, schema={})]
+local = partial(adapted, is_local=True)
+
+
+def _steps(preview: Text, work: Callable[[], Any]) -> HostSteps:
+    actor = yield Change(preview)
+    actor.value = work()
+    return actor.result("Muster", "state-changed")
+
+
+def _prefect(host: Host) -> "closing[Prefect]":
+    from clients.prefect.client import Prefect
+
+    return closing(Prefect(host.settings))
+
+
+@local("key new", needs_registry=False)
+def create_key(
+    host: Host,
+    name: Name,
+    role: Annotated[Literal["models", "viewer", "operator"], Arg("Its role.")],
+    by: Found = "command line",
+    logs: Annotated[bool, Arg("Whether a viewer reads logs, which can show passwords.")] = False,
+) -> HostSteps:
+    """Create a key for the agent."""
+    from fleet.home.keys import Keyring, KeyRole
+
+    (keys := Keyring(host.settings)).check_new(name)
+    create = partial(keys.create, name, KeyRole(role), by=by, logs=logs)
+    return _steps(Text("state-plan-key"), create)
+
+
+@local("key revoke", needs_registry=False)
+def revoke_key(host: Host, name: Name) -> HostSteps:
+    """Revoke a key of the agent."""
+    from fleet.home.keys import Keyring
+
+    (keys := Keyring(host.settings)).revocable(name)
+    return _steps(Text("state-plan-revoke-key"), partial(keys.revoke, name))
+
+
+@local("key allow-outside", needs_registry=False)
+def allow_outside(host: Host, name: Name) -> HostSteps:
+    """Let a key use model and speech servers outside the house."""
+    from fleet.home.keys import Keyring
+
+    (keys := Keyring(host.settings)).named(name)
+    return _steps(Text("state-plan-allow-outside"), partial(keys.set_outside, name, allowed=True))
+
+
+@local("key deny-outside", needs_registry=False)
+def deny_outside(host: Host, name: Name) -> HostSteps:
+    """Keep a key's requests in the house."""
+    from fleet.home.keys import Keyring
+
+    (keys := Keyring(host.settings)).named(name)
+    return _steps(Text("state-plan-deny-outside"), partial(keys.set_outside, name, allowed=False))
+
+
+@local("ca issue", needs_registry=False)
+def issue_certificate(state: State, name: Name, work: Work) -> StateSteps:
+    """Create missing certificates, and renew the server's if it is due."""
+    return _steps(Text("state-plan-certificate"), work)
+
+
+@local("expert use", needs_registry=False)
+def use_language_model(host: Host, model: Name, offers: Found = None) -> HostSteps:
+    """Choose the model that this host serves."""
+    from fleet.models.local_expert import choose_model, find_offer
+
+    # The agent has no offers before the model server has started.
+    offer = None if offers is None else find_offer(model, offers)
+    if host.settings.local_expert_model != "auto" and not (offer and offer.role == "vision"):
+        raise refusal("local-model-fixed")
+    choose = partial(choose_model, host.settings.home, model, offers or ())
+    return _steps(Text("state-plan-use-model"), choose)
+
+
+@local("expert add", needs_registry=False)
+def add_language_model(state: State, name: Name, work: Work) -> StateSteps:
+    """Add a model of the owner's."""
+    return _steps(Text("state-plan-add-model"), work)
+
+
+@local("schedule cancel", needs_registry=False)
+def cancel_schedule(host: Host, schedule: Found, name: Name = "") -> HostSteps:
+    """Cancel a schedule."""
+    with _prefect(host) as prefect:
+        cancel = partial(prefect.cancel_schedule, schedule)
+        return (yield from _steps(Text("state-plan-cancel-schedule"), cancel))
+
+
+@local("runs retry", asks=True)
+def retry_run(host: Host, run: Name, name: Name = "", parameters: Found = None) -> HostSteps:
+    """Let a run that has ended continue, with `parameters` in place of its own."""
+    with _prefect(host) as prefect:
+        if not prefect.run(run).has_ended:
+            raise refusal("run-not-ended")
+        retry = partial(prefect.retry, run, parameters)
+        return (yield from _steps(Text("state-plan-retry"), retry))
+
+
+@local("runs cancel", asks=True)
+def cancel_run(host: Host, run: Name, name: Name = "") -> HostSteps:
+    """Cancel a run."""
+    with _prefect(host) as prefect:
+        if prefect.run(run).has_ended:
+            raise refusal("run-has-ended")
+        return (yield from _steps(Text("state-plan-cancel"), partial(prefect.cancel, run)))
+
+
+@local("job retry")
+def retry_provisioning(state: State, name: Name, work: Work) -> StateSteps:
+    """Retry a provisioning job."""
+    return _steps(Text("state-plan-retry"), work)
+
+
+@local("job cancel")
+def cancel_provisioning(state: State, name: Name, work: Work) -> StateSteps:
+    """Cancel a provisioning job."""
+    return _steps(Text("state-plan-cancel"), work)
+
+
+@local("assets rollback", needs_registry=False)
+def roll_back_assets(state: State, name: Name, work: Work) -> StateSteps:
+    """Serve another version of the boot files."""
+    return _steps(Text("state-plan-assets"), work)
+
+
+@local("assets import", needs_registry=False)
+def import_assets(state: State, name: Name, work: Work) -> StateSteps:
+    """Import exported boot files, and serve them."""
+    return _steps(Text("state-plan-assets"), work)
+
+
+@local("assets pin", asks=True, needs_registry=False)
+def pin_assets(state: State, name: Name, work: Work) -> StateSteps:
+    """Accept packages that Debian's signature does not cover."""
+    return _steps(Text("state-plan-pin"), work)

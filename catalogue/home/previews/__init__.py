@@ -1,0 +1,1 @@
+"""What the previews of Muster's own changes look at and say."""

@@ -1,0 +1,1 @@
+"""Operations on machines, and facts about them."""

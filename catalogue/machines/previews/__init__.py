@@ -1,0 +1,1 @@
+"""What operations on machines check before they act."""

@@ -1,0 +1,1 @@
+"""What previews say about language models."""

@@ -1,1 +1,0 @@
-"""Commands for developers: `muster test` and `muster bench`."""

@@ -1,0 +1,1 @@
+"""Read a Compose file, and turn it into the release that a machine runs."""

@@ -1,0 +1,101 @@
+"""Which mounts of an application are in its backup. Pure.
+
+`--back-up` and `--skip-backup` are opposite answers about one mount, and the last answer stays.
+"""
+
+import posixpath
+from collections.abc import Collection
+
+from fleet.applications.compose import left_out
+from fleet.applications.compose.application import Application
+from fleet.applications.compose.privileges import (
+    BY_DEFAULT,
+    DECLINED,
+    JOINED,
+    Config,
+    joinable,
+    joined,
+    mounts,
+)
+from fleet.applications.compose.source import refusal
+
+
+def declined(config: Config) -> tuple[str, ...]:
+    """The machine's paths that the owner has left out, besides those with a label."""
+    return tuple(config.get(DECLINED, ()))
+
+
+def by_default(config: Config) -> tuple[str, ...]:
+    """The joined paths that the owner has not asked for."""
+    return tuple(config.get(BY_DEFAULT, ()))
+
+
+def backed_up(config: Config) -> tuple[str, ...]:
+    """The paths that `--back-up` has joined."""
+    return tuple(each for each in joined(config) if each not in by_default(config))
+
+
+def skipped(config: Config) -> tuple[str, ...]:
+    """What `--skip-backup` has left out."""
+    return (*left_out.chosen(config), *declined(config))
+
+
+def undecided(config: Config) -> list[str]:
+    """The machine's folders that it writes, and that are neither in its backup nor left out."""
+    written = {each.source for each in mounts(config) if each.is_writable and not each.is_joined}
+    unwanted = {*declined(config), *left_out.labelled_outside(config)}
+    return _outermost((written & {*joinable(config)}) - unwanted)
+
+
+def with_choices(
+    application: Application,
+    back_up: Collection[str],
+    skip: Collection[str],
+    deployed: Application | None = None,
+    *,
+    ignores_gone: bool = False,
+) -> Application:
+    """Add these answers to those of the `deployed` version. Raises InvalidRequest.
+
+    An empty text in `skip` withdraws all earlier ones. With `ignores_gone`, an answer about a mount
+    that the file lacks is no error.
+    """
+    config, before = application.config, deployed.config if deployed else {}
+    outside = joinable(config)
+    known = {*outside, *left_out.possible(application)}
+    if ignores_gone:
+        back_up, skip = ([x for x in each if x in known or not x] for each in (back_up, skip))
+    wanted = set[str]()
+    for typed in back_up:
+        path = posixpath.normpath(typed)
+        if not (source := path if path in outside else left_out.meant(typed, config, known)):
+            raise refusal("compose-cannot-join", path=path, known=", ".join(outside) or "-")
+        wanted.add(source)
+    unwanted = {left_out.require_meant(each, config, known) for each in skip if each}
+    if "" not in skip:
+        unwanted |= known & {*skipped(before)}
+    unwanted -= wanted
+    keepable = {*outside} - unwanted - left_out.labelled_outside(config)
+    paths = wanted.intersection(outside) | keepable.intersection(backed_up(before))
+    chosen = _with(application, {JOINED: _outermost(paths), DECLINED: unwanted & {*outside}})
+    chosen = left_out.with_choices(chosen, unwanted - {*outside})
+    return with_defaults(chosen, keepable.intersection(by_default(before)))
+
+
+def with_defaults(application: Application, paths: Collection[str]) -> Application:
+    """The application with these folders in its backup, although the owner has not asked."""
+    config = application.config
+    every = _outermost({*joined(config), *paths})
+    return _with(application, {JOINED: every, BY_DEFAULT: {*every} - {*backed_up(config)}})
+
+
+def _with(application: Application, lists: dict[str, Collection[str]]) -> Application:
+    """Empty lists are left out, since any change of the config means a restart."""
+    config = {key: each for key, each in application.config.items() if key not in lists}
+    config |= {key: sorted(each) for key, each in lists.items() if each}
+    return application.model_copy(update={"config": config})
+
+
+def _outermost(paths: Collection[str]) -> list[str]:
+    folders = tuple(f"{each}/" for each in paths)
+    return sorted(each for each in paths if not each.startswith(folders))

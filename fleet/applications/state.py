@@ -1,0 +1,46 @@
+"""An application's one state. Nomad only knows that its runner is alive. Pure."""
+
+from collections.abc import Sequence
+
+from fleet.applications.activity import Activity
+from fleet.cluster.jobs.deployments import Health, JobState
+from fleet.cluster.jobs.details import Usage
+
+
+def judged(
+    job: JobState, containers: Sequence[Usage], *, is_new: bool, is_paused: bool
+) -> JobState:
+    """It has `failed` in the cases that raise the condition `job_down`."""
+    if not job.is_application or job.health in {"dead", "failed"}:
+        return job
+    troubled = [each for each in containers if each.health not in {"healthy", "done"}]
+    health: Health
+    if not job.running:
+        health = "failed" if job.waiting and not job.allocations else "starting"
+    elif not containers:
+        health = "starting" if is_new else "unknown"
+    elif not troubled:
+        health = "running"
+    elif is_paused and all(each.health == "unhealthy" for each in troubled):
+        health = "paused"
+    else:
+        health = "failed" if any(each.is_down for each in troubled) else "starting"
+    if health != "failed":
+        return job.model_copy(update={"health": health})
+    failed_on = tuple({each.machine for each in troubled})
+    return job.model_copy(update={"health": health, "running": 0, "failed_on": failed_on})
+
+
+def explained(job: JobState, activity: Activity | None, *, is_off: bool) -> JobState:
+    """Add what Muster is doing to it, and whether its machine is off.
+
+    Containers that have just reported prove that the machine is on, however busy it is.
+    """
+    if activity == "restoring" or activity == "moving":  # noqa: PLR1714 - for the type checker
+        return job.model_copy(update={"health": activity, "failed_on": ()})
+    if is_off and not job.is_stopped and job.health not in {"running", "paused"}:
+        gone = {"running": 0, "allocations": (), "failed_on": ()}
+        return job.model_copy(update={"health": "machine_off"} | gone)
+    if activity and job.health == "failed" and not (job.allocations or job.failed_on):
+        return job.model_copy(update={"health": "starting"})  # Nomad has yet to place it
+    return job

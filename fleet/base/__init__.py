@@ -1,0 +1,1 @@
+"""What knows no subject: texts, times, files, processes, sockets and web servers."""

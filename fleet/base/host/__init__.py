@@ -1,0 +1,1 @@
+"""The network and the disks of the computer that runs Muster."""

@@ -1,0 +1,1 @@
+"""Start, watch and end processes, threads and asyncio's tasks."""

@@ -1,1 +1,0 @@
-"""The files that PCs boot and install from."""

@@ -1,0 +1,1 @@
+"""Nomad jobs: their files, variables, secrets, plans and history."""

@@ -1,1 +1,0 @@
-"""What needs the owner: rules give findings, and findings with one cause make one condition."""

@@ -1,1 +1,0 @@
-"""Reading and validating settings: muster.toml, the site folder, paths, values."""

@@ -1,0 +1,1 @@
+"""Checks, findings, alerts and mutes in the registry."""

@@ -1,0 +1,1 @@
+"""The Debian mirrors and packages of the computer that runs Muster."""

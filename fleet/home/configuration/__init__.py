@@ -1,0 +1,1 @@
+"""Read and validate the settings: muster.toml, the site folder and paths."""

@@ -1,1 +1,0 @@
-"""Access to the host that Muster runs on: processes, locks, namespaces, sockets, SSH, apt."""

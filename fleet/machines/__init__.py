@@ -1,0 +1,1 @@
+"""The PCs: their registry, hardware, readings, installation and SSH logins."""

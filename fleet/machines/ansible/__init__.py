@@ -1,0 +1,1 @@
+"""Ansible's inventory and configuration, and what a playbook would change."""

@@ -1,0 +1,1 @@
+"""Packages, services and power on machines: commands, results and decisions."""

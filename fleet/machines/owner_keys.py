@@ -1,0 +1,48 @@
+"""The owner's public SSH keys, which every machine gets: one OpenSSH line each, in the home."""
+
+from collections.abc import Callable
+from pathlib import Path
+
+from filelock import FileLock
+
+from fleet.home import backup_wanted
+from fleet.home.settings import Settings
+from fleet.home.state.reading import intact, warn_if_empty
+from standalone.base.atomic_files import atomic_write
+
+_LOCK_SECONDS = 30
+
+
+def read(settings: Settings) -> list[str]:
+    path = intact(settings.home, _path(settings))
+    warn_if_empty(path)
+    return path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+
+
+def update(settings: Settings, change: Callable[[list[str]], list[str]]) -> bool:
+    """Replace the keys with what `change` makes of them. Returns whether they differ."""
+    with FileLock(settings.locks_dir / "owner-keys.lock", timeout=_LOCK_SECONDS):
+        before = read(settings)
+        if (after := change(before)) != before or not after:
+            _write(_path(settings), after)
+    if set(before) - set(after):
+        backup_wanted.ask(settings.home)
+    return after != before
+
+
+def limit_to(path: Path, later: str) -> None:
+    """Remove the keys from a copy of the file that its `later` text lacks. Raises ValueError."""
+    stored, present = path.read_text(encoding="utf-8").splitlines(), later.splitlines()
+    if (kept := [key for key in stored if key in present]) != stored:
+        _write(path, kept)
+
+
+def _write(path: Path, keys: list[str]) -> None:
+    if keys:
+        atomic_write(path, "".join(f"{key}\n" for key in keys))
+    else:
+        path.unlink(missing_ok=True)  # an empty file would look like damage
+
+
+def _path(settings: Settings) -> Path:
+    return settings.home / "owner_keys.pub"

@@ -1,0 +1,1 @@
+"""What machines report about their CPU, memory, disks and network. Pure."""

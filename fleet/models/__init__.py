@@ -1,0 +1,1 @@
+"""Language and embedding models: which ones exist, fit and serve."""

@@ -1,1 +1,0 @@
-"""Operations on machines: their results, their impact, and the decisions behind them."""

@@ -1,0 +1,1 @@
+"""Rooms in which Muster listens and speaks."""

@@ -1,0 +1,1 @@
+"""Steps that deploy, change and reconcile applications."""

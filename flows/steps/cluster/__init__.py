@@ -1,0 +1,1 @@
+"""Steps on the cluster's members and jobs."""

@@ -1,0 +1,1 @@
+"""Steps that place, try and repair language models."""

@@ -1,0 +1,1 @@
+"""Perform the catalogue's operations, whatever their subject."""

@@ -1,0 +1,3 @@
+"""How Muster's processes start and are supervised."""
+
+import fleet  # noqa: F401 - turns telemetry off

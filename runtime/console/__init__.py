@@ -1,0 +1,1 @@
+"""What a control node shows on its own screen."""

@@ -1,0 +1,1 @@
+"""What `up` and the commands print while they work: progress, runs' logs and failures."""

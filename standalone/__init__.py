@@ -1,0 +1,1 @@
+"""What Debian's own Python runs, so it stays at 3.11 and imports nothing else of Muster."""

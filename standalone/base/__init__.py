@@ -1,0 +1,1 @@
+"""Errors, files, locks and programs: the part of `fleet/base/` that the updater needs too."""

@@ -1,0 +1,1 @@
+"""Programs that Muster sends to machines, and runs there."""

@@ -1,0 +1,1 @@
+"""Scripts that run on a machine as root and print JSON."""

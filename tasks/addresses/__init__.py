@@ -1,1 +1,0 @@
-"""The copies of addresses that machines hold: read and rewritten over SSH, without Ansible."""

@@ -1,0 +1,1 @@
+"""The names, certificates and images of applications."""

@@ -1,0 +1,266 @@
+"""The copy of the home and the databases that a rollback restores. Muster must be stopped.
+
+It is in the home, so it needs neither a backup repository nor the network. The fleet does not go
+back in time, so a rollback first carries facts, choices and the audit log over into the copy. It
+rewinds a database only if the older version could not open it.
+"""
+
+import filecmp
+import os
+import shutil
+from collections.abc import Collection
+from contextlib import suppress
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+from sqlalchemy import NullPool, create_engine
+from sqlalchemy.exc import SQLAlchemyError
+from sqlalchemy.orm import Session
+
+from fleet.backups import contents
+from fleet.backups.repository import repository_of
+from fleet.home.audit_spool import DEFERRED, AuditSpool, Spooled
+from fleet.home.keys import revoke_all
+from fleet.home.settings import Settings
+from fleet.home.state.files import FILES, NAMED_KEYS, OWNER_KEYS, Kind, declaration_of
+from fleet.home.state.survey import is_damaged
+from fleet.machines.registry import audit
+from fleet.rooms import records as rooms
+from standalone.base.atomic_files import sync_paths
+from standalone.base.errors import BackupFailed
+from standalone.updater.files import mirror, remove
+from tasks.backups import access, postgresql, sqlite
+from tasks.backups.databases import Database, after_restore, copy_path, databases_of, verify
+
+# In a copy whose own version carries changes over. It knows best what it can read.
+_CARRIES_OVER = "carries-over"
+# A deferred report enters the log later than its time. A repeated one still makes one entry.
+_AUDIT_OVERLAP = timedelta(days=1)
+
+
+def save(settings: Settings, name: str) -> None:
+    """Make a copy, and read its databases back. Raises BackupFailed or OSError."""
+    folder = _copies(settings) / name
+    _copies(settings).mkdir(mode=0o700, exist_ok=True)
+    remove(partial := folder.with_suffix(".partial"))
+    (partial / "home").mkdir(parents=True)
+    try:
+        for database in databases_of(settings):
+            if database.exists:
+                database.dump(partial)
+                verify(partial, database.name, database.engine)
+        for entry, source in _entries(settings).items():
+            _copy(source, partial / "home" / entry)
+        (partial / _CARRIES_OVER).touch()
+        remove(folder)
+        partial.rename(folder)
+    finally:
+        remove(partial)
+
+
+def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
+    """Put a copy back, and keep what it replaces if that can be read. Repeatable.
+
+    Nothing is carried over from a version that failed its health check, and so never served.
+    """
+    folder = _existing_copy(settings, name)
+    if not (_copies(settings) / f"{name}-replaced").exists():
+        with suppress(BackupFailed, OSError):
+            save(settings, f"{name}-replaced")
+    kept = kept_databases(settings, name) if has_served else []
+    _verify_dumps(settings, folder, kept)
+    if has_served:
+        _carry_over(settings, folder, kept)
+        _keep_sign_outs(settings, folder)
+    _restore_files(settings, folder / "home")
+    for database in databases_of(settings):
+        copy = copy_path(folder, database.name, database.engine)
+        statements = after_restore(database, datetime.now(UTC))
+        if database in kept:
+            database.execute(statements)
+            continue
+        if database.engine == "postgresql":
+            postgresql.load(database.url, copy, statements, commit=True)
+            continue
+        for file in sqlite.files_of(real := database.files[-1].resolve()):
+            file.unlink(missing_ok=True)
+        if copy.exists():
+            _copy(copy, real)
+            sqlite.execute(real, statements)
+
+
+def prepare_rollback(settings: Settings, name: str) -> None:
+    """Prepare a copy for the older version that restores it. Muster may run; call it as its user.
+
+    0.5.0 carries nothing over, and would let every key use servers outside the house.
+    """
+    folder = _existing_copy(settings, name)
+    if not (folder / _CARRIES_OVER).exists():
+        kept = kept_databases(settings, name)
+        _verify_dumps(settings, folder, kept)
+        _renew_dumps(folder, kept)
+        _carry_over(settings, folder, kept)
+        revoke_all(folder / "home" / NAMED_KEYS, only_home_only=True)
+    _keep_sign_outs(settings, folder)
+
+
+def kept_databases(settings: Settings, name: str) -> list[Database]:
+    """The databases that the rollback of a successful update does not rewind."""
+    return [each for each in databases_of(settings) if each.can_replace(_copies(settings) / name)]
+
+
+def prune(settings: Settings, keep: Collection[str]) -> None:
+    """Delete the copies of all other updates."""
+    for folder in _copies(settings).glob("*"):
+        if folder.name.removesuffix("-replaced") not in keep:
+            remove(folder)
+
+
+def _existing_copy(settings: Settings, name: str) -> Path:
+    folder = _copies(settings) / name
+    if not (folder / "home").is_dir():
+        raise BackupFailed(f"The copy from before the update is missing: {folder}")
+    return folder
+
+
+def _verify_dumps(settings: Settings, folder: Path, kept: list[Database]) -> None:
+    """Raise BackupFailed before a damaged dump replaces a database."""
+    for each in databases_of(settings):
+        if each not in kept and (copy := copy_path(folder, each.name, each.engine)).exists():
+            if copy.stat().st_size <= 1:  # SQLite would take it for a new database
+                raise BackupFailed(f"The copy from before the update is empty: {copy}")
+            verify(folder, each.name, each.engine)
+
+
+def _renew_dumps(folder: Path, databases: list[Database]) -> None:
+    """Replace the copy's dumps, once all new ones are read back. Raises BackupFailed."""
+    remove(partial := folder / "partial")
+    try:
+        for each in databases:
+            each.dump(partial)
+            verify(partial, each.name, each.engine)
+        for new in sorted(partial.glob("*/*")):
+            entry = new.relative_to(partial)
+            if not (former := folder / "superseded" / entry).exists():
+                _copy(folder / entry, former)
+            sync_paths(new)
+            sync_paths(new.replace(folder / entry).parent)
+    except OSError as error:
+        raise BackupFailed(f"{folder} cannot be written: {error.strerror}.") from error
+    finally:
+        remove(partial)
+
+
+def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:
+    """Update the copy with the intact facts and choices. `superseded/` gets what it had."""
+    saved, present = folder / "home", _entries(settings)
+    files = {entry for entry, real in present.items() if real.is_file()}
+    for entry in sorted({*files, *contents.files_below(saved)}):
+        declared = declaration_of(entry)
+        if not (declared and declared.kind.is_kept) or is_damaged(settings.home, entry):
+            continue
+        copy, former = saved / entry, folder / "superseded" / entry
+        if entry in files and copy.is_file() and filecmp.cmp(present[entry], copy, shallow=False):
+            continue
+        if copy.exists() and not former.exists():
+            _copy(copy, former)
+        if entry in files:
+            _copy(present[entry], copy)
+            sync_paths(copy, copy.parent)
+        elif declared.is_deletable and entry not in present:
+            copy.unlink()
+    _carry_companions(saved, present, {each.name for each in kept})
+    _withdraw_access(settings.home, saved)
+    # Into the copy, because a running Muster would empty the home's own spool.
+    waiting = AuditSpool(settings.home / DEFERRED).read()
+    AuditSpool(saved / DEFERRED).extend([*_audit_since(settings, folder), *waiting])
+
+
+def _carry_companions(saved: Path, present: dict[Path, Path], databases: set[str]) -> None:
+    """Replace the copy's files that belong to these databases."""
+    companions = [each for each in FILES if each.database in databases]
+    for path in [x for each in companions for p in each.patterns for x in saved.glob(p)]:
+        remove(path)
+    for entry, source in present.items():
+        if declaration_of(entry) in companions:
+            with suppress(FileNotFoundError):  # a running Muster has just deleted it
+                _copy(source, saved / entry)
+
+
+def _withdraw_access(home: Path, saved: Path) -> None:
+    """A damaged list of keys does not show which were revoked, so none of them comes back.
+
+    Likewise, all rooms are muted.
+    """
+    if is_damaged(home, NAMED_KEYS):
+        revoke_all(saved / NAMED_KEYS)
+    if is_damaged(home, OWNER_KEYS):
+        remove(saved / OWNER_KEYS)
+    if is_damaged(home, rooms.FILE):
+        access.limit(saved.parent, {"home" / rooms.FILE: "[]"})
+
+
+def _keep_sign_outs(settings: Settings, folder: Path) -> None:
+    """End the sessions in the copy that the present database does not vouch for."""
+    present = access.sessions_in(settings.agent_dir / "agent.db")
+    access.limit_sessions(copy_path(folder, "agent", "sqlite"), present or set())
+
+
+def _audit_since(settings: Settings, folder: Path) -> list[Spooled]:
+    """The entries that the copy may lack, oldest first; none if the registry is unreadable."""
+    registry = databases_of(settings)[0]
+    copy = copy_path(folder, registry.name, registry.engine)
+    if not registry.exists:
+        return []
+    saved_at = datetime.fromtimestamp(copy.stat().st_mtime if copy.exists() else 0, UTC)
+    try:  # `open_registry` would refuse the schema of a newer version
+        with Session(create_engine(registry.url, poolclass=NullPool)) as session:
+            entries = audit.listing(session, limit=2 * audit.MOST_KEPT)
+    except (SQLAlchemyError, ValueError):
+        return []
+    found = list[Spooled]()
+    for each in reversed(entries):
+        if each.at > saved_at - _AUDIT_OVERLAP:
+            is_this_rollback = (each.action, each.outcome) == ("roll_back_muster", "started")
+            found.append(Spooled(at=each.at, report=each.ended("ok") if is_this_rollback else each))
+    return found
+
+
+def _restore_files(settings: Settings, saved: Path) -> None:
+    present = _entries(settings)
+    for entry, real in reversed(present.items()):
+        # What lies behind a link that the owner has added since is not Muster's to delete.
+        if not os.path.lexists(saved / entry) and real == settings.home.resolve() / entry:
+            if real.is_symlink() or not real.is_dir():
+                real.unlink()
+            elif not any(real.iterdir()):
+                real.rmdir()
+    for source in sorted(saved.rglob("*")):
+        entry = source.relative_to(saved)
+        target = present.get(entry, settings.home / entry)
+        if entry in present and target.is_symlink():  # one that a backup does not follow
+            target.unlink()
+        _copy(source, target)
+
+
+def _copy(source: Path, target: Path) -> None:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    if source.is_symlink() or not source.is_dir():
+        mirror(source, target)
+    elif not target.is_dir():
+        remove(target)
+        target.mkdir()
+        shutil.copymode(source, target)
+
+
+def _entries(settings: Settings) -> dict[Path, Path]:
+    """What a backup includes, without the logs, which explain a failed update."""
+    skip = [settings.home / x for each in FILES if each.kind is Kind.LOG for x in each.patterns]
+    skip += [file for each in databases_of(settings) for file in each.files]
+    with suppress(BackupFailed):
+        skip += [each.folder for each in repository_of(settings).both if each.folder]
+    return dict(contents.home_entries(settings, {each.resolve() for each in skip}))
+
+
+def _copies(settings: Settings) -> Path:
+    return settings.home / "before-update"

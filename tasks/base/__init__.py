@@ -1,0 +1,1 @@
+"""Commands, downloads, retries and the cache, for the tasks of all subjects."""

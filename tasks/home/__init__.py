@@ -1,0 +1,1 @@
+"""Give Muster's home to a control node."""

@@ -1,0 +1,64 @@
+"""Jobs and machines on the command line, named as people type them."""
+
+from datetime import UTC, datetime, timedelta
+
+import pytest
+
+from cli.commands.job import _find
+from clients.prefect.client import Prefect
+from fleet.home.settings import Settings
+from fleet.machines.registry import machines
+from fleet.machines.registry.database import Registry
+from fleet.machines.registry.tables import JobRow
+from fleet.machines.states import JobState
+from netboot.dispatch import job_control
+from standalone.base.errors import IllegalTransition, UnknownJob, UnknownMachine
+
+NOW = datetime(2026, 12, 1, tzinfo=UTC)
+
+
+@pytest.fixture
+def newest(registry: Registry) -> str:
+    """The newest of two jobs of lab-1, which succeeded; lab-2 has had none."""
+    with registry.write() as session:
+        machine = machines.add(session, "lab-1", now=NOW)
+        machines.add(session, "lab-2", now=NOW)
+        rows = [
+            JobRow(
+                machine_id=machine.id,
+                kind="call-home",
+                boot_id=f"b{days}",
+                state=JobState.SUCCEEDED,
+                created_at=NOW + timedelta(days=days),
+            )
+            for days in (0, 1)
+        ]
+        session.add_all(rows)
+        session.flush()
+        return rows[1].id
+
+
+def test_a_machines_name_stands_for_its_newest_job(registry: Registry, newest: str):
+    """`job log lab-1`, and the same however the name is written."""
+    for said in ("lab-1", "lab1", "LAB-01", newest, newest[:12]):
+        assert newest == _find(registry, said).id
+    with pytest.raises(UnknownJob, match="lab-2 has no job yet"):
+        _find(registry, "lab-2")
+    with pytest.raises(UnknownJob) as told:
+        _find(registry, "lob-1")
+    assert "Did you mean lab-1" in told.value.remedy
+
+
+def test_a_change_wants_the_exact_name(registry: Registry, newest: str):
+    """Nothing is retired or wiped by a guess; the right name is offered."""
+    with registry.write() as session, pytest.raises(UnknownMachine) as told:
+        machines.retire(session, "lab1", now=NOW)
+    assert "Did you mean lab-1?" == told.value.remedy
+
+
+def test_a_job_that_succeeded_is_not_retried(registry: Registry, newest: str, settings: Settings):
+    """What the person wants is another run."""
+    with pytest.raises(IllegalTransition) as told:
+        job_control.retry(registry, Prefect(settings), newest)
+    assert "there is nothing to retry" in told.value.detail
+    assert './muster chat "provision lab-1"' in told.value.remedy

@@ -1,0 +1,1 @@
+"""What `muster test` runs: its stages, and the queue of long tests."""

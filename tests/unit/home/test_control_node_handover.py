@@ -1,0 +1,68 @@
+"""Which commands the clone that has installed a control node passes on to it."""
+
+import os
+import re
+import shlex
+
+import pytest
+from jinja2 import Environment
+
+from catalogue.entries import operations
+from cli.control_node import handover
+from cli.grammar import RENAMED
+from fleet.home.settings import CHECKOUT
+from standalone.base.errors import SetupFailed
+
+WRAPPER = CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2"
+
+
+@pytest.mark.parametrize(
+    ("line", "variable", "expected"),
+    [
+        ("status", "HOME", True),
+        ("--verbose update all", "HOME", True),
+        ("up --lan", "HOME", True),
+        ("status", "MUSTER_CONFIG", False),
+        ("status", "MUSTER_HOME", False),
+        ("--site other status", "HOME", False),
+        ("--verbose control-node install", "HOME", False),
+        ("machine --help", "HOME", False),
+        ("", "HOME", False),
+        ("job deploy -h", "HOME", False),
+        ("exec --on all -- df -h", "HOME", True),
+        ("completion bash", "HOME", False),
+        ("", "_MUSTER_COMPLETE", True),
+    ],
+)
+def test_which_commands_are_passed_on(line, variable, expected) -> None:
+    assert expected == handover.is_for_control_node(line.split(), {variable: "/x"})
+
+
+def test_only_the_installer_hands_over_and_only_as_root(tmp_path, monkeypatch) -> None:
+    jinja = Environment(autoescape=False)
+    jinja.filters["quote"] = lambda value: shlex.quote(str(value))
+    template = WRAPPER.read_text()
+    command = tmp_path / "muster"
+    monkeypatch.setattr(handover, "COMMAND", command)
+    monkeypatch.setattr(os, "geteuid", lambda: 1000)
+    monkeypatch.delenv("MUSTER_CONFIG")
+    handover.hand_over(["status"])
+    command.write_text(jinja.from_string(template).render(provisioning_api_installer="/a b/muster"))
+    handover.hand_over(["status"])
+    monkeypatch.setattr(handover, "INSTALLER", "/a b/muster")
+    with pytest.raises(SetupFailed, match="need root"):
+        handover.hand_over(["status"])
+
+
+def test_each_operation_that_reads_a_file_starts_as_root() -> None:
+    """The service's user cannot read the owner's home."""
+    reading = [e.command for e in operations().values() if any(p.arg.read for p in e.public)]
+    assert "ssh-key add" in reading
+    assert [] == [command for command in reading if f'"{command} "*' not in WRAPPER.read_text()]
+
+
+def test_both_spellings_of_a_command_get_the_same_privileges() -> None:
+    for branch in WRAPPER.read_text().split(";;"):
+        starts = tuple(re.findall(r'"([a-z -]+ )"\*', branch))
+        for old, new in RENAMED.items():
+            assert f"{old} ".startswith(starts) == f"{new} ".startswith(starts), new

@@ -4,7 +4,6 @@ import os
 
 from fleet.base.host.namespaces import NETNS_DIR, lab_namespace, namespace_path
 from fleet.home.settings import Settings
-from lab.store import fallback_folder
 
 VERSIONS = {"consul": "1.8.7", "nomad": "1.11.3"}
 NOTICE = (
@@ -38,6 +37,7 @@ def fallback_notice(settings: Settings) -> str | None:
     """What to say if the laboratory's Nomad and Consul are not HashiCorp's."""
     if not _has_laboratory(settings):
         return None
+    from lab.store import fallback_folder
 
     return NOTICE if fallback_folder(settings).exists() else None
 

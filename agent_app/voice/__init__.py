@@ -1,1 +1,1 @@
-"""Speech recognition, speech synthesis and the audio side of the pipeline."""
+"""A spoken conversation: the audio side of the pipeline."""

@@ -1,1 +1,1 @@
-"""What commands print: tables, progress and errors."""
+"""What single commands print, and the help."""

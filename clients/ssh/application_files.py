@@ -1,4 +1,4 @@
-"""List, change and copy an application's files. `files_member.py` is the other end."""
+"""List, change and copy an application's files. `standalone/member/` has the other end."""
 
 import json
 import re

@@ -1,1 +1,1 @@
-"""Applications: jobs that run a Compose file."""
+"""What the owner deploys: Compose applications, the store's entries, and Nomad job files."""

@@ -1,4 +1,4 @@
-"""Keep the values of jobs' secret variables, and hide them wherever a job is shown."""
+"""Keep the values of jobs' secret variables in the home."""
 
 import hashlib
 from functools import lru_cache

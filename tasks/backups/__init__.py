@@ -1,1 +1,1 @@
-"""Make, check and restore backups of a Muster home."""
+"""Make, check and restore backups of the home and of volumes."""

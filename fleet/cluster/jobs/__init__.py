@@ -1,1 +1,1 @@
-"""Nomad jobs: their files, variables, secrets, plans and history."""
+"""Nomad jobs: their templates, variables, plans and states."""

@@ -1,7 +1,7 @@
 """Read the metrics of Prometheus' node exporter. Pure.
 
 The metrics are untrusted: invalid lines are skipped, and strings and lists are truncated.
-Each function here takes the metrics and the name that `readings.py` declares with it.
+Each function here takes the metrics and the name that `table.py` declares with it.
 """
 
 import re

@@ -1,1 +1,1 @@
-"""Back up and restore the host volumes of Nomad jobs."""
+"""A host volume's folder, its jobs and its repository, as a backup or a restore needs them."""

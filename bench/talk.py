@@ -73,7 +73,9 @@ async def _with_bare_model(chosen: Mapping[int, Sequence[Turn]], expert: Expert)
         choice = response.raise_for_status().json()["choices"][0]
         answer = choice["message"]["content"] or ""
         history.append({"role": "assistant", "content": answer})
-        return Reply(answer + " [cut off]" * (choice["finish_reason"] == "length"), intent="talk")
+        return Reply(
+            answer + (" [cut off]" if choice["finish_reason"] == "length" else ""), intent="talk"
+        )
 
     for number, turns in chosen.items():
         await _play(number, turns, partial(say, [{"role": "system", "content": "Answer briefly."}]))

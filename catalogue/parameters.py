@@ -111,7 +111,8 @@ class Parameter:
         size = len(value) if isinstance(value, list | dict) else int(value)
         least = int(self.is_required) if kind is list else arg.least
         if kind in {int, list} and not least <= size <= arg.most:
-            raise self._invalid(value, f"Give {least} to {arg.most}{' entries' * (kind is list)}.")
+            unit = " entries" if kind is list else ""
+            raise self._invalid(value, f"Give {least} to {arg.most}{unit}.")
         return [self._text(each) for each in value] if kind is list else value
 
     def rules_out(self, text: str) -> bool:

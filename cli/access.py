@@ -63,7 +63,8 @@ def has_terminal() -> bool:
 
 def log_in(settings: Settings, machine: Machine, *command: str) -> None:
     """Run a shell's command, or a shell, on this process's streams. Exits like it if it fails."""
-    ssh = ssh_to(settings, machine, "-oLogLevel=ERROR", *["-tt"] * has_terminal())
+    terminal = ["-tt"] if has_terminal() else []
+    ssh = ssh_to(settings, machine, "-oLogLevel=ERROR", *terminal)
     if code := subprocess.call([*ssh, *command]):
         raise typer.Exit(code)
 
@@ -106,7 +107,7 @@ def copy_out(settings: Settings, name: str, path: str, service: str, destination
 
 def seed(settings: Settings, source: str, name: str, path: str, size: int) -> None:
     """Make a path of a new application's folder an exact copy of `source`."""
-    slash = "/" * os.path.isdir(source)
+    slash = "/" if os.path.isdir(source) else ""
     # A database's log from an interrupted attempt must not stay if the original has none by now.
     exact = ("--perms", "--chmod=Fug-s", "--hard-links", "--delete", *_OWNERS)
     with _remote(settings, "copy_in", name, f"./{path}{slash}", "") as remote:

@@ -181,5 +181,5 @@ def _follow(settings: Settings, prefect: Prefect, run: FlowRun, *, as_json: bool
 
 def _print_results(results: Sequence[MachineResult]) -> None:
     for result in results:
-        output = indent(result.stdout + result.stderr + "[…]" * result.cut, "    ")
+        output = indent(result.stdout + result.stderr + ("[…]" if result.cut else ""), "    ")
         typer.echo(plain(f"{details_last(result.sentence(), '  ')}\n{output}").rstrip())

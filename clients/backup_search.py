@@ -192,7 +192,9 @@ def _meant(
         raise localized(InvalidRequest, key, backup=searched[0].id, **words)
     is_clear = len({each.shown for each in found}) == len(found)
     names = [sanitize(each.shown if is_clear else each.path, 200) for each in found]
-    listed = ", ".join(names[:_MOST_LISTED] + ["…"] * bool(names[_MOST_LISTED:]))
+    listed = ", ".join(names[:_MOST_LISTED])
+    if len(names) > _MOST_LISTED:
+        listed += ", …"
     raise localized(InvalidRequest, "backup-several-paths", paths=listed, **words)
 
 

@@ -110,7 +110,8 @@ class VolumeRestic(Restic):
 
     def nodes(self, backup: str, path: str, *, recursive: bool = False) -> list[dict[str, Any]]:
         """The entry at a path, and those in it."""
-        depth, stored = ["--recursive"] * recursive, self.snapshot_of(backup)
+        depth = ["--recursive"] if recursive else []
+        stored = self.snapshot_of(backup)
         lines = self._run("ls", "--no-lock", "--json", *depth, "--", stored, path).split("\n")
         return [node for line in lines if line and "path" in (node := json.loads(line))]
 

@@ -170,7 +170,7 @@ def _place(request: Request, accept: Sequence[str], *, newer_images: bool) -> st
         pool_pauses.make_room(run, arriving, target.name, log)
         with ExitStack() as paused:
             if not planned.is_there:
-                for jobs in users * request.is_move:
+                for jobs in users if request.is_move else ():
                     run_step("run the jobs' commands", partial(jobs.run_commands, jobs.mounts()))
                 for jobs in (*users, *(VolumeJobs(settings, fleet, each) for each in beside)):
                     log.info("Stopping any jobs that use %s.", jobs.volume)

@@ -224,7 +224,7 @@ def run_with_retries(
 
 def note_start(run: Run, chosen: Sequence[Machine], playbook: Path, *, check: bool) -> None:
     """Record the start of the playbook in each machine's timeline."""
-    message = f"{playbook.name} started{' (check)' * check}"
+    message = f"{playbook.name} started (check)" if check else f"{playbook.name} started"
     run.records.note(
         "playbook-started", [(machine.id, message, {"flow_run_id": run.id}) for machine in chosen]
     )

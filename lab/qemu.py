@@ -99,7 +99,8 @@ def qemu_command(spec: PcSpec) -> list[str]:
         "-nodefaults",
         "-no-user-config",
         "-machine",
-        f"q35,accel={spec.accelerator},graphics={_graphics(spec)}{',smm=on' * spec.secure_boot}",
+        f"q35,accel={spec.accelerator},graphics={_graphics(spec)}"
+        + (",smm=on" if spec.secure_boot else ""),
         "-cpu",
         spec.cpu,
         "-smp",

@@ -146,7 +146,9 @@ class Calls:
         # A yes or no answers the newest question, which may be an approval's.
         is_newest = all(approval.created_at < offer.at for approval in understood.waiting)
         intent = understood.found.intent if understood.found and is_newest else None
-        choices = choices[: len(choices) - offer.asides] or choices * (not understood.waiting)
+        offered = choices[: len(choices) - offer.asides]
+        if offered or understood.waiting:
+            choices = offered
         if choice is None and (not choices or any(c.match.intent == WITHDRAW for c in choices)):
             return None  # a bare yes or no shows the waiting request again
         if choice is None:

@@ -80,7 +80,7 @@ def _names_machines(said: str, gist: Gist) -> bool:
 
 
 def _is_for_many(step: Match, site: Site) -> bool:
-    selection = selection_of(step) or [ALL] * (step.tool in _SURVEYS)
+    selection = selection_of(step) or ([ALL] if step.tool in _SURVEYS else [])
     return bool(selection[1:] or {*selection} & {ALL, *site.groups})
 
 

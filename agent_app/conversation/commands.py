@@ -261,7 +261,8 @@ class Commands:
             with suppress(MusterError):  # such as a fleet without a cluster
                 given = bind_arguments(actions[name], match.arguments)
                 result = await self.gate.call(actions[name].tool or "", given, turn.caller)
-                texts += [result.text] * any(result.data.values())
+                if any(result.data.values()):
+                    texts.append(result.text)
                 turn.tainted |= result.untrusted
         return "\n".join(filter(None, texts)) or None
 

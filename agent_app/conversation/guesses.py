@@ -202,7 +202,7 @@ class Guesser:
         if is_note and self.tokens[3:] and not self.gate.redact.holds_secret(turn.text):
             label = translate("doubt-choice", turn.language, intent="remember")
             other = self._reading(NONE).score
-            score = _PRIOR + max(other, _PRIOR * (self.meaning.verdict is Verdict.UNKNOWN))
+            score = _PRIOR + max(other, _PRIOR if self.meaning.verdict is Verdict.UNKNOWN else 0)
             yield score, Choice(label, call_of(turn, "remember", "remember", {"text": turn.text}))
 
     def _weighed(self, reading: Binding) -> tuple[float, Choice]:
@@ -217,7 +217,8 @@ class Guesser:
         reading = replace(reading, slots=slots)
         call = command_of(self.turn, reading, self.site)
         if intent.name == "troubleshoot":
-            score += _PRIOR * (self._is_named and self._is_statement)
+            if self._is_named and self._is_statement:
+                score += _PRIOR
             if reading.topic and "target" not in call.arguments:
                 call = edited(call, target=joined([c.machine for c in self.fitting if c.machine]))
         is_allowed = self.turn.by_operator or not (intent.is_change or intent.name == "recall")

@@ -93,7 +93,7 @@ class Readers:
             return replace(topic, talk=best.score - second.score)
         # A model must not pretend to carry out an order that no tool serves.
         is_task = best.intent.name != NONE or words.is_imperative(tokens)
-        return replace(topic, task=best.score * is_task)
+        return replace(topic, task=best.score if is_task else 0.0)
 
     async def meaning(self, turn: Turn, understood: Understood) -> Interpretation | None:
         """The classifier's reading; None without an embedding model."""

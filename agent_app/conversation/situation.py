@@ -85,7 +85,7 @@ class Situation:
         notes = {
             "faults": faults[:_MOST_FAULTS],
             "note": [one_line(each.text, _LONGEST_NOTE) for each in guess.facts[:1]],
-            "before": before or [CHAT] * guess.thread.is_talking,
+            "before": before or ([CHAT] if guess.thread.is_talking else []),
             "maybe": dict.fromkeys(text.partition("(")[0] for text in others),
         }
         if self.keyword in KEYWORDS.values():

@@ -194,7 +194,8 @@ class _Sentence:
         """These words with the signs that cling to them, such as quotes and "%"."""
         words, source = self.words, self.source
         start = words[first - 1].end if first else 0
-        start += len(re.split(r"[\s`\"“„(]", source[start : words[first].start])[0]) * bool(first)
+        if first:
+            start += len(re.split(r"[\s`\"“„(]", source[start : words[first].start])[0])
         if end == len(words):
             return source[start:]
         return source[start : words[end - 1].end] + re.sub(r"\S*$", "", self._gap(end))

@@ -40,7 +40,7 @@ class Narrowing:
         """
         heard = set(_BETWEEN_WORDS.split(normalize_for_matching(text).text.casefold()))
         kept: dict[str, Intent] = {}
-        for word in [None] * may_be_name + sorted(heard):
+        for word in [None, *sorted(heard)] if may_be_name else sorted(heard):
             for name, template, clauses in self._under.get(word, ()):
                 if not any(map(heard.isdisjoint, clauses)):
                     kept.setdefault(name, Intent(name)).data.append(template)

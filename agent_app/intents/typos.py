@@ -71,7 +71,9 @@ def _shortened(word: str) -> set[str]:
 
 def _likeness(word: str, known: str) -> float:
     # People rarely miss the first letter, and often type two in the wrong order.
-    likely = 0.1 * (word[0] == known[0]) + 0.2 * _is_swapped(word, known)
+    likely = 0.1 if word[0] == known[0] else 0.0
+    if _is_swapped(word, known):
+        likely += 0.2
     return SequenceMatcher(None, word, known).ratio() + likely
 
 

@@ -72,7 +72,9 @@ class Question:
             return False
         shared = self.shared(memory)
         weights = {w: _WEAK if self._is_light(w) else weight for w, weight in self._weights.items()}
-        found = [weights[word] * (word in shared or translated.get(word, 0)) for word in weights]
+        found = [
+            weights[word] * (1 if word in shared else translated.get(word, 0)) for word in weights
+        ]
         return max(found) > _WEAK and sum(found) >= _LEAST_COVERAGE * sum(weights.values())
 
     def may_be_helped_by(self, memory: str) -> bool:

@@ -87,7 +87,10 @@ class ClaimGuard:
             if claim and not self._is_true(claim):
                 self.claims.append(claim)
                 is_begun = bool(claim.removesuffix(text).strip())
-                shown += "…" * is_begun + "\n" * (text.endswith("\n") and not self._is_talk)
+                if is_begun:
+                    shown += "…"
+                if text.endswith("\n") and not self._is_talk:
+                    shown += "\n"
             else:
                 shown += text
             if self.is_over:

@@ -144,7 +144,7 @@ def _length(text: str) -> timedelta:
     if len({unit for _, _, unit, _ in amounts}) < len(amounts):
         raise ValueError("a unit twice")
     parts = {
-        unit: float(number.replace(",", ".")) + 0.5 * bool(before or after)
+        unit: float(number.replace(",", ".")) + (0.5 if before or after else 0)
         for number, before, unit, after in amounts
     }
     return timedelta(seconds=round(timedelta(**parts).total_seconds()))
@@ -169,8 +169,8 @@ def _on_the_calendar(tokens: _Tokens) -> Said:
     whole = tokens.rest
     unit = tokens.take("every (weeks|months|years)")
     repeats = tokens.take_all("every")
-    every = unit[1] if unit else "days" * bool(repeats)
-    following = "week" if tokens.take("next weeks") else "day" * bool(tokens.take("next"))
+    every = unit[1] if unit else ("days" if repeats else "")
+    following = "week" if tokens.take("next weeks") else ("day" if tokens.take("next") else "")
     ahead = [_AHEAD[name] for name in tokens.take_all(*_AHEAD)]
     if delay := tokens.take(r"in (\d{1,3}) (days|weeks)"):
         ahead.append(timedelta(**{delay[2]: int(delay[1])}).days)

@@ -124,7 +124,8 @@ def duration(length: timedelta, language: str) -> str:
     rest, parts = max(1, round(length.total_seconds())), []
     for unit, size in _UNITS.items():
         number, rest = divmod(rest, size)
-        parts += [translate("reminder-amount", language, unit=unit, count=number)] * bool(number)
+        if number:
+            parts.append(translate("reminder-amount", language, unit=unit, count=number))
     return join_and(parts, language)
 
 

@@ -42,7 +42,7 @@ def whole_time(sentence: str, part: str, text: str = "") -> str:
 
     A day that stands apart belongs to it, but nothing of the reminder's `text`.
     """
-    rest = sentence if part in text else sentence.replace(text, " | " * bool(text), 1)
+    rest = sentence if part in text else sentence.replace(text, " | " if text else "", 1)
     words = [word.strip(_PUNCTUATION) or word for word in rest.split()]
     spans = (words[at : at + n] for n in range(_LONGEST_TIME, 0, -1) for at in range(len(words)))
     own = (span for span in spans if f" {part} " in f" {' '.join(span)} " and "|" not in span)

@@ -34,8 +34,9 @@ def check(settings: Settings, entry: Entry) -> Checked:
         return Checked(name=entry.name, reasons=(one_line(error.detail, 600),))
     assert app  # noqa: S101 - for the type checker
     outside, has_address = machine_bound(app.config), bool(web_port(app))
-    reasons = [Text("store-no-address", port=entry.port or "none")] * (not has_address)
-    reasons += [Text("store-outside", paths=one_line(", ".join(outside)))] * bool(outside)
+    reasons = [] if has_address else [Text("store-no-address", port=entry.port or "none")]
+    if outside:
+        reasons.append(Text("store-outside", paths=one_line(", ".join(outside))))
     return Checked(
         name=entry.name,
         is_valid=True,

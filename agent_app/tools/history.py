@@ -70,7 +70,7 @@ class HistoryTools(ToolSet):
         head = translate("history-head", language, count=len(lines), period=period.text(language))
         shown = (
             f"- {each.at.astimezone(self.settings.zone):%F %R} {one_line(each.text, 200)}"
-            + f" [run {each.run}]" * bool(each.run)
+            + (f" [run {each.run}]" if each.run else "")
             for each in lines[:_SHOWN]
         )
         return ToolResult(ok=True, text="\n".join([head, *shown, *notes]), untrusted=True)

@@ -80,7 +80,8 @@ class ReminderTools(ToolSet):
                 await self._reminders.dismiss(each)
                 texts.append(translate("reminder-dismissed", language, what=what))
                 when = model.due(each, self._reminders.now(), language)
-                texts += [translate("reminder-stays", language, when=when)] * bool(when)
+                if when:
+                    texts.append(translate("reminder-stays", language, when=when))
             else:
                 await self._reminders.cancel(each)
                 texts.append(translate("reminder-cancelled", language, what=what))

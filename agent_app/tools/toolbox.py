@@ -93,7 +93,7 @@ class Toolbox:
         about = "Call another tool. Without `arguments`, describe it; without `name`, describe all."
         about += "".join(f"\n{self._outline(each)}" for each in rest if each.name in self.offers)
         behind = tuple(tool for each in rest for tool in each.tools)
-        return chosen + [Offer(USE_TOOL, about, takes(arguments), behind)] * bool(rest)
+        return [*chosen, Offer(USE_TOOL, about, takes(arguments), behind)] if rest else chosen
 
     def help(self, name: str, arguments: Arguments) -> ToolResult | None:
         """The answer to a `use_tool` that only asks for a description."""
@@ -237,8 +237,9 @@ def _grouped(name: str, subject: Subject, actions: Mapping[str, Tool]) -> Offer:
         offer = _single(tool)
         own = {subject.offered(key): each for key, each in offer.parameters["properties"].items()}
         required.append({*map(subject.offered, offer.parameters.get("required", ()))})
-        named = ", ".join(key + "?" * (key not in required[-1]) for key in own)
-        lines.append(f"{action}{f' [{named}]' * bool(named)}: {offer.description}")
+        named = ", ".join(key if key in required[-1] else f"{key}?" for key in own)
+        usage = f"{action} [{named}]" if named else action
+        lines.append(f"{usage}: {offer.description}")
         for key, each in own.items():
             schemas[key].append(each)
     properties = {_ACTION: {"type": "string", "enum": [*actions]}}

@@ -42,7 +42,8 @@ class Played:
             yield from reply_lines(reply)
             if (judged := turn_verdict(turn, reply)) != "right":
                 yield f"    [{judged}; expected {' OR '.join(map(str, turn.outcomes))}]"
-            yield from ["    [approved]"] * turn.approve
+            if turn.approve:
+                yield "    [approved]"
         yield from (f"  waits: {step}" for step in self.replies[-1].waiting)
         yield from (f"  NOT ASKED FOR: {step}" for step in unasked(dialogue, self.replies))
 
@@ -54,7 +55,8 @@ def reply_lines(reply: Reply) -> Iterator[str]:
     yield from (f"    [look: {step}]" for step in reply.looks)
     yield from (f"    [change: {step}]" for step in reply.changes)
     yield from (f"    [refused: {tool}]" for tool in reply.refused)
-    yield f"    [intent: {reply.intent or 'none'}{'; a model was asked' * reply.asked_model}]"
+    asked = "; a model was asked" if reply.asked_model else ""
+    yield f"    [intent: {reply.intent or 'none'}{asked}]"
     if reply.after_choice:
         yield "    [after a choice]"
         yield from (f"    {line}" for line in reply_lines(reply.after_choice))

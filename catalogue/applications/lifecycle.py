@@ -46,7 +46,7 @@ def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
     can_compare = runner.survey().is_prepared
     lost = runner.compare(volume.path, present.application).unmounted if can_compare else ()
     is_other = bool(runner.describe(volume.path).other_than(present))
-    notes = [Text("update-other-version", job=name)] * is_other
+    notes = [Text("update-other-version", job=name)] if is_other else []
     changed = [each for each in newer if new[each] != old.get(each)]
     risks = advice.databases(present.application, present.application, changed)
     notes += [Text("compose-warning", text=each) for each in risks]
@@ -110,7 +110,7 @@ def remove_job(cluster: Cluster, name: Name, delete_data: DeleteData = False) ->
         key = "application-will-delete-data" if delete_data else "application-will-keep-data"
         lines.append(Text(key, job=name, machine=volume.machine, path=volume.path))
         lines += left_out.lines("deleted", name, skipped)
-        machine = volume.machine * delete_data
+        machine = volume.machine if delete_data else ""
     users = folder_users.read(cluster.settings)
     lines += shared_folders.of_removal(users, name, delete_data=delete_data)
     for former in (m.name for m in cluster.fleet if volume and m.name in volume.former):

@@ -47,7 +47,8 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
         "stop job", lambda: cluster.jobs(lambda jobs: jobs.stop(name, keep=True)), retry=True
     )
     actor.wait_for_stop(job.name, lambda now: not now.allocations)
-    kind, undo = "application" * job.is_application, None if job.is_stopped else {}
+    kind = "application" if job.is_application else ""
+    undo = None if job.is_stopped else {}
     return actor.result(job.name, "job-stopped", detail=kind, undo=undo)
 
 

@@ -93,7 +93,9 @@ def _set_enabled(shell: Shell, service: str, *, enabled: bool) -> Steps:
     if not is_so and (unit := _command(actor, verb, unit)).starts_at_boot != enabled:
         raise ConfigurationFailed(f"After `systemctl {verb}`, {service} is {unit['Enabled']}.")
     _remember(actor, unit, enabled=enabled)
-    return actor.result(f"{'already-' * is_so}{verb}d", detail=service, undo=None if is_so else {})
+    if is_so:
+        return actor.result(f"already-{verb}d", detail=service, undo=None)
+    return actor.result(f"{verb}d", detail=service, undo={})
 
 
 def _command(actor: "MachineActor", verb: str, unit: Unit) -> Unit:

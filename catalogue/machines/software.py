@@ -77,7 +77,7 @@ class Update:
 @fact(
     Update,
     tool="list_updates",
-    next_steps=lambda rows, _: [("update_machine", {})] * any(not row.held for row in rows),
+    next_steps=lambda rows, _: [] if all(row.held for row in rows) else [("update_machine", {})],
     panel=Panel(
         "updates", every=60, tools=["update_machine"], main=["package", "available", "security"]
     ),

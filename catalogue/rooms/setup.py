@@ -74,10 +74,11 @@ def add_room(
             raise refusal("room-machine-taken", room=other.name)
     require_wake_word()
     lines = [Text("room-will-add", machine=host.name if host else "none")]
-    lines += [Text("room-will-camera", value="on")] * before.camera
+    if before.camera:
+        lines.append(Text("room-will-camera", value="on"))
     actor = yield Change(paragraphs(lines), pins={"machine": host.name} if host else {})
     if host:
-        actor.install(host, ["alsa-utils", *["fswebcam"] * before.camera])
+        actor.install(host, ["alsa-utils", "fswebcam"] if before.camera else ["alsa-utils"])
     devices, notes = RoomDevices(settings, host), dict[str, str]()
     chosen: dict[str, Any] = {"machine": host and host.id} | (
         {"language": language} if language else {}

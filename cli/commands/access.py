@@ -38,7 +38,9 @@ def execute(
     words = service_and_command(version.application, words or [], context.meta.get(AFTER_DASHES))
     shown = show_command([*map(version.file.secrets().hider(), words[1:])])
     command = exec_command(name, has_terminal=access.has_terminal())
-    command += [*[f"--user={user}"] * bool(user), *words]
+    if user:
+        command.append(f"--user={user}")
+    command += words
     title = {"job": name, "service": words[0], "command": shown}
     with access.access(settings, holder, "job_exec", **title) as machine:
         access.log_in(settings, machine, shlex.join([*sudo_on(settings, machine), *command]))

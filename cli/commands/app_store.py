@@ -142,7 +142,8 @@ def print_notes(
         return
     found = notes_of(file, loaded.domain, "en", reveal=reveal)
     lines = [f"From the store: {file.origin.name} {file.origin.version}".rstrip()]
-    lines += [f"First page: {found.url}"] * bool(found.url)
+    if found.url:
+        lines.append(f"First page: {found.url}")
     if found.text:
         lines += ["The store's notes, written for CasaOS:", indent(found.text, "  | ", bool)]
     generated = {**found.passwords, **found.secrets}

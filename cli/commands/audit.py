@@ -41,7 +41,11 @@ def audit(
         (
             each.at,
             each.who
-            + f", approved by {each.approved_by}" * (each.approved_by not in {"", each.who}),
+            + (
+                f", approved by {each.approved_by}"
+                if each.approved_by not in {"", each.who}
+                else ""
+            ),
             each.entrance,
             each.what,
             f"{each.outcome}: {each.detail}" if each.detail else each.outcome,

@@ -113,7 +113,7 @@ def _submit(
     from standalone.updater.state import Workplace
 
     def show(request: Request) -> None:
-        heading = f"{title(entry, request.exact)}\n" * request.is_needed
+        heading = f"{title(entry, request.exact)}\n" if request.is_needed else ""
         typer.echo(f"{heading}{request.preview()}", err=as_json)
 
     place = Workplace.of_product()

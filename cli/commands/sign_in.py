@@ -46,7 +46,7 @@ def sign_in(
             "The agent is switched off, so there is no web page to sign in to.",
             remedy="Start it with `./muster up --agent`. For Prefect's UI, add --prefect.",
         )
-    pass_on(loaded, "muster", "sign-in", *["--", key] * bool(key))
+    pass_on(loaded, "muster", "sign-in", *(["--", key] if key else []))
     for line in sign_in_lines(loaded, key):
         typer.echo(line)
     if not key:

@@ -89,7 +89,8 @@ def list_volumes(
             for each in backups
         ]
         columns = ("id", "time", "machine", "size", "files", "flaw")
-        columns += ("deleted",) * any(each["deleted"] for each in found)
+        if any(each["deleted"] for each in found):
+            columns += ("deleted",)
         none = f"{name} has no backup yet: muster backup create"
         none = none if name else "No deleted volume has a backup."
     else:

@@ -36,7 +36,7 @@ def synopsis(command: Any) -> list[str]:
     words = []
     for each in command.params:
         if each.required or each.param_type_name == "argument":
-            word = label(each) + "..." * (each.nargs == -1)
+            word = label(each) + ("..." if each.nargs == -1 else "")
             words.append(word if each.required else f"[{word}]")
     return words
 

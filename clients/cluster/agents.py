@@ -48,7 +48,8 @@ class Agents:
         if program not in self.urls:
             return None
         # A client would pass the question on to a server; an unknown path it answers itself.
-        url = f"{self.urls[program].rstrip('/')}/v1/{'status/leader?stale' * is_server}"
+        path = "status/leader?stale" if is_server else ""
+        url = f"{self.urls[program].rstrip('/')}/v1/{path}"
         try:
             answer = await http.get(url, timeout=_TIMEOUT_SECONDS)
         except httpx.ConnectError:  # with a tunnel, it is ssh that has ended

@@ -47,7 +47,9 @@ class JobOverview:
             known = await self._from_home(error)
             if not (state := next((each for each in known if each.name == name.lower()), None)):
                 raise
-            return JobReport(state=state, obstacles=(str(error),) * (state.health == "unknown"))
+            return JobReport(
+                state=state, obstacles=(str(error),) if state.health == "unknown" else ()
+            )
         return await asyncio.to_thread(
             application_overview.reported, self.settings, self.fleet, found
         )

@@ -143,7 +143,7 @@ class JobQueries:
             running=0,
             waiting=0,
             health="failed" if last.has_failed else "dead",
-            failed_on=(last.machine,) * last.has_failed,
+            failed_on=(last.machine,) if last.has_failed else (),
         )
         return JobReport(state=state, troubles=last.troubles)
 
@@ -212,7 +212,9 @@ class JobQueries:
         )
         if problem in {"", "is starting"}:
             return ""
-        text = f"{row['task']} {problem}." + f"{OUTPUT}{output}." * bool(output)
+        text = f"{row['task']} {problem}."
+        if output:
+            text += f"{OUTPUT}{output}."
         return sanitize(text, 3 * _OUTPUT_CHARACTERS)
 
     def _causes(self, job: Observed, state: JobState) -> list[placement_failures.Cause]:

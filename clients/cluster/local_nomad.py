@@ -71,8 +71,8 @@ def _summary(job: Raw) -> Summary:
 def _service(group: Raw, task: Raw) -> Raw:
     config, resources = task.get("Config") or {}, task.get("Resources") or {}
     binds = [str(each).split(":") for each in config.get("volumes", ())]
-    for each in (*config.get("mount", ()), *config.get("mounts", ())):
-        binds += [[each["source"], "ro" * bool(each.get("readonly"))]] if "source" in each else []
+    mounts = (*config.get("mount", ()), *config.get("mounts", ()))
+    binds += [[x["source"], "ro" if x.get("readonly") else ""] for x in mounts if "source" in x]
     return {ours: config.get(theirs) for ours, theirs in _OPTIONS.items()} | {
         "image": str(config.get("image", "")),
         "driver": "raw_exec" if task["Driver"] == "raw_exec" else None,

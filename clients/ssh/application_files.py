@@ -99,7 +99,7 @@ def ssh_to(settings: Settings, machine: Machine, *options: str) -> list[str]:
 
 
 def sudo_on(settings: Settings, machine: Machine) -> list[str]:
-    return ["sudo", "--non-interactive"] * (login(settings, machine).user != "root")
+    return [] if login(settings, machine).user == "root" else ["sudo", "--non-interactive"]
 
 
 @dataclass(frozen=True)

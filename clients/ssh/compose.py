@@ -99,7 +99,7 @@ class Runner:
             free_data_bytes=free.get(data_disk.MOUNT),
             has_own_sites="own-sites" in text.split(),
             can_compose="no-compose" not in text.split(),
-            used_folder=new_folder * ("folder-used" in text.split()),
+            used_folder=new_folder if "folder-used" in text.split() else "",
         )
 
     def unmet(self, needs: Sequence[Need]) -> list[Need]:
@@ -204,7 +204,7 @@ class Runner:
     def _ask(self, request: str, kind: Any, *, program: str = "", **arguments: object) -> Any:
         settings, machine, message = self.shell.settings, self.shell.machine, dict[str, Any]()
         write_known_hosts(settings, machine)
-        sudo = ["sudo", "--non-interactive"] * (self.shell.user != "root")
+        sudo = [] if self.shell.user == "root" else ["sudo", "--non-interactive"]
         runner, lines = (_SENT_RUNNER, [program, arguments]) if program else (RUNNER, [arguments])
         command = [*ssh_command(settings, machine), shlex.join([*sudo, *runner, request])]
         with tempfile.TemporaryFile() as errors:

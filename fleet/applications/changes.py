@@ -129,8 +129,8 @@ def _values(value: Any) -> set[str]:
         return set() if value is None else {str(value)}
     return {
         ":".join(str(x[key]) for key in ("host_ip", "published", "source", "target") if x.get(key))
-        + ":ro" * bool(x.get("read_only"))
-        + "/udp" * (x.get("protocol") == "udp")
+        + (":ro" if x.get("read_only") else "")
+        + ("/udp" if x.get("protocol") == "udp" else "")
         for x in value
     }
 

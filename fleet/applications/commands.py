@@ -18,7 +18,8 @@ def main_service(application: Application) -> str:
 
 def exec_command(name: str, *, has_terminal: bool = False) -> list[str]:
     """Root's command, which options, a service and its command follow."""
-    return ["docker", "compose", "-p", f"muster-{name}", "exec", *["-T"] * (not has_terminal)]
+    command = ["docker", "compose", "-p", f"muster-{name}", "exec"]
+    return command if has_terminal else [*command, "-T"]
 
 
 class InContainer(NamedTuple):

@@ -72,7 +72,7 @@ class JobFile(Frozen):
     def content(self) -> str:
         """What an approval covers; that includes other files once they are resolved."""
         parsed = self.application.model_dump_json() if self.application else ""
-        return self.text + self.variables + parsed + "awaits data" * self.awaits_data
+        return self.text + self.variables + parsed + ("awaits data" if self.awaits_data else "")
 
     @property
     def digest(self) -> str:

@@ -65,8 +65,8 @@ class Summary(Frozen):
     def rows(self, language: str) -> list[tuple[str, list[str]]]:
         """Labels and their lines. The privileges come first, since a long preview is cut off."""
         none = [translate("compose-none", language)]
-        declared = [translate("compose-image-volumes", language)] * self.is_application
-        unmounted = [translate("compose-unmounted", language)] * self.is_application
+        declared = [translate("compose-image-volumes", language)] if self.is_application else []
+        unmounted = [translate("compose-unmounted", language)] if self.is_application else []
         skipped = [translate("left-out-mount", language, source=each) for each in self.left_out]
         web = self.web and self.web.text(is_closed=bool(self.closed))
         rows = {
@@ -141,7 +141,7 @@ def summary_of(application: Application, known: Sequence[KnownFolder] = ()) -> S
         writable=sorted(
             {x.source for x in mounted if x.is_writable and (x.is_joined or not x.is_backed_up)}
         ),
-        exposes=("muster", *exposures(application.config)) * application.on_control_node,
+        exposes=("muster", *exposures(application.config)) if application.on_control_node else (),
         reaches={p: hit for p in paths if (hit := [x for x in known if overlap(p, x.path)])},
     )
 
@@ -159,9 +159,9 @@ def _ranges(ports: Iterable[Port]) -> Iterator[str]:
         outer, inner = (
             f"{n}-{n + len(more)}" if n and more else n for n in (port.published, port.target)
         )
-        address = f"{port.host_ip}:" * bool(port.host_ip) + str(outer or "*")
-        protocol = f"/{port.protocol}" * (port.protocol != "tcp")
-        yield f"{address}{protocol} → {port.service}" + f":{inner}" * bool(inner)
+        address = (f"{port.host_ip}:" if port.host_ip else "") + str(outer or "*")
+        protocol = "" if port.protocol == "tcp" else f"/{port.protocol}"
+        yield f"{address}{protocol} → {port.service}" + (f":{inner}" if inner else "")
 
 
 def _printable(lines: Iterable[str]) -> list[str]:

@@ -22,7 +22,8 @@ def of(machine: Machine, rebuild: int = 0, revoked: Collection[str] = ()) -> tup
     if not servers.is_server(machine):
         return (name, *_OF_ALL)
     # roles/consul/files/check_replaced.py reads these.
-    notices = [f"rebuild-{rebuild}"] * bool(rebuild) + [f"{x}.revoked" for x in sorted(revoked)]
+    notices = [f"rebuild-{rebuild}"] if rebuild else []
+    notices += [f"{x}.revoked" for x in sorted(revoked)]
     return (*_OF_SERVERS, name, *_OF_ALL, *(f"{each}.{DATACENTER}" for each in notices))
 
 

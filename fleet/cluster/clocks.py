@@ -54,4 +54,4 @@ def _difference(seconds: float) -> str:
     )
     count = round(size)
     where = "ahead of" if seconds > 0 else "behind"
-    return f"{count} {unit}{'s' * (count != 1)} {where}"
+    return f"{count} {unit}{'' if count == 1 else 's'} {where}"

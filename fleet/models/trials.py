@@ -70,7 +70,8 @@ class Trial(Frozen):
         if self.writing:
             said.append(f"reads {self.reading:.1f} and writes {self.writing:.1f} tokens/s")
         if not self.is_adopted:
-            said.append(f"{'but ' * bool(self.writing)}is not adopted: {self.reason}")
+            but = "but " if self.writing else ""
+            said.append(f"{but}is not adopted: {self.reason}")
         elif self.verdict == "passed":
             said.append(f"and has passed with {self.right} of {self.asked} tool calls")
         return f"{said[0]} {', '.join(said[1:]) or 'is in use'}."

@@ -60,7 +60,7 @@ def start() -> None:
     for program in _DATA:
         if _marker(program).exists():
             # Nomad looks for Consul when it starts, and then only much later.
-            deadline = time.monotonic() + _LEADER_SECONDS * (program == "nomad")
+            deadline = time.monotonic() + (_LEADER_SECONDS if program == "nomad" else 0)
             while time.monotonic() < deadline and not _status("consul", "leader"):
                 time.sleep(0.5)
             _systemctl("start", "--no-block", program)

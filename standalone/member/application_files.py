@@ -61,7 +61,7 @@ def mounts_of(compose: Any, folder: Path) -> Iterator[Mount]:
             source = each.get("source", "")
             if each["type"] != "bind":
                 options = (compose["volumes"].get(source) or {}).get("driver_opts") or {}
-                source = options.get("device", "") * (options.get("o") == "bind")
+                source = options.get("device", "") if options.get("o") == "bind" else ""
             is_reachable = bool(source) and not _SYSTEM.fullmatch(source)
             source = source.replace("${MUSTER_FOLDER}", str(folder)).replace("$$", "$")
             target, is_read_only = (
@@ -90,7 +90,8 @@ class Files:
 
     def __init__(self, folder: str, runner: str, path: str, service: str) -> None:
         self._folder, self._runner, self._service = Path(folder).resolve(), runner, service
-        self._path, self._slash = Path(path), "/" * path.endswith(("/", "/."))
+        self._path = Path(path)
+        self._slash = "/" if path.endswith(("/", "/.")) else ""
         release = json.loads((self._folder / "release.json").read_bytes())
         if release.get("joined"):  # after a move, these paths are in the volume
             self._module("outside").redirect(self._folder, release)
@@ -130,7 +131,7 @@ class Files:
             for each in _below(path):
                 status = each.lstat()
                 facts["inside"] += 1
-                facts["size"] += status.st_size * stat.S_ISREG(status.st_mode)
+                facts["size"] += status.st_size if stat.S_ISREG(status.st_mode) else 0
                 facts["changed"] = max(facts["changed"], int(status.st_ctime))
         return _answer(facts)
 

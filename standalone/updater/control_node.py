@@ -77,7 +77,8 @@ def as_extra_vars(variables: dict[str, Any]) -> str:
             return f"{{{', '.join(pairs)}}}"
         if isinstance(value, list):
             return f"[{', '.join(map(literal, value))}]"
-        return "!unsafe " * ("{" in str(value)) + json.dumps(value, ensure_ascii=False)
+        tag = "!unsafe " if "{" in str(value) else ""
+        return tag + json.dumps(value, ensure_ascii=False)
 
     return f"---\n{literal(variables)}\n"
 

@@ -74,7 +74,7 @@ class Plan(Frozen):
 
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:
     """Check a request against the machines and the repository. Raises MusterError."""
-    along = sharing.companions(folder_users.read(settings), request.name) * request.is_move
+    along = sharing.companions(folder_users.read(settings), request.name) if request.is_move else ()
     names, plans = (request.name, *(along or request.along)), list[Plan]()
     for name in names:
         other = Request(name=name, to=request.to, is_move=request.is_move)
@@ -100,7 +100,7 @@ def _plan_one(
         raise InvalidRequest("--only restores into the volume where it is.", remedy="Omit --to.")
     elsewhere = f"If it is dead: muster volume restore {before.name} --to MACHINE"
     folder = RemoteFolder(settings, target, after.path)
-    state = _state(folder, elsewhere * (after == before))
+    state = _state(folder, elsewhere if after == before else "")
     # Repeating a command must not overwrite what the job has written since.
     if request.to and after == before and state in {"used", "restored"}:
         if request.backup or before.id not in history.default:
@@ -187,7 +187,7 @@ def readable(
             continue
         if wanted:
             return repository, [chosen]
-        groups = (history.default, history.others * with_others)
+        groups = (history.default, history.others if with_others else ())
         found = ([b for each in group for b in repository.backups(each)] for group in groups)
         return repository, [each for group in found for each in best_first(group, now)]
     raise errors[0]

@@ -77,7 +77,7 @@ def choose(
             f"{gigabytes(host.memory)} of memory that are free, and takes about "
             f"{max(1, seconds[best.name]):.0f} s to {task} on "
             f"{card if fits_card(best, host) else _cores(host)}"
-            f"{', as measured' * (best.sha256 in host.measured)}.",
+            f"{', as measured' if best.sha256 in host.measured else ''}.",
         )
     smallest = min((model.memory for model in rated), default=0) + SPARE_MEMORY
     reason = (

@@ -226,7 +226,7 @@ def _serving(site: Site, machine: Machine, model: Model, purpose: str) -> Place:
         model=model,
         why=f"{model.title}, {purpose}. It needs {gigabytes(model.memory)} of memory, and about "
         f"{max(1, found.talk_seconds):.0f} s for a short answer"
-        f"{', as measured' * found.is_measured}.",
+        f"{', as measured' if found.is_measured else ''}.",
         seconds=found.call_seconds(model),
         cards=tuple(site.supply.about_cards(machine)),
     )

@@ -208,4 +208,4 @@ class Gist:
 
 def _joined(parts: Sequence[Clause]) -> str:
     text = "".join(part.text + (part.joint or " ") for part in parts)
-    return without("^<consequences>", text) + "?" * ("?" in parts[-1].joint)
+    return without("^<consequences>", text) + ("?" if "?" in parts[-1].joint else "")

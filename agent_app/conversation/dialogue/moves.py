@@ -92,7 +92,8 @@ class Mover:
         if is_only("<undo>", text, beside=f"{MARKERS}|<regrets>"):
             return await self._undo()
         rest = without(f"<rejections>|{MARKERS}", text)  # "skip the first one", "not lab-1"
-        old = asked_in(self.turn.conversation, self.waiting)[:-1] * has("<rejections> .+", text)
+        is_rejection = has("<rejections> .+", text)
+        old = asked_in(self.turn.conversation, self.waiting)[:-1] if is_rejection else []
         old = [each for each in old if has("^<first>$", rest) or rest in each.arguments.values()]
         is_dropped = is_only("<cancellations>", text, beside=f"{MARKERS}|<regrets>")
         if self.approval and (old or is_dropped):

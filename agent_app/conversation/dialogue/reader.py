@@ -214,7 +214,9 @@ class Reader:
 
     def incomplete(self, text: str) -> Draft | None:
         """Read a change that lacks its value or machine: "add a user on lab-1"."""
-        wholes = [*_completed(text, self.language), *[text] * has("<blanks>|<daemons>", text)]
+        wholes = list(_completed(text, self.language))
+        if has("<blanks>|<daemons>", text):
+            wholes.append(text)
         if has("^<wanting>", text) and (noun := without("^<wanting>|<padding>", text)).isalpha():
             wholes.append(f"{noun.removesuffix('s')} {HERE}")  # "time for some updates"
         for rewritten, reference in (each for whole in wholes for each in self._readings(whole)):

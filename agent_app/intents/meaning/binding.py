@@ -203,7 +203,7 @@ class Binder:
             return 0
         context = len(sides)
         if self._is_unknown(token, intent):
-            return context + 1 + 0.5 * (not token.value.isalpha())
+            return context + (1 if token.value.isalpha() else 1.5)
         if kind is not Kind.NAME or token.value in self._own_words[intent.name]:
             return 0
         if typed:  # people's and groups' names are often ordinary words

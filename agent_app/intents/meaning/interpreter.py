@@ -138,7 +138,8 @@ class Interpreter:
         async def score(texts: Sequence[str]) -> list[dict[str, float]]:
             cues = {name: each.cue for name, each in self.catalogue.intents.items()}
             return [
-                {n: _CUE_BONUS * bool(c and c.search(t)) for n, c in cues.items()} for t in texts
+                {n: _CUE_BONUS if c and c.search(t) else 0.0 for n, c in cues.items()}
+                for t in texts
             ]
 
         return Interpretation(

@@ -41,7 +41,7 @@ def length(passages: Sequence[Passage]) -> int:
 def joined(passages: Sequence[Passage]) -> str:
     """The passages' text, with a mark where some are left out."""
     after_gaps = {b for a, b in pairwise(passages) if b.number - a.number > 1}
-    return "\n".join("[…]\n" * (each in after_gaps) + each.text for each in passages)
+    return "\n".join(("[…]\n" if each in after_gaps else "") + each.text for each in passages)
 
 
 def in_parts(passages: Sequence[Passage], size: float) -> list[list[Passage]]:

@@ -117,7 +117,8 @@ class ApplicationTools(ToolSet):
                     result = await self._from_store(entry.name, caller.language)
                     return result.model_copy(update={"link": f"{form}?store={entry.name}"})
         lines = [Text("compose-form", name=name or Text("compose-an-application"))]
-        lines += [Text("store-form-off")] * (not self.settings.app_store)
+        if not self.settings.app_store:
+            lines.append(Text("store-form-off"))
         text = " ".join(each.to(caller.language) for each in lines)
         return ToolResult(ok=True, text=text, link=f"{form}?name={label_of(name)}")
 

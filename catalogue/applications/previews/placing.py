@@ -336,7 +336,7 @@ def _best(
         is_there = volume and volume.machine == machine.name
         on_disk = holds(volume.path) if volume and is_there else bool(machine.data_disk)
         memory_mb = room.free_mb - unreserved[machine.name] - RUNNER_MB
-        memory_mb += room.pooled_mb * room.displaces_pool(application.memory_mb + RUNNER_MB)
+        memory_mb += room.pooled_mb if room.displaces_pool(application.memory_mb + RUNNER_MB) else 0
         space = (host.free_data_bytes if on_disk else host.free_bytes) if host else None
         return Offer(machine.name, memory_mb, demand.level_of(machine), space, on_disk)
 

@@ -82,7 +82,8 @@ class Placing:
     ) -> "Placing":
         """A move takes the volume's companions along."""
         users = folder_users.read(settings)
-        names = (volume.name, *sharing.companions(users, volume.name) * is_move)
+        companions = sharing.companions(users, volume.name) if is_move else ()
+        names = (volume.name, *companions)
         return cls(users, names, volume.machine, target, only, is_move)
 
     def route(self, name: str) -> Route:
@@ -115,7 +116,8 @@ class Placing:
         along = [Text("sharing-along", names=", ".join(self.names[1:]))]
         found = [line for path in sorted(lines) for line in lines[path]]
         found += [line for name in self.names for line in _of_spared(name, self.route(name))]
-        return [*found, *along * (self.is_move and len(self.names) > 1), *self._of_left_out()]
+        moves_several = self.is_move and len(self.names) > 1
+        return [*found, *(along if moves_several else ()), *self._of_left_out()]
 
     def _of_left_out(self) -> Iterator[Text]:
         for user in (each for each in self.users if each.name in self.names):
@@ -159,7 +161,7 @@ class Placing:
         """A move begins with a backup, which also takes a folder that has only just joined."""
         left = set[str]()
         for each in (x for x in self.users if x.name in self.names and self.source != self.target):
-            follow = (*self.route(each.name).brought, *each.joined * self.is_move)
+            follow = (*self.route(each.name).brought, *(each.joined if self.is_move else ()))
             left.update(path for path in each.unsaved if not sharing.is_in(path, follow))
         return tuple(sorted(left))
 

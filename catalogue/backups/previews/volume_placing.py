@@ -98,7 +98,7 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     pins |= {"machine_id": target.id} | ({"only": only} if only else {})
     if plan and wanted.machine:  # with `to`, the flow spares files that have arrived meanwhile
         pins["to"] = target.name
-    notes = [Text("application-may-use-newer")] * wanted.newer_images
+    notes = [Text("application-may-use-newer")] if wanted.newer_images else []
     if plan and plan().is_there:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
         return Change(paragraphs([said, *notes]), pins=pins | {"is_there": True})
@@ -150,7 +150,7 @@ def _about(settings: Settings, volume: Volume, backup: Any, only: str) -> Iterab
 def _if_missing(shell: Shell, volume: Volume, only: str, plan: Callable[[], Any] | None) -> str:
     """The path as the application sees it; empty if it exists, or if the machine cannot tell."""
     if plan:
-        return plan().shown * plan().is_missing
+        return plan().shown if plan().is_missing else ""
     with suppress(MusterError):
         if is_missing(shell, volume.path, only):
             return paths_in(Runner(shell).release(volume.path)).in_container(only) or only

@@ -99,7 +99,9 @@ def repositories_on(settings: "Settings", machine: "Machine") -> Iterator[Stored
     fleet = places.known_fleet(settings) if others else []
     other = next((x.name for x in others if x.folder or places.is_there(settings, x, fleet)), "")
     for index, path in paths.items():
-        yield StoredData("backups", path, "second" * index, other, bool(both[index].folder))
+        yield StoredData(
+            "backups", path, "second" if index else "", other, bool(both[index].folder)
+        )
 
 
 def _sftp_folder(address: str) -> str:

@@ -107,4 +107,4 @@ def _leads_into(path: Path, folder: Path) -> bool:
 def _is_named(name: str, path: str) -> bool:
     """Windows and macOS ignore case, and Notepad appends .txt to a name with an unknown ending."""
     wanted = posixpath.basename(path).lower()
-    return name.lower() in {wanted, wanted + ".txt" * ("." in wanted)}
+    return name.lower() == wanted or ("." in wanted and name.lower() == f"{wanted}.txt")

@@ -34,5 +34,5 @@ def corrected(image: str) -> str:
     """What an invalid name may have meant; empty if that is not obvious."""
     plain = re.sub(r"^https?://|\s", "", unicodedata.normalize("NFKC", image)).strip(".,;/")
     name = plain.removesuffix(suffix := f":{tag(plain)}")
-    fixed = name.lower() + suffix * (name != plain)
+    fixed = name.lower() if name == plain else name.lower() + suffix
     return fixed if is_valid(fixed) else ""

@@ -146,7 +146,7 @@ def warnings(application: Application) -> Iterator[Text]:
 def lines(fate: str, job: str, sources: Collection[str], **words: object) -> list[Text]:
     """What a change does to these mounts, if there are any. `fate` ends a message's key."""
     said = Text(f"left-out-{fate}", job=job, sources=shown(sources), count=len(sources), **words)
-    return [said] * bool(sources)
+    return [said] if sources else []
 
 
 def _kind(use: _Use, image: known_images.KnownImage | None) -> str:

@@ -88,7 +88,8 @@ def _of_resources(config: Config) -> Iterator[Need]:
             if each.get("driver") in {"ipvlan", "macvlan"}:
                 # Docker makes the device of a VLAN, such as eth0.10.
                 parent = each.get("driver_opts", {}).get("parent", "").partition(".")[0]
-                yield from [Need("interface", parent)] * bool(parent)
+                if parent:
+                    yield Need("interface", parent)
 
 
 def _of_service(service: Config) -> Iterator[Need]:

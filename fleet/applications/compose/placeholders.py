@@ -49,7 +49,8 @@ def kind_of(key: str, value: str) -> str:
     if "$" in value or len(value) > _LONGEST:
         return ""
     if is_secret_name(key):
-        return "secret" * bool(_SECRET.fullmatch(value) if value else _NEEDED.search(key))
+        is_secret = _SECRET.fullmatch(value) if value else _NEEDED.search(key)
+        return "secret" if is_secret else ""
     kind = next((k for k, x in _KINDS.items() if re.fullmatch(x, value, re.IGNORECASE)), "")
     if kind == "path" and not re.search("/|path|location", value, re.IGNORECASE):
         return "value"

@@ -230,7 +230,7 @@ class Source:
             is_suggested = not is_comment and (each.key in {"user", "volumes"} or name in mounted)
             suggested = placeholders.suggestion(name, kind) if is_suggested else None
             hint = "provided" if name in PROVIDED else kind if each.value else ""
-            words = [use.get("?"), each.file * (each.file != ENV)]
+            words = [use.get("?"), "" if each.file == ENV else each.file]
             words.append(hint and translate("compose-field", self.language, kind=hint))
             variable = Variable(
                 name=name,

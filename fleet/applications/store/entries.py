@@ -191,8 +191,8 @@ def search(entries: Iterable[Entry], query: str) -> list[Entry]:
         short = fold(" ".join([entry.category, *entry.taglines.values()]))
         long = [fold(each) for each in entry.descriptions.values()]
         return [
-            100 * (word in name)
-            + 10 * bool(re.search(rf"\b{word}", short))
+            (100 if word in name else 0)
+            + (10 if re.search(rf"\b{word}", short) else 0)
             + min(max((len(re.findall(rf"\b{word}", each)) for each in long), default=0), 9)
             for word in words
         ]

@@ -48,7 +48,7 @@ class Generated(NamedTuple):
 
     def random(self) -> str:
         """Keys must keep their length and their encoding; hexadecimal digits fit all usual ones."""
-        prefix = "base64:" * self.published.startswith("base64:")
+        prefix = "base64:" if self.published.startswith("base64:") else ""
         body = (whole := self.published.removeprefix(prefix)).rstrip("=")
         if self.is_password or len(body) < 32:  # noqa: PLR2004 - the shortest key that is usual
             return secrets.token_hex(12 if self.is_password else 16)

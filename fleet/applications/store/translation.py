@@ -115,7 +115,8 @@ def _map_folders(service: Config, name: str) -> Iterator[str]:
             continue
         if source.startswith("/") and (colon or not is_short):
             source, variable = _folder(posixpath.normpath(f"/.{source}"), name)
-            yield from [variable] * bool(variable)
+            if variable:
+                yield variable
         if not is_short and source:
             mount["source"] = source
         mounts.append(source + colon + rest if is_short else mount)
@@ -129,7 +130,8 @@ def _folder(path: str, name: str) -> tuple[str, str]:
     if Mount("", path, is_writable=True).is_system:
         return path, ""
     if own := re.fullmatch(r"/DATA/AppData/([^/]+)(.*)", path):
-        return "./appdata" + f"-{own[1]}" * (own[1] != name) + own[2], ""
+        folder = "./appdata" if own[1] == name else f"./appdata-{own[1]}"
+        return folder + own[2], ""
     top, slash, rest = re.sub("^/DATA(/|$)|^/", "", path).partition("/")
     if not re.fullmatch(r"([A-Za-z][\w-]*)?", top, re.ASCII):
         return f"./data/{top}{slash}{rest}", ""

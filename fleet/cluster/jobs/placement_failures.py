@@ -156,7 +156,7 @@ def sentences(causes: Sequence[Cause]) -> tuple[str, ...]:
 def _reason(cause: Cause) -> str:
     if not cause.nomad:
         return cause.cause
-    machines = f"{cause.machines} machine{'s' * (cause.machines != 1)}"
+    machines = f"{cause.machines} machine{'' if cause.machines == 1 else 's'}"
     return f"{cause.cause} on {machines} (Nomad: {cause.nomad})"
 
 

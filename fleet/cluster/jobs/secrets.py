@@ -91,7 +91,7 @@ def masked(source: str, hide: Hide, redact: Hide) -> str:
     def mask(number: int, line: str) -> str:
         if _REFERENCE.fullmatch(line):
             return line
-        names = (f"[redacted:{number}{f'.{n}' * (n > 1)}]" for n in count(1))
+        names = (f"[redacted:{number}.{n}]" if n > 1 else f"[redacted:{number}]" for n in count(1))
         hidden = _ASSIGNMENT.sub(_hide_by_name, redact(hide_keys(hide(line))))
         return _ANY_MASK.sub(lambda _: next(names), hidden)
 

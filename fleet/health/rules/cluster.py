@@ -47,7 +47,7 @@ def no_leader(view: View, before: Before) -> Iterator[Finding]:
                 evidence="\n".join([*states, *failed_repairs(view, old, ["cluster"])]),
                 causes=()
                 if is_item(old, view)
-                else (id_of("no_leader", subject=CONSUL),) * follows + tuple(causes),
+                else ((id_of("no_leader", subject=CONSUL),) if follows else ()) + tuple(causes),
                 fix=_CHECK,
             )
     yield from found.values()
@@ -157,7 +157,9 @@ def _agent_causes(member: Member, program: str, view: View, old: Finding | None)
     if member.name in view.expired:
         return (_certificate(member.name),)
     is_isolated = program == NOMAD and {*member.agents.values()} <= {"cut_off", "missing"}
-    return (id_of("agent_down", member.name, CONSUL),) * (is_isolated and CONSUL in member.agents)
+    if is_isolated and CONSUL in member.agents:
+        return (id_of("agent_down", member.name, CONSUL),)
+    return ()
 
 
 @rule("warning", hold=HOLD)

@@ -30,7 +30,7 @@ def absence(member: Member, view: View, old: Finding | None = None) -> tuple[str
     away = id_of(AWAY, member.name)
     continues = old and not {away, id_of(MAINTENANCE, member.name)}.isdisjoint(old.causes)
     is_back = is_just_back(member, view, _JUST_BACK if continues else _STILL_BOOTING)
-    return (away,) * is_back
+    return (away,) if is_back else ()
 
 
 def causes_on(

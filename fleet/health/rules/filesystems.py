@@ -125,7 +125,7 @@ def raid_degraded(seen: Seen, _: Before) -> Iterator[Finding]:
 
 def _is_full(seen: Seen, before: Before, mount: str, percent: float) -> bool:
     is_open = any(each.subject == mount for each in before)
-    return percent >= seen.limit("disk_used") - _HYSTERESIS * is_open
+    return percent >= seen.limit("disk_used") - (_HYSTERESIS if is_open else 0)
 
 
 def _found(seen: Seen, kinds: set[str], mount: str) -> tuple[str, ...]:

@@ -81,7 +81,7 @@ def readings_missing(seen: Seen, before: Before) -> Iterator[Finding]:
     has_reported = bool(before or seen.health.trends.usage)
     if exporter == "enabled" or (exporter == "disabled" and has_reported):
         failing = [name for field, name in _ESSENTIAL.items() if getattr(readings, field) is None]
-        names = ", ".join(failing + ["textfile"] * bool(seen.system.textfile_error))
+        names = ", ".join([*failing, "textfile"] if seen.system.textfile_error else failing)
         if names:
             is_dead = len(failing) == len(_ESSENTIAL)
             yield Finding(

@@ -28,7 +28,7 @@ def registry_failing(own: Own, _: Before) -> Iterator[Finding]:
 def home_disk_full(own: Own, before: Before) -> Iterator[Finding]:
     """The home's disk is at `disk_full_percent`, with under 20 GB free; ends 2 points below."""
     files = known(own.files)
-    limit = own.settings.disk_full_percent - _DISK_HYSTERESIS * bool(before)
+    limit = own.settings.disk_full_percent - (_DISK_HYSTERESIS if before else 0)
     is_short = bool(before) or files.free_bytes < _AMPLE_BYTES
     if not files.machine and files.used_percent >= limit and is_short:
         yield Finding(values={"percent": round(files.used_percent), "mount": files.mount})

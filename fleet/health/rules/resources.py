@@ -29,7 +29,7 @@ def memory_full(seen: Seen, before: Before) -> Iterator[Finding]:
         yield Finding(values={"killed": "yes", "process": system.oom_victim or "?"})
     elif system.has_own_memory or "memory_used" in seen.health.limits:
         percent = known(seen.health.readings.memory_percent)
-        if percent >= seen.limit("memory_used") - _MEMORY_HYSTERESIS * bool(before):
+        if percent >= seen.limit("memory_used") - (_MEMORY_HYSTERESIS if before else 0):
             yield Finding(values={"killed": "no", "percent": round(percent)})
 
 
@@ -38,7 +38,7 @@ def overheating(seen: Seen, before: Before) -> Iterator[Finding]:
     """The temperature is at its limit; until it is more than 5 °C below it."""
     if not seen.system.is_container or "temperature" in seen.health.limits:
         celsius = known(seen.health.readings.temperature_celsius)
-        if celsius >= seen.limit("temperature") - _HEAT_HYSTERESIS * bool(before):
+        if celsius >= seen.limit("temperature") - (_HEAT_HYSTERESIS if before else 0):
             yield Finding(values={"celsius": round(celsius)})
 
 
@@ -86,7 +86,7 @@ def kernel_table_full(seen: Seen, before: Before) -> Iterator[Finding]:
     known(seen.health.readings.load)
     for name, percent in () if seen.system.is_container else seen.system.tables.items():
         is_open = any(each.subject == name for each in before)
-        if percent >= _TABLE_PERCENT - 100 * _SHARE_HYSTERESIS * is_open:
+        if percent >= _TABLE_PERCENT - (100 * _SHARE_HYSTERESIS if is_open else 0):
             yield Finding(subject=name, values={"percent": percent})
 
 

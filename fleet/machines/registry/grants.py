@@ -79,7 +79,7 @@ def grant(
         machine_id=row.id,
         data={"grant_id": made.id, "by": by},
         message=f"its next boot from the network may {what}, until {made.expires_at:%F %T}Z"
-        f"{'; ' * bool(warning)}{warning}",
+        f"{'; ' if warning else ''}{warning}",
     )
     return Grant.model_validate(made)
 

@@ -254,7 +254,8 @@ def _refusal(
     failed: Sequence[Trial], fault: str, back: Collection[str], late: Collection[str]
 ) -> NotAdopted:
     said = [fault, *(each.sentence for each in failed)]
-    said += [f"Muster keeps what ran before: {', '.join(sorted(back))}."] * bool(back)
+    if back:
+        said.append(f"Muster keeps what ran before: {', '.join(sorted(back))}.")
     said += [f"{name} was started again, but does not run yet." for name in sorted(late)]
     remedy = "Let Muster choose another model: muster model place"
     if not any(each.verdict == "failed" for each in failed):

@@ -46,7 +46,9 @@ def describe(path: str) -> dict[str, Any]:
 def names_in(path: str, limit: int) -> dict[str, Any]:
     with os.scandir(path) as entries:
         first = itertools.islice(entries, _MOST_NAMES + 1)
-        names = sorted(each.name + "/" * each.is_dir(follow_symlinks=False) for each in first)
+        names = sorted(
+            each.name + ("/" if each.is_dir(follow_symlinks=False) else "") for each in first
+        )
     data = os.fsencode("\n".join(name.replace("\n", " ") for name in names))
     return {"data": data[:limit].hex(), "cut": len(data) > limit or len(names) > _MOST_NAMES}
 

@@ -30,7 +30,9 @@ def run(*argv: str) -> str:
 def refusal(user: str, key: str, folder: Path) -> str | None:
     """Why the key cannot log in: empty if it can, and None if that is unknown."""
     settings = run(_SSHD, "-T", "-C", f"user={user}")
-    closed = "pubkeyauthentication no" + "|permitrootlogin (no|forced.*)" * (user == "root")
+    closed = "pubkeyauthentication no"
+    if user == "root":
+        closed += "|permitrootlogin (no|forced.*)"
     if found := re.search(f"(?m)^({closed})$", settings):
         return f"sshd has the setting {found[0]}"
     expiry = "".join(run("getent", "shadow", user).split(":")[7:8])

@@ -86,13 +86,13 @@ def cause_of(failure: TaskFailure) -> MusterError:
             f"machine token {failure.host}",
         )
     if failure.unreachable:
-        absent = " is off or not on the network: it" * bool(ABSENT.search(message))
+        reboot = _REBOOT if _CUT_OFF.search(message) else ""
+        absent = " is off or not on the network: it" if ABSENT.search(message) else ""
         cause = f"{failure.host}{absent} did not answer at task {failure.step!r}."
         return Unreachable(
             with_details(cause, message),
             remedy=moved_server(failure.host, message)
-            or f"{_REBOOT * bool(_CUT_OFF.search(message))}Check its power and its network, then "
-            "retry the run.",
+            or f"{reboot}Check its power and its network, then retry the run.",
         )
     packages = _cause_in_packages(failure, message)
     if packages is not None:

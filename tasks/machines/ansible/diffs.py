@@ -126,7 +126,7 @@ def changes_markdown(
 def changes_summary(count: int, hosts: Sequence[str]) -> str:
     """One line with the number of changes and of machines."""
     among = f"{len(hosts)} machine{'s' * (len(hosts) != 1)}"
-    return f"{count or 'no'} change{'s' * (count != 1)} on {among}"
+    return f"{count or 'no'} change{'' if count == 1 else 's'} on {among}"
 
 
 def _block(change: Change) -> str:

@@ -173,7 +173,7 @@ def error_of(result: PlaybookResult, playbook: str) -> MusterError | None:
         error = cause_of(ranked[0])
         others = len(ranked) - 1
         if others:
-            error.detail += f" ({others} more host{'s' * (others > 1)} failed.)"
+            error.detail += f" ({others} more host{'s' if others > 1 else ''} failed.)"
         return error
     if result.end is not End.SUCCESSFUL:
         last = " ".join((result.note or "Ansible gave no reason").split())

@@ -45,7 +45,7 @@ class Container:
     @property
     def output(self) -> str:
         """Its last line, if it is dead."""
-        return self._last_output.decode(errors="replace").strip() * (self.health == "dead")
+        return self._last_output.decode(errors="replace").strip() if self.health == "dead" else ""
 
     @property
     def is_only_slow(self) -> bool:
@@ -77,8 +77,10 @@ class Container:
                 self._passed = state["StartedAt"]
             elif check and self._passed != state["StartedAt"]:
                 check = "starting"  # few images' checks leave time for a migration on an old PC
-            self.crashes *= age < _FORGIVEN_SECONDS
-            self._quick_crashes *= age < _STEADY_SECONDS
+            if age >= _FORGIVEN_SECONDS:
+                self.crashes = 0
+            if age >= _STEADY_SECONDS:
+                self._quick_crashes = 0
             self.health, self.problem = _health(state, check, age, self.crashes, self.has_listened)
             if self.health == "starting" and self._has_ended_well:
                 self.health, self.problem = "healthy", ""

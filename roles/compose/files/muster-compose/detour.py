@@ -91,7 +91,8 @@ class Detour:
             found = [each[:2] for each, answer in zip(tried, answers, strict=True) if answer]
         if found and self._other not in found:
             self._other = found[0]
-        self._others_due = now + (_REST_SECONDS if found else _SEARCH_SECONDS * is_late)
+        pause = _SEARCH_SECONDS if is_late else 0
+        self._others_due = now + (_REST_SECONDS if found else pause)
 
     def _answers(self, target: Target) -> bool:
         return bool(front.speaks_http(self._name, target.host, target.port, _OTHER_SECONDS))

@@ -87,9 +87,8 @@ def pull(image: str, platform: str, report: Callable[[str], None]) -> Any:
             layers[event["id"]] = (size if is_unpacking else detail.get("current", 0), size)
             if time.monotonic() > due:
                 done, total = (sum(each) / 1e6 for each in zip(*layers.values(), strict=True))
-                report(
-                    f"Pulling {name}: {done:.0f} of {total:.0f} MB{', unpacking' * is_unpacking}"
-                )
+                stage = ", unpacking" if is_unpacking else ""
+                report(f"Pulling {name}: {done:.0f} of {total:.0f} MB{stage}")
                 due = time.monotonic() + _PROGRESS_SECONDS
     report(f"Pulled {name}.")
     return call(f"GET /images/{image}/json")

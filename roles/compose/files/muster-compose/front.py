@@ -73,7 +73,9 @@ class Site:
         self._has_answered |= is_answer
         self._misses = 0 if is_answer else self._misses + 1
         is_guess = not (self._has_answered or route.is_chosen or route.port in WEB_PORTS)
-        advice = "; the label muster.web_port chooses another port, or none with 0" * is_guess
+        advice = (
+            "; the label muster.web_port chooses another port, or none with 0" if is_guess else ""
+        )
         if is_answer:
             self._health = "healthy", ""
         elif self._misses > _FORGIVEN_MISSES:

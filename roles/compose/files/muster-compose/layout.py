@@ -142,7 +142,7 @@ class Layout:
         mode, owner = entry.get("mode", usual), (entry.get("uid", 0), entry.get("gid", 0))
         for mount, is_writable, service in sorted(self._uses, key=lambda use: not use[1]):
             if is_inside(path, mount) and (user := user_of(service))[0]:
-                needed = os.R_OK | os.W_OK * is_writable | os.X_OK * is_folder
+                needed = os.R_OK | (os.W_OK if is_writable else 0) | (os.X_OK if is_folder else 0)
                 shift = 6 if user[0] == owner[0] else 3 if user[1] == owner[1] else 0
                 return mode, owner if mode >> shift & needed == needed else user
         return mode, owner

@@ -93,7 +93,9 @@ def serve(name: str, upstream: str, source: str, certificate: bytes, key: str = 
 
     With a `key`, the way leads through the gate, and so does that of its public names.
     """
-    forward = f"proxy_pass {upstream};" + f" proxy_bind {source};" * bool(source)
+    forward = f"proxy_pass {upstream};"
+    if source:
+        forward += f" proxy_bind {source};"
     site, host = RUN / f"{name}.conf", f"{name}.local"
     with _locked():
         store(pem := RUN / f"{name}.pem", certificate)
@@ -125,7 +127,9 @@ def claim(name: str, claims: set[str]) -> None:
         ports.record(name, claims)
         was_listening = "listen 80;" in _present()
         _apply()
-    deadline = time.monotonic() + _RELOAD_SECONDS * (was_listening and ports.HTTP in claims)
+    deadline = time.monotonic()
+    if was_listening and ports.HTTP in claims:
+        deadline += _RELOAD_SECONDS
     while time.monotonic() < deadline and "nginx" in ports.listeners(_HTTP):
         time.sleep(0.1)
 
@@ -174,8 +178,9 @@ def _shared_parts() -> Iterator[str]:
         public = sorted(KEPT.glob(f"{site.stem}.*.pem"))
         for pem in public:
             yield _version(pem) + _site(pem.stem, _pattern(pem.stem), pem, forward)
-        for host in (f"{site.stem}.local", *(each.stem for each in public)) * has_http:
-            yield _REDIRECT.format(host=host, pattern=_pattern(host))
+        if has_http:
+            for host in (f"{site.stem}.local", *(each.stem for each in public)):
+                yield _REDIRECT.format(host=host, pattern=_pattern(host))
     agent = load(KEPT / "agent.json")
     if agent and ports.listeners(_MODEL_PORT) <= {"nginx"} and add_address():
         pem, address = KEPT / "agent.pem", f"{ADDRESS}:{_MODEL_PORT}"

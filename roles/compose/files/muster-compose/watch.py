@@ -91,7 +91,7 @@ class Watch:
             f"{c.name} {c.problem}" for c in self._containers.values() if c.health not in WORKING
         )
         error = "" if own and error == _STARTING else error  # the containers say it better
-        before, self.problems = self.problems, own + [error] * bool(error)
+        before, self.problems = self.problems, ([*own, error] if error else own)
         with suppress(OSError):  # a full disk must not end the task
             if self.problems != before:
                 sys.stdout.write(f"{'; '.join(self.problems) or 'All containers work'}.\n")

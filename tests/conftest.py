@@ -9,8 +9,10 @@ import signal
 import socket
 import sys
 import uuid
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
+from fnmatch import fnmatch
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -25,7 +27,9 @@ from xdist.scheduler import LoadFileScheduling
 from fleet.base.telemetry import TELEMETRY_OFF
 from fleet.home.settings import Settings
 from fleet.machines.registry.database import Registry, open_registry
-from tests.runner.junit import NO_RETRY
+from tests.runner import entries, times
+from tests.runner.cpu_time import Meter
+from tests.runner.junit import CPU, NO_RETRY
 from tests.support.postgresql import postgresql
 
 # Properties are about what holds, on a busy host as well: none has a deadline. The unit tests look
@@ -69,83 +73,53 @@ CORE = (
 )
 TESTS = Path(__file__).parent
 
-# The files that take minutes, the longest first: where several run beside each other, nobody waits
-# for one of them at the end.
-LONGEST = (
-    "test_cluster_up",
-    "test_control_node_restore",
-    "test_control_node",
-    "test_cluster_recovery",
-    "test_pc_boot",
-    "test_chaos",
-    "test_daily_operations",
-    "test_cluster_operations",
-    "test_job_environment",
-    "test_volumes",
-    "test_control_laboratory",
-    "test_agent_runs_machines",
-    "test_stick_boot",
-    "test_assets_build",
-    "test_journey",
-    "test_cluster",
-    "test_flows",
-    "test_flow_faults",
-    "test_main_job",
-    "test_ansible_run",
-    "test_agent_ansible",
-    "test_up",
-    "test_mission_control",
-    "test_role_expert",
-    "test_voice",
-    "test_backup",
-    "test_dialogue",
-    "test_understanding",
-    "test_backup_and_restore",
-    "test_agent_page",
-    "test_voice_calls",
-    "test_stored_schedule",
-    "test_role_common",
-    "test_schemathesis",
-    "test_boot_property",
-    "test_agent_routing_real",
-)
-
-
-# Files that share a server run in one process, one after another.
+# Files that share a server run in one process, in this order.
 SHARED = {
-    "test_agent_ansible": "prefect",
-    "test_agent_flows": "prefect",
-    "test_api_with_prefect": "prefect",
-    "test_cli_runs": "prefect",
-    "test_command_output": "prefect",
-    "test_former_defaults": "prefect",
-    "test_irreversible": "prefect",
-    "test_job_operations": "prefect",
-    "test_missed_backup": "prefect",
-    "test_one_path": "prefect",
-    "test_operation_tools": "prefect",
-    "test_runs_kept": "prefect",
-    "test_scheduler": "prefect",
-    "test_views": "prefect",
-    "test_wording": "prefect",
-    "test_apt_and_systemd": "flows",
-    "test_administration": "flows",
-    "test_flows": "flows",
-    "test_flow_faults": "flows",
-    "test_operations": "flows",
-    "test_mission_control": "site",
-    "test_page_*": "site",
+    "prefect": (
+        "test_agent_ansible",
+        "test_agent_flows",
+        "test_operation_tools",
+        "test_wording",
+        "test_command_output",
+        "test_views",
+        "test_missed_backup",
+        "test_irreversible",
+        "test_one_path",
+        "test_cli_runs",
+        "test_job_operations",
+        "test_former_defaults",
+        "test_scheduler",
+        "test_api_with_prefect",
+        "test_runs_kept",
+    ),
+    "flows": (
+        "test_flows",
+        "test_flow_faults",
+        "test_administration",
+        "test_apt_and_systemd",
+        "test_operations",
+    ),
+    "site": ("test_mission_control", "test_page_*"),
 }
 _servers: dict[str, Any] = {}
 _running = ExitStack()
+_meter = Meter()
 
 
-def _group(file: str) -> str:
-    """The name of the server that a test file shares; otherwise the file itself."""
+@cache
+def _place(file: str) -> tuple[str, int]:
+    """The server that a test file shares, else the file itself; and its turn on that server."""
     if folder := re.search("tests/e2e/(page|kernel)/", file):
-        return folder[1]
-    stem = re.sub("^test_page_.*", "test_page_*", Path(file).stem)
-    return SHARED.get(stem, file) if "tests/integration/" in file else file
+        return folder[1], 0
+    for server, names in SHARED.items():
+        for turn, name in enumerate(names):
+            if fnmatch(file, f"*tests/integration/*/{name}.py"):
+                return server, turn
+    return file, 0
+
+
+def _group(file: str | Path) -> str:
+    return _place(str(file))[0]
 
 
 def shared_server(name: str, start: Callable[[], AbstractContextManager[Any]]) -> Any:
@@ -157,11 +131,16 @@ def shared_server(name: str, start: Callable[[], AbstractContextManager[Any]]) -
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> Iterator[None]:
+    """Stop the shared servers after their last test, and put the CPU time into the report."""
+    if item.get_closest_marker("root"):  # the teardown kills machines, whose time is then lost
+        item.user_properties.append((CPU, _meter.read()))
     try:
         return (yield)
     finally:
-        if nextitem is None or _group(str(nextitem.path)) != _group(str(item.path)):
+        if nextitem is None or _group(nextitem.path) != _group(item.path):
             _stop_servers()
+        if nextitem is None or nextitem.path != item.path:
+            item.user_properties.append((CPU, _meter.read()))
 
 
 @pytest.hookimpl(trylast=True)
@@ -195,6 +174,17 @@ def _is_core_file(path: Path) -> bool:
     return path.is_relative_to(TESTS / "unit") or any(path == TESTS / name for name in CORE)
 
 
+def _is_slow_file(path: Path) -> bool:
+    return not path.is_relative_to(TESTS / "unit") and path in slow_files()
+
+
+@cache
+def slow_files() -> frozenset[Path]:
+    """The files whose tests are all `long`, because their entry is in the shard `slow`."""
+    slow = (each for each in entries.read(TESTS.parent).entries if each.shard == "slow")
+    return frozenset(TESTS.parent / file for entry in slow for file in entry.files)
+
+
 def _needs_postgresql(item: pytest.Item) -> bool:
     parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
     is_parameter = any(isinstance(value, str) and value == "postgresql" for value in parameters)
@@ -202,9 +192,11 @@ def _needs_postgresql(item: pytest.Item) -> bool:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """For `-m core`, import no other test file: that saves each process seconds."""
-    is_left_out = collection_path.is_file() and not _is_core_file(collection_path)
-    return True if config.getoption("markexpr") == "core" and is_left_out else None
+    """Import no test file that `-m` leaves out as a whole: that saves each process seconds."""
+    marks = config.getoption("markexpr")
+    if marks == "core" and collection_path.is_file() and not _is_core_file(collection_path):
+        return True
+    return True if marks.endswith("not long") and _is_slow_file(collection_path) else None
 
 
 @pytest.hookimpl(wrapper=True)
@@ -218,22 +210,30 @@ def pytest_make_collect_report(collector: pytest.Collector) -> Iterator[None]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the core tests, and move the longest files to the front; a file keeps its order."""
-    core_files = {path for path in {item.path for item in items} if _is_core_file(path)}
+    """Mark the core and the slow tests, and put the files in order; a file keeps its own."""
+    paths = list(dict.fromkeys(item.path for item in items))
+    core_files, slow = set(filter(_is_core_file, paths)), set(filter(_is_slow_file, paths))
     for item in items:
+        if item.path in slow:
+            item.add_marker("long")
         if item.path in core_files and not (
             _needs_postgresql(item) or item.get_closest_marker("long")
         ):
             item.add_marker("core")
         if item.path in core_files or is_hypothesis_test(getattr(item, "obj", None)):
             item.user_properties.append((NO_RETRY, True))
-    places = {name: place for place, name in enumerate(LONGEST)}
-    paths = sorted(
-        dict.fromkeys(i.path for i in items), key=lambda p: places.get(p.stem, len(places))
-    )
-    groups = [_group(str(path)) for path in paths]
-    order = {path: (groups.index(groups[at]), at) for at, path in enumerate(paths)}
+    groups = {group: at for at, group in enumerate(longest_first(paths))}
+    order = {path: (groups[_group(path)], _place(str(path)), at) for at, path in enumerate(paths)}
     items.sort(key=lambda i: (order[i.path][0], bool(i.get_closest_marker("last")), order[i.path]))
+
+
+def longest_first(paths: list[Path]) -> list[str]:
+    """The groups of these files. In this order, no process is left with a long one at the end."""
+    recorded = {TESTS / file: each.wall for file, each in times.read(TESTS.parent).items()}
+    seconds = defaultdict[str, float](float)
+    for path in paths:
+        seconds[_group(path)] += recorded.get(path, 0.0)
+    return sorted(seconds, key=lambda group: -seconds[group])
 
 
 def pytest_collection_finish() -> None:
@@ -241,6 +241,7 @@ def pytest_collection_finish() -> None:
     gc.freeze()
     gc.set_threshold(50_000)
     gc.enable()
+    _meter.read()  # the imports count for no file
 
 
 # Below the ports that the kernel gives to those who connect: none of them takes one that was

@@ -1,5 +1,5 @@
 ---
-# `.ci/run` for every change, and each shard of the long tests every night.
+# `.ci/run` for every change, and the entries of `long` and `metal` every night.
 name: CI
 
 "on":
@@ -22,51 +22,51 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     outputs:
-      shards: ${{ steps.list.outputs.shards || '[""]' }}
+      jobs: ${{ steps.list.outputs.jobs || '[""]' }}
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - name: List the shards
+      - name: List the night's jobs
         id: list
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: |
           ./muster --help >/dev/null
-          .venv/bin/python >>"$GITHUB_OUTPUT" <<'END'
-          import json
-          from tests.runner import entries
-          from fleet.home.settings import CHECKOUT
-          # The shard `pool` needs 20 GB of memory and 40 GB of disk.
-          shards = [each for each in entries.read(CHECKOUT).shards if each != "pool"]
-          print("shards=" + json.dumps(["", *shards]))
-          END
+          jobs=$(.venv/bin/python -m tests.runner.nightly)
+          echo "jobs=$jobs" >>"$GITHUB_OUTPUT"
 
   test:
-    name: ${{ matrix.shard || '.ci/run' }}
+    name: .ci/run ${{ matrix.arguments }}
     needs: choose
     strategy:
       fail-fast: false
       matrix:
-        shard: ${{ fromJSON(needs.choose.outputs.shards) }}
+        arguments: ${{ fromJSON(needs.choose.outputs.jobs) }}
     runs-on: ubuntu-24.04
-    # That shard first compiles llama.cpp.
-    timeout-minutes: ${{ matrix.shard == 'cluster' && 180 || 90 }}
+    timeout-minutes: 240 # twice JOB_MINUTES of tests/runner/nightly.py
     container:
       image: debian:12
       # The laboratory makes namespaces and cgroups. Its overlay mounts cannot lie on Docker's own.
       options: --privileged --init --cgroupns=host --shm-size=2g
       volumes: [/tmp, /root/.cache]
     steps:
-      - name: Install git and Python
+      # Debian 12 has no Python 3.14, so the launcher installs its locked one.
+      - name: Install what the launcher needs
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends ca-certificates git procps python3-venv
+          apt-get install --yes --no-install-recommends ca-certificates git procps python3
           git config --system --add safe.directory '*'
+      - name: Install QEMU 10, since a UEFI PC can stall under 7.2
+        if: startsWith(matrix.arguments, 'metal')
+        run: |
+          sed -i 's/bookworm-updates/& bookworm-backports/' /etc/apt/sources.list.d/debian.sources
+          apt-get update
+          apt-get install --yes --no-install-recommends -t bookworm-backports qemu-system-x86 qemu-utils
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # the tests update from earlier releases
           persist-credentials: false
       - name: Test
         env:
-          SHARD: ${{ matrix.shard }}
-        run: HOME=/root .ci/run ${SHARD:+long --fresh --shard "$SHARD"}
+          ARGUMENTS: ${{ matrix.arguments }}
+        run: echo "$ARGUMENTS" | HOME=/root xargs .ci/run

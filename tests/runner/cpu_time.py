@@ -1,5 +1,4 @@
-"""`python -m tests.runner.cpu_time FILE COMMAND…`: run a command, and write its CPU seconds to
-FILE.
+"""`python -m tests.runner.cpu_time FILE COMMAND…`: run it, and write its CPU seconds to FILE.
 
 Counts user and system time of all descendants, including detached ones such as laboratory machines.
 They are sampled, because the kernel credits no parent with the processes of a killed machine. Each
@@ -10,6 +9,7 @@ import ctypes
 import os
 import signal
 import sys
+import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
@@ -19,6 +19,20 @@ import psutil
 
 _PR_SET_CHILD_SUBREAPER = 36
 _SAMPLE_SECONDS = 1.0
+
+
+class Meter:
+    """The CPU seconds of this process and its descendants, from one reading to the next."""
+
+    def __init__(self) -> None:
+        self._last = 0.0
+
+    def read(self) -> float:
+        """This looks at all of the host's processes, which is too slow to follow each test."""
+        while True:
+            with suppress(psutil.NoSuchProcess):  # a process ended during the sample
+                last, self._last = self._last, _sample() + time.process_time()
+                return max(0.0, self._last - last)
 
 
 def measure(command: Sequence[str]) -> tuple[int, float]:

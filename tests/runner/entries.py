@@ -34,7 +34,7 @@ class Entry:
     name: str
     files: tuple[str, ...]
     covers: Paths
-    estimate: float
+    estimate: float = 10
     shard: str = ""
     alone: bool = False
     has_laboratory: bool = False

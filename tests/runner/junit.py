@@ -1,13 +1,15 @@
-"""Read pytest's JUnit report: which tests were skipped and why, which failed, which passed."""
+"""Read pytest's JUnit report: which tests were skipped, failed or passed, and their times."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
 # A property that tests/conftest.py gives to core and property tests, in whichever stage they run.
 NO_RETRY = "no-retry"
+# A property with the CPU seconds since the last test that has one, which is in the same file.
+CPU = "cpu"
 
 
 @dataclass(frozen=True)
@@ -50,6 +52,14 @@ def read_passes(report: Path) -> frozenset[str]:
     return frozenset(
         _name(case) for case in _cases(report) if all(case.find(end) is None for end in ends)
     )
+
+
+def read_times(report: Path) -> Iterator[tuple[str, float, float]]:
+    """Each test's file, CPU seconds and wall seconds, including its set-up and teardown."""
+    for case in _cases(report):
+        cpu = case.findall(f"properties/property[@name='{CPU}']")
+        file = f"{_name(case).partition('::')[0]}.py"
+        yield file, sum(float(each.attrib["value"]) for each in cpu), float(case.get("time", 0))
 
 
 def _cases(report: Path) -> Iterable[ET.Element]:

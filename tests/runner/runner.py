@@ -14,7 +14,7 @@ from rich.text import Text
 from fleet.home.settings import CHECKOUT, load_settings
 from runtime.terminal.render import print_table
 from standalone.base.errors import InvalidRequest
-from tests.runner import entries, long_options, long_run, prerequisites, presses, stages
+from tests.runner import entries, long_options, long_run, prerequisites, presses, stages, times
 from tests.runner.junit import read_failures, read_passes, read_skips, read_unretried
 from tests.runner.long_options import LongOptions
 from tests.runner.long_queue import LongQueue, deferred_interrupt
@@ -35,14 +35,18 @@ def run(arguments: Sequence[str]) -> int:
     options = long_options.parse(rest, declared, is_queued=bool({*names} & {*stages.QUEUED}))
     queued = _queued(names, options)
     direct = [name for name in names if name not in queued]
-    if direct:
-        prerequisites.prepare(direct)
     # With arguments for pytest, some tests may be left out.
     whole = not options.pytest
+    if stages.TIMES in names and not whole:
+        raise InvalidRequest("`./muster test times` runs whole files, and takes no arguments.")
+    if direct:
+        prerequisites.prepare(direct)
     if whole and stages.REST in names:
         presses.forget()
     files = [file for entry in options.entries for file in entry.files]
     outcomes = run_stages(stages.make_stages(direct, options.pytest, files), REPORTS)
+    if stages.TIMES in names:
+        times.record(CHECKOUT, (REPORTS / f"{name}.xml" for name in (stages.CORE, stages.REST)))
     if whole and stages.has_all_presses(outcomes):
         outcomes += run_stages([stages.PRESSES], REPORTS)
     for mode in queued:

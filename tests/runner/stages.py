@@ -23,6 +23,9 @@ STALE = "stale"
 QUEUED = (CHANGED, STALE, LONG, METAL)
 DEFAULT = (LINT, CORE)
 FULL = (*DEFAULT, REST)
+# Not a command: it records the times of the stages before it.
+TIMES = "times"
+_SEVERAL = {"full": FULL, TIMES: (*FULL, TIMES)}
 
 # Tests with real servers wait half of their time, so more files run side by side than there are
 # cores. Tests of one file share their servers.
@@ -74,9 +77,9 @@ def choose(arguments: Sequence[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Split the arguments into leading stage names (default: DEFAULT) and pytest's arguments."""
     names: list[str] = []
     rest = list(arguments)
-    while rest and rest[0] in (LINT, "full", *_PYTEST, *QUEUED):
+    while rest and rest[0] in (LINT, *_SEVERAL, *_PYTEST, *QUEUED):
         name = rest.pop(0)
-        names += FULL if name == "full" else [name]
+        names += _SEVERAL.get(name, [name])
     return tuple(names) or DEFAULT, tuple(rest)
 
 

@@ -1,4 +1,4 @@
-"""Measure what people wait for at a hundred and at a thousand machines, each with ten jobs."""
+"""Measure what people wait for at 100 and at 1,000 machines, each with ten provisionings."""
 
 import asyncio
 import hashlib
@@ -20,8 +20,8 @@ from clients.prefect.client import Prefect
 from fleet.home.settings import CHECKOUT
 from fleet.machines.hardware import Hardware
 from fleet.machines.registry import machines
-from fleet.machines.registry.tables import JobRow, MachineRow
-from fleet.machines.states import ACTIVE_JOB_STATES, JobState, MachineState
+from fleet.machines.registry.tables import MachineRow, ProvisioningRow
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState, ProvisioningState
 from netboot.dispatch.reconciler import Reconciler
 from tasks import inventory
 
@@ -29,7 +29,7 @@ KEY = secrets.token_urlsafe()
 DIGEST = hashlib.sha256(KEY.encode()).hexdigest()
 """The control plane must know it as a key of its API."""
 SIZES = (100, 1000)
-JOBS_EACH = 10
+PROVISIONINGS_EACH = 10
 RUNS = 5
 _RUNS_SECONDS = 300.0
 _GOAL = "≤ 1 s"
@@ -66,16 +66,16 @@ def _fill(plane: Plane, first: int, last: int) -> None:
             )
             session.add(machine)
             session.add_all(
-                JobRow(
+                ProvisioningRow(
                     machine=machine,
                     kind="call-home",
-                    state=JobState.SUCCEEDED,
-                    boot_id=f"boot-{number}-{job}",
+                    state=ProvisioningState.SUCCEEDED,
+                    boot_id=f"boot-{number}-{each}",
                     attempts=1,
-                    created_at=now - timedelta(days=job),
+                    created_at=now - timedelta(days=each),
                     finished_at=now,
                 )
-                for job in range(JOBS_EACH)
+                for each in range(PROVISIONINGS_EACH)
             )
 
 
@@ -101,7 +101,7 @@ def _questions(plane: Plane) -> dict[str, Callable[[], object]]:
 
 
 def _active(plane: Plane) -> int:
-    query = select(func.count()).where(JobRow.state.in_(ACTIVE_JOB_STATES))
+    query = select(func.count()).where(ProvisioningRow.state.in_(ACTIVE_PROVISIONING_STATES))
     with plane.registry.read() as session:
         return session.scalar(query) or 0
 

@@ -8,8 +8,8 @@ from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
 from clients.prefect.responses import FINAL_STATES, RunState
-from fleet.machines.records import Job
-from fleet.machines.registry import jobs
+from fleet.machines.records import Provisioning
+from fleet.machines.registry import provisionings
 
 RUNS = 15
 # Runs that are not counted; they fill the caches of server, worker and disk.
@@ -55,11 +55,11 @@ def _wait_for_quiet(orchestrator: Prefect) -> None:
 
 
 def _flow_run(plane: Plane, machine: str) -> str:
-    found: list[Job] = []
+    found: list[Provisioning] = []
 
     def handed_over() -> bool:
         with plane.registry.read() as session:
-            found[:] = jobs.listing(session, machine=machine)
+            found[:] = provisionings.listing(session, machine=machine)
         return found[0].flow_run_id is not None
 
     wait_for("the job's flow run", handed_over, RUN_SECONDS)

@@ -18,7 +18,7 @@ from pathlib import Path
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in
 from fleet.home.settings import CHECKOUT
-from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import open_registry
 from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
@@ -94,8 +94,8 @@ def _enrol(plane: Plane, names: list[str]) -> None:
             token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
             accepted = enrolment.call_home(session, token, report, peer=address, now=now)
             assert isinstance(accepted, enrolment.Accepted)
-            jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
-            jobs.succeeded(session, accepted.job.id, now=now)
+            provisionings.started(session, accepted.provisioning.id, str(uuid.uuid4()), now=now)
+            provisionings.succeeded(session, accepted.provisioning.id, now=now)
             pin_host_keys(settings, machines.get(session, name))
     with plane.registry.read() as session:
         inventory.refresh(settings, lambda: machines.listing(session))

@@ -25,21 +25,21 @@ from bench.plane import Plane, running_plane, settings_in, wait_for
 from clients.prefect.client import Prefect
 from fleet.base.processes import marked
 from fleet.home.settings import CHECKOUT, Settings
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import jobs, machines
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import open_registry
-from fleet.machines.states import ACTIVE_JOB_STATES, MachineState
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState
 from lab import machine as laboratory
 from lab.machine_processes import find_processes
 from lab.processes import kill_and_wait
 from lab.store import list_records
 from lab.teardown import cleanup_leftovers
-from netboot.dispatch import job_control
+from netboot.dispatch import provisioning_control
 from standalone.base.errors import UnknownMachine
 
 _MACHINES = int(os.environ.get("MUSTER_BENCH_MACHINES", "5"))
 _READY_SECONDS = 1800.0
-# So long a machine must have failed, with no job at work, before a person would press Retry.
+# How long a machine stays failed, with no active provisioning, before a person presses Retry.
 _PATIENCE = 60.0
 _NAMES = tuple(f"lab-{number}" for number in range(1, _MACHINES + 1))
 
@@ -116,8 +116,8 @@ def _machines_cut(chance: random.Random, usual: float) -> Sequence[Cut]:
     with _house() as (settings, _), _running(settings) as plane:
         while moments.keys() - cut_at:
             for name in sorted(moments.keys() - cut_at):
-                machine, job = _look(plane, name)
-                if job is not None:
+                machine, provisioning = _look(plane, name)
+                if provisioning is not None:
                     called.setdefault(name, time.monotonic())
                 if machine is not None and machine.state is MachineState.READY:
                     del moments[name]  # it was quicker
@@ -227,41 +227,44 @@ def _settled(plane: Plane) -> dict[str, tuple[End, float]]:
     while len(ends) < _MACHINES:
         now = time.monotonic()
         for name in sorted(set(_NAMES) - ends.keys()):
-            machine, job = _look(plane, name)
+            machine, provisioning = _look(plane, name)
             state = machine.state if machine else None
             if state is MachineState.READY:
                 ends[name] = (End.RETRIED if name in retried else End.ALONE, now)
             elif now > deadline:
                 ends[name] = (End.NEVER, now)
-            elif state is not MachineState.FAILED or _is_active(job):
+            elif state is not MachineState.FAILED or _is_active(provisioning):
                 failed.pop(name, None)
             elif now - failed.setdefault(name, now) > _PATIENCE:
-                print(f"{name} has failed: {job.error if job else machine}", flush=True)
-                if name in retried or job is None:
+                print(
+                    f"{name} has failed: {provisioning.error if provisioning else machine}",
+                    flush=True,
+                )
+                if name in retried or provisioning is None:
                     ends[name] = (End.NEVER, now)
                 else:
                     retried.add(name)
                     failed.pop(name)
-                    _retry(plane, job)
+                    _retry(plane, provisioning)
         time.sleep(1)
     return ends
 
 
-def _retry(plane: Plane, job: Job) -> None:
+def _retry(plane: Plane, provisioning: Provisioning) -> None:
     with closing(Prefect(plane.settings)) as orchestrator:
-        job_control.retry(plane.registry, orchestrator, job.id)
+        provisioning_control.retry(plane.registry, orchestrator, provisioning.id)
 
 
-def _is_active(job: Job | None) -> bool:
-    return job is not None and job.state in ACTIVE_JOB_STATES
+def _is_active(provisioning: Provisioning | None) -> bool:
+    return provisioning is not None and provisioning.state in ACTIVE_PROVISIONING_STATES
 
 
-def _look(plane: Plane, name: str) -> tuple[Machine | None, Job | None]:
-    """The machine, and its newest job."""
+def _look(plane: Plane, name: str) -> tuple[Machine | None, Provisioning | None]:
+    """The machine, and its newest provisioning."""
     with plane.registry.read() as session:
         try:
             machine = machines.get(session, name)
         except UnknownMachine:
             return None, None
-        newest = jobs.listing(session, machine=name, limit=1)
+        newest = provisionings.listing(session, machine=name, limit=1)
         return machine, newest[0] if newest else None

@@ -6,8 +6,8 @@ import time
 from bench.callers import burst, enrol
 from bench.figures import Figure
 from bench.plane import Plane, control_plane, wait_for
-from fleet.machines.registry import jobs
-from fleet.machines.states import ACTIVE_JOB_STATES
+from fleet.machines.registry import provisionings
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES
 
 AT_ONCE = (1, 2, 4, 8)
 MACHINES = 10
@@ -39,8 +39,8 @@ def _run(plane: Plane, prefix: str, count: int) -> float:
 
     def all_ended() -> bool:
         with plane.registry.read() as session:
-            found = [job for job in jobs.listing(session) if job.machine_name in names]
-        return not any(job.state in ACTIVE_JOB_STATES for job in found)
+            found = [each for each in provisionings.listing(session) if each.machine_name in names]
+        return not any(each.state in ACTIVE_PROVISIONING_STATES for each in found)
 
     wait_for(f"the end of {count} runs", all_ended, _SECONDS)
     return time.monotonic() - began

@@ -5,7 +5,7 @@ import asyncio
 from bench.callers import burst, enrol
 from bench.figures import Figure, percentile
 from bench.plane import Plane
-from fleet.machines.registry import jobs
+from fleet.machines.registry import provisionings
 
 MACHINES = 1000
 AT_ONCE = 100
@@ -13,7 +13,7 @@ RUNS = 3
 
 
 def measure(plane: Plane) -> list[Figure]:
-    """Send bursts to a running control plane. A call is lost if it was accepted but has no job."""
+    """Send bursts to a running control plane. An accepted call with no provisioning is lost."""
     rates, slowest, lost, refused = [], [], [], []
     for number in range(RUNS):
         callers = enrol(plane, f"burst-{number}", MACHINES)
@@ -21,7 +21,7 @@ def measure(plane: Plane) -> list[Figure]:
         accepted = sum(answer.status == 202 for answer in answers)
         rates.append(accepted / seconds)
         slowest.append(percentile([answer.seconds for answer in answers], 0.99))
-        lost.append(float(accepted - _jobs_of(plane, {caller.name for caller in callers})))
+        lost.append(float(accepted - _provisionings_of(plane, {caller.name for caller in callers})))
         refused.append(float(MACHINES - accepted))
     load = f"{MACHINES} machines, {AT_ONCE} at a time"
     return [
@@ -32,7 +32,7 @@ def measure(plane: Plane) -> list[Figure]:
     ]
 
 
-def _jobs_of(plane: Plane, names: set[str]) -> int:
+def _provisionings_of(plane: Plane, names: set[str]) -> int:
     with plane.registry.read() as session:
-        found = jobs.listing(session, limit=MACHINES * RUNS * 2)
-    return sum(job.machine_name in names for job in found)
+        found = provisionings.listing(session, limit=MACHINES * RUNS * 2)
+    return sum(each.machine_name in names for each in found)

@@ -1,4 +1,4 @@
-"""Client for Muster's own API: machines, their provisioning jobs and events."""
+"""Client for Muster's own API: machines, their provisionings and events."""
 
 import json
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
@@ -40,7 +40,7 @@ from fleet.machines.readings.records import (
     MachineHealth,
     NotificationSetup,
 )
-from fleet.machines.records import DiskSelector, Event, Grant, InstallStatus, Job, Machine
+from fleet.machines.records import DiskSelector, Event, Grant, InstallStatus, Machine, Provisioning
 from standalone.base.errors import MusterError
 
 _TIMEOUT_SECONDS = 15.0
@@ -56,7 +56,7 @@ T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
 _PROGRESS = TypeAdapter(Progress)
-_JOBS = TypeAdapter(tuple[Job, ...])
+_PROVISIONINGS = TypeAdapter(tuple[Provisioning, ...])
 _EVENTS = TypeAdapter(tuple[Event, ...])
 
 
@@ -191,10 +191,12 @@ class MusterApi(Async):
         """The events of a machine (name or id), oldest first."""
         return await self._get(_EVENTS, f"{_of(machine)}/timeline")
 
-    async def jobs(self, *, machine: str | None = None, limit: int = 20) -> tuple[Job, ...]:
-        """List recent provisioning jobs, newest first, for one machine (name or id) or for all."""
+    async def provisionings(
+        self, *, machine: str | None = None, limit: int = 20
+    ) -> tuple[Provisioning, ...]:
+        """List recent provisionings, newest first, for one machine (name or id) or for all."""
         about = {"machine": machine} if machine else {}
-        return await self._get(_JOBS, "/api/v1/jobs", limit=limit, **about)
+        return await self._get(_PROVISIONINGS, "/api/v1/jobs", limit=limit, **about)
 
     async def inspection(self, machine_id: str) -> Inspection:
         """Return the result of the machine's last hardware inspection."""

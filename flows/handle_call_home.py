@@ -26,19 +26,19 @@ def handle_call_home(
 
     Args:
         machine_id: Id of the machine in the registry.
-        job_id: Id of the job that this run works on.
+        job_id: Id of the provisioning that this run works on.
     """
     run = current_run()
     log = get_run_logger()
     machine = begin(run, machine_id, job_id)
     with machines_held(run, [machine], log):
-        if run.records.job_is_done(job_id):
+        if run.records.provisioning_is_done(job_id):
             log.info("%s is already ready from an earlier run; nothing to do", machine.name)
             return machine.name
         give_up_on_reboots(machine, run.records.failed_boots(job_id))
         machine = configure(run, machine_id)
         join_if_there_is_one(run, machine_id, log)
-        run.records.job_succeeded(job_id)
+        run.records.provisioning_succeeded(job_id)
         restore_model(run, machine_id, log)
     log.info("%s is ready", machine.name)
     offer_better_model(run, log)
@@ -57,9 +57,9 @@ def give_up_on_reboots(machine: Machine, failed: int) -> None:
         )
 
 
-def begin(run: Run, machine_id: str, job_id: str) -> Machine:
-    """Record that this run handles the provisioning job, and tag the run with its machine."""
+def begin(run: Run, machine_id: str, provisioning_id: str) -> Machine:
+    """Record that this run handles the provisioning, and tag the run with its machine."""
     machine = run.records.machine(machine_id)
-    run.records.job_started(job_id, run.id)
+    run.records.provisioning_started(provisioning_id, run.id)
     label_run([machine.name])
     return machine

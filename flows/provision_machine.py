@@ -30,10 +30,10 @@ def provision_machine(
     (chosen,) = resolve_limit(machine, run.records.fleet())
     label_run([chosen.name])
     with machines_held(run, [chosen], log):
-        run.records.provisioning_started(chosen.id, run.id)
+        run.records.manual_provisioning_started(chosen.id, run.id)
         configure(run, chosen.id)
         join_if_there_is_one(run, chosen.id, log)
-        run.records.provisioning_succeeded(chosen.id)
+        run.records.manual_provisioning_succeeded(chosen.id)
         restore_model(run, chosen.id, log)
     log.info("%s is ready", chosen.name)
     offer_better_model(run, log)

@@ -1,3 +1,3 @@
-"""The API for machines and operators, and the outbox that submits jobs to Prefect."""
+"""The API for machines and operators, and the outbox that submits provisionings to Prefect."""
 
 import fleet  # noqa: F401 - turns telemetry off

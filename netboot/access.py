@@ -15,8 +15,8 @@ from fastapi import Depends, Security
 from fastapi.security import HTTPAuthorizationCredentials, HTTPBearer
 from sqlalchemy.orm import Session
 
-from fleet.machines.records import Job
-from fleet.machines.registry import jobs, tokens
+from fleet.machines.records import Provisioning
+from fleet.machines.registry import provisionings, tokens
 from fleet.machines.states import MachineState
 from netboot.problems import KeyNeeded
 from netboot.services import Use
@@ -84,30 +84,35 @@ async def reader(
     operator: Annotated[Credentials, Security(OPERATOR_KEY)],
     machine: Annotated[Credentials, Security(MACHINE_TOKEN)],
 ) -> str | None:
-    """Return the caller's machine token for `job_for_reader` to verify; None for operators."""
+    """The caller's machine token, for `provisioning_for_reader` to verify; None for operators."""
     sent = operator or machine
     if sent is not None and is_operator(sent.credentials, services.settings.api_keys):
         return None
     return await machine_token(sent)
 
 
-def job_for_reader(session: Session, token: str | None, job_id: str, *, now: datetime) -> Job:
-    """The job, if the holder of `token` (None: an operator) may read it.
+def provisioning_for_reader(
+    session: Session, token: str | None, provisioning_id: str, *, now: datetime
+) -> Provisioning:
+    """The provisioning, if the holder of `token` (None: an operator) may read it.
 
-    A machine may read only its own jobs. Another machine's job looks like an unknown one, so that
-    a token does not reveal which jobs exist.
-    Raises TokenUnknown, TokenRevoked, TokenExpired or UnknownJob.
+    A machine may read only its own provisionings. Another machine's looks like an unknown one, so
+    that a token does not reveal which exist.
+    Raises TokenUnknown, TokenRevoked, TokenExpired or UnknownProvisioning.
     """
     if token is None:
-        return jobs.get(session, job_id)
+        return provisionings.get(session, provisioning_id)
     machine = tokens.machine_of_token(session, token, now=now)
-    job = jobs.get(session, job_id)
+    provisioning = provisionings.get(session, provisioning_id)
     # Only another PC with a copy of the disk still asks for an earlier boot. It must call home
     # again, and not take itself for ready.
-    is_copy = machine.state is MachineState.READY and job.boot_id not in {None, machine.boot_id}
-    if job.machine_id != machine.id or is_copy:
-        raise jobs.unknown(job_id)
-    return job
+    is_copy = machine.state is MachineState.READY and provisioning.boot_id not in {
+        None,
+        machine.boot_id,
+    }
+    if provisioning.machine_id != machine.id or is_copy:
+        raise provisionings.unknown(provisioning_id)
+    return provisioning
 
 
 ForOperators = Depends(require_operator)

@@ -16,9 +16,9 @@ from fleet.base.finding import Severity
 from fleet.health import current
 from fleet.health.conditions import Condition
 from fleet.home.settings import Settings
-from fleet.machines.registry import grants, jobs, machines
+from fleet.machines.registry import grants, machines, provisionings
 from fleet.machines.registry.database import Registry
-from fleet.machines.states import JobState
+from fleet.machines.states import ProvisioningState
 
 CONTENT_TYPE = "text/plain; version=1.0.0; charset=utf-8"
 CALL_HOME_PATH = "/api/v1/call-home"
@@ -79,7 +79,7 @@ class _RegistryFigures(Collector):
         up = GaugeMetricFamily("muster_registry_up", "1 if the registry's database responds.")
         try:
             with self._registry.read() as session:
-                job_counts = jobs.counts(session)
+                provisioning_counts = provisionings.counts(session)
                 machine_counts = machines.counts(session)
                 now = datetime.now(UTC)
                 grant_counts = grants.counts(session, now=now)
@@ -90,11 +90,11 @@ class _RegistryFigures(Collector):
             return
         up.add_metric((), 1)
         yield up
-        yield _by_state("muster_jobs", "Jobs by state.", job_counts)
+        yield _by_state("muster_jobs", "Jobs by state.", provisioning_counts)
         yield _by_state("muster_machines", "Machines by state.", machine_counts)
         yield _by_state("muster_grants", "Unfinished grants by state.", grant_counts)
         depth = GaugeMetricFamily("muster_outbox_depth", "Jobs not yet submitted to Prefect.")
-        depth.add_metric((), job_counts[JobState.QUEUED])
+        depth.add_metric((), provisioning_counts[ProvisioningState.QUEUED])
         yield depth
         yield from _conditions(found.conditions())
 
@@ -129,7 +129,7 @@ class CountRequests:
 
 
 def _conditions(found: Sequence[Condition]) -> Iterator[Metric]:
-    """Counts only: this route needs no key, so it names no machine, unit or job."""
+    """Counts only: this route needs no key, so it names no machine, unit or provisioning."""
     needs = GaugeMetricFamily("muster_needs_you", "Unmuted conditions.", labels=("severity",))
     for severity in get_args(Severity):
         needs.add_metric(

@@ -65,7 +65,7 @@ STATUS: Mapping[type[errors.MusterError], int] = {
     HttpsNeeded: 403,
     Forbidden: 403,
     errors.UnknownMachine: 404,
-    errors.UnknownJob: 404,
+    errors.UnknownProvisioning: 404,
     errors.NoScreen: 404,
     BodyTooSlow: 408,
     errors.NameTaken: 409,

@@ -21,7 +21,7 @@ from netboot.writer import GroupWriter
 
 @dataclass(frozen=True)
 class Services:
-    """The dependencies of one API application. Without an `outbox`, jobs stay queued."""
+    """The dependencies of one API application. Without an `outbox`, provisionings stay queued."""
 
     settings: Settings
     registry: Registry
@@ -36,7 +36,7 @@ class Services:
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
 
     def wake_outbox(self) -> None:
-        """Make the outbox, if there is one, check for queued jobs now."""
+        """Make the outbox, if there is one, check for queued provisionings now."""
         if self.outbox is not None:
             self.outbox.wake()
 
@@ -52,7 +52,7 @@ REFERENCE = r"^[a-z0-9][a-z0-9-]{0,62}$"
 MachineReference = Annotated[
     str, Path(pattern=REFERENCE, description="A machine's id, or its name.", examples=["node-3"])
 ]
-JobId = Annotated[
+ProvisioningId = Annotated[
     str,
     Path(
         pattern=REFERENCE,

@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from agent_app.plain_text import one_line, plain
-from agent_app.sandbox.sandbox import PROGRAM, WORK, Job, Limits, run_in_sandbox
+from agent_app.sandbox.sandbox import PROGRAM, WORK, Execution, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from clients.conda_forge import from_conda_forge
 from fleet.applications import advice, environment, gate, job_secrets, records
@@ -310,7 +310,7 @@ def _config(
 ) -> Ended:
     folder, socket = posixpath.relpath(PROJECT, WORK), settings.sandbox_socket
     is_installed = socket or Path("/usr/bin/docker-compose").resolve() == _DEBIANS
-    job = Job(
+    execution = Execution(
         command=(
             *("/usr/bin/env", "--ignore-environment", f"--chdir={PROJECT}", "GOMAXPROCS=2"),
             *(f"{name}={value}" for name, value in {**ENVIRONMENT, **provided}.items()),
@@ -321,7 +321,9 @@ def _config(
         program=b"" if is_installed else _downloaded(settings).read_bytes(),
         files={f"{folder}/{name}": text.encode(errors="replace") for name, text in texts.items()},
     )
-    run = run_in_service(socket, job, _LIMITS) if socket else run_in_sandbox(job, _LIMITS)
+    run = (
+        run_in_service(socket, execution, _LIMITS) if socket else run_in_sandbox(execution, _LIMITS)
+    )
     return asyncio.run(run).ended
 
 

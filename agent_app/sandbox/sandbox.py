@@ -60,7 +60,7 @@ class Limits:
 
 
 @dataclass(frozen=True)
-class Job:
+class Execution:
     """A sandbox run: `program` is placed at PROGRAM and `files` in the working directory WORK;
     `outputs` names the files to copy out of WORK afterwards.
     """
@@ -80,8 +80,10 @@ class Done:
     missing: Mapping[str, str]
 
 
-async def run_in_sandbox(job: Job, limits: Limits, *, search_path: str | None = None) -> Done:
-    """Run a job in the sandbox. All its processes are ended on return or cancellation.
+async def run_in_sandbox(
+    execution: Execution, limits: Limits, *, search_path: str | None = None
+) -> Done:
+    """Run an execution in the sandbox. All its processes are ended on return or cancellation.
 
     Raises SetupFailed if bubblewrap, seccomp or user namespaces are unavailable; code never runs
     unsandboxed. `search_path` replaces PATH in the search for bubblewrap.
@@ -90,15 +92,15 @@ async def run_in_sandbox(job: Job, limits: Limits, *, search_path: str | None = 
     program = seccomp_program()
     files, info = PipeReader(limits.files_out + len(_READY)), PipeReader(_INFO_LIMIT)
     with ExitStack() as stack:
-        fds = await asyncio.to_thread(_descriptors, stack, job, program)
+        fds = await asyncio.to_thread(_descriptors, stack, execution, program)
         ends = [await _open_pipe(stack, reader) for reader in (files, info)]
         out, about = (end.fileno() for end in ends)
         command = [
             bubblewrap,
             "--info-fd",
             str(about),
-            *sandbox_arguments(job, limits, fds),
-            *_inside(job, limits, out),
+            *sandbox_arguments(execution, limits, fds),
+            *_inside(execution, limits, out),
         ]
 
         def watch(pid: int) -> Stop | None:
@@ -122,7 +124,7 @@ async def run_in_sandbox(job: Job, limits: Limits, *, search_path: str | None = 
     said = bytes(files.heard.kept)
     if not said.startswith(_READY):
         raise _no_sandbox(ended)
-    found, missing = parse_files(said[len(_READY) :], job.outputs)
+    found, missing = parse_files(said[len(_READY) :], execution.outputs)
     return Done(ended=ended, files=found, missing=missing)
 
 
@@ -150,7 +152,7 @@ class Descriptors:
         return (self.seccomp, self.program, *self.files.values())
 
 
-def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
+def sandbox_arguments(execution: Execution, limits: Limits, fds: Descriptors) -> list[str]:
     """Build the bubblewrap arguments that precede the command. Pure.
 
     The root and /dev become read-only at the end: bubblewrap's own tmpfs has no size limit.
@@ -217,7 +219,7 @@ def sandbox_arguments(job: Job, limits: Limits, fds: Descriptors) -> list[str]:
         str(fds.program),
         PROGRAM,
     ]
-    for name in job.files:
+    for name in execution.files:
         arguments += ["--perms", "0644", "--file", str(fds.files[name]), f"{WORK}/{name}"]
     environment = {
         "PATH": _SEARCH_PATH,
@@ -317,7 +319,7 @@ def parse_files(
     return files, missing
 
 
-def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
+def _inside(execution: Execution, limits: Limits, descriptor: int) -> list[str]:
     """The command inside the sandbox: set hard resource limits, then start our wrapper script."""
     bounds = {
         "as": limits.memory,
@@ -330,8 +332,8 @@ def _inside(job: Job, limits: Limits, descriptor: int) -> list[str]:
         "msgqueue": 0,
     }
     wish = {
-        "command": job.command,
-        "outputs": job.outputs,
+        "command": execution.command,
+        "outputs": execution.outputs,
         "descriptor": descriptor,
         "total_limit": limits.files_out - _HEADS,
     }
@@ -379,7 +381,7 @@ async def _wait_gone(info: PipeReader) -> None:
         )
 
 
-def _descriptors(stack: ExitStack, job: Job, program: bytes) -> Descriptors:
+def _descriptors(stack: ExitStack, execution: Execution, program: bytes) -> Descriptors:
     def hold(data: bytes) -> int:
         descriptor = memfd_create("muster")
         file = stack.enter_context(os.fdopen(descriptor, "r+b", buffering=0))
@@ -389,8 +391,8 @@ def _descriptors(stack: ExitStack, job: Job, program: bytes) -> Descriptors:
 
     return Descriptors(
         seccomp=hold(program),
-        program=hold(job.program),
-        files={name: hold(data) for name, data in job.files.items()},
+        program=hold(execution.program),
+        files={name: hold(data) for name, data in execution.files.items()},
     )
 
 

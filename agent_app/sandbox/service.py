@@ -1,8 +1,8 @@
-"""`python -m agent_app.sandbox.service`: run one sandbox job for the client on standard input.
+"""`python -m agent_app.sandbox.service`: serve one execution for the client on standard input.
 
 On a control node the agent may not create namespaces, so systemd starts this program for each
 connection to the sandbox's socket. The client sends one line of JSON and gets one back. If it
-disconnects first, the job is killed.
+disconnects first, the execution is killed.
 """
 
 import asyncio
@@ -13,13 +13,13 @@ from pathlib import Path
 from pydantic import BaseModel, ConfigDict, ValidationError
 
 from agent_app.errors import ToolFailed
-from agent_app.sandbox.sandbox import Done, Job, Limits, run_in_sandbox
+from agent_app.sandbox.sandbox import Done, Execution, Limits, run_in_sandbox
 from fleet.base.processes.async_tasks import cancel_all
 from standalone.base.errors import MusterError, SetupFailed
 
-# In bytes: a job's files in base64, with room to spare.
+# In bytes: an execution's files in base64, with room to spare.
 _LONGEST_LINE = 96 << 20
-# For the service's start and the transfer, beyond the job's own time limit.
+# For the service's start and the transfer, beyond the execution's own time limit.
 _SPARE_SECONDS = 25.0
 _SEE_LOG = "See its log on the control node: journalctl -u 'muster-sandbox*'"
 
@@ -32,20 +32,20 @@ class _Message(BaseModel):
 
 
 class _Request(_Message):
-    job: Job
+    execution: Execution
     limits: Limits
 
 
 class _Reply(_Message):
-    """The job's result, or why there is none."""
+    """The execution's result, or why there is none."""
 
     done: Done | None = None
     detail: str = ""
     remedy: str = ""
 
 
-async def run_in_service(path: Path, job: Job, limits: Limits) -> Done:
-    """Run a job through the socket at `path`. Cancellation kills the job.
+async def run_in_service(path: Path, execution: Execution, limits: Limits) -> Done:
+    """Run an execution through the socket at `path`. Cancellation kills it.
 
     Raises SetupFailed if the service is unreachable or has no sandbox, ToolFailed if it fails.
     """
@@ -59,7 +59,7 @@ async def run_in_service(path: Path, job: Job, limits: Limits) -> Done:
         ) from error
     try:
         async with asyncio.timeout(limits.seconds + _SPARE_SECONDS):
-            writer.write(await asyncio.to_thread(_Request(job=job, limits=limits).line))
+            writer.write(await asyncio.to_thread(_Request(execution=execution, limits=limits).line))
             reply = await asyncio.to_thread(_Reply.model_validate_json, await reader.readline())
     except TimeoutError:
         raise ToolFailed("The sandbox's service timed out.", remedy=_SEE_LOG) from None
@@ -91,7 +91,7 @@ async def serve(connection: socket.socket) -> None:
 async def _answer(line: bytes) -> _Reply:
     try:
         request = _Request.model_validate_json(line)
-        return _Reply(done=await run_in_sandbox(request.job, request.limits))
+        return _Reply(done=await run_in_sandbox(request.execution, request.limits))
     except ValidationError:
         return _Reply(
             detail="The sandbox's service cannot read the request, so nothing was run.",

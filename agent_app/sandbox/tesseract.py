@@ -5,7 +5,7 @@ from pathlib import Path
 
 from agent_app.errors import ToolFailed
 from agent_app.plain_text import one_line, plain
-from agent_app.sandbox.sandbox import Job, Limits
+from agent_app.sandbox.sandbox import Execution, Limits
 from agent_app.sandbox.service import run_in_service
 from fleet.base.processes.children import Ended, run_child
 from standalone.base.errors import SetupFailed
@@ -29,8 +29,10 @@ async def read_text(
         ended = await _run_here(png, limit, search_path)
     else:
         command = ("/usr/bin/env", "OMP_THREAD_LIMIT=1", "tesseract", _PAGE, *_OPTIONS)
-        job = Job(command=command, program=b"", files={_PAGE: png})
-        ended = (await run_in_service(socket, job, Limits(seconds=_SECONDS, output=limit))).ended
+        execution = Execution(command=command, program=b"", files={_PAGE: png})
+        ended = (
+            await run_in_service(socket, execution, Limits(seconds=_SECONDS, output=limit))
+        ).ended
     if ended.exit_code == _NOT_FOUND:
         raise _not_installed()
     if ended.stopped is not None or ended.exit_code != 0:

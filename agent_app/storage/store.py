@@ -35,7 +35,7 @@ log = logging.getLogger(__name__)
 
 
 @dataclass
-class _Job(Generic[T]):
+class _Request(Generic[T]):
     work: Callable[[sqlite3.Connection], T]
     shares: bool = False
     done: "Future[T]" = field(default_factory=Future)
@@ -53,7 +53,7 @@ class Store:
         self.path = path
         self._thread = ThreadPoolExecutor(max_workers=1, thread_name_prefix="store")
         self._checkpoints = ThreadPoolExecutor(max_workers=1, thread_name_prefix="checkpoint")
-        self._jobs: deque[_Job[Any]] = deque()
+        self._requests: deque[_Request[Any]] = deque()
         self._commits = self._changes = 0
         try:
             self._connection = self._thread.submit(_open, path, scripts).result()
@@ -77,14 +77,14 @@ class Store:
         such work must have no side effect outside the database. With `lazily`, the work also waits
         briefly to share the next call's commit.
         """
-        job = _Job(work, shares=shares)
-        job.done.set_running_or_notify_cancel()
-        self._jobs.append(job)
+        request = _Request(work, shares=shares)
+        request.done.set_running_or_notify_cancel()
+        self._requests.append(request)
         if lazily:
             asyncio.get_running_loop().call_later(_LONGEST_WAIT, self._wake)
         else:
             self._wake()
-        return await asyncio.shield(asyncio.wrap_future(job.done))
+        return await asyncio.shield(asyncio.wrap_future(request.done))
 
     async def execute(self, query: str, values: Values = ()) -> list[sqlite3.Row]:
         """Run one statement, like `run`, and return its rows."""
@@ -99,34 +99,36 @@ class Store:
 
     def _wake(self) -> None:
         with suppress(RuntimeError):  # closed meanwhile, after all that was asked for
-            self._thread.submit(self._do_jobs)
+            self._thread.submit(self._do_requests)
 
-    def _do_jobs(self) -> None:
-        while self._jobs:
-            group = [self._jobs.popleft()]
-            while group[0].shares and self._jobs and self._jobs[0].shares:
-                group.append(self._jobs.popleft())
+    def _do_requests(self) -> None:
+        while self._requests:
+            group = [self._requests.popleft()]
+            while group[0].shares and self._requests and self._requests[0].shares:
+                group.append(self._requests.popleft())
             if len(group) == 1 or not self._do_together(group):
-                for job in group:
-                    self._do_alone(job)
+                for request in group:
+                    self._do_alone(request)
             self._note_commit()
 
-    def _do_alone(self, job: _Job[Any]) -> None:
+    def _do_alone(self, request: _Request[Any]) -> None:
         try:
-            result = self._transact(job.work)
+            result = self._transact(request.work)
         except BaseException as error:
-            job.done.set_exception(error)
+            request.done.set_exception(error)
         else:
-            job.done.set_result(result)
+            request.done.set_result(result)
 
-    def _do_together(self, group: list[_Job[Any]]) -> bool:
+    def _do_together(self, group: list[_Request[Any]]) -> bool:
         """Run all work in one transaction; roll back and return False if any of it fails."""
         try:
-            results = self._transact(lambda connection: [job.work(connection) for job in group])
+            results = self._transact(
+                lambda connection: [request.work(connection) for request in group]
+            )
         except Exception:
             return False
-        for job, result in zip(group, results, strict=True):
-            job.done.set_result(result)
+        for request, result in zip(group, results, strict=True):
+            request.done.set_result(result)
         return True
 
     def _transact(self, work: Callable[[sqlite3.Connection], T]) -> T:

@@ -10,7 +10,7 @@ from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolRefused
 from agent_app.plain_text import plain
 from agent_app.records import Caller, Origin, ToolResult
-from agent_app.sandbox.sandbox import PROGRAM, Done, Job, Limits, run_in_sandbox
+from agent_app.sandbox.sandbox import PROGRAM, Done, Execution, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from agent_app.sandbox.workspaces import Workspace, check_name
 from fleet.base.messages import translate
@@ -70,14 +70,14 @@ def make_tools(settings: Settings, *, search_path: str | None = None) -> list[To
         workspace = Workspace(settings, caller.conversation)
         limits = make_limits(settings, arguments)
         async with slots:
-            job = await asyncio.to_thread(make_job, workspace, arguments)
+            execution = await asyncio.to_thread(make_execution, workspace, arguments)
             if settings.sandbox_socket:
-                done = await run_in_service(settings.sandbox_socket, job, limits)
+                done = await run_in_service(settings.sandbox_socket, execution, limits)
             else:
-                done = await run_in_sandbox(job, limits, search_path=search_path)
+                done = await run_in_sandbox(execution, limits, search_path=search_path)
             await asyncio.to_thread(_keep, workspace, done)
-        result = make_result(done, untrusted=bool(job.files))
-        is_for_a_program = caller.by_model or caller.origin is Origin.MCP or job.outputs
+        result = make_result(done, untrusted=bool(execution.files))
+        is_for_a_program = caller.by_model or caller.origin is Origin.MCP or execution.outputs
         return result if is_for_a_program else _in_words(result, limits, caller)
 
     return [code_runner]
@@ -105,8 +105,8 @@ def make_limits(settings: Settings, arguments: Arguments) -> Limits:
     )
 
 
-def make_job(workspace: Workspace, arguments: Arguments) -> Job:
-    """Build a sandbox job from the arguments and load its input files. Raises ToolRefused."""
+def make_execution(workspace: Workspace, arguments: Arguments) -> Execution:
+    """Build a sandbox execution from the arguments and load its input files. Raises ToolRefused."""
     command = COMMANDS.get(
         arguments.get("language") or guess_language(arguments["code"]) or "python"
     )
@@ -121,7 +121,7 @@ def make_job(workspace: Workspace, arguments: Arguments) -> Job:
             "The combined size of these files is too large for the sandbox.",
             remedy=f"At most {Limits().folder_size >> 21} MiB.",
         )
-    return Job(command=command, program=code, files=files, outputs=names)
+    return Execution(command=command, program=code, files=files, outputs=names)
 
 
 def make_result(done: Done, *, untrusted: bool) -> ToolResult:

@@ -25,8 +25,8 @@ from standalone.base.errors import (
     MusterError,
     SetupFailed,
     StorageFailed,
-    UnknownJob,
     UnknownMachine,
+    UnknownProvisioning,
 )
 
 __all__ = ["REQUEST_ID", "Answer", "BodyTooLarge", "BodyTooSlow", "document", "respond"]
@@ -83,7 +83,7 @@ STATUS: Mapping[type[MusterError], int] = {
     UnknownKey: 404,
     clients.NotFound: 404,
     UnknownMachine: 404,
-    UnknownJob: 404,
+    UnknownProvisioning: 404,
     BodyTooSlow: 408,
     errors.AlreadyDecided: 409,
     errors.ApprovalsOpen: 409,

@@ -1,4 +1,4 @@
-"""`muster machine add USER@HOST`: look, preview, confirm, open a login, and follow the job."""
+"""`muster machine add USER@HOST`: look, preview, confirm, log in, and follow the provisioning."""
 
 import asyncio
 import getpass
@@ -16,7 +16,7 @@ import typer
 from sqlalchemy.orm import Session
 
 from cli.auditing import audited
-from cli.commands.job import follow_job
+from cli.commands.job import follow_provisioning
 from clients.ssh import client
 from clients.ssh.owner_login import OwnerLogin, owner_login
 from fleet.base.processes.children import run_child
@@ -82,7 +82,7 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
                     _muster_login(settings, login, found.access, trial),
                     opened.write() as session,
                 ):
-                    job = adoption.adopt(
+                    provisioning = adoption.adopt(
                         session,
                         found.report,
                         request.name,
@@ -92,22 +92,25 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
                         allowed=request.allowed,
                         now=datetime.now(UTC),
                     )
-                    _label(session, job.machine_id, request)
+                    _label(session, provisioning.machine_id, request)
         typer.echo(f"Configuring {machine.name}. This goes on if you press Ctrl-C.", err=True)
         with redirect_stdout(sys.stderr):
-            job = follow_job(opened, prefect, job)
+            provisioning = follow_provisioning(opened, prefect, provisioning)
         with opened.read() as session:
-            machine = machines.get(session, job.machine_id)
+            machine = machines.get(session, provisioning.machine_id)
     if machine.state is not MachineState.READY:
+        reason = provisioning.error or machine.reason
         raise ConfigurationFailed(
-            f"{machine.name} was added, but is {machine.state}: {job.error or machine.reason}",
-            remedy=f"Correct the cause, then run: muster job retry {job.id}",
+            f"{machine.name} was added, but is {machine.state}: {reason}",
+            remedy=f"Correct the cause, then run: muster job retry {provisioning.id}",
         )
     result = {"machine_id": machine.id, "name": machine.name, "state": machine.state}
     outside = (
         f" The label {NO_CLUSTER} keeps it out of the cluster." if is_excluded(machine) else ""
     )
-    print_result(result | {"job_id": job.id}, f"{machine.name} is ready.{outside}", as_json)
+    print_result(
+        result | {"job_id": provisioning.id}, f"{machine.name} is ready.{outside}", as_json
+    )
 
 
 def _label(session: Session, machine_id: str, request: Request) -> Machine:

@@ -14,13 +14,13 @@ from cli.options import AsJson, Plan, Yes
 from cli.own_state import change
 from runtime.opening import open_prefect, registry, settings
 from runtime.terminal.render import print_json, print_result, print_table, since
-from standalone.base.errors import InvalidRequest, UnknownJob, UnknownMachine
+from standalone.base.errors import InvalidRequest, UnknownMachine, UnknownProvisioning
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
-    from fleet.machines.records import Job
+    from fleet.machines.records import Provisioning
     from fleet.machines.registry.database import Registry
-    from fleet.machines.states import JobState
+    from fleet.machines.states import ProvisioningState
 
 app = typer.Typer(cls=Group, no_args_is_help=True)
 app.command()(validate)
@@ -29,7 +29,7 @@ app.command()(app_store.notes)
 app.command("exec")(access.execute)
 app.command("cp")(access.copy)
 
-JobId = Annotated[
+ProvisioningId = Annotated[
     str,
     typer.Argument(
         metavar="JOB",
@@ -41,7 +41,7 @@ _SHORT = 8
 
 
 @app.command("list")
-def list_jobs(
+def list_provisionings(
     as_json: AsJson = False,
     state: Annotated[
         str | None, typer.Option(help="Only jobs in this state, such as failed.")
@@ -53,11 +53,13 @@ def list_jobs(
     limit: Annotated[int, typer.Option(min=1, max=500, help="How many jobs at most.")] = 500,
 ) -> None:
     """List the newest jobs, newest first."""
-    from fleet.machines.registry import jobs
+    from fleet.machines.registry import provisionings
 
-    wanted = _job_state(state)
+    wanted = _provisioning_state(state)
     with registry() as opened, opened.read() as session:
-        found = jobs.listing(session, state=wanted, machine=machine, before=before, limit=limit)
+        found = provisionings.listing(
+            session, state=wanted, machine=machine, before=before, limit=limit
+        )
     if as_json:
         print_json(found)
         return
@@ -66,8 +68,15 @@ def list_jobs(
         return
     now = datetime.now(UTC)
     rows = [
-        (job.id, job.machine_name, job.state, job.attempts, since(job.created_at, now), job.error)
-        for job in found
+        (
+            each.id,
+            each.machine_name,
+            each.state,
+            each.attempts,
+            since(each.created_at, now),
+            each.error,
+        )
+        for each in found
     ]
     print_table(("job", "machine", "state", "attempts", "made", "error"), rows)
     if len(found) == limit:
@@ -75,22 +84,22 @@ def list_jobs(
 
 
 @app.command("show")
-def show_job(job_id: JobId, as_json: AsJson = False) -> None:
+def show_provisioning(provisioning_id: ProvisioningId, as_json: AsJson = False) -> None:
     """Show one job, with the link to its run."""
     loaded = settings()
     with registry(loaded) as opened:
-        job = _find(opened, job_id)
-    url = loaded.flow_run_url(job.flow_run_id) if job.flow_run_id else None
-    facts = job.model_dump(mode="json" if as_json else "python") | {"run_url": url}
+        provisioning = _find(opened, provisioning_id)
+    url = loaded.flow_run_url(provisioning.flow_run_id) if provisioning.flow_run_id else None
+    facts = provisioning.model_dump(mode="json" if as_json else "python") | {"run_url": url}
     if as_json:
         print_json(facts)
     else:
-        print_table(("job", job.id), [(name, value) for name, value in facts.items()])
+        print_table(("job", provisioning.id), [(name, value) for name, value in facts.items()])
 
 
 @app.command("log")
 def print_log(
-    job_id: JobId,
+    provisioning_id: ProvisioningId,
     follow: Annotated[
         bool, typer.Option("-f", "--follow", help="Keep printing until the job has ended.")
     ] = False,
@@ -100,75 +109,88 @@ def print_log(
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        job = _find(opened, job_id)
+        provisioning = _find(opened, provisioning_id)
         if not follow:
-            for line in prefect.logs(_run_of(job)):
+            for line in prefect.logs(_run_of(provisioning)):
                 typer.echo(shown(line))
             return
-        job = follow_job(opened, prefect, job)
-    typer.echo(f"The job {job.state}.", err=True)
+        provisioning = follow_provisioning(opened, prefect, provisioning)
+    typer.echo(f"The job {provisioning.state}.", err=True)
 
 
 @app.command("retry")
-def retry_job(
-    job_id: JobId, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+def retry_provisioning(
+    provisioning_id: ProvisioningId,
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Run a failed or cancelled job again, from where it stopped."""
-    from netboot.dispatch import job_control
+    from netboot.dispatch import provisioning_control
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        found = _find(opened, job_id).id
-        given = {"name": found, "work": partial(job_control.retry, opened, prefect, found)}
-        job = change(own_host.retry_provisioning, given, plan, yes, as_json)
-    text = f"Job {job.id} of {job.machine_name} will run again."
-    print_result(job, f"{text}\nFollow it: muster job log -f {job.id[:_SHORT]}", as_json)
+        found = _find(opened, provisioning_id).id
+        given = {"name": found, "work": partial(provisioning_control.retry, opened, prefect, found)}
+        provisioning = change(own_host.retry_provisioning, given, plan, yes, as_json)
+    text = f"Job {provisioning.id} of {provisioning.machine_name} will run again."
+    print_result(
+        provisioning, f"{text}\nFollow it: muster job log -f {provisioning.id[:_SHORT]}", as_json
+    )
 
 
 @app.command("cancel")
-def cancel_job(
-    job_id: JobId, *, as_json: AsJson = False, plan: Plan = False, yes: Yes = False
+def cancel_provisioning(
+    provisioning_id: ProvisioningId,
+    *,
+    as_json: AsJson = False,
+    plan: Plan = False,
+    yes: Yes = False,
 ) -> None:
     """Cancel a job; if it is running, its Ansible processes are stopped too."""
-    from fleet.machines.states import JobState
-    from netboot.dispatch import job_control
+    from fleet.machines.states import ProvisioningState
+    from netboot.dispatch import provisioning_control
 
     loaded = settings()
     with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        found = _find(opened, job_id).id
-        given = {"name": found, "work": partial(job_control.cancel, opened, prefect, found)}
-        job = change(own_host.cancel_provisioning, given, plan, yes, as_json)
-    ended = job.state is JobState.CANCELLED
-    text = f"Job {job.id} of {job.machine_name} is {'cancelled' if ended else 'being cancelled'}."
-    print_result(job, text, as_json)
+        found = _find(opened, provisioning_id).id
+        given = {
+            "name": found,
+            "work": partial(provisioning_control.cancel, opened, prefect, found),
+        }
+        provisioning = change(own_host.cancel_provisioning, given, plan, yes, as_json)
+    ended = provisioning.state is ProvisioningState.CANCELLED
+    text = f"Job {provisioning.id} is {'cancelled' if ended else 'being cancelled'}."
+    print_result(provisioning, text, as_json)
 
 
-def _find(registry: "Registry", job_id: str) -> "Job":
+def _find(registry: "Registry", provisioning_id: str) -> "Provisioning":
     """Find a job by id or id prefix; given a machine name, return that machine's newest job.
 
     Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
     """
-    from fleet.machines.registry import jobs, machines
+    from fleet.machines.registry import machines, provisionings
 
     with registry.read() as session:
-        begun = jobs.beginning_with(session, job_id)
+        begun = provisionings.beginning_with(session, provisioning_id)
         if len(begun) > 1:
             raise InvalidRequest(
-                f"Several jobs have an id that begins with {job_id[:80]!r}.",
+                f"Several jobs have an id that begins with {provisioning_id[:80]!r}.",
                 remedy="Give more characters of the id.",
             )
         if begun:
             return begun[0]
         try:
-            machine = machines.find(session, job_id)
+            machine = machines.find(session, provisioning_id)
         except UnknownMachine as error:
-            raise UnknownJob(
-                f"There is no job {job_id[:80]!r}, and no machine of that name.",
+            raise UnknownProvisioning(
+                f"There is no job {provisioning_id[:80]!r}, and no machine of that name.",
                 remedy=error.remedy if "?" in error.remedy else "See: muster job list",
             ) from error
-        newest = jobs.listing(session, machine=machine.id, limit=1)
+        newest = provisionings.listing(session, machine=machine.id, limit=1)
         if not newest:
-            raise UnknownJob(
+            raise UnknownProvisioning(
                 f"{machine.name} has no job yet.",
                 remedy=f"A job is created when the machine calls home. See: muster machine show "
                 f"{machine.name}",
@@ -176,24 +198,26 @@ def _find(registry: "Registry", job_id: str) -> "Job":
         return newest[0]
 
 
-def _run_of(job: "Job") -> str:
-    if job.flow_run_id is None:
+def _run_of(provisioning: "Provisioning") -> str:
+    if provisioning.flow_run_id is None:
         raise InvalidRequest(
-            f"Job {job.id} has no run and so no log yet; it is {job.state}.",
-            remedy=f"Follow it: muster job log -f {job.id[:_SHORT]}",
+            f"Job {provisioning.id} has no run and so no log yet; it is {provisioning.state}.",
+            remedy=f"Follow it: muster job log -f {provisioning.id[:_SHORT]}",
         )
-    return job.flow_run_id
+    return provisioning.flow_run_id
 
 
-def follow_job(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
+def follow_provisioning(
+    registry: "Registry", prefect: "Prefect", provisioning: "Provisioning"
+) -> "Provisioning":
     """Print the log until the job and its flow run have ended and all lines have arrived."""
     from runtime.terminal.flow_run import lines_until, shown
 
-    current = job
+    current = provisioning
 
     def has_ended() -> bool:
         nonlocal current
-        current = _find(registry, job.id)
+        current = _find(registry, provisioning.id)
         return _has_ended(prefect, current)
 
     for line in lines_until(prefect, lambda: current.flow_run_id, has_ended):
@@ -201,27 +225,28 @@ def follow_job(registry: "Registry", prefect: "Prefect", job: "Job") -> "Job":
     return current
 
 
-def _has_ended(prefect: "Prefect", job: "Job") -> bool:
+def _has_ended(prefect: "Prefect", provisioning: "Provisioning") -> bool:
     """Whether the job and its flow run have both ended; the job's state lags after a retry."""
     from clients.prefect.responses import FINAL_STATES
-    from fleet.machines.states import ACTIVE_JOB_STATES
+    from fleet.machines.states import ACTIVE_PROVISIONING_STATES
 
-    if job.state in ACTIVE_JOB_STATES:
+    if provisioning.state in ACTIVE_PROVISIONING_STATES:
         return False
-    if job.flow_run_id is None:
+    if provisioning.flow_run_id is None:
         return True
-    run = prefect.runs([job.flow_run_id]).get(job.flow_run_id)
+    run = prefect.runs([provisioning.flow_run_id]).get(provisioning.flow_run_id)
     return run is None or run.state_type in FINAL_STATES
 
 
-def _job_state(text: str | None) -> "JobState | None":
-    from fleet.machines.states import JobState
+def _provisioning_state(text: str | None) -> "ProvisioningState | None":
+    from fleet.machines.states import ProvisioningState
 
     if text is None:
         return None
     try:
-        return JobState(text)
+        return ProvisioningState(text)
     except ValueError:
         raise InvalidRequest(
-            f"Jobs have no state {text[:80]!r}.", remedy=f"Use one of: {', '.join(JobState)}."
+            f"Jobs have no state {text[:80]!r}.",
+            remedy=f"Use one of: {', '.join(ProvisioningState)}.",
         ) from None

@@ -12,7 +12,7 @@ from fleet.base.frozen import Frozen
 from fleet.machines.groups import groups_of
 from fleet.machines.hardware import Disk, Hardware
 from fleet.machines.readings.records import Health
-from fleet.machines.states import UNMONITORED_STATES, JobState, MachineState
+from fleet.machines.states import UNMONITORED_STATES, MachineState, ProvisioningState
 
 FORMER_ADDRESSES = "muster_former_addresses"
 """Among a machine's variables: the addresses that it has left."""
@@ -221,14 +221,17 @@ class InstallStatus(Frozen):
         return " ".join((f"{words.title}. {words.detail}", *self.warnings.get(language, ())))
 
 
-class Job(Frozen):
-    """A provisioning job that Prefect runs for a machine; its id is the idempotency key."""
+class Provisioning(Frozen):
+    """A machine's configuration after a call home. The database and the API call it a job.
+
+    Its id is the idempotency key of its flow run.
+    """
 
     id: str
     machine_id: str
     machine_name: str
     kind: str
-    state: JobState
+    state: ProvisioningState
     boot_id: str | None
     flow_run_id: str | None
     attempts: int

@@ -1,4 +1,4 @@
-"""Machine and job states, and their allowed transitions. Pure."""
+"""Machine and provisioning states, and their allowed transitions. Pure."""
 
 from collections.abc import Mapping
 from enum import StrEnum
@@ -18,7 +18,7 @@ class MachineState(StrEnum):
     RETIRED = "retired"
 
 
-class JobState(StrEnum):
+class ProvisioningState(StrEnum):
     QUEUED = "queued"
     SUBMITTED = "submitted"
     RUNNING = "running"
@@ -46,20 +46,20 @@ MACHINE_TRANSITIONS: Mapping[MachineState, frozenset[MachineState]] = {
     _M.RETIRED: frozenset(),
 }
 
-_J = JobState
+_P = ProvisioningState
 
-# A finished job runs again when its flow run is retried. A waiting job succeeds together with the
-# run that configures its machine.
-JOB_TRANSITIONS: Mapping[JobState, frozenset[JobState]] = {
-    _J.QUEUED: frozenset({_J.SUBMITTED, _J.RUNNING, _J.SUCCEEDED, _J.CANCELLED, _J.FAILED}),
-    _J.SUBMITTED: frozenset({_J.RUNNING, _J.SUCCEEDED, _J.FAILED, _J.CANCELLED, _J.QUEUED}),
-    _J.RUNNING: frozenset({_J.SUCCEEDED, _J.FAILED, _J.CANCELLED}),
-    _J.SUCCEEDED: frozenset({_J.RUNNING}),
-    _J.FAILED: frozenset({_J.RUNNING, _J.SUBMITTED, _J.QUEUED, _J.CANCELLED}),
-    _J.CANCELLED: frozenset({_J.RUNNING, _J.SUBMITTED, _J.QUEUED}),
+# A finished provisioning runs again when its flow run is retried. A waiting one succeeds together
+# with the run that configures its machine.
+PROVISIONING_TRANSITIONS: Mapping[ProvisioningState, frozenset[ProvisioningState]] = {
+    _P.QUEUED: frozenset({_P.SUBMITTED, _P.RUNNING, _P.SUCCEEDED, _P.CANCELLED, _P.FAILED}),
+    _P.SUBMITTED: frozenset({_P.RUNNING, _P.SUCCEEDED, _P.FAILED, _P.CANCELLED, _P.QUEUED}),
+    _P.RUNNING: frozenset({_P.SUCCEEDED, _P.FAILED, _P.CANCELLED}),
+    _P.SUCCEEDED: frozenset({_P.RUNNING}),
+    _P.FAILED: frozenset({_P.RUNNING, _P.SUBMITTED, _P.QUEUED, _P.CANCELLED}),
+    _P.CANCELLED: frozenset({_P.RUNNING, _P.SUBMITTED, _P.QUEUED}),
 }
 
-ACTIVE_JOB_STATES = frozenset({_J.QUEUED, _J.SUBMITTED, _J.RUNNING})
+ACTIVE_PROVISIONING_STATES = frozenset({_P.QUEUED, _P.SUBMITTED, _P.RUNNING})
 
 
 def check_machine_transition(name: str, old: MachineState, new: MachineState) -> None:
@@ -71,16 +71,21 @@ def check_machine_transition(name: str, old: MachineState, new: MachineState) ->
         )
 
 
-def check_job_transition(job_id: str, old: JobState, new: JobState) -> None:
+def check_provisioning_transition(
+    provisioning_id: str, old: ProvisioningState, new: ProvisioningState
+) -> None:
     """Raise IllegalTransition, naming both states, unless `new` may follow `old`."""
-    if new not in JOB_TRANSITIONS[old]:
+    if new not in PROVISIONING_TRANSITIONS[old]:
         raise IllegalTransition(
-            f"Job {job_id} is {old} and cannot become {new}.",
-            remedy=_allowed(JOB_TRANSITIONS[old]),
+            f"Job {provisioning_id} is {old} and cannot become {new}.",
+            remedy=_allowed(PROVISIONING_TRANSITIONS[old]),
         )
 
 
-def _allowed(states: frozenset[MachineState] | frozenset[JobState]) -> str:
+def _allowed(states: frozenset[MachineState] | frozenset[ProvisioningState]) -> str:
     if not states:
         return "This state is final."
     return f"From here it can become {', '.join(sorted(states))}."
+
+
+JobState = ProvisioningState

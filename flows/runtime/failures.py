@@ -1,4 +1,4 @@
-"""Record a failed flow run in TODO.md and end its provisioning job.
+"""Record a failed flow run in TODO.md and end its provisioning.
 
 Used by the flow hooks and the record-failure flow. Reads from Prefect's API; idempotent.
 """
@@ -13,24 +13,24 @@ from clients.prefect.responses import FAILED_STATES
 from fleet.applications.known_secrets import redactor
 from fleet.base.frozen import Frozen
 from fleet.home.settings import Settings
-from fleet.machines.states import JobState
-from standalone.base.errors import UnknownJob, UnknownMachine
+from fleet.machines.states import ProvisioningState
+from standalone.base.errors import UnknownMachine, UnknownProvisioning
 
-_JOB_PARAMETER = "job_id"
+_PROVISIONING_PARAMETER = "job_id"
 _MACHINE_PARAMETER = "machine"
 
 
 class Work(Frozen):
-    """A run's target, taken from its parameters: a provisioning job, a named machine, or nothing
+    """A run's target, taken from its parameters: a provisioning, a named machine, or nothing
     that the registry tracks.
     """
 
-    job_id: str | None = None
+    provisioning_id: str | None = None
     machine: str | None = None
 
 
 def record(settings: Settings, flow_run_id: str) -> int:
-    """End a failed run's provisioning job, and add missing TODO.md entries for its attempts.
+    """End a failed run's provisioning, and add missing TODO.md entries for its attempts.
 
     Returns the number of entries written.
     """
@@ -43,11 +43,13 @@ def record(settings: Settings, flow_run_id: str) -> int:
         failed = failures.attempts(prefect.history(run.id))
         try:
             if run.state_type in FAILED_STATES and failed:
-                # A run that never began has no hook, and its job would wait for the reconciler.
+                # A run that never began has no hook, so only the reconciler would end its work.
                 _, last = failed[-1]
                 reason, work = failures.reason_of(last.message, last.name), work_of(run.parameters)
-                with suppress(UnknownJob, UnknownMachine):
-                    end_work(settings, run.id, work, JobState.FAILED, reason, last.timestamp)
+                with suppress(UnknownProvisioning, UnknownMachine):
+                    end_work(
+                        settings, run.id, work, ProvisioningState.FAILED, reason, last.timestamp
+                    )
         finally:
             # They are owed also while the registry is away.
             written = failures.record(prefect, run, failed, settings, redactor(settings))
@@ -64,26 +66,34 @@ def settle_children(settings: Settings, flow_run_id: str, message: str) -> str:
 
 
 def work_of(parameters: Mapping[str, Any]) -> Work:
-    """Extract the target provisioning job or machine from a run's parameters. Pure."""
-    job_id, machine = parameters.get(_JOB_PARAMETER), parameters.get(_MACHINE_PARAMETER)
+    """Extract the target provisioning or machine from a run's parameters. Pure."""
+    provisioning_id, machine = (
+        parameters.get(_PROVISIONING_PARAMETER),
+        parameters.get(_MACHINE_PARAMETER),
+    )
     return Work(
-        job_id=None if job_id is None else str(job_id),
+        provisioning_id=None if provisioning_id is None else str(provisioning_id),
         machine=None if machine is None else str(machine),
     )
 
 
 def end_work(
-    settings: Settings, flow_run_id: str, work: Work, outcome: JobState, reason: str, at: datetime
+    settings: Settings,
+    flow_run_id: str,
+    work: Work,
+    outcome: ProvisioningState,
+    reason: str,
+    at: datetime,
 ) -> None:
     """Record in the registry how and when a run's work ended. A late report does not affect a newer
-    attempt. Raises UnknownJob, UnknownMachine.
+    attempt. Raises UnknownProvisioning, UnknownMachine.
     """
     if work == Work():
         return
     from flows.runtime.records import opened  # noqa: PLC0415 - slow, and not needed to begin a run
 
     with opened(settings) as records:
-        if work.job_id is not None:
-            records.job_ended(work.job_id, outcome, reason, at)
+        if work.provisioning_id is not None:
+            records.provisioning_ended(work.provisioning_id, outcome, reason, at)
         if work.machine is not None:
-            records.provisioning_ended(work.machine, flow_run_id, reason)
+            records.manual_provisioning_ended(work.machine, flow_run_id, reason)

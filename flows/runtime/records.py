@@ -12,9 +12,17 @@ from fleet.home.settings import Settings
 from fleet.machines.cluster_label import LABEL
 from fleet.machines.readings.records import DowntimeKind
 from fleet.machines.records import Machine
-from fleet.machines.registry import events, health, jobs, machines, provisioning, reboots, variables
+from fleet.machines.registry import (
+    events,
+    health,
+    machines,
+    manual_provisioning,
+    provisionings,
+    reboots,
+    variables,
+)
 from fleet.machines.registry.database import Registry, open_registry
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 
 PLAYBOOK_FINISHED = "playbook-finished"
 _RECENT_EVENTS = 50
@@ -65,49 +73,51 @@ class Records:
         with self._registry.write() as session:
             machines.retire(session, machine_id, now=now())
 
-    def job_started(self, job_id: str, flow_run_id: str) -> None:
-        """Mark the provisioning job as running. Raises UnknownJob, IllegalTransition."""
+    def provisioning_started(self, provisioning_id: str, flow_run_id: str) -> None:
+        """Mark the provisioning as running. Raises UnknownProvisioning, IllegalTransition."""
         with self._registry.write() as session:
-            jobs.started(session, job_id, flow_run_id, now=now())
+            provisionings.started(session, provisioning_id, flow_run_id, now=now())
 
-    def job_is_done(self, job_id: str) -> bool:
-        """Whether the provisioning job succeeded, in this run or another for the same machine."""
+    def provisioning_is_done(self, provisioning_id: str) -> bool:
+        """Whether the provisioning succeeded, in this run or another for the same machine."""
         with self._registry.read() as session:
-            return jobs.get(session, job_id).state is JobState.SUCCEEDED
+            return provisionings.get(session, provisioning_id).state is ProvisioningState.SUCCEEDED
 
-    def failed_boots(self, job_id: str) -> int:
-        """How many runs in a row failed because of a reboot; 0 if a person has retried the job."""
+    def failed_boots(self, provisioning_id: str) -> int:
+        """How many runs in a row failed because of a reboot; 0 if a person has retried it."""
         with self._registry.read() as session:
-            is_new = jobs.get(session, job_id).attempts <= 1
-            return reboots.failed_boots(session, job_id) if is_new else 0
+            is_new = provisionings.get(session, provisioning_id).attempts <= 1
+            return reboots.failed_boots(session, provisioning_id) if is_new else 0
 
-    def job_succeeded(self, job_id: str) -> None:
-        """Mark the provisioning job as done and its machine as ready."""
+    def provisioning_succeeded(self, provisioning_id: str) -> None:
+        """Mark the provisioning as done and its machine as ready."""
         with self._registry.write() as session:
-            jobs.succeeded(session, job_id, now=now())
+            provisionings.succeeded(session, provisioning_id, now=now())
 
-    def job_ended(self, job_id: str, outcome: JobState, reason: str, at: datetime) -> None:
-        """Record that the provisioning job failed or was cancelled; mark its machine as failed."""
+    def provisioning_ended(
+        self, provisioning_id: str, outcome: ProvisioningState, reason: str, at: datetime
+    ) -> None:
+        """Record that the provisioning failed or was cancelled; mark its machine as failed."""
         with self._registry.write() as session:
-            jobs.ended(session, job_id, outcome, now=at, reason=reason)
+            provisionings.ended(session, provisioning_id, outcome, now=at, reason=reason)
 
-    def provisioning_started(self, machine_id: str, flow_run_id: str) -> None:
-        """Record a run that provisions a machine without a job. Raises IllegalTransition."""
+    def manual_provisioning_started(self, machine_id: str, flow_run_id: str) -> None:
+        """Record a run that provisions a machine by hand. Raises IllegalTransition."""
         with self._registry.write() as session:
-            provisioning.started(session, machine_id, flow_run_id, now=now())
+            manual_provisioning.started(session, machine_id, flow_run_id, now=now())
 
-    def provisioning_succeeded(self, machine_id: str) -> None:
+    def manual_provisioning_succeeded(self, machine_id: str) -> None:
         """Mark the machine as ready."""
         with self._registry.write() as session:
-            provisioning.succeeded(session, machine_id, now=now())
+            manual_provisioning.succeeded(session, machine_id, now=now())
 
-    def provisioning_ended(self, machine: str, flow_run_id: str, reason: str) -> None:
+    def manual_provisioning_ended(self, machine: str, flow_run_id: str, reason: str) -> None:
         """Mark the machine as failed, if it was this run that provisioned it.
 
         Raises UnknownMachine.
         """
         with self._registry.write() as session:
-            provisioning.ended(session, machine, flow_run_id, now=now(), reason=reason)
+            manual_provisioning.ended(session, machine, flow_run_id, now=now(), reason=reason)
 
     def tasks_of_last_run(self, machine_id: str, playbook: str) -> int | None:
         """The number of tasks when this playbook last succeeded on the machine."""

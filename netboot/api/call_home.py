@@ -38,11 +38,11 @@ class CallHomeAnswer(BaseModel):
 async def call_home(
     report: CallHome, request: Request, services: Use, token: Token
 ) -> CallHomeAnswer:
-    """Queue the job that configures the calling machine, and return once it is committed.
+    """Queue the provisioning that configures the calling machine, and return once it is committed.
 
-    Repeated calls from the same boot return the same job, until a new token enrols the machine
-    again. `address` and `hostname` are only recorded, when they differ from the registry's; they
-    are never used to reach the machine.
+    Repeated calls from the same boot return the same provisioning, until a new token enrols the
+    machine again. `address` and `hostname` are only recorded, when they differ from the registry's;
+    they are never used to reach the machine.
     """
     peer = _peer(request)
     now = utc_now()
@@ -52,9 +52,11 @@ async def call_home(
     )
     if outcome.new:
         services.wake_outbox()
-    job = outcome.job
+    provisioning = outcome.provisioning
     return CallHomeAnswer(
-        job_id=job.id, machine_id=job.machine_id, status_url=f"/api/v1/jobs/{job.id}"
+        job_id=provisioning.id,
+        machine_id=provisioning.machine_id,
+        status_url=f"/api/v1/jobs/{provisioning.id}",
     )
 
 

@@ -1,1 +1,1 @@
-"""Submit provisioning jobs to Prefect, and keep jobs and flow runs in sync."""
+"""Submit provisionings to Prefect, and keep provisionings and flow runs in sync."""

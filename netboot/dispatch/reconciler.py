@@ -26,11 +26,11 @@ from fleet.base.processes.worker_thread import WorkerThread
 from fleet.home import todo
 from fleet.home.settings import Settings
 from fleet.home.state.reading import warn_once
-from fleet.machines.records import Job
-from fleet.machines.registry import jobs, machines, provisioning, reboots
+from fleet.machines.records import Provisioning
+from fleet.machines.registry import machines, manual_provisioning, provisionings, reboots
 from fleet.machines.registry.database import Registry
-from fleet.machines.states import JobState, MachineState
-from netboot.dispatch import job_control, unsubmitted
+from fleet.machines.states import MachineState, ProvisioningState
+from netboot.dispatch import provisioning_control, unsubmitted
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 
@@ -74,33 +74,43 @@ def is_for_its_hook(run: FlowRun, now: datetime) -> bool:
     return 0 <= age < _HOOK_SECONDS  # negative if the clock was set back
 
 
-def job_end(run: FlowRun | None) -> tuple[JobState, str] | None:
-    """How a job ended according to its flow run, with the reason; None if the run is still going.
+def provisioning_end(run: FlowRun | None) -> tuple[ProvisioningState, str] | None:
+    """How and why a provisioning ended, according to its flow run; None while that goes on.
 
     `run` is None if Prefect does not have the run.
     """
     if run is None:
-        return JobState.FAILED, "Prefect lost its flow run; `muster job retry` creates a new one"
+        return (
+            ProvisioningState.FAILED,
+            "Prefect lost its flow run; `muster job retry` creates a new one",
+        )
     if run.state_type in FAILED_STATES:
-        return JobState.FAILED, _reason(run.state)
+        return ProvisioningState.FAILED, _reason(run.state)
     if run.state_type == "CANCELLED":
-        return JobState.CANCELLED, "cancelled"
+        return ProvisioningState.CANCELLED, "cancelled"
     if run.state_type == "COMPLETED":
-        return JobState.FAILED, "its flow run was set to Completed before the machine was ready"
+        return (
+            ProvisioningState.FAILED,
+            "its flow run was set to Completed before the machine was ready",
+        )
     return None
 
 
-def is_forgotten(job: Job, run: FlowRun | None, *, booted: datetime) -> bool:
-    """Whether Prefect lost the job's run in a power cut, so that the job can be requeued.
+def is_forgotten(provisioning: Provisioning, run: FlowRun | None, *, booted: datetime) -> bool:
+    """Whether Prefect lost the provisioning's run in a power cut, so that it can be requeued.
 
     A power cut can drop the newest runs from Prefect's database. `booted` is this host's last boot
     time; a missing run that started later may have been deleted on purpose.
     """
-    if run is not None or job.attempts >= _MOST_ATTEMPTS:
+    if run is not None or provisioning.attempts >= _MOST_ATTEMPTS:
         return False
-    if job.state is JobState.SUBMITTED:
-        return job.attempts == 0
-    return job.state is JobState.RUNNING and job.started_at is not None and job.started_at < booted
+    if provisioning.state is ProvisioningState.SUBMITTED:
+        return provisioning.attempts == 0
+    return (
+        provisioning.state is ProvisioningState.RUNNING
+        and provisioning.started_at is not None
+        and provisioning.started_at < booted
+    )
 
 
 class Reconciler(WorkerThread):
@@ -140,7 +150,7 @@ class Reconciler(WorkerThread):
             self._begin_again,
             self._end_stray_processes,
             self._cancel_needless,
-            self._end_jobs,
+            self._end_provisionings,
             self._end_provisioning,
             self._record_failures,
             self._tick_gone,
@@ -225,64 +235,83 @@ class Reconciler(WorkerThread):
                 logger.warning("run %s is %s: %d processes ended", run.name, run.state_type, ended)
 
     def _cancel_needless(self) -> None:
-        """Cancel flow runs whose machine is retired, whose job was cancelled during submission, or
-        that a later boot has superseded.
+        """Cancel flow runs whose machine is retired, whose provisioning was cancelled during
+        submission, or that a later boot has superseded.
         """
-        job_control.cancel_late_runs(self._registry, self._orchestrator)
+        provisioning_control.cancel_late_runs(self._registry, self._orchestrator)
         with self._registry.read() as session:
-            found = [*jobs.of_retired(session), *reboots.superseded(jobs.unfinished(session))]
-        runs = self._orchestrator.runs(job.flow_run_id for job in found if job.flow_run_id)
+            found = [
+                *provisionings.of_retired(session),
+                *reboots.superseded(provisionings.unfinished(session)),
+            ]
+        runs = self._orchestrator.runs(each.flow_run_id for each in found if each.flow_run_id)
         for run in runs.values():
             if not run.has_ended and run.state_type != "CANCELLING":
                 self._orchestrator.cancel(run.id)
                 logger.info("run %s cancelled: its machine was retired or has rebooted", run.name)
 
-    def _end_jobs(self) -> None:
+    def _end_provisionings(self) -> None:
         with self._registry.read() as session:
-            unfinished = jobs.unfinished(session)
-        runs = self._orchestrator.runs(job.flow_run_id for job in unfinished if job.flow_run_id)
+            unfinished = provisionings.unfinished(session)
+        runs = self._orchestrator.runs(each.flow_run_id for each in unfinished if each.flow_run_id)
         booted = datetime.fromtimestamp(psutil.boot_time(), UTC)
-        for job in unfinished:
-            if job.flow_run_id is None:
+        for provisioning in unfinished:
+            if provisioning.flow_run_id is None:
                 continue
-            if is_forgotten(job, runs.get(job.flow_run_id), booted=booted):
-                self._queue_again(job)
-                logger.warning("job %s of %s: Prefect lost its run", job.id, job.machine_name)
+            if is_forgotten(provisioning, runs.get(provisioning.flow_run_id), booted=booted):
+                self._queue_again(provisioning)
+                logger.warning(
+                    "provisioning %s of %s: Prefect lost its run",
+                    provisioning.id,
+                    provisioning.machine_name,
+                )
                 continue
-            end = job_end(runs.get(job.flow_run_id))
+            end = provisioning_end(runs.get(provisioning.flow_run_id))
             if end is not None:
                 outcome, reason = end
                 now = datetime.now(UTC)
-                if job.flow_run_id not in runs:
-                    unsubmitted.record(self._settings, job, reason, now=now)
+                if provisioning.flow_run_id not in runs:
+                    unsubmitted.record(self._settings, provisioning, reason, now=now)
                 with self._registry.write() as session:
-                    jobs.ended(
-                        session, job.id, outcome, now=now, reason=reason, attempt=job.attempts
+                    provisionings.ended(
+                        session,
+                        provisioning.id,
+                        outcome,
+                        now=now,
+                        reason=reason,
+                        attempt=provisioning.attempts,
                     )
-                logger.info("job %s of %s: %s", job.id, job.machine_name, outcome)
+                logger.info(
+                    "provisioning %s of %s: %s", provisioning.id, provisioning.machine_name, outcome
+                )
 
-    def _queue_again(self, job: Job) -> None:
+    def _queue_again(self, provisioning: Provisioning) -> None:
         now, lost = datetime.now(UTC), "Prefect lost its flow run in a power cut"
         with self._registry.write() as session:
-            if job.state is JobState.RUNNING:
-                jobs.ended(
-                    session, job.id, JobState.FAILED, now=now, reason=lost, attempt=job.attempts
+            if provisioning.state is ProvisioningState.RUNNING:
+                provisionings.ended(
+                    session,
+                    provisioning.id,
+                    ProvisioningState.FAILED,
+                    now=now,
+                    reason=lost,
+                    attempt=provisioning.attempts,
                 )
-            jobs.requeued(session, job.id, now=now)
+            provisionings.requeued(session, provisioning.id, now=now)
 
     def _end_provisioning(self) -> None:
         """Mark machines as failed if a manual flow run ended without making them ready."""
         with self._registry.read() as session:
-            unfinished = provisioning.unfinished(session)
+            unfinished = manual_provisioning.unfinished(session)
         runs = self._orchestrator.runs(run_id for _, run_id in unfinished)
         for machine, run_id in unfinished:
             run = runs.get(run_id)
-            end = job_end(run)
+            end = provisioning_end(run)
             if end is None:
                 continue
             reason = end[1] if run else "Prefect lost its flow run"
             with self._registry.write() as session:
-                provisioning.ended(
+                manual_provisioning.ended(
                     session, machine.id, run_id, now=datetime.now(UTC), reason=reason
                 )
 

@@ -4,7 +4,7 @@ MusterError
 ├── InvalidRequest
 │   └── InvalidName, PreviewOutdated
 ├── NameTaken
-├── UnknownMachine, UnknownJob, NoScreen
+├── UnknownMachine, UnknownProvisioning, NoScreen
 ├── IllegalTransition
 ├── TokenUnknown
 ├── TokenRefused
@@ -71,7 +71,7 @@ class UnknownMachine(MusterError):
     title = "No such machine"
 
 
-class UnknownJob(MusterError):
+class UnknownProvisioning(MusterError):
     slug = "unknown-job"
     title = "No such job"
 

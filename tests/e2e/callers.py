@@ -33,7 +33,7 @@ class Caller:
     boot_id: str = field(default_factory=lambda: str(uuid.uuid4()))
 
     def call(self) -> str | None:
-        """Call once: the job's id if the API accepted, None if it did not answer.
+        """Call once: the provisioning's id if the API accepted, None if it did not answer.
 
         Raises AssertionError for any other answer.
         """
@@ -62,7 +62,7 @@ class Persistent:
     """A caller in a thread of its own that calls until it is answered, as a machine does."""
 
     def __init__(self, caller: Caller, timeout: float) -> None:
-        self.job_id: str | None = None
+        self.provisioning_id: str | None = None
         self.unanswered = 0
         self._caller = caller
         self._timeout = timeout
@@ -71,19 +71,21 @@ class Persistent:
         self._thread.start()
 
     def wait(self) -> str:
-        """The id of the job that the API answered with. Raises what the caller raised."""
+        """The id of the provisioning that the API answered with. Raises what the caller raised."""
         self._thread.join(self._timeout + _TIMEOUT)
         if self._failure is not None:
             raise self._failure
-        assert self.job_id is not None, f"{self._caller.name} was not answered in {self._timeout} s"
-        return self.job_id
+        assert self.provisioning_id is not None, (
+            f"{self._caller.name} was not answered in {self._timeout} s"
+        )
+        return self.provisioning_id
 
     def _run(self) -> None:
         deadline = time.monotonic() + self._timeout
         try:
-            while self.job_id is None and time.monotonic() < deadline:
-                self.job_id = self._caller.call()
-                if self.job_id is None:
+            while self.provisioning_id is None and time.monotonic() < deadline:
+                self.provisioning_id = self._caller.call()
+                if self.provisioning_id is None:
                     self.unanswered += 1
                     time.sleep(_PAUSE_SECONDS)
         except BaseException as failure:

@@ -58,7 +58,7 @@ def open_entries(muster):
 def test_the_machine_calls_home_and_becomes_ready(muster):
     machines = muster.muster_json("machine", "list")
     assert [("lab-1", "ready")] == [(m["name"], m["state"]) for m in machines], muster.explain()
-    assert ["succeeded"] == [job.state for job in muster.jobs()]
+    assert ["succeeded"] == [each.state for each in muster.provisionings()]
     assert '"common"' in muster.on_machine("lab-1", "cat", "/etc/ansible/facts.d/muster.fact")
     assert [] == open_entries(muster)
 

@@ -11,8 +11,8 @@ from playwright.sync_api import Page, expect
 
 from clients.prefect.access import PrefectAuth, sign_in_link
 from fleet.home import todo
-from fleet.machines.records import Job
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.records import Provisioning
+from fleet.machines.states import MachineState, ProvisioningState
 from lab import machine as laboratory
 from netboot.first_boot.installer import TOKEN_PATH, UNIT_NAME
 from tests.e2e.conftest import StartStand
@@ -79,9 +79,11 @@ def test_retry_a_failed_run(stand: Stand, pages: list[Page]) -> None:
 def test_retry_in_prefect_finishes_the_other_run(stand: Stand, pages: list[Page]) -> None:
     """Its machine becomes ready, and its entry is ticked."""
     page, other = pages
-    [job] = [each for each in stand.jobs() if each.state is JobState.FAILED]
-    run_id = str(job.flow_run_id)
-    assert [(True, 1)] == entries(stand, job)
+    [provisioning] = [
+        each for each in stand.provisionings() if each.state is ProvisioningState.FAILED
+    ]
+    run_id = str(provisioning.flow_run_id)
+    assert [(True, 1)] == entries(stand, provisioning)
     assert stand.settings.flow_run_url(run_id) in stand.settings.todo_file.read_text()
 
     page.goto(sign_in_link(stand.settings, run_id))
@@ -94,11 +96,15 @@ def test_retry_in_prefect_finishes_the_other_run(stand: Stand, pages: list[Page]
     expect(completed.first).to_be_visible()
     take_screenshot(page, "retry-in-prefect")
 
-    wait_for("the entry to be ticked", lambda: [(False, 1)] == entries(stand, job))
+    wait_for("the entry to be ticked", lambda: [(False, 1)] == entries(stand, provisioning))
     assert f"by run {run_id}" in stand.settings.todo_file.read_text()
     assert {MachineState.READY} == {each.state for each in stand.machines()}
-    job = stand.job(job.id)
-    assert (JobState.SUCCEEDED, run_id, 2) == (job.state, job.flow_run_id, job.attempts)
+    provisioning = stand.provisioning(provisioning.id)
+    assert (ProvisioningState.SUCCEEDED, run_id, 2) == (
+        provisioning.state,
+        provisioning.flow_run_id,
+        provisioning.attempts,
+    )
     # Prefect writes the states of task runs a while after it was told of them.
     again = ["Cached", "Completed"]
     ends = {"pin host keys": again, "refresh inventory": again, "verify": ["Completed"]}
@@ -108,10 +114,12 @@ def test_retry_in_prefect_finishes_the_other_run(stand: Stand, pages: list[Page]
     expect(needs_you(other, "failed")).to_have_count(0)
 
 
-def entries(stand: Stand, job: Job) -> list[tuple[bool, int]]:
-    """Of each entry in TODO.md about the job's run, whether it is open, and its attempt."""
+def entries(stand: Stand, provisioning: Provisioning) -> list[tuple[bool, int]]:
+    """Of each TODO.md entry about the provisioning's run, whether it is open, and its attempt."""
     listed = todo.read(stand.settings.todo_file)
-    return [(each.open, each.attempt) for each in listed if each.flow_run_id == job.flow_run_id]
+    return [
+        (each.open, each.attempt) for each in listed if each.flow_run_id == provisioning.flow_run_id
+    ]
 
 
 def ends_of(stand: Stand, run_id: str, step: str) -> list[str]:
@@ -132,7 +140,7 @@ def test_a_ready_machine_calls_no_more(stand: Stand) -> None:
     wait_for("the first-boot units to disable themselves", lambda: {"disabled"} == states())
     for name in stand.names:
         assert "" == stand.on_machine(name, "find", "/etc/muster", "-name", Path(TOKEN_PATH).name)
-    assert 2 == len(stand.jobs())
+    assert 2 == len(stand.provisionings())
 
 
 def test_a_killed_machine_is_offline_everywhere_and_notified_once(

@@ -13,15 +13,15 @@ from clients.prefect.failures import NOT_RECORDED
 from clients.prefect.responses import FAILED_STATES, FINAL_STATES, FlowRun, RunState
 from fleet.base.processes import marked
 from fleet.home import todo
-from fleet.machines.records import Job, Machine
-from fleet.machines.states import ACTIVE_JOB_STATES, JobState, MachineState
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState, ProvisioningState
 from tests.support.muster_up import Stand
 
-_JOB_OF_RUN = {
-    "COMPLETED": JobState.SUCCEEDED,
-    "FAILED": JobState.FAILED,
-    "CRASHED": JobState.FAILED,
-    "CANCELLED": JobState.CANCELLED,
+_PROVISIONING_OF_RUN = {
+    "COMPLETED": ProvisioningState.SUCCEEDED,
+    "FAILED": ProvisioningState.FAILED,
+    "CRASHED": ProvisioningState.FAILED,
+    "CANCELLED": ProvisioningState.CANCELLED,
 }
 
 
@@ -61,7 +61,7 @@ class Snapshot:
     """
 
     machines: tuple[Machine, ...]
-    jobs: tuple[Job, ...]
+    provisionings: tuple[Provisioning, ...]
     runs: tuple[Run, ...]
     entries: tuple[todo.Listed, ...]
     alive: tuple[str, ...]
@@ -74,7 +74,7 @@ def observe(stand: Stand) -> Snapshot:
     runs = [run for run in stand.prefect.ended_runs() if run.deployment not in NOT_RECORDED]
     return Snapshot(
         machines=tuple(stand.machines()),
-        jobs=tuple(stand.jobs()),
+        provisionings=tuple(stand.provisionings()),
         runs=tuple(Run(run, stand.history(run)) for run in runs),
         entries=tuple(
             e for e in todo.read(stand.settings.todo_file) if e.flow_run_id != todo.NO_RUN
@@ -94,7 +94,7 @@ def problems(seen: Snapshot) -> list[str]:
         *(f"Prefect believes that {name} is alive" for name in seen.alive),
         *(f"left of an ended run: {process}" for process in seen.leftovers),
         *_machine_problems(seen),
-        *_job_problems(seen),
+        *_provisioning_problems(seen),
         *_todo_problems(seen),
     ]
 
@@ -114,32 +114,38 @@ def overlapping(marks: Sequence[str]) -> set[str]:
 
 
 def _machine_problems(seen: Snapshot) -> Iterable[str]:
-    newest = {job.machine_id: job for job in sorted(seen.jobs, key=lambda j: j.created_at)}
+    newest = {
+        each.machine_id: each for each in sorted(seen.provisionings, key=lambda j: j.created_at)
+    }
     for machine in seen.machines:
-        job = newest.get(machine.id)
-        if job is None:
-            yield f"{machine.name} is {machine.state} and has no job"
+        provisioning = newest.get(machine.id)
+        if provisioning is None:
+            yield f"{machine.name} is {machine.state} and has no provisioning"
         elif machine.state is MachineState.READY:
-            if job.state is not JobState.SUCCEEDED:
-                yield f"{machine.name} is ready and its newest job {job.state}"
+            if provisioning.state is not ProvisioningState.SUCCEEDED:
+                yield f"{machine.name} is ready and its newest provisioning {provisioning.state}"
         elif machine.state is not MachineState.FAILED:
             yield f"{machine.name} is {machine.state}"
-        elif not machine.reason or job.state not in {JobState.FAILED, JobState.CANCELLED}:
-            yield f"{machine.name} failed for {machine.reason!r}, its newest job is {job.state}"
+        elif not machine.reason or provisioning.state not in {
+            ProvisioningState.FAILED,
+            ProvisioningState.CANCELLED,
+        }:
+            yield f"{machine.name} failed for {machine.reason!r}: {provisioning.state}"
 
 
-def _job_problems(seen: Snapshot) -> Iterable[str]:
+def _provisioning_problems(seen: Snapshot) -> Iterable[str]:
     runs = {run.run.id: run.run for run in seen.runs}
-    for job in seen.jobs:
-        run = runs.get(job.flow_run_id or "")
-        if job.state in ACTIVE_JOB_STATES:
-            yield f"job {job.id} of {job.machine_name} is {job.state}"
+    for provisioning in seen.provisionings:
+        run = runs.get(provisioning.flow_run_id or "")
+        said = f"{provisioning.id} of {provisioning.machine_name} is {provisioning.state}"
+        if provisioning.state in ACTIVE_PROVISIONING_STATES:
+            yield said
         elif run is None:
-            yield f"job {job.id} of {job.machine_name} is {job.state} and has no run"
-        elif _JOB_OF_RUN.get(run.state_type) is not job.state:
-            yield f"job {job.id} of {job.machine_name} is {job.state}, its run {run.state_type}"
-        elif job.state is not JobState.SUCCEEDED and not job.error:
-            yield f"job {job.id} of {job.machine_name} is {job.state} without a reason"
+            yield f"{said} and has no run"
+        elif _PROVISIONING_OF_RUN.get(run.state_type) is not provisioning.state:
+            yield f"{said}, its run {run.state_type}"
+        elif provisioning.state is not ProvisioningState.SUCCEEDED and not provisioning.error:
+            yield f"{said} without a reason"
 
 
 def _todo_problems(seen: Snapshot) -> Iterable[str]:

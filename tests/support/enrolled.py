@@ -1,14 +1,14 @@
-"""Machines that are added to a registry, call home and have jobs, at one fixed time."""
+"""Machines that are added to a registry, call home and have provisionings, at one fixed time."""
 
 import base64
 from datetime import UTC, datetime
 
 from fleet.machines.records import Machine
-from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry import enrolment, events, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.enrolment import Accepted, Refused
 from fleet.machines.registry.reports import CallHome
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 BOOT = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"
@@ -42,7 +42,7 @@ def call(
 def accepted(registry: Registry, token: str, said: CallHome | None = None) -> str:
     outcome = call(registry, token, said)
     assert isinstance(outcome, Accepted)
-    return outcome.job.id
+    return outcome.provisioning.id
 
 
 def state(registry: Registry, name: str = "node-1") -> MachineState:
@@ -55,14 +55,20 @@ def kinds(registry: Registry, machine: Machine) -> list[str]:
         return [event.kind for event in events.timeline(session, machine.id)]
 
 
-def run_to(registry: Registry, job_id: str, *steps: str) -> None:
+def run_to(registry: Registry, provisioning_id: str, *steps: str) -> None:
     for step in steps:
         with registry.write() as session:
             if step == "submitted":
-                jobs.submitted(session, job_id, "run-1", now=NOW)
+                provisionings.submitted(session, provisioning_id, "run-1", now=NOW)
             elif step == "started":
-                jobs.started(session, job_id, "run-1", now=NOW)
+                provisionings.started(session, provisioning_id, "run-1", now=NOW)
             elif step == "succeeded":
-                jobs.succeeded(session, job_id, now=NOW)
+                provisionings.succeeded(session, provisioning_id, now=NOW)
             else:
-                jobs.ended(session, job_id, JobState(step), now=NOW, reason=f"because {step}")
+                provisionings.ended(
+                    session,
+                    provisioning_id,
+                    ProvisioningState(step),
+                    now=NOW,
+                    reason=f"because {step}",
+                )

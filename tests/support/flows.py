@@ -25,8 +25,8 @@ from clients.prefect.responses import FINAL_STATES, FlowRun
 from fleet.base.processes import marked as processes
 from fleet.home import todo
 from fleet.home.settings import CHECKOUT, Settings
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry, open_registry
 from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
@@ -95,12 +95,12 @@ class Stage:
         with self.registry.read() as session:
             return machines.get(session, NAME)
 
-    def job(self, job_id: str) -> Job:
+    def provisioning(self, provisioning_id: str) -> Provisioning:
         with self.registry.read() as session:
-            return jobs.get(session, job_id)
+            return provisionings.get(session, provisioning_id)
 
-    def call_home(self) -> tuple[FlowRun, Job]:
-        """What a call home and the outbox do: a new job, and its flow run."""
+    def call_home(self) -> tuple[FlowRun, Provisioning]:
+        """What a call home and the outbox do: a new provisioning, and its flow run."""
         report = CallHome(hostname=NAME, boot_id=str(uuid.uuid4()), ssh_host_keys=self.host_keys)
         now = datetime.now(UTC)
         with self.registry.write() as session:
@@ -108,17 +108,17 @@ class Stage:
             token = tokens.mint(session, machine, now=now, life=3600)
             accepted = enrolment.call_home(session, token, report, peer=self.address, now=now)
         assert isinstance(accepted, enrolment.Accepted)
-        job = accepted.job
+        provisioning = accepted.provisioning
         run = self.make_run(
             DEPLOYMENT,
-            {"machine_id": job.machine_id, "job_id": job.id},
-            idempotency_key=job.id,
-            name=f"{NAME}-{job.id[:8]}",
+            {"machine_id": provisioning.machine_id, "job_id": provisioning.id},
+            idempotency_key=provisioning.id,
+            name=f"{NAME}-{provisioning.id[:8]}",
             tags=[f"machine:{NAME}"],
         )
         with self.registry.write() as session:
-            jobs.submitted(session, job.id, run.id, now=now)
-        return run, job
+            provisionings.submitted(session, provisioning.id, run.id, now=now)
+        return run, provisioning
 
     def make_run(self, deployment: str, parameters: dict[str, Any], **named: Any) -> FlowRun:
         """Make a flow run, as often as it takes: Prefect's SQLite may be busy for a while."""
@@ -146,7 +146,7 @@ class Stage:
         return wait_for(f"Prefect's word on {run.name}", look)
 
     def end_of(self, run: FlowRun, seconds: float = 180.0) -> str:
-        """The final state's type, once the run has one and its job, if any, has ended."""
+        """The final state's type, once the run has one and its provisioning, if any, has ended."""
         try:
             wait_for(f"the end of {run.name}", lambda: self.state(run) in FINAL_STATES, seconds)
         finally:

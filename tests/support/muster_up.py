@@ -17,8 +17,8 @@ from clients.prefect.client import Prefect
 from clients.prefect.responses import FlowRun, RunState
 from fleet.base.processes import marked as processes
 from fleet.home.settings import CHECKOUT, Settings
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import jobs, machines
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry, open_registry
 from lab import machine as lab_machine
 from lab.store import machine_folder
@@ -189,13 +189,13 @@ class Stand:
         with self.registry.read() as session:
             return machines.listing(session)
 
-    def job(self, job_id: str) -> Job:
+    def provisioning(self, provisioning_id: str) -> Provisioning:
         with self.registry.read() as session:
-            return jobs.get(session, job_id)
+            return provisionings.get(session, provisioning_id)
 
-    def jobs(self) -> list[Job]:
+    def provisionings(self) -> list[Provisioning]:
         with self.registry.read() as session:
-            return jobs.listing(session)
+            return provisionings.listing(session)
 
     def history(self, run: FlowRun) -> tuple[RunState, ...]:
         """Every state that a run has had, oldest first."""
@@ -246,7 +246,7 @@ class Stand:
         lines += [
             f"job {j.id} {j.machine_name} {j.state} attempts={j.attempts} run={j.flow_run_id} "
             f"{j.error or ''}"
-            for j in self.jobs()
+            for j in self.provisionings()
         ]
         for name in ("api", "worker"):
             log = self.settings.logs_dir / f"{name}.log"

@@ -15,7 +15,7 @@ from fleet.home import todo
 from fleet.home.settings import Settings
 from fleet.machines.operations.results import MachineResult, read_results
 from fleet.machines.records import Event, Machine
-from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry import enrolment, events, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.reports import CallHome
 from lab import machine as laboratory
@@ -135,6 +135,6 @@ def _enrol(stage: Stage, name: str) -> None:
         token = tokens.mint(session, machines.add(session, name, now=now), now=now, life=3600)
         accepted = enrolment.call_home(session, token, report, peer=booted.address, now=now)
         assert isinstance(accepted, enrolment.Accepted)
-        jobs.started(session, accepted.job.id, str(uuid.uuid4()), now=now)
-        jobs.succeeded(session, accepted.job.id, now=now)
+        provisionings.started(session, accepted.provisioning.id, str(uuid.uuid4()), now=now)
+        provisionings.succeeded(session, accepted.provisioning.id, now=now)
         pin_host_keys(settings, machines.get(session, name))

@@ -1,4 +1,4 @@
-"""Read-only tools: machines, jobs, timelines, conditions, model servers and Consul health."""
+"""Read-only tools: machines, provisionings, timelines, conditions, model servers, Consul."""
 
 import asyncio
 from collections import Counter
@@ -17,9 +17,9 @@ from agent_app.tools.machines.registry_text import (
     events_text,
     experts_text,
     health_text,
-    jobs_text,
     machine_text,
     machines_text,
+    provisionings_text,
     todo_text,
     why_failing,
 )
@@ -29,7 +29,7 @@ from clients.errors import ServiceUnreachable
 from clients.muster_api import MusterApi
 from fleet.base.messages import translate
 from fleet.home.settings import Settings
-from fleet.machines.records import Job
+from fleet.machines.records import Provisioning
 from standalone.base.errors import MusterError
 
 _MACHINE = {
@@ -107,7 +107,7 @@ class RegistryTools:
                         },
                     }
                 ),
-                run=self._jobs,
+                run=self._provisionings,
             ),
             Tool(
                 name="todo",
@@ -163,27 +163,30 @@ class RegistryTools:
 
     async def _machine(self, given: Arguments, caller: Caller) -> ToolResult:
         machine = await self._api.machine(given["machine"])
-        status, jobs, timeline, entries = await asyncio.gather(
+        status, provisionings, timeline, entries = await asyncio.gather(
             self._api.status(caller.language),
-            self._api.jobs(machine=machine.name, limit=3),
+            self._api.provisionings(machine=machine.name, limit=3),
             self._api.timeline(machine.name),
             todo_entries(self._settings),
         )
         open_entries = [e for e in entries if e.open and e.machine == machine.name]
         newest = [cleaned(event, self._redact) for event in timeline[-_EVENTS_WITH_MACHINE:]]
-        machine, jobs = cleaned(machine, self._redact), self._clean_jobs(jobs)
+        machine, provisionings = (
+            cleaned(machine, self._redact),
+            self._clean_provisionings(provisionings),
+        )
         conditions = Conditions.of(status, caller, [machine.name])
-        why = why_failing(machine, jobs, open_entries)
+        why = why_failing(machine, provisionings, open_entries)
         result = ToolResult(
             ok=True,
             text=machine_sentence(machine, why, caller.language, conditions.said),
-            details=machine_text(machine, jobs, newest, open_entries),
+            details=machine_text(machine, provisionings, newest, open_entries),
             data={
                 "machine": machine.model_dump(mode="json", exclude={"ssh_host_keys"}),
-                "jobs": [_job(job) for job in jobs],
+                "jobs": [_provisioning(each) for each in provisionings],
                 "todo": [entry.title for entry in open_entries],
             },
-            link=self._link(jobs),
+            link=self._link(provisionings),
             untrusted=True,
         )
         return conditions.added_to(result)
@@ -196,13 +199,15 @@ class RegistryTools:
         text = events_text(events, caller.language, datetime.now(self._settings.zone))
         return ToolResult(ok=True, text=text, data=data, untrusted=True)
 
-    async def _jobs(self, given: Arguments, caller: Caller) -> ToolResult:
+    async def _provisionings(self, given: Arguments, caller: Caller) -> ToolResult:
         name = None
         if "machine" in given:
             name = (await self._api.machine(given["machine"])).name
-        jobs = self._clean_jobs(await self._api.jobs(machine=name, limit=given["newest"]))
-        data = {"jobs": [_job(job) for job in jobs]}
-        text = jobs_text(jobs, caller.language, datetime.now(self._settings.zone))
+        provisionings = self._clean_provisionings(
+            await self._api.provisionings(machine=name, limit=given["newest"])
+        )
+        data = {"jobs": [_provisioning(each) for each in provisionings]}
+        text = provisionings_text(provisionings, caller.language, datetime.now(self._settings.zone))
         return ToolResult(ok=True, text=text, data=data, untrusted=True)
 
     async def _todo(self, given: Arguments, caller: Caller) -> ToolResult:
@@ -238,13 +243,13 @@ class RegistryTools:
         text = health_text(checks, whole=given["all"])
         return ToolResult(ok=True, text=text, data=data, untrusted=True)
 
-    def _clean_jobs(self, jobs: Sequence[Job]) -> list[Job]:
-        return [cleaned(job, self._redact) for job in jobs]
+    def _clean_provisionings(self, provisionings: Sequence[Provisioning]) -> list[Provisioning]:
+        return [cleaned(each, self._redact) for each in provisionings]
 
-    def _link(self, jobs: Sequence[Job]) -> str | None:
-        runs = [job.flow_run_id for job in jobs if job.flow_run_id]
+    def _link(self, provisionings: Sequence[Provisioning]) -> str | None:
+        runs = [each.flow_run_id for each in provisionings if each.flow_run_id]
         return self._settings.flow_run_url(runs[0]) if runs else None
 
 
-def _job(job: Job) -> dict[str, Any]:
-    return job.model_dump(mode="json", exclude={"machine_id", "boot_id"})
+def _provisioning(provisioning: Provisioning) -> dict[str, Any]:
+    return provisioning.model_dump(mode="json", exclude={"machine_id", "boot_id"})

@@ -1,4 +1,4 @@
-"""Format machines, provisioning jobs, events and model servers for the chat. Pure."""
+"""Format machines, provisionings, events and model servers for the chat. Pure."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
@@ -11,8 +11,8 @@ from agent_app.tools.query.wording import describe, moment
 from clients.cluster.consul import HealthCheck
 from fleet.base.messages import join_and, translate
 from fleet.home.todo import Listed
-from fleet.machines.records import Event, Job, Machine
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.records import Event, Machine, Provisioning
+from fleet.machines.states import MachineState, ProvisioningState
 
 _SHOWN_MACHINES = 100
 
@@ -28,13 +28,16 @@ def machines_text(machines: Sequence[Machine]) -> str:
 
 
 def machine_text(
-    machine: Machine, jobs: Sequence[Job], events: Sequence[Event], entries: Sequence[Listed]
+    machine: Machine,
+    provisionings: Sequence[Provisioning],
+    events: Sequence[Event],
+    entries: Sequence[Listed],
 ) -> str:
-    """Format all that is known of a machine, with its jobs, TODO.md entries and events."""
+    """Format all that is known of a machine, with its provisionings, TODO.md entries and events."""
     lines = [f"{machine.name} is {machine.state.value} since {_at(machine.updated_at)}."]
     lines += [f"- {each}" for each in describe(machine, ATTRIBUTES)]
-    if jobs:
-        lines += ["Last jobs:", *(f"- {_job_line(job)}" for job in jobs)]
+    if provisionings:
+        lines += ["Last jobs:", *(f"- {_provisioning_line(each)}" for each in provisionings)]
     if entries:
         lines += ["TODO.md:", *(f"- {one_line(entry.title)}" for entry in entries[-3:])]
     if events:
@@ -42,13 +45,17 @@ def machine_text(
     return "\n".join(lines)
 
 
-def jobs_text(jobs: Sequence[Job], language: str = "en", now: datetime | None = None) -> str:
-    """Format one line per provisioning job, with times in the zone of `now`."""
+def provisionings_text(
+    provisionings: Sequence[Provisioning], language: str = "en", now: datetime | None = None
+) -> str:
+    """Format one line per provisioning, with times in the zone of `now`."""
     lines = []
-    for job in jobs:
-        at = moment(job.created_at, now or datetime.now(UTC), language)
-        line = translate("job-line", language, machine=job.machine_name, state=job.state, at=at)
-        lines.append(f"- {line} {one_line(job.error or '')}".rstrip())
+    for provisioning in provisionings:
+        at = moment(provisioning.created_at, now or datetime.now(UTC), language)
+        line = translate(
+            "job-line", language, machine=provisioning.machine_name, state=provisioning.state, at=at
+        )
+        lines.append(f"- {line} {one_line(provisioning.error or '')}".rstrip())
     return "\n".join(lines) or translate("jobs-none", language)
 
 
@@ -91,19 +98,26 @@ def health_text(checks: Sequence[HealthCheck], *, whole: bool) -> str:
     return "\n".join(lines)
 
 
-def why_failing(machine: Machine, jobs: Sequence[Job], entries: Sequence[Listed]) -> str | None:
-    """Return the failure reason from the machine, its newest job or TODO.md, in that order."""
+def why_failing(
+    machine: Machine, provisionings: Sequence[Provisioning], entries: Sequence[Listed]
+) -> str | None:
+    """The first failure reason of: the machine, its newest provisioning, TODO.md."""
     if machine.reason:
         return one_line(machine.reason)
     is_failing = machine.state is MachineState.FAILED
-    if jobs and jobs[0].state is JobState.FAILED and jobs[0].error:
-        return one_line(jobs[0].error)
+    if (
+        provisionings
+        and provisionings[0].state is ProvisioningState.FAILED
+        and provisionings[0].error
+    ):
+        return one_line(provisionings[0].error)
     return one_line(entries[-1].title) if is_failing and entries else None
 
 
-def _job_line(job: Job) -> str:
-    error = f": {one_line(job.error)}" if job.error else ""
-    return f"{_at(job.created_at)} {job.kind} {job.machine_name}: {job.state.value}{error}"
+def _provisioning_line(provisioning: Provisioning) -> str:
+    error = f": {one_line(provisioning.error)}" if provisioning.error else ""
+    what = f"{_at(provisioning.created_at)} {provisioning.kind} {provisioning.machine_name}"
+    return f"{what}: {provisioning.state.value}{error}"
 
 
 def _event_line(event: Event) -> str:

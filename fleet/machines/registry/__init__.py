@@ -1,1 +1,1 @@
-"""The registry: the database of machines, tokens, grants, jobs and events, and their rules."""
+"""The registry: the database and rules of machines, tokens, grants, provisionings and events."""

@@ -6,7 +6,7 @@ from datetime import datetime
 from sqlalchemy.orm import Session
 
 from fleet.machines import careful
-from fleet.machines.records import Job, Machine
+from fleet.machines.records import Machine, Provisioning
 from fleet.machines.registry import enrolment, machines, tokens, variables
 from fleet.machines.registry.identity import cards
 from fleet.machines.registry.reports import CallHome
@@ -52,8 +52,8 @@ def adopt(
     port: int,
     allowed: Collection[careful.Setting],
     now: datetime,
-) -> Job:
-    """Record the machine, its login and its mode, and queue the job that configures it.
+) -> Provisioning:
+    """Record the machine, its login and its mode, and queue the provisioning that configures it.
 
     Raises as `machine_for` does, or the refusal of a call home.
     """
@@ -66,4 +66,4 @@ def adopt(
     make_careful(session, machine.id, allowed)
     variables.remember(session, machine.id, careful.USER, user)
     variables.remember(session, machine.id, careful.PORT, port)
-    return outcome.job
+    return outcome.provisioning

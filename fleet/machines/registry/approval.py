@@ -27,11 +27,12 @@ def approve(session: Session, reference: str, *, name: str | None = None) -> Mac
     """Approve a machine for enrolment, without permission to write to any disk.
 
     Raises UnknownMachine, InvalidName, NameTaken or IllegalTransition. A machine with a queued or
-    running configuration job counts as an illegal transition, because the job could not continue.
+    running provisioning counts as an illegal transition, because the provisioning could not
+    continue.
     """
     now = datetime.now(UTC)
     machine = machines.get(session, reference)
-    if machines.has_active_job(session, machine.id):
+    if machines.has_active_provisioning(session, machine.id):
         raise IllegalTransition(
             f"{machine.name} has called home and has an unfinished configuration job.",
             remedy=f"Wait for the job or cancel it: muster job list --machine {machine.name}",

@@ -1,8 +1,8 @@
-"""The registry: one database of machines, tokens, jobs and events.
+"""The registry: one database of machines, tokens, provisionings and events.
 
 Business rules are functions that take a session (`fleet.machines.registry.machines`,
-`fleet.machines.registry.enrolment`, `fleet.machines.registry.jobs`). This file opens the database,
-migrates its schema and provides transactions.
+`fleet.machines.registry.enrolment`, `fleet.machines.registry.provisionings`). This file opens the
+database, migrates its schema and provides transactions.
 """
 
 import sqlite3

@@ -18,7 +18,14 @@ from fleet.base.frozen import Frozen
 from fleet.machines.records import Machine
 from fleet.machines.registry import events
 from fleet.machines.registry.identity import NO_UUID, is_same_pc
-from fleet.machines.registry.tables import EventRow, GrantRow, JobRow, MachineRow, TokenRow, new_id
+from fleet.machines.registry.tables import (
+    EventRow,
+    GrantRow,
+    MachineRow,
+    ProvisioningRow,
+    TokenRow,
+    new_id,
+)
 from fleet.machines.states import MachineState
 
 MOST_DISCOVERED = 1000
@@ -113,7 +120,7 @@ def forget_unseen(session: Session, *, before: datetime) -> int:
         .where(MachineRow.state == MachineState.DISCOVERED, MachineRow.booted_at < before)
         .where(MachineRow.id.not_in(select(GrantRow.machine_id)))
         .where(MachineRow.id.not_in(select(TokenRow.machine_id)))
-        .where(MachineRow.id.not_in(select(JobRow.machine_id)))
+        .where(MachineRow.id.not_in(select(ProvisioningRow.machine_id)))
     ).all()
     for start in range(0, len(old), 500):
         some = old[start : start + 500]

@@ -1,7 +1,7 @@
 """Enrol a machine when it calls home.
 
-`tokens.judge` accepts or refuses the call. `call_home` writes the machine, event and job of an
-accepted call in the caller's transaction.
+`tokens.judge` accepts or refuses the call. `call_home` writes the machine, event and provisioning
+of an accepted call in the caller's transaction.
 """
 
 from dataclasses import dataclass
@@ -11,13 +11,13 @@ from sqlalchemy import Text, bindparam, cast, select
 from sqlalchemy.orm import Session
 
 from fleet.machines import careful
-from fleet.machines.records import Job, Machine
+from fleet.machines.records import Machine, Provisioning
 from fleet.machines.registry import events, machines
 from fleet.machines.registry.identity import cards
 from fleet.machines.registry.reports import CallHome
-from fleet.machines.registry.tables import EventRow, JobRow, MachineRow, TokenRow, new_id
+from fleet.machines.registry.tables import EventRow, MachineRow, ProvisioningRow, TokenRow, new_id
 from fleet.machines.registry.tokens import facts_of, judge, token_row
-from fleet.machines.states import ACTIVE_JOB_STATES, JobState, MachineState
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState, ProvisioningState
 from standalone.base.errors import AlreadyEnrolled, MusterError, TokenCopied, TokenSpent
 
 HANDLE_CALL_HOME = "handle-call-home"
@@ -25,12 +25,12 @@ _TELL_EVERY = timedelta(hours=1)
 # Events for one refusal within that time, from all addresses together.
 _MOST_TOLD = 10
 # Calls share transactions; flushing before each query would cost a third of the time.
-_JOB_OF_BOOT = (
-    select(JobRow)
+_PROVISIONING_OF_BOOT = (
+    select(ProvisioningRow)
     .where(
-        JobRow.machine_id == bindparam("machine_id"),
-        JobRow.kind == HANDLE_CALL_HOME,
-        JobRow.boot_id == bindparam("boot_id"),
+        ProvisioningRow.machine_id == bindparam("machine_id"),
+        ProvisioningRow.kind == HANDLE_CALL_HOME,
+        ProvisioningRow.boot_id == bindparam("boot_id"),
     )
     .execution_options(autoflush=False)
 )
@@ -49,9 +49,9 @@ _OF_CARD_AND_KEY = (
 
 @dataclass(frozen=True)
 class Accepted:
-    """An accepted call home. `job` is new unless the machine already called in this boot."""
+    """An accepted call home. `provisioning` is new unless this boot has called before."""
 
-    job: Job
+    provisioning: Provisioning
     new: bool
 
 
@@ -67,9 +67,9 @@ def call_home(
 ) -> Accepted | Refused:
     """Process a call home from address `peer`, authenticated by `token`.
 
-    Repeated calls from one boot get the same job, until a new token starts another enrolment. A
-    changed address is saved. The caller must commit even if the call is refused. Raises
-    TokenUnknown without writing anything.
+    Repeated calls from one boot get the same provisioning, until a new token starts another
+    enrolment. A changed address is saved. The caller must commit even if the call is refused.
+    Raises TokenUnknown without writing anything.
     """
     row = token_row(session, token, lock=True)
     machine = row.machine
@@ -81,25 +81,25 @@ def call_home(
     if refusal is not None:
         _record_refusal(session, machine, refusal, peer, now)
         return Refused(refusal)
-    job = _job_of_boot(session, machine, report.boot_id)
+    provisioning = _provisioning_of_boot(session, machine, report.boot_id)
     is_known = row.ssh_host_keys is not None
-    if job is not None and is_known and machine.address == peer:
-        return Accepted(Job.model_validate(job), new=False)
+    if provisioning is not None and is_known and machine.address == peer:
+        return Accepted(Provisioning.model_validate(provisioning), new=False)
     if is_known:
         _record_other_hardware(session, machine, report, now)
     if machine.ready_at is not None:  # other machines may hold its old address
         machines.set_address(session, machine, peer, now=now)
     _note_report(row, report, peer, now)
-    if job is not None and (is_known or job.state in ACTIVE_JOB_STATES):
-        _record_call(session, machine, job, report, peer, now)
-        return Accepted(Job.model_validate(job), new=False)
-    if job is not None:
-        # Enrolled again without a reboot: this boot now belongs to the new job.
-        job.boot_id = None
+    if provisioning is not None and (is_known or provisioning.state in ACTIVE_PROVISIONING_STATES):
+        _record_call(session, machine, provisioning, report, peer, now)
+        return Accepted(Provisioning.model_validate(provisioning), new=False)
+    if provisioning is not None:
+        # Enrolled again without a reboot: this boot now belongs to the new provisioning.
+        provisioning.boot_id = None
         session.flush()
-    job = _queue_job(session, machine, report.boot_id, now)
-    _record_call(session, machine, job, report, peer, now)
-    # A machine that is being configured keeps its state; the new job waits for its lock.
+    provisioning = _queue_provisioning(session, machine, report.boot_id, now)
+    _record_call(session, machine, provisioning, report, peer, now)
+    # A machine that is being configured keeps its state; the new provisioning waits for its lock.
     if machine.state != MachineState.CONFIGURING:
         machines.move(
             session,
@@ -107,32 +107,36 @@ def call_home(
             MachineState.CALLED_HOME,
             now=now,
             message=f"{machine.name} waits to be configured",
-            job_id=job.id,
+            provisioning_id=provisioning.id,
         )
-    return Accepted(Job.model_validate(job), new=True)
+    return Accepted(Provisioning.model_validate(provisioning), new=True)
 
 
-def _job_of_boot(session: Session, machine: MachineRow, boot_id: str) -> JobRow | None:
-    query = _JOB_OF_BOOT
+def _provisioning_of_boot(
+    session: Session, machine: MachineRow, boot_id: str
+) -> ProvisioningRow | None:
+    query = _PROVISIONING_OF_BOOT
     if machine.boot_id == boot_id:
         # Its first call may be in this transaction, and not flushed yet.
         query = query.execution_options(autoflush=True)
     return session.scalar(query, {"machine_id": machine.id, "boot_id": boot_id})
 
 
-def _queue_job(session: Session, machine: MachineRow, boot_id: str, now: datetime) -> JobRow:
-    job = JobRow(
+def _queue_provisioning(
+    session: Session, machine: MachineRow, boot_id: str, now: datetime
+) -> ProvisioningRow:
+    provisioning = ProvisioningRow(
         id=new_id(),
         machine_id=machine.id,
         machine=machine,
         kind=HANDLE_CALL_HOME,
-        state=JobState.QUEUED,
+        state=ProvisioningState.QUEUED,
         boot_id=boot_id,
         attempts=0,
         created_at=now,
     )
-    session.add(job)
-    return job
+    session.add(provisioning)
+    return provisioning
 
 
 def _note_report(row: TokenRow, report: CallHome, peer: str, now: datetime) -> None:
@@ -157,7 +161,12 @@ def _note_report(row: TokenRow, report: CallHome, peer: str, now: datetime) -> N
 
 
 def _record_call(
-    session: Session, machine: MachineRow, job: JobRow, report: CallHome, peer: str, now: datetime
+    session: Session,
+    machine: MachineRow,
+    provisioning: ProvisioningRow,
+    report: CallHome,
+    peer: str,
+    now: datetime,
 ) -> None:
     claims = {
         "address": report.address if report.address not in (None, peer) else None,
@@ -171,7 +180,7 @@ def _record_call(
         kind="call-home",
         message=f"{machine.name} called home from {peer}",
         machine_id=machine.id,
-        job_id=job.id,
+        provisioning_id=provisioning.id,
         data=data,
     )
 
@@ -207,7 +216,7 @@ def _judge_hardware(
     is_spent = isinstance(refusal, TokenSpent)
     if not before or not (is_spent or refusal is None):
         return refusal
-    if not is_spent and not machines.has_active_job(session, machine.id):
+    if not is_spent and not machines.has_active_provisioning(session, machine.id):
         return None  # a disk that was moved looks the same, and its first PC is gone
     return TokenCopied(
         f"Another PC, with the network card {min(after)}, is calling home with the token of "

@@ -20,12 +20,19 @@ def record(
     kind: str,
     message: str,
     machine_id: str | None = None,
-    job_id: str | None = None,
+    provisioning_id: str | None = None,
     data: dict[str, Any] | None = None,
 ) -> None:
     """Add an event. `kind` is a short machine-readable tag; `message` is human-readable."""
     session.add(
-        EventRow(at=at, kind=kind, message=message, machine_id=machine_id, job_id=job_id, data=data)
+        EventRow(
+            at=at,
+            kind=kind,
+            message=message,
+            machine_id=machine_id,
+            job_id=provisioning_id,
+            data=data,
+        )
     )
 
 

@@ -17,12 +17,12 @@ from fleet.machines import groups
 from fleet.machines.readings.records import Health
 from fleet.machines.records import FORMER_ADDRESSES, GrantKind, Machine
 from fleet.machines.registry import events
-from fleet.machines.registry.tables import EventRow, GrantRow, JobRow, MachineRow, TokenRow
+from fleet.machines.registry.tables import EventRow, GrantRow, MachineRow, ProvisioningRow, TokenRow
 from fleet.machines.states import (
-    ACTIVE_JOB_STATES,
+    ACTIVE_PROVISIONING_STATES,
     UNMONITORED_STATES,
-    JobState,
     MachineState,
+    ProvisioningState,
     check_machine_transition,
 )
 from standalone.base.errors import InvalidRequest, NameTaken, UnknownMachine
@@ -230,14 +230,16 @@ def transition(
     now: datetime,
     message: str,
     reason: str | None = None,
-    job_id: str | None = None,
+    provisioning_id: str | None = None,
 ) -> Machine:
     """Move a machine to state `new` and record it. Nothing happens if it is in that state.
 
     `machine show` prints `reason`. Raises UnknownMachine, IllegalTransition.
     """
     row = _row(session, machine_id, lock=True)
-    move(session, row, new, now=now, message=message, reason=reason, job_id=job_id)
+    move(
+        session, row, new, now=now, message=message, reason=reason, provisioning_id=provisioning_id
+    )
     return Machine.model_validate(row)
 
 
@@ -249,7 +251,7 @@ def move(
     now: datetime,
     message: str,
     reason: str | None = None,
-    job_id: str | None = None,
+    provisioning_id: str | None = None,
 ) -> None:
     """Change the state like `transition`, for a row already locked in this transaction."""
     old = MachineState(row.state)
@@ -270,13 +272,13 @@ def move(
         kind=new,
         message=message,
         machine_id=row.id,
-        job_id=job_id,
+        provisioning_id=provisioning_id,
         data={"from": old, "to": new},
     )
 
 
 def retire(session: Session, reference: str, *, now: datetime) -> Machine:
-    """Retire a machine: revoke its tokens and boot grants, and cancel its unsubmitted jobs.
+    """Retire a machine: revoke its tokens and boot grants, and cancel its queued provisionings.
 
     Raises UnknownMachine, IllegalTransition (already retired).
     """
@@ -287,22 +289,26 @@ def retire(session: Session, reference: str, *, now: datetime) -> Machine:
 
 
 def end_enrolment(session: Session, machine_id: str, *, now: datetime, reason: str) -> None:
-    """Revoke the machine's tokens, and cancel its jobs not yet submitted to Prefect."""
+    """Revoke the machine's tokens, and cancel its provisionings not yet submitted to Prefect."""
     session.execute(
         update(TokenRow)
         .where(TokenRow.machine_id == machine_id, TokenRow.revoked_at.is_(None))
         .values(revoked_at=now)
     )
     session.execute(
-        update(JobRow)
-        .where(JobRow.machine_id == machine_id, JobRow.state == JobState.QUEUED)
-        .values(state=JobState.CANCELLED, finished_at=now, error=reason)
+        update(ProvisioningRow)
+        .where(
+            ProvisioningRow.machine_id == machine_id,
+            ProvisioningRow.state == ProvisioningState.QUEUED,
+        )
+        .values(state=ProvisioningState.CANCELLED, finished_at=now, error=reason)
     )
 
 
-def has_active_job(session: Session, machine_id: str) -> bool:
-    query = select(JobRow.id).where(
-        JobRow.machine_id == machine_id, JobRow.state.in_(ACTIVE_JOB_STATES)
+def has_active_provisioning(session: Session, machine_id: str) -> bool:
+    query = select(ProvisioningRow.id).where(
+        ProvisioningRow.machine_id == machine_id,
+        ProvisioningRow.state.in_(ACTIVE_PROVISIONING_STATES),
     )
     return session.scalar(query.limit(1)) is not None
 

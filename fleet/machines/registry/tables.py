@@ -288,8 +288,8 @@ class TokenRow(Base):
     machine: Mapped[MachineRow] = relationship(lazy="joined", innerjoin=True)
 
 
-class JobRow(Base):
-    """A provisioning job. Queued rows form the outbox until they are submitted to Prefect."""
+class ProvisioningRow(Base):
+    """A provisioning. Queued rows form the outbox until they are submitted to Prefect."""
 
     __tablename__ = "jobs"
     __table_args__ = (
@@ -328,9 +328,9 @@ class EventRow(Base):
     message: Mapped[str] = mapped_column(Text)
     data: Mapped[dict[str, Any] | None] = mapped_column(JSON)
 
-    # Never read. They make SQLAlchemy insert machine and job before the event.
+    # Never read. They make SQLAlchemy insert machine and provisioning before the event.
     machine: Mapped[MachineRow | None] = relationship()
-    job: Mapped[JobRow | None] = relationship()
+    provisioning: Mapped[ProvisioningRow | None] = relationship()
 
 
 class AuditRow(Base):

@@ -118,7 +118,7 @@ def judge(token: TokenFacts, host_keys: tuple[str, ...], now: datetime) -> Muste
 
 
 def machine_of_token(session: Session, token: str, *, now: datetime) -> Machine:
-    """Return the token's machine. Spent tokens are accepted, so a machine can read its job.
+    """Return the token's machine. Spent tokens are accepted, so it can read its provisioning.
 
     Raises TokenUnknown, TokenRevoked or TokenExpired.
     """

@@ -13,7 +13,7 @@ from clients.prefect.client import Prefect
 from fleet.cluster import credentials, volumes
 from fleet.home import todo
 from fleet.home.settings import Settings
-from fleet.machines.registry import events, jobs, machines, tokens
+from fleet.machines.registry import events, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.states import MachineState
 from lab import machine as lab_machine
@@ -174,7 +174,9 @@ class Laboratory(BaseLaboratory):
         """Return the URL of each machine's flow run in Prefect's UI."""
         with self._registry() as registry, registry.read() as session:
             found = [
-                job for name in self.names for job in jobs.listing(session, machine=name, limit=1)
+                each
+                for name in self.names
+                for each in provisionings.listing(session, machine=name, limit=1)
             ]
         url = self.settings.flow_run_url
         return [f"{j.machine_name:<9} {url(j.flow_run_id)}" for j in found if j.flow_run_id]
@@ -206,7 +208,7 @@ class Laboratory(BaseLaboratory):
             token_usable=self._token_is_usable(registry, name),
         )
         with registry.read() as session:
-            before = jobs.listing(session, machine=machine.id, limit=1) if machine else []
+            before = provisionings.listing(session, machine=machine.id, limit=1) if machine else []
         files = self._enrolment_files(registry, name, wanted)
         units = (UNIT_NAME,) if files else ()
         is_ready = machine is not None and machine.state is MachineState.READY
@@ -218,7 +220,7 @@ class Laboratory(BaseLaboratory):
             runner_updates.update(self.settings, [machine])
         return Boot(
             name,
-            job_before=before[0].id if before else None,
+            provisioning_before=before[0].id if before else None,
             calls_home=not is_ready or wanted is not Enrolment.NONE,
         )
 

@@ -3,8 +3,8 @@
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
-from fleet.machines.records import Job, Machine
-from fleet.machines.states import ACTIVE_JOB_STATES, MachineState
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState
 
 _LINE = 100
 
@@ -34,13 +34,13 @@ def decide_enrolment(
 
 @dataclass(frozen=True)
 class MachineProgress:
-    """A snapshot of a machine and its newest job.
+    """A snapshot of a machine and its newest provisioning.
 
     `stale`: neither has changed since before the boot, and the machine has yet to call home.
     """
 
     machine: Machine
-    job: Job | None
+    provisioning: Provisioning | None
     log: str = ""
     stale: bool = False
 
@@ -50,14 +50,16 @@ class MachineProgress:
 
     @property
     def run_id(self) -> str | None:
-        return self.job.flow_run_id if self.job else None
+        return self.provisioning.flow_run_id if self.provisioning else None
 
     @property
     def is_final(self) -> bool:
         """Whether the machine's state will not change without intervention."""
         if self.state is MachineState.RETIRED:
             return True
-        if self.stale or (self.job is not None and self.job.state in ACTIVE_JOB_STATES):
+        if self.stale or (
+            self.provisioning is not None and self.provisioning.state in ACTIVE_PROVISIONING_STATES
+        ):
             return False
         return self.state in {MachineState.READY, MachineState.FAILED}
 
@@ -70,12 +72,12 @@ class MachineProgress:
 
 
 def describe(look: MachineProgress) -> str:
-    """The machine's progress in one line: its state, its job, and the log's last line."""
+    """The machine's progress in one line: its state, its provisioning, and the log's last line."""
     if look.stale:
         return "waiting for its call home"
     parts = [str(look.state)]
-    if look.job is not None and look.job.state in ACTIVE_JOB_STATES:
-        parts.append(f"job {look.job.state}")
+    if look.provisioning is not None and look.provisioning.state in ACTIVE_PROVISIONING_STATES:
+        parts.append(f"job {look.provisioning.state}")
     if look.log:
         parts.append("".join(c if c.isprintable() else " " for c in look.log).strip()[:_LINE])
     return " · ".join(parts)
@@ -85,10 +87,18 @@ def problem(look: MachineProgress, waited: float, log: str) -> str:
     """Why the machine is not ready, with the end of its run's log."""
     name = look.machine.name
     if look.is_final:
-        reason = look.machine.reason or (look.job and look.job.error) or "see its timeline"
+        reason = (
+            look.machine.reason
+            or (look.provisioning and look.provisioning.error)
+            or "see its timeline"
+        )
         told = f"{name} is {look.state}: {reason}"
     else:
-        called = look.job is not None and not look.stale
-        where = f"its job is {look.job.state}" if look.job and called else "it has not called home"
+        called = look.provisioning is not None and not look.stale
+        where = (
+            f"its job is {look.provisioning.state}"
+            if look.provisioning and called
+            else "it has not called home"
+        )
         told = f"{name} made no progress for {waited:.0f} s: it is {look.state}, and {where}."
     return f"{told}\nThe log of its run ends with:\n{log}" if log else told

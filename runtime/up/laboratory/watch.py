@@ -1,11 +1,11 @@
-"""Watch one machine: its state, its newest provisioning job, and that job's log."""
+"""Watch one machine: its state, its newest provisioning, and that provisioning's log."""
 
 from collections import deque
 from dataclasses import dataclass
 
 from clients.prefect.client import Prefect
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import jobs, machines
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry
 from runtime.up.control_plane import raise_if_failed
 from runtime.up.laboratory.progress import MachineProgress
@@ -26,18 +26,20 @@ def find_machine(registry: Registry, name: str) -> Machine | None:
 
 @dataclass(frozen=True)
 class Boot:
-    """A booted machine, and the id of its newest provisioning job before the boot.
+    """A booted machine, and the id of its newest provisioning before the boot.
 
     `calls_home` is false for a machine that was already ready, and so will not call home again.
     """
 
     name: str
-    job_before: str | None
+    provisioning_before: str | None
     calls_home: bool
 
-    def is_stale(self, job: Job | None) -> bool:
-        """Whether `job` predates the boot and a new job is still expected."""
-        return self.calls_home and (job is None or job.id == self.job_before)
+    def is_stale(self, provisioning: Provisioning | None) -> bool:
+        """Whether `provisioning` predates the boot and a new provisioning is still expected."""
+        return self.calls_home and (
+            provisioning is None or provisioning.id == self.provisioning_before
+        )
 
 
 @dataclass
@@ -59,9 +61,9 @@ class Watch:
         raise_if_failed(self.running)
         with self.registry.read() as session:
             machine = machines.get(session, self.boot.name)
-            newest = jobs.listing(session, machine=machine.id, limit=1)
-        job = newest[0] if newest else None
-        look = MachineProgress(machine, job, stale=self.boot.is_stale(job))
+            newest = provisionings.listing(session, machine=machine.id, limit=1)
+        provisioning = newest[0] if newest else None
+        look = MachineProgress(machine, provisioning, stale=self.boot.is_stale(provisioning))
         if not look.stale:
             self._read_log(look.run_id)
         return look.with_log(self._lines[-1] if self._lines else "")

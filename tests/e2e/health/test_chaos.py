@@ -9,8 +9,8 @@ from psutil import Process
 
 from fleet.base.processes import marked
 from fleet.home import todo
-from fleet.machines.records import Job
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.records import Provisioning
+from fleet.machines.states import MachineState, ProvisioningState
 from lab.machine import list_machines
 from standalone.base import locks
 from tasks.machines.ssh import verify
@@ -83,16 +83,16 @@ class Fleet:
         self._strangers = 0
 
     def call_home(self, name: str) -> str:
-        """Let a machine that is ready call home as after another boot; its job's id."""
+        """Let a machine that is ready call home as after another boot; its provisioning's id."""
         stand = self.stand
         token = stand.muster_json("machine", "token", name)["token"]
         keys = stand.machine(name).ssh_host_keys
         assert keys is not None
         netns = next(m.netns for m in list_machines(stand.settings) if m.name == name)
-        job_id = Caller(stand.settings, name, token, keys, netns).call()
-        assert job_id is not None
-        self.answered[job_id] = name
-        return job_id
+        provisioning_id = Caller(stand.settings, name, token, keys, netns).call()
+        assert provisioning_id is not None
+        self.answered[provisioning_id] = name
+        return provisioning_id
 
     def strangers(self, count: int) -> list[Caller]:
         """Machines that can call home, and that nobody can reach by ssh thereafter."""
@@ -111,24 +111,26 @@ class Fleet:
             self.answered[caller.wait()] = name
 
     def begin_work(self) -> dict[str, str]:
-        """Let every machine call home; their jobs' ids, once playbooks are at work on all.
+        """Let every machine call home; their provisionings' ids, once playbooks are at work on all.
 
         They are until `stand.work_for(1)`.
         """
         self.stand.work_for(STEPS)
         begun = {name: self.call_home(name) for name in NAMES}
-        for name, job_id in begun.items():
+        for name, provisioning_id in begun.items():
             wait_until(
-                lambda name=name, job_id=job_id: self.is_at_work(name, job_id),
+                lambda name=name, provisioning_id=provisioning_id: self.is_at_work(
+                    name, provisioning_id
+                ),
                 f"a playbook at work on {name}",
                 SETTLE_SECONDS,
                 self.stand.explain,
             )
         return begun
 
-    def is_at_work(self, name: str, job_id: str) -> bool:
-        """Whether the playbook of a job's run has taken its first step on the machine."""
-        run_id = self.stand.job(job_id).flow_run_id
+    def is_at_work(self, name: str, provisioning_id: str) -> bool:
+        """Whether the playbook of a provisioning's run has taken its first step on the machine."""
+        run_id = self.stand.provisioning(provisioning_id).flow_run_id
         return run_id is not None and any(t.startswith(run_id) for t in self.stand.ticks(name))
 
     def settle(self) -> None:
@@ -163,10 +165,10 @@ class Fleet:
         for name in NAMES:
             twice = overlapping(self.stand.ticks(name))
             found += [f"on {name} a playbook ran while {mark} did" for mark in sorted(twice)]
-        return found + self._lost_calls(seen.jobs)
+        return found + self._lost_calls(seen.provisionings)
 
-    def _lost_calls(self, jobs: tuple[Job, ...]) -> list[str]:
-        known = {job.id for job in jobs}
+    def _lost_calls(self, provisionings: tuple[Provisioning, ...]) -> list[str]:
+        known = {each.id for each in provisionings}
         lost = [f"the call of {n}, job {i}" for i, n in self.answered.items() if i not in known]
         own = len(NAMES) * self.stand.boots
         if len(known) != len(self.answered) + own:
@@ -174,10 +176,10 @@ class Fleet:
         return lost
 
     def retry(self) -> None:
-        """Retry the newest job of each machine that is not ready, until all are."""
+        """Retry the newest provisioning of each machine that is not ready, until all are."""
         for name in NAMES:
             if self.stand.machine(name).state is not MachineState.READY:
-                self.stand.muster("job", "retry", self.newest_job(name).id)
+                self.stand.muster("job", "retry", self.newest_provisioning(name).id)
         for name in NAMES:
             wait_until(
                 lambda name=name: self.stand.machine(name).state is MachineState.READY,
@@ -192,13 +194,13 @@ class Fleet:
         entries = todo.read(self.stand.settings.todo_file)
         if any(e.machine == name and not e.open and not e.is_finding for e in entries):
             return
-        run_id = self.stand.job(self.begin_work()[name]).flow_run_id
+        run_id = self.stand.provisioning(self.begin_work()[name]).flow_run_id
         self.stand.kill(_flow(self.stand, run_id or ""))
         self.settle()
         self.retry()
 
-    def newest_job(self, name: str) -> Job:
-        return next(job for job in self.stand.jobs() if job.machine_name == name)
+    def newest_provisioning(self, name: str) -> Provisioning:
+        return next(each for each in self.stand.provisionings() if each.machine_name == name)
 
 
 @pytest.fixture(scope="module")
@@ -233,11 +235,11 @@ def test_two_playbooks_at_once_would_be_noticed() -> None:
 
 @pytest.mark.parametrize("victim", VICTIMS, ids=lambda victim: victim.name)
 def test_kill_one_in_the_middle_of_runs(ready_fleet: Fleet, victim: Victim) -> None:
-    """Whichever part dies, machines, jobs, runs and TODO.md end true, and Retry finishes them."""
+    """Whichever part dies, the registry, runs and TODO.md end true, and Retry finishes them."""
     fleet, stand = ready_fleet, ready_fleet.stand
     strangers = fleet.strangers(victim.strangers)
     begun = fleet.begin_work()
-    run_id = stand.job(begun["lab-1"]).flow_run_id
+    run_id = stand.provisioning(begun["lab-1"]).flow_run_id
     assert run_id is not None
     killed = stand.kill(victim.find(stand, run_id))
     stand.work_for(1)
@@ -245,8 +247,10 @@ def test_kill_one_in_the_middle_of_runs(ready_fleet: Fleet, victim: Victim) -> N
     assert 1 == killed
     fleet.wait_for(callers)
     fleet.settle()
-    ended = [stand.job(job_id).state for job_id in begun.values()]
-    assert not victim.outlived or [JobState.SUCCEEDED, JobState.SUCCEEDED] == ended
+    ended = [stand.provisioning(provisioning_id).state for provisioning_id in begun.values()]
+    assert (
+        not victim.outlived or [ProvisioningState.SUCCEEDED, ProvisioningState.SUCCEEDED] == ended
+    )
     fleet.retry()
 
 
@@ -254,7 +258,7 @@ def test_kill_ansible_and_then_the_api(ready_fleet: Fleet) -> None:
     """A killed ansible-playbook fails its own machine alone, and a new API ticks no new failure."""
     fleet, stand = ready_fleet, ready_fleet.stand
     fleet.have_healed("lab-1")
-    run_id = stand.job(fleet.begin_work()["lab-1"]).flow_run_id
+    run_id = stand.provisioning(fleet.begin_work()["lab-1"]).flow_run_id
     assert run_id is not None
     assert 1 == stand.kill(_ansible(stand, run_id))
     stand.work_for(1)
@@ -270,18 +274,21 @@ def test_kill_ansible_and_then_the_api(ready_fleet: Fleet) -> None:
 def test_cancel_in_the_middle_of_a_run(ready_fleet: Fleet) -> None:
     """A cancelled run ends its Ansible and frees its machine, which fails without a TODO entry."""
     fleet, stand = ready_fleet, ready_fleet.stand
-    job = stand.job(fleet.begin_work()["lab-1"])
-    assert job.flow_run_id is not None
-    stand.muster("job", "cancel", job.id)
+    provisioning = stand.provisioning(fleet.begin_work()["lab-1"])
+    assert provisioning.flow_run_id is not None
+    stand.muster("job", "cancel", provisioning.id)
     stand.work_for(1)
     fleet.settle()
     machine = stand.machine("lab-1")
-    assert JobState.CANCELLED is stand.job(job.id).state
+    assert ProvisioningState.CANCELLED is stand.provisioning(provisioning.id).state
     assert (MachineState.FAILED, True) == (machine.state, bool(machine.reason))
-    assert "CANCELLED" == stand.prefect.runs([job.flow_run_id])[job.flow_run_id].state_type
-    assert [] == stand.find(**{marked.RUN_MARK: job.flow_run_id})
+    assert (
+        "CANCELLED"
+        == stand.prefect.runs([provisioning.flow_run_id])[provisioning.flow_run_id].state_type
+    )
+    assert [] == stand.find(**{marked.RUN_MARK: provisioning.flow_run_id})
     assert not locks.is_held(locks.machine_lock_path(stand.settings.locks_dir, machine.id))
-    assert job.flow_run_id not in stand.settings.todo_file.read_text()
+    assert provisioning.flow_run_id not in stand.settings.todo_file.read_text()
     fleet.retry()
 
 
@@ -299,7 +306,9 @@ def test_kill_the_whole_set_at_once(ready_fleet: Fleet) -> None:
     fleet.wait_for(callers)
     fleet.settle()
     assert all(stand.machine(name).state is MachineState.READY for name in NAMES)
-    assert {JobState.FAILED} == {stand.job(job_id).state for job_id in begun.values()}
+    assert {ProvisioningState.FAILED} == {
+        stand.provisioning(provisioning_id).state for provisioning_id in begun.values()
+    }
     fleet.stays_true(3 * RECONCILE_EVERY)
 
 

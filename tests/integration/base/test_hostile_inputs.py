@@ -14,7 +14,7 @@ import pytest
 from sqlalchemy import text
 
 from fleet.home.settings import Settings
-from fleet.machines.registry import events, jobs, machines
+from fleet.machines.registry import events, machines, provisionings
 from fleet.machines.registry.database import Registry
 from fleet.machines.states import MachineState
 
@@ -303,5 +303,5 @@ def test_a_retired_machine_cannot_call_home(hostile_api) -> None:
     assert 403 == api.call_home(token, api.report("node-3")).status_code
     with api.registry.read() as session:
         assert MachineState.RETIRED == machines.get(session, machine.id).state
-        assert [] == jobs.listing(session)
+        assert [] == provisionings.listing(session)
         assert "call-home-refused" == events.timeline(session, machine.id)[-1].kind

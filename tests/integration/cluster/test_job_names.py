@@ -1,4 +1,4 @@
-"""Jobs and machines on the command line, named as people type them."""
+"""Provisionings and machines on the command line, named as people type them."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -9,26 +9,26 @@ from clients.prefect.client import Prefect
 from fleet.home.settings import Settings
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import Registry
-from fleet.machines.registry.tables import JobRow
-from fleet.machines.states import JobState
-from netboot.dispatch import job_control
-from standalone.base.errors import IllegalTransition, UnknownJob, UnknownMachine
+from fleet.machines.registry.tables import ProvisioningRow
+from fleet.machines.states import ProvisioningState
+from netboot.dispatch import provisioning_control
+from standalone.base.errors import IllegalTransition, UnknownMachine, UnknownProvisioning
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 
 
 @pytest.fixture
 def newest(registry: Registry) -> str:
-    """The newest of two jobs of lab-1, which succeeded; lab-2 has had none."""
+    """The newest of two provisionings of lab-1, which succeeded; lab-2 has had none."""
     with registry.write() as session:
         machine = machines.add(session, "lab-1", now=NOW)
         machines.add(session, "lab-2", now=NOW)
         rows = [
-            JobRow(
+            ProvisioningRow(
                 machine_id=machine.id,
                 kind="call-home",
                 boot_id=f"b{days}",
-                state=JobState.SUCCEEDED,
+                state=ProvisioningState.SUCCEEDED,
                 created_at=NOW + timedelta(days=days),
             )
             for days in (0, 1)
@@ -38,13 +38,13 @@ def newest(registry: Registry) -> str:
         return rows[1].id
 
 
-def test_a_machines_name_stands_for_its_newest_job(registry: Registry, newest: str):
+def test_a_machines_name_stands_for_its_newest_provisioning(registry: Registry, newest: str):
     """`job log lab-1`, and the same however the name is written."""
     for said in ("lab-1", "lab1", "LAB-01", newest, newest[:12]):
         assert newest == _find(registry, said).id
-    with pytest.raises(UnknownJob, match="lab-2 has no job yet"):
+    with pytest.raises(UnknownProvisioning, match="lab-2 has no job yet"):
         _find(registry, "lab-2")
-    with pytest.raises(UnknownJob) as told:
+    with pytest.raises(UnknownProvisioning) as told:
         _find(registry, "lob-1")
     assert "Did you mean lab-1" in told.value.remedy
 
@@ -56,9 +56,11 @@ def test_a_change_wants_the_exact_name(registry: Registry, newest: str):
     assert "Did you mean lab-1?" == told.value.remedy
 
 
-def test_a_job_that_succeeded_is_not_retried(registry: Registry, newest: str, settings: Settings):
+def test_a_provisioning_that_succeeded_is_not_retried(
+    registry: Registry, newest: str, settings: Settings
+):
     """What the person wants is another run."""
     with pytest.raises(IllegalTransition) as told:
-        job_control.retry(registry, Prefect(settings), newest)
+        provisioning_control.retry(registry, Prefect(settings), newest)
     assert "there is nothing to retry" in told.value.detail
     assert './muster chat "provision lab-1"' in told.value.remedy

@@ -14,7 +14,7 @@ import pytest
 from agent_app.storage import store
 from fleet.home.settings import Settings
 from fleet.machines.registry import database as registry
-from fleet.machines.registry import jobs
+from fleet.machines.registry import provisionings
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.command_line import run_muster
@@ -104,13 +104,13 @@ def test_a_full_disk_refuses_calls_home_and_loses_none(
         refused = call_until_refused(api, token)
         see_problem(refused, "disk-full")
         with opened.read() as session:
-            kept = {job.boot_id for job in jobs.listing(session)}
+            kept = {each.boot_id for each in provisionings.listing(session)}
         assert 200 == api.http.get("/api/v1/machines", headers=api.as_operator).status_code
     again = boot_id(len(kept))
     assert again not in kept
     assert 202 == api.call_home(token, api.report("node-3", boot_id=again)).status_code
     with opened.read() as session:
-        assert kept | {again} == {job.boot_id for job in jobs.listing(session)}
+        assert kept | {again} == {each.boot_id for each in provisionings.listing(session)}
         assert "ok" == session.connection().exec_driver_sql("PRAGMA integrity_check").scalar()
 
 

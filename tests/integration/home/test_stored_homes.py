@@ -30,10 +30,10 @@ from fleet.home import todo
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import Settings, load_settings
 from fleet.machines.hardware import Disk, Nic
-from fleet.machines.registry import audit, events, health_history, jobs, limits, machines
+from fleet.machines.registry import audit, events, health_history, limits, machines, provisionings
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.tables import TokenRow
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from standalone.base.redaction import Redactor
 from tasks import inventory
 from tasks.machines import ssh
@@ -121,11 +121,11 @@ def rows(database: Path, query: str) -> list[tuple]:
 
 @every_release
 def test_the_registry_is_read_and_takes_new_rows(release: str, registry: Registry) -> None:
-    """Machines, jobs, events and every token with its state."""
+    """Machines, provisionings, events and every token with its state."""
     expected, now = CONTENTS[release], datetime.now(UTC)
     with registry.read() as session:
         *ready, added = machines.listing(session)
-        done = [(job.machine_id, job.state) for job in jobs.listing(session)]
+        done = [(each.machine_id, each.state) for each in provisionings.listing(session)]
         timelines = [events.timeline(session, each.id) for each in (*ready, added)]
         spent = session.execute(select(TokenRow.machine_id, TokenRow.spent_at)).all()
     assert [(name, MachineState.READY, 2) for name in expected.ready] == [
@@ -133,7 +133,7 @@ def test_the_registry_is_read_and_takes_new_rows(release: str, registry: Registr
     ]
     assert expected.address == ready[0].address
     assert ("node-2", MachineState.APPROVED, None) == (added.name, added.state, added.hardware)
-    assert sorted((each.id, JobState.SUCCEEDED) for each in ready) == sorted(done)
+    assert sorted((each.id, ProvisioningState.SUCCEEDED) for each in ready) == sorted(done)
     assert expected.events == sum(map(len, timelines))
     assert ["added", "call-home", "called-home"] == [event.kind for event in timelines[0][:3]]
     assert {added.id: False} | {each.id: True for each in ready} == {

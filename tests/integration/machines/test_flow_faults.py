@@ -12,7 +12,7 @@ from clients.errors import ServiceUnreachable
 from fleet.base.processes import marked
 from fleet.cluster.jobs.plan_digest import digest_of
 from fleet.home import live_runs
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from netboot.dispatch.reconciler import Reconciler
 from standalone.base import locks
 from tests.support.flow_plays import (
@@ -85,14 +85,17 @@ def test_a_hanging_package_shows_its_output_and_times_out(stage: Stage) -> None:
 def test_a_killed_flow_leaves_no_ansible_and_its_retry_completes(stage: Stage) -> None:
     """kill -9 of the flow's process: Crashed, Ansible gone, one entry, then Retry heals."""
     stage.play(playbook(COUNTS, SLOW))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
     stage.ansible_of(run)
     stage.process_of(run).kill()
     wait_for("the end of Ansible", lambda: not stage.leftovers(run))
     assert "CRASHED" == stage.end_of(run)
     assert stage.wait_for_entry(run).open
-    wait_for("the job's end", lambda: stage.job(job.id).state == JobState.FAILED)
+    wait_for(
+        "the job's end",
+        lambda: stage.provisioning(provisioning.id).state == ProvisioningState.FAILED,
+    )
     assert MachineState.FAILED == stage.machine().state
     # Who watches over Ansible removes it after the last process.
     wait_for("the end of the run's folder", lambda: not private_folders(stage))
@@ -109,33 +112,36 @@ def test_a_killed_flow_leaves_no_ansible_and_its_retry_completes(stage: Stage) -
 def test_a_killed_ansible_fails_the_run(stage: Stage) -> None:
     """kill -9 of ansible-playbook: the run fails at once, is recorded, and leaves nothing."""
     stage.play(playbook(COUNTS, SLOW))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
     stage.ansible_of(run).kill()
     assert "FAILED" == stage.end_of(run)
     assert "killed" in stage.wait_for_entry(run).title
     assert not stage.leftovers(run)
-    assert JobState.FAILED == stage.job(job.id).state
+    assert ProvisioningState.FAILED == stage.provisioning(provisioning.id).state
 
 
 def test_a_terminated_flow_is_a_crash(stage: Stage) -> None:
     """SIGTERM from outside is no cancellation: it is recorded."""
     stage.play(playbook(COUNTS, SLOW))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
     stage.process_of(run).send_signal(signal.SIGTERM)
     assert "CRASHED" == stage.end_of(run)
     assert stage.wait_for_entry(run).open
     assert not stage.leftovers(run)
-    wait_for("the job's end", lambda: stage.job(job.id).state == JobState.FAILED)
+    wait_for(
+        "the job's end",
+        lambda: stage.provisioning(provisioning.id).state == ProvisioningState.FAILED,
+    )
 
 
 def test_cancelling_ends_ansible_and_frees_the_machine(stage: Stage) -> None:
     """After a cancellation nothing of the run lives, the lock is free, and no entry is made."""
     stage.play(playbook(COUNTS, SLOW))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
-    lock = locks.machine_lock_path(stage.settings.locks_dir, job.machine_id)
+    lock = locks.machine_lock_path(stage.settings.locks_dir, provisioning.machine_id)
     assert locks.is_held(lock)
     began = time.monotonic()
     stage.orchestrator.cancel(run.id)
@@ -143,7 +149,7 @@ def test_cancelling_ends_ansible_and_frees_the_machine(stage: Stage) -> None:
     assert time.monotonic() - began < 60
     assert not stage.leftovers(run)
     assert not locks.is_held(lock)
-    assert JobState.CANCELLED == stage.job(job.id).state
+    assert ProvisioningState.CANCELLED == stage.provisioning(provisioning.id).state
     assert not stage.entries(run)
     assert not private_folders(stage)
     stage.play(playbook())
@@ -178,11 +184,11 @@ def test_a_run_that_is_cancelled_before_it_begins_does_nothing(stage: Stage) -> 
 def test_an_unreachable_machine_is_tried_again_and_then_recorded(stage: Stage) -> None:
     """Waiting may cure it, so it is tried as often as the settings say, and again on Retry."""
     stage.inside("systemctl", "stop", "ssh")
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     assert "FAILED" == stage.end_of(run)
     assert "did not answer" in stage.wait_for_entry(run).title
     stage.wait_for_line(run, "Automatic retry 2 of 2")
-    assert JobState.FAILED == stage.job(job.id).state
+    assert ProvisioningState.FAILED == stage.provisioning(provisioning.id).state
     stage.orchestrator.retry(run.id)
     stage.wait_for_entry(run, attempt=2)
     wait_for("retries", lambda: stage.log(run).count("Automatic retry 2 of 2") == 2)
@@ -208,7 +214,7 @@ def test_a_run_that_no_hook_sees_is_recorded_by_the_automation(stage: Stage) -> 
     assert 1 == len(stage.entries(run))
 
 
-def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
+def test_a_provisioning_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
     parameters = {
         "name": "prefect-worker",
         "variables": {"url": "http://127.0.0.1:1/api"},
@@ -234,7 +240,7 @@ def test_a_run_outlives_the_pre_imported_engine(stage: Stage) -> None:
     Nothing starts the engine again.
     """
     stage.play(playbook(COUNTS, WAITS))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
     engine = newest_engine(stage)
     assert "prefect.engine" in " ".join(stage.process_of(run).cmdline())
@@ -242,7 +248,7 @@ def test_a_run_outlives_the_pre_imported_engine(stage: Stage) -> None:
     assert engine.is_running()
     stage.inside("touch", "/root/cure")
     assert "COMPLETED" == stage.end_of(run)
-    assert JobState.SUCCEEDED == stage.job(job.id).state
+    assert ProvisioningState.SUCCEEDED == stage.provisioning(provisioning.id).state
     again, _ = stage.call_home()
     assert "COMPLETED" == stage.end_of(again)
     assert 2 == runs_counted(stage)
@@ -250,12 +256,12 @@ def test_a_run_outlives_the_pre_imported_engine(stage: Stage) -> None:
 
 @pytest.mark.last
 def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
-    """Prefect leaves such a run CANCELLING and at work; the reconciler ends it, job and all.
+    """Prefect leaves such a run CANCELLING and at work; the reconciler ends it and its work.
 
     Nothing starts the worker again.
     """
     stage.play(playbook(COUNTS, SLOW))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     stage.wait_for_line(run, "Count the runs")
     for process in marked.marked(marked.HOME_MARK, str(stage.settings.home)):
         if ["worker", "start"] == process.cmdline()[3:5]:
@@ -267,7 +273,7 @@ def test_a_run_can_be_cancelled_after_its_worker_died(stage: Stage) -> None:
     def has_ended() -> bool:
         with suppress(ServiceUnreachable):
             reconciler.reconcile()
-        return JobState.CANCELLED == stage.job(job.id).state
+        return ProvisioningState.CANCELLED == stage.provisioning(provisioning.id).state
 
     wait_for("the job's end", has_ended)
     assert "CANCELLED" == stage.state(run)

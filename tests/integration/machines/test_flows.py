@@ -9,7 +9,7 @@ import pytest
 
 from clients.prefect.responses import FlowRun
 from fleet.machines.registry import events, machines
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from standalone.base import locks
 from tests.support.flow_plays import (
     COUNTS,
@@ -39,10 +39,10 @@ def make_ready(stage: Stage) -> None:
 
 
 def test_a_call_home_makes_the_machine_ready(stage: Stage) -> None:
-    """The run completes, job and machine are done, log, recap and timeline tell of it."""
-    run, job = stage.call_home()
+    """The run completes, provisioning and machine are done, log, recap and timeline tell of it."""
+    run, provisioning = stage.call_home()
     assert "COMPLETED" == stage.end_of(run)
-    assert JobState.SUCCEEDED == stage.job(job.id).state
+    assert ProvisioningState.SUCCEEDED == stage.provisioning(provisioning.id).state
     assert MachineState.READY == stage.machine().state
     stage.wait_for_line(run, "changed: node-1: Write the facts")
     artifacts = {a["type"]: a["data"] for a in stage.artifacts(run)}
@@ -62,28 +62,28 @@ def test_running_again_changes_nothing(stage: Stage) -> None:
     assert "COMPLETED" == stage.end_of(first)
     view = stage.settings.inventory_dir / "machines.yaml"
     before = (view.stat().st_mtime_ns, view.read_bytes())
-    second, job = stage.call_home()
+    second, provisioning = stage.call_home()
     assert "COMPLETED" == stage.end_of(second)
     stage.wait_for_line(second, "site.yaml: ok 3, changed 0")
     stage.orchestrator.retry(second.id)
     wait_for("the retry", lambda: len(stage.orchestrator.history(second.id)) > 8)
     assert "COMPLETED" == stage.end_of(second)
     assert before == (view.stat().st_mtime_ns, view.read_bytes())
-    assert JobState.SUCCEEDED == stage.job(job.id).state
+    assert ProvisioningState.SUCCEEDED == stage.provisioning(provisioning.id).state
     assert MachineState.READY == stage.machine().state
 
 
 def test_a_failed_role_is_recorded_once_and_a_retry_heals_it(stage: Stage) -> None:
     """One entry with task and message; Retry repeats the unfinished steps alone and ticks it."""
     stage.play(playbook(COUNTS, FAILS))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     assert "FAILED" == stage.end_of(run)
     entry = stage.wait_for_entry(run)
     assert entry.open
     assert "Fail on purpose" in entry.title
     assert "/root/cure" in entry.title
     assert NAME == entry.machine
-    assert JobState.FAILED == stage.job(job.id).state
+    assert ProvisioningState.FAILED == stage.provisioning(provisioning.id).state
     assert MachineState.FAILED == stage.machine().state
     assert 1 == runs_counted(stage), "a failed role must not be retried"
     # The automation's recorder has looked as well by the time that its run is over.
@@ -97,7 +97,7 @@ def test_a_failed_role_is_recorded_once_and_a_retry_heals_it(stage: Stage) -> No
     assert 1 == len(stage.entries(run))
     assert 1 == stage.log(run).count("host keys pinned")
     assert 2 == runs_counted(stage)
-    assert JobState.SUCCEEDED == stage.job(job.id).state
+    assert ProvisioningState.SUCCEEDED == stage.provisioning(provisioning.id).state
     assert MachineState.READY == stage.machine().state
     recaps = [a["data"] for a in stage.artifacts(run) if a["type"] == "markdown"]
     assert any("**node-1** at task **Fail on purpose**" in recap for recap in recaps)
@@ -116,7 +116,7 @@ def recorder_runs(stage: Stage, run: FlowRun) -> list[str]:
 def test_finished_steps_are_not_repeated_when_only_verify_failed(stage: Stage) -> None:
     """The playbook ran in the first attempt; the second only verifies."""
     stage.play(playbook(COUNTS, facts=""))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     assert "FAILED" == stage.end_of(run)
     assert "verify" in stage.wait_for_entry(run).title
     machine = stage.machine()
@@ -127,13 +127,13 @@ def test_finished_steps_are_not_repeated_when_only_verify_failed(stage: Stage) -
     wait_for("the retry", lambda: stage.state(run) != "FAILED")
     assert "COMPLETED" == stage.end_of(run)
     assert 1 == runs_counted(stage)
-    assert JobState.SUCCEEDED == stage.job(job.id).state
+    assert ProvisioningState.SUCCEEDED == stage.provisioning(provisioning.id).state
 
 
 def test_a_retry_after_completed_looks_at_the_machine(stage: Stage) -> None:
     """It repeats no finished work, and calls nothing ready that is not as it should be."""
     stage.play(playbook(COUNTS))
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     assert "COMPLETED" == stage.end_of(run)
     stage.orchestrator.retry(run.id)
     assert "COMPLETED" == stage.end_of(run)
@@ -141,7 +141,10 @@ def test_a_retry_after_completed_looks_at_the_machine(stage: Stage) -> None:
     stage.orchestrator.retry(run.id)
     assert "FAILED" == stage.end_of(run)
     assert 1 == runs_counted(stage)
-    wait_for("the job's end", lambda: stage.job(job.id).state == JobState.FAILED)
+    wait_for(
+        "the job's end",
+        lambda: stage.provisioning(provisioning.id).state == ProvisioningState.FAILED,
+    )
     assert MachineState.FAILED == stage.machine().state
 
 
@@ -173,7 +176,7 @@ ansible.builtin.fail:
 """,
         )
     )
-    run, job = stage.call_home()
+    run, provisioning = stage.call_home()
     seen: list[str] = []
 
     def has_ended() -> bool:
@@ -189,7 +192,7 @@ ansible.builtin.fail:
     assert "the secret is [redacted]" in stage.log(run)
     assert CANARY not in stage.log(run)
     assert CANARY not in str(stage.artifacts(run))
-    assert CANARY not in (stage.job(job.id).error or "")
+    assert CANARY not in (stage.provisioning(provisioning.id).error or "")
     assert [] == files_with_canary(stage)
     assert not private_folders(stage)
 

@@ -4,11 +4,18 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import enrolment, events, jobs, machines, provisioning, tokens
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import (
+    enrolment,
+    events,
+    machines,
+    manual_provisioning,
+    provisionings,
+    tokens,
+)
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.reports import CallHome
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from standalone.base.errors import IllegalTransition, UnknownMachine
 from tests.unit.machines.test_inventory_view import KEY
 
@@ -16,30 +23,30 @@ NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
 BOOT = "7f0c2c0e-5a5a-4c1e-9a57-8f3d4c1b2a90"
 
 
-def called_home(registry: Registry) -> Job:
-    """The queued job of a machine that has called home."""
+def called_home(registry: Registry) -> Provisioning:
+    """The queued provisioning of a machine that has called home."""
     said = CallHome(hostname="node-1", boot_id=BOOT, ssh_host_keys=(KEY,))
     with registry.write() as session:
         machine = machines.add(session, "node-1", now=NOW)
         token = tokens.mint(session, machine, now=NOW, life=3600)
         accepted = enrolment.call_home(session, token, said, peer="10.0.0.7", now=NOW)
     assert isinstance(accepted, enrolment.Accepted)
-    return accepted.job
+    return accepted.provisioning
 
 
 def start(registry: Registry, run: str = "run-1") -> None:
     with registry.write() as session:
-        provisioning.started(session, machines.get(session, "node-1").id, run, now=NOW)
+        manual_provisioning.started(session, machines.get(session, "node-1").id, run, now=NOW)
 
 
 def succeed(registry: Registry) -> None:
     with registry.write() as session:
-        provisioning.succeeded(session, machines.get(session, "node-1").id, now=NOW)
+        manual_provisioning.succeeded(session, machines.get(session, "node-1").id, now=NOW)
 
 
 def end(registry: Registry, run: str = "run-1") -> Machine:
     with registry.write() as session:
-        return provisioning.ended(session, "node-1", run, now=NOW, reason="it broke")
+        return manual_provisioning.ended(session, "node-1", run, now=NOW, reason="it broke")
 
 
 def machine(registry: Registry) -> Machine:
@@ -93,24 +100,26 @@ def test_a_run_fails_only_what_it_provisions_itself(registry: Registry) -> None:
     succeed(registry)
     assert MachineState.READY is end(registry, "run-2").state
     with pytest.raises(UnknownMachine), registry.write() as session:
-        provisioning.ended(session, "node-9", "run-1", now=NOW, reason="it broke")
+        manual_provisioning.ended(session, "node-9", "run-1", now=NOW, reason="it broke")
 
 
-def test_a_job_that_runs_decides_about_the_machine(registry: Registry) -> None:
+def test_a_provisioning_that_runs_decides_about_the_machine(registry: Registry) -> None:
     """While it does, the end of a run by hand leaves the machine to it."""
-    job = called_home(registry)
+    provisioning = called_home(registry)
     start(registry)
     with registry.read() as session:
         assert [("node-1", "run-1")] == [
-            (m.name, run) for m, run in provisioning.unfinished(session)
+            (m.name, run) for m, run in manual_provisioning.unfinished(session)
         ]
     with registry.write() as session:
-        jobs.started(session, job.id, "run-of-the-job", now=NOW)
+        provisionings.started(session, provisioning.id, "run-of-the-job", now=NOW)
     assert MachineState.CONFIGURING is end(registry).state
     with registry.read() as session:
-        assert [] == provisioning.unfinished(session)
+        assert [] == manual_provisioning.unfinished(session)
     with registry.write() as session:
-        jobs.ended(session, job.id, JobState.FAILED, now=NOW, reason="no")
+        provisionings.ended(
+            session, provisioning.id, ProvisioningState.FAILED, now=NOW, reason="no"
+        )
     assert MachineState.FAILED is machine(registry).state
     succeed(registry)
     assert MachineState.READY is machine(registry).state

@@ -7,7 +7,7 @@ import pytest
 from prefect.logging import disable_run_logger
 
 from fleet.home.settings import Settings
-from fleet.machines.registry import enrolment, jobs, machines, tokens
+from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import open_registry
 from flows import handle_call_home
 from flows.runtime import runs
@@ -19,7 +19,7 @@ from tests.support.enrolled import BOOT, NEXT_BOOT, report
 def test_the_new_run_configures_only_what_is_not_ready(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, is_ready: bool
 ) -> None:
-    """It had waited for the machine's lock, and looks what became of its job meanwhile."""
+    """It had waited for the machine's lock, and looks what became of its provisioning meanwhile."""
     settings = Settings(home=tmp_path)
     registry = open_registry(settings.registry_url)
     now = datetime.now(UTC)
@@ -31,12 +31,12 @@ def test_the_new_run_configures_only_what_is_not_ready(
         with registry.write() as session:
             told = enrolment.call_home(session, token, report(boot), peer="10.0.0.7", now=now)
             assert isinstance(told, enrolment.Accepted)
-            called.append(told.job.id)
+            called.append(told.provisioning.id)
             if boot == BOOT:
-                jobs.started(session, told.job.id, "run-1", now=now)
+                provisionings.started(session, told.provisioning.id, "run-1", now=now)
     if is_ready:
         with registry.write() as session:
-            jobs.succeeded(session, called[0], now=now)
+            provisionings.succeeded(session, called[0], now=now)
 
     configured: list[str] = []
 

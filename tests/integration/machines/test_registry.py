@@ -1,4 +1,4 @@
-"""The registry on real databases: who may call home, which jobs follow, and how they end."""
+"""The registry on real databases: who may call home, and how the provisionings end."""
 
 from datetime import timedelta
 
@@ -6,13 +6,21 @@ import pytest
 from sqlalchemy import event, text
 
 from fleet.machines.hardware import read_hardware
-from fleet.machines.registry import discovery, enrolment, events, jobs, machines, reboots, tokens
+from fleet.machines.registry import (
+    discovery,
+    enrolment,
+    events,
+    machines,
+    provisionings,
+    reboots,
+    tokens,
+)
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.discovery import BootFacts
 from fleet.machines.registry.enrolment import Accepted, Refused
 from fleet.machines.registry.reports import CallHome
-from fleet.machines.registry.tables import JobRow, MachineRow
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.registry.tables import MachineRow, ProvisioningRow
+from fleet.machines.states import MachineState, ProvisioningState
 from standalone.base.errors import (
     AlreadyEnrolled,
     HostKeysChanged,
@@ -23,8 +31,8 @@ from standalone.base.errors import (
     TokenRevoked,
     TokenSpent,
     TokenUnknown,
-    UnknownJob,
     UnknownMachine,
+    UnknownProvisioning,
 )
 from tests.support.discovery import see_pc
 from tests.support.enrolled import (
@@ -45,15 +53,15 @@ from tests.support.enrolled import (
 def test_the_journey_is_the_timeline(registry: Registry) -> None:
     """Added, called home, configured, ready: each step leaves its event, in order."""
     machine, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "submitted", "started", "succeeded")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "submitted", "started", "succeeded")
     expected = ["added", "call-home", "called-home", "submitted", "configuring", "ready"]
     assert expected == kinds(registry, machine)
     assert MachineState.READY == state(registry)
 
 
-def test_the_same_boot_has_one_job(registry: Registry) -> None:
-    """A call repeated, even after the job failed, gives the same job; another boot another."""
+def test_the_same_boot_has_one_provisioning(registry: Registry) -> None:
+    """A repeated call gives the same provisioning, even a failed one; another boot another."""
     _, token = add(registry)
     first = accepted(registry, token)
     assert first == accepted(registry, token)
@@ -66,8 +74,8 @@ def test_the_same_boot_has_one_job(registry: Registry) -> None:
 def test_a_machine_that_reboots_while_configured_is_ready_once(
     registry: Registry, waiting: tuple[str, ...]
 ) -> None:
-    """The job of its new boot succeeds with the run at work, however far its own run had come; that
-    run does nothing, and works only when somebody retries it.
+    """The provisioning of its new boot succeeds with the run at work, however far its own run had
+    come; that run does nothing, and works only when somebody retries it.
     """
     machine, token = add(registry)
     working = accepted(registry, token)
@@ -78,7 +86,7 @@ def test_a_machine_that_reboots_while_configured_is_ready_once(
     if "started" not in waiting:
         run_to(registry, rebooted, "started")
     with registry.read() as session:
-        assert JobState.SUCCEEDED == jobs.get(session, rebooted).state
+        assert ProvisioningState.SUCCEEDED == provisionings.get(session, rebooted).state
     assert MachineState.READY == state(registry)
     assert 1 == kinds(registry, machine).count("ready")
     run_to(registry, rebooted, "started")
@@ -92,17 +100,21 @@ def test_reboots_that_lead_from_one_failure_to_the_next_are_counted(registry: Re
     previous = None
     for minute in range(5):
         boot = f"{minute}3333333-3333-4333-8333-333333333333"
-        job = accepted(registry, token, report(boot))
+        provisioning = accepted(registry, token, report(boot))
         with registry.write() as session:
             called = NOW + timedelta(minutes=minute)
-            session.get_one(JobRow, job).created_at = called
+            session.get_one(ProvisioningRow, provisioning).created_at = called
             # The run before ends a moment after the boot; the last one had ended long before.
             if previous:
                 end = called + timedelta(seconds=9 if minute < 4 else -30)
-                jobs.ended(session, previous, JobState.FAILED, now=end, reason="no")
-            jobs.started(session, job, f"run-{minute}", now=called + timedelta(seconds=10))
-            found.append(reboots.failed_boots(session, job))
-        previous = job
+                provisionings.ended(
+                    session, previous, ProvisioningState.FAILED, now=end, reason="no"
+                )
+            provisionings.started(
+                session, provisioning, f"run-{minute}", now=called + timedelta(seconds=10)
+            )
+            found.append(reboots.failed_boots(session, provisioning))
+        previous = provisioning
     assert [0, 1, 2, 3, 0] == found
 
 
@@ -116,7 +128,7 @@ def test_a_copied_disk_is_told(registry: Registry) -> None:
     moved_cable = report(NEXT_BOOT, mac=second).model_copy(
         update={"hardware": read_hardware({"nics": [{"mac": first}, {"mac": second}]})}
     )
-    job = accepted(registry, token, moved_cable)
+    provisioning = accepted(registry, token, moved_cable)
     assert "other-hardware" not in kinds(registry, machine)
     third = "52:54:00:00:00:03"
     copy = report("33333333-3333-4333-8333-333333333333", mac=third).model_copy(
@@ -131,10 +143,12 @@ def test_a_copied_disk_is_told(registry: Registry) -> None:
     assert "call-home-refused" == kinds(registry, machine)[-1]
     with registry.write() as session:
         assert "10.0.0.7" == machines.get(session, machine.id).address
-        for active in jobs.listing(session):
-            jobs.ended(session, active.id, JobState.FAILED, now=NOW, reason="switched off")
+        for active in provisionings.listing(session):
+            provisionings.ended(
+                session, active.id, ProvisioningState.FAILED, now=NOW, reason="switched off"
+            )
     moved = accepted(registry, token, copy)
-    assert moved != job
+    assert moved != provisioning
     assert 1 == kinds(registry, machine).count("other-hardware")
     run_to(registry, moved, "submitted", "started", "succeeded")
     assert is_refused(moved_cable)
@@ -227,8 +241,8 @@ def test_a_machine_with_an_old_token_does_not_fill_its_timeline(registry: Regist
 def test_ready_spends_the_token(registry: Registry) -> None:
     """After ready the token enrols no more, and still reads the machine's own state."""
     machine, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "started", "succeeded")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "started", "succeeded")
     outcome = call(registry, token, report(NEXT_BOOT))
     assert isinstance(outcome, Refused)
     assert isinstance(outcome.error, TokenSpent)
@@ -239,8 +253,8 @@ def test_ready_spends_the_token(registry: Registry) -> None:
 def test_a_new_token_revokes_the_old_and_takes_new_keys(registry: Registry) -> None:
     """A machine reinstalled on purpose enrols again with a fresh token and fresh host keys."""
     machine, old = add(registry)
-    job = accepted(registry, old)
-    run_to(registry, job, "started", "succeeded")
+    provisioning = accepted(registry, old)
+    run_to(registry, provisioning, "started", "succeeded")
     with registry.write() as session:
         new = tokens.mint(session, machine, now=NOW, life=3600)
     refused = call(registry, old)
@@ -251,21 +265,21 @@ def test_a_new_token_revokes_the_old_and_takes_new_keys(registry: Registry) -> N
 
 
 def test_a_machine_that_moved_is_found_at_its_new_address(registry: Registry) -> None:
-    """A call of the same boot from elsewhere makes no other job, and its address counts."""
+    """A call of the same boot from elsewhere makes no provisioning, and its address counts."""
     machine, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "started", "failed")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "started", "failed")
     for _ in range(2):
         moved = call(registry, token, peer="10.0.0.8")
         assert isinstance(moved, Accepted)
-        assert (job, False) == (moved.job.id, moved.new)
+        assert (provisioning, False) == (moved.provisioning.id, moved.new)
     with registry.read() as session:
         assert "10.0.0.8" == machines.get(session, machine.id).address
     assert 2 == kinds(registry, machine).count("call-home")
 
 
 def test_a_machine_is_enrolled_afresh_without_a_reboot(registry: Registry) -> None:
-    """A new token begins another enrolment: a job of its own, and the keys that came with it."""
+    """A new token begins another enrolment: its own provisioning, and the keys that it brought."""
     machine, token = add(registry)
     old = accepted(registry, token)
     run_to(registry, old, "started", "failed")
@@ -279,15 +293,15 @@ def test_a_machine_is_enrolled_afresh_without_a_reboot(registry: Registry) -> No
         assert (key("b"),) == machines.get(session, machine.id).ssh_host_keys
 
 
-def test_a_new_token_does_not_double_a_job_under_way(registry: Registry) -> None:
-    """The job of this boot that has not ended goes on, with the keys that came last."""
+def test_a_new_token_does_not_double_a_provisioning_under_way(registry: Registry) -> None:
+    """The provisioning of this boot that has not ended goes on, with the keys that came last."""
     machine, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "started")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "started")
     with registry.write() as session:
         token = tokens.mint(session, machine, now=NOW, life=3600)
-    assert job == accepted(registry, token, report(seed="b"))
-    run_to(registry, job, "succeeded")
+    assert provisioning == accepted(registry, token, report(seed="b"))
+    run_to(registry, provisioning, "succeeded")
     assert MachineState.READY == state(registry)
 
 
@@ -330,11 +344,11 @@ def test_names_are_taken_until_retired(registry: Registry) -> None:
     machine, token = add(registry)
     with pytest.raises(NameTaken):
         add(registry)
-    job = accepted(registry, token)
+    provisioning = accepted(registry, token)
     with registry.write() as session:
         machines.retire(session, "node-1", now=NOW)
     with registry.read() as session:
-        assert JobState.CANCELLED == jobs.get(session, job).state
+        assert ProvisioningState.CANCELLED == provisionings.get(session, provisioning).state
     refused = call(registry, token)
     assert isinstance(refused, Refused)
     assert isinstance(refused.error, TokenRevoked)
@@ -356,23 +370,23 @@ def test_no_machine_is_called_by_the_id_of_another(registry: Registry) -> None:
         machines.rename(session, other.id, machine.id, now=NOW)
 
 
-def test_a_failed_job_fails_its_machine_and_a_retry_heals_it(registry: Registry) -> None:
+def test_a_failed_provisioning_fails_its_machine_and_a_retry_heals_it(registry: Registry) -> None:
     """The reason is shown while it failed and gone when it is ready."""
     machine, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "submitted", "started", "failed")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "submitted", "started", "failed")
     with registry.read() as session:
         assert ("failed", "because failed") == (
             machines.get(session, machine.id).state,
             machines.get(session, machine.id).reason,
         )
-    run_to(registry, job, "started", "succeeded")
+    run_to(registry, provisioning, "started", "succeeded")
     with registry.read() as session:
         assert ("ready", None) == (
             machines.get(session, machine.id).state,
             machines.get(session, machine.id).reason,
         )
-        assert 2 == jobs.get(session, job).attempts
+        assert 2 == provisionings.get(session, provisioning).attempts
 
 
 @pytest.mark.parametrize(
@@ -389,7 +403,7 @@ def test_a_failed_job_fails_its_machine_and_a_retry_heals_it(registry: Registry)
     ],
 )
 def test_ends(registry: Registry, steps: tuple[str, ...], expected: str) -> None:
-    """A job's end fails its machine, unless that is ready: nobody else will go on with it."""
+    """A provisioning's end fails its machine, unless that is ready: nobody else will go on."""
     _, token = add(registry)
     run_to(registry, accepted(registry, token), *steps)
     assert expected == state(registry)
@@ -398,27 +412,33 @@ def test_ends(registry: Registry, steps: tuple[str, ...], expected: str) -> None
 def test_the_end_of_an_attempt_that_is_over_changes_nothing(registry: Registry) -> None:
     """Somebody who looked before the retry cannot fail the attempt after it."""
     _, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "started", "failed", "started")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "started", "failed", "started")
     before = NOW - timedelta(seconds=1)
     with registry.write() as session:
-        jobs.ended(session, job, JobState.FAILED, now=NOW, reason="late", attempt=1)
-        jobs.ended(session, job, JobState.FAILED, now=before, reason="late")
+        provisionings.ended(
+            session, provisioning, ProvisioningState.FAILED, now=NOW, reason="late", attempt=1
+        )
+        provisionings.ended(
+            session, provisioning, ProvisioningState.FAILED, now=before, reason="late"
+        )
     assert MachineState.CONFIGURING == state(registry)
 
 
 def test_an_attempt_that_began_before_the_clock_was_set_back_can_end(registry: Registry) -> None:
     """Who names the attempt needs no clock to know that it is the present one."""
     _, token = add(registry)
-    job = accepted(registry, token)
-    run_to(registry, job, "started")
+    provisioning = accepted(registry, token)
+    run_to(registry, provisioning, "started")
     earlier = NOW - timedelta(hours=2)
     with registry.write() as session:
-        jobs.ended(session, job, JobState.FAILED, now=earlier, reason="lost", attempt=1)
+        provisionings.ended(
+            session, provisioning, ProvisioningState.FAILED, now=earlier, reason="lost", attempt=1
+        )
     assert MachineState.FAILED == state(registry)
 
 
-def test_an_older_job_does_not_fail_the_newer_one(registry: Registry) -> None:
+def test_an_older_provisioning_does_not_fail_the_newer_one(registry: Registry) -> None:
     """After a reboot the machine is judged by the run that still works on it."""
     _, token = add(registry)
     old = accepted(registry, token)
@@ -429,8 +449,10 @@ def test_an_older_job_does_not_fail_the_newer_one(registry: Registry) -> None:
     assert MachineState.CONFIGURING == state(registry)
 
 
-def test_a_job_that_nobody_began_fails_no_machine_that_others_work_on(registry: Registry) -> None:
-    """One of many boots is cancelled; the machine is as its other jobs leave it."""
+def test_a_provisioning_that_nobody_began_fails_no_machine_that_others_work_on(
+    registry: Registry,
+) -> None:
+    """One of many boots is cancelled; the machine is as its other provisionings leave it."""
     _, token = add(registry)
     first = accepted(registry, token)
     second = accepted(registry, token, report(NEXT_BOOT))
@@ -442,23 +464,27 @@ def test_a_job_that_nobody_began_fails_no_machine_that_others_work_on(registry: 
 
 
 def test_what_has_the_machine_is_not_superseded(registry: Registry) -> None:
-    """An old job that was retried waits for the newer one that runs, and is the one to go."""
+    """An old, retried provisioning waits for the newer one that runs, and is the one to go."""
     _, token = add(registry)
     boots = [report(), report(NEXT_BOOT), report("33333333-3333-4333-8333-333333333333")]
     old, working, new = (accepted(registry, token, boot) for boot in boots)
     with registry.write() as session:
-        for age, job in enumerate((new, working, old)):
-            row = session.get_one(JobRow, job)
+        for age, provisioning in enumerate((new, working, old)):
+            row = session.get_one(ProvisioningRow, provisioning)
             row.created_at -= timedelta(minutes=age)
-        for number, (job, minutes) in enumerate([(old, 0), (working, 5), (old, 9), (new, 10)]):
+        for number, (provisioning, minutes) in enumerate(
+            [(old, 0), (working, 5), (old, 9), (new, 10)]
+        ):
             now = NOW + timedelta(minutes=minutes)
-            if job == new:
-                jobs.submitted(session, job, f"run-{number}", now=now)
+            if provisioning == new:
+                provisionings.submitted(session, provisioning, f"run-{number}", now=now)
                 continue
-            jobs.started(session, job, f"run-{number}", now=now)
+            provisionings.started(session, provisioning, f"run-{number}", now=now)
             if minutes == 0:
-                jobs.ended(session, job, JobState.FAILED, now=now, reason="no")
-        assert [old] == [job.id for job in reboots.superseded(jobs.unfinished(session))]
+                provisionings.ended(
+                    session, provisioning, ProvisioningState.FAILED, now=now, reason="no"
+                )
+        assert [old] == [each.id for each in reboots.superseded(provisionings.unfinished(session))]
 
 
 def test_a_machine_may_move_to_another_address(registry: Registry) -> None:
@@ -539,8 +565,8 @@ def test_unknown_things_are_named(registry: Registry) -> None:
     with registry.read() as session:
         with pytest.raises(UnknownMachine, match="nobody"):
             machines.get(session, "nobody")
-        with pytest.raises(UnknownJob, match="nothing"):
-            jobs.get(session, "nothing")
+        with pytest.raises(UnknownProvisioning, match="nothing"):
+            provisionings.get(session, "nothing")
 
 
 def test_expiry_counts_from_minting(registry: Registry) -> None:

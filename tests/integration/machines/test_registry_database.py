@@ -10,21 +10,21 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from fleet.machines.registry import jobs, machines
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry, open_registry
 from fleet.machines.registry.enrolment import Accepted
 from standalone.base.errors import NameTaken, SetupFailed
 from tests.support.enrolled import NOW, accepted, add, call, report
 
 
-def test_twenty_calls_at_once_make_one_job(registry: Registry) -> None:
-    """However many calls of one boot arrive together, they share a job."""
+def test_twenty_calls_at_once_make_one_provisioning(registry: Registry) -> None:
+    """However many calls of one boot arrive together, they share a provisioning."""
     _, token = add(registry)
     with ThreadPoolExecutor(20) as pool:
         ids = set(pool.map(lambda _: accepted(registry, token), range(20)))
     assert 1 == len(ids)
     with registry.read() as session:
-        assert 1 == len(jobs.listing(session))
+        assert 1 == len(provisionings.listing(session))
 
 
 def test_two_first_calls_bind_one_set_of_keys(registry: Registry) -> None:
@@ -75,12 +75,12 @@ def test_many_writers_and_readers(registry: Registry) -> None:
         _, token = add(registry, f"node-{number}")
         accepted(registry, token, report(hostname=f"node-{number}"))
         with registry.read() as session:
-            jobs.listing(session, machine=f"node-{number}")
+            provisionings.listing(session, machine=f"node-{number}")
 
     with ThreadPoolExecutor(16) as pool:
         list(pool.map(enrol, range(64)))
     with registry.read() as session:
-        assert 64 == jobs.counts(session)["queued"]
+        assert 64 == provisionings.counts(session)["queued"]
 
 
 def test_opening_twice_changes_nothing(

@@ -9,7 +9,7 @@ import httpx
 import pytest
 from sqlalchemy.orm import Session
 
-from fleet.machines.registry import enrolment, events, jobs, machines, tokens
+from fleet.machines.registry import enrolment, events, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.reports import CallHome
 from netboot.services import utc_now
@@ -34,14 +34,14 @@ def _at_once(url: str, calls: list[tuple[str, dict[str, Any]]]) -> list[httpx.Re
         return list(pool.map(send, calls))
 
 
-def test_the_same_call_twenty_times_at_once_is_one_job(api) -> None:
-    """Twenty equal calls are all accepted, share one job, and are one event."""
+def test_the_same_call_twenty_times_at_once_is_one_provisioning(api) -> None:
+    """Twenty equal calls are all accepted, share one provisioning, and are one event."""
     token = api.add("node-3")["token"]
     answers = _at_once(api.url, [(token, api.report("node-3"))] * 20)
     assert {202} == {answer.status_code for answer in answers}
     assert 1 == len({answer.json()["job_id"] for answer in answers})
     with api.registry.read() as session:
-        assert 1 == len(jobs.listing(session))
+        assert 1 == len(provisionings.listing(session))
         timeline = events.timeline(session, machines.get(session, "node-3").id)
     assert ["added", "call-home", "called-home"] == [event.kind for event in timeline]
 
@@ -68,7 +68,7 @@ def test_strangers_among_many_do_not_disturb_the_others(api) -> None:
     answers = _at_once(api.url, calls)
     assert [202] * 20 + [401] * 10 == [answer.status_code for answer in answers]
     with api.registry.read() as session:
-        assert sorted(names) == sorted(job.machine_name for job in jobs.listing(session))
+        assert sorted(names) == sorted(each.machine_name for each in provisionings.listing(session))
 
 
 def test_one_failing_write_leaves_those_beside_it_alone(registry: Registry) -> None:
@@ -96,7 +96,9 @@ def test_one_failing_write_leaves_those_beside_it_alone(registry: Registry) -> N
     assert ["node-1", "node-2", "node-3"] == found
 
 
-def test_a_boot_that_calls_again_after_the_next_one_keeps_its_job(registry: Registry) -> None:
+def test_a_boot_that_calls_again_after_the_next_one_keeps_its_provisioning(
+    registry: Registry,
+) -> None:
     """Also where all three calls, the first of them repeated last, share a transaction."""
     now = utc_now()
     with registry.write() as session:
@@ -121,9 +123,11 @@ def test_a_boot_that_calls_again_after_the_next_one_keeps_its_job(registry: Regi
 
     _, first, second, again = asyncio.run(write())
     writer.close()
-    assert (first.job.id, False) == (again.job.id, again.new)
+    assert (first.provisioning.id, False) == (again.provisioning.id, again.new)
     with registry.read() as session:
-        assert {first.job.id, second.job.id} == {job.id for job in jobs.listing(session)}
+        assert {first.provisioning.id, second.provisioning.id} == {
+            each.id for each in provisionings.listing(session)
+        }
 
 
 def test_a_closed_writer_takes_nothing(registry: Registry) -> None:

@@ -8,10 +8,10 @@ import httpx
 import pytest
 
 from fleet.home.settings import Settings
-from fleet.machines.registry import events, jobs, machines, tokens
+from fleet.machines.registry import events, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.tables import GrantRow
-from fleet.machines.states import JobState
+from fleet.machines.states import ProvisioningState
 
 UNKNOWN_ID = "00000000-0000-4000-8000-000000000000"
 
@@ -30,31 +30,31 @@ def problem(answer: httpx.Response, status: int, slug: str) -> dict[str, Any]:
 
 
 def test_call_home_is_accepted_and_committed(api) -> None:
-    """An accepted call home has written machine, event and queued job when it is answered."""
+    """An accepted call home has written machine, event and provisioning when it is answered."""
     enrolled = api.add("node-3")
     answer = api.call_home(enrolled["token"], api.report("node-3", mac="52-54-00-12-34-56"))
     assert 202 == answer.status_code, answer.text
     body = answer.json()
     with api.registry.read() as session:
         machine = machines.get(session, "node-3")
-        job = jobs.get(session, body["job_id"])
+        provisioning = provisionings.get(session, body["job_id"])
         timeline = [event.kind for event in events.timeline(session, machine.id)]
     assert {
-        "job_id": job.id,
+        "job_id": provisioning.id,
         "machine_id": machine.id,
-        "status_url": f"/api/v1/jobs/{job.id}",
+        "status_url": f"/api/v1/jobs/{provisioning.id}",
     } == body
     assert ("called-home", "127.0.0.1", "52:54:00:12:34:56") == (
         machine.state,
         machine.address,
         machine.mac,
     )
-    assert JobState.QUEUED == job.state
+    assert ProvisioningState.QUEUED == provisioning.state
     assert ["added", "call-home", "called-home"] == timeline
 
 
-def test_same_boot_gets_the_same_job(api) -> None:
-    """The same machine and boot id again get the same job; another boot gets another."""
+def test_same_boot_gets_the_same_provisioning(api) -> None:
+    """The same machine and boot id again get the same provisioning; another boot gets another."""
     token = api.add("node-3")["token"]
     first, again = (api.call_home(token, api.report("node-3")).json() for _ in range(2))
     other = api.call_home(
@@ -108,13 +108,13 @@ def test_expired_token_is_403(api) -> None:
 
 
 def test_spent_token_says_that_the_machine_is_ready(api) -> None:
-    """Once ready, calls home are 403 with machine_state ready, and the job stays readable."""
+    """Once ready, calls home are 403 with machine_state ready; the provisioning stays readable."""
     token = api.add("node-3")["token"]
     accepted = api.call_home(token, api.report("node-3")).json()
     with api.registry.write() as session:
         now = datetime.now(UTC)
-        jobs.started(session, accepted["job_id"], "run-1", now=now)
-        jobs.succeeded(session, accepted["job_id"], now=now)
+        provisionings.started(session, accepted["job_id"], "run-1", now=now)
+        provisionings.succeeded(session, accepted["job_id"], now=now)
     refused = problem(api.call_home(token, api.report("node-3")), 403, "token-spent")
     assert "ready" == refused["machine_state"]
     status = api.http.get(
@@ -130,13 +130,15 @@ def test_a_copy_of_a_disk_is_not_told_that_it_is_ready(api) -> None:
     waits = api.call_home(token, original).json()
     with api.registry.write() as session:
         now = datetime.now(UTC)
-        jobs.ended(session, waits["job_id"], JobState.FAILED, now=now, reason="no")
+        provisionings.ended(
+            session, waits["job_id"], ProvisioningState.FAILED, now=now, reason="no"
+        )
     later = "11111111-2222-4333-8444-555555555555"
     copy = api.report("node-3", boot_id=later, mac="52:54:00:00:00:02")
     configured = api.call_home(token, copy).json()
     with api.registry.write() as session:
-        jobs.started(session, configured["job_id"], "run-1", now=now)
-        jobs.succeeded(session, configured["job_id"], now=now)
+        provisionings.started(session, configured["job_id"], "run-1", now=now)
+        provisionings.succeeded(session, configured["job_id"], now=now)
     own = {"Authorization": f"Bearer {token}"}
     assert 200 == api.http.get(configured["status_url"], headers=own).status_code
     problem(api.http.get(waits["status_url"], headers=own), 404, "unknown-job")
@@ -156,8 +158,8 @@ def test_other_host_keys_are_409_and_an_event(api) -> None:
     assert "host-keys-changed" == timeline[-1]["data"]["why"]
 
 
-def test_a_machine_reads_its_own_job_only(api) -> None:
-    """A machine's token opens its own job and no other job, list or log."""
+def test_a_machine_reads_its_own_provisioning_only(api) -> None:
+    """A machine's token opens its own provisioning and no other provisioning, list or log."""
     tokens = {name: api.add(name)["token"] for name in ("node-1", "node-2")}
     urls = {
         name: api.call_home(token, api.report(name)).json()["status_url"]
@@ -284,7 +286,7 @@ def test_approve_where_the_state_forbids_names_both_states(api) -> None:
 
 
 def test_approve_where_the_state_allows(api) -> None:
-    """A machine that called home may be approved anew once no job of it could be left stranded."""
+    """A machine that called home may be approved anew once no provisioning could be stranded."""
     called = api.call_home(api.add("node-3")["token"], api.report("node-3")).json()
     path = "/api/v1/machines/node-3/approve"
     waits = problem(api.http.post(path, headers=api.as_operator), 409, "illegal-transition")
@@ -294,15 +296,15 @@ def test_approve_where_the_state_allows(api) -> None:
     assert (200, "approved") == (answer.status_code, answer.json()["state"])
 
 
-def test_jobs_are_listed_and_filtered(api) -> None:
-    """Jobs are listed newest first and filtered by state and by machine."""
+def test_provisionings_are_listed_and_filtered(api) -> None:
+    """Provisionings are listed newest first and filtered by state and by machine."""
     for name in ("node-1", "node-2"):
         api.call_home(api.add(name)["token"], api.report(name))
 
     def names(query: str) -> list[str]:
         found = api.http.get(f"/api/v1/jobs{query}", headers=api.as_operator)
         assert 200 == found.status_code, found.text
-        return [job["machine_name"] for job in found.json()]
+        return [each["machine_name"] for each in found.json()]
 
     assert ["node-2", "node-1"] == names("")
     assert ["node-1"] == names("?machine=node-1")
@@ -319,7 +321,7 @@ def test_long_lists_have_pages(api) -> None:
     path: str | None = "/api/v1/jobs?state=queued&limit=2"
     while path:
         answer = api.http.get(path, headers=api.as_operator)
-        found += [job["machine_name"] for job in answer.json()]
+        found += [each["machine_name"] for each in answer.json()]
         path = answer.links.get("next", {}).get("url")
     assert [f"node-{number}" for number in reversed(range(5))] == found
     strange = api.http.get(f"/api/v1/jobs?before={UNKNOWN_ID}", headers=api.as_operator)
@@ -368,8 +370,8 @@ def test_references_that_are_none_are_422(api, path: str) -> None:
     problem(api.http.get(path, headers=api.as_operator), 422, "invalid-request")
 
 
-def test_a_queued_job_is_cancelled_and_retried_without_prefect(api) -> None:
-    """A job in the outbox is cancelled at once, and retry puts it back; running ones are 409."""
+def test_a_queued_provisioning_is_cancelled_and_retried_without_prefect(api) -> None:
+    """A queued provisioning is cancelled at once, and retry puts it back; running ones are 409."""
     token = api.add("node-3")["token"]
     url = api.call_home(token, api.report("node-3")).json()["status_url"]
     problem(api.http.post(f"{url}/retry", headers=api.as_operator), 409, "illegal-transition")
@@ -386,15 +388,15 @@ def test_while_prefect_is_down_its_answers_are_503(api) -> None:
     token = api.add("node-3")["token"]
     accepted = api.call_home(token, api.report("node-3")).json()
     with api.registry.write() as session:
-        jobs.submitted(session, accepted["job_id"], "run-1", now=datetime.now(UTC))
+        provisionings.submitted(session, accepted["job_id"], "run-1", now=datetime.now(UTC))
     url = accepted["status_url"]
     problem(api.http.get(f"{url}/log", headers=api.as_operator), 503, "prefect-unavailable")
     problem(api.http.post(f"{url}/cancel", headers=api.as_operator), 503, "prefect-unavailable")
     assert 202 == api.call_home(token, api.report("node-3")).status_code
 
 
-def test_unknown_jobs_are_404(api) -> None:
-    """A job that does not exist is 404 for operators, whatever is asked of it."""
+def test_unknown_provisionings_are_404(api) -> None:
+    """A provisioning that does not exist is 404 for operators, whatever is asked of it."""
     for method, tail in (("GET", ""), ("GET", "/log"), ("POST", "/retry"), ("POST", "/cancel")):
         answer = api.http.request(
             method, f"/api/v1/jobs/{UNKNOWN_ID}{tail}", headers=api.as_operator
@@ -409,7 +411,7 @@ def test_health_tells_life_from_readiness(api) -> None:
     assert api.settings.prefect_url in document["detail"]
 
 
-def test_metrics_show_requests_jobs_machines_and_outbox(api) -> None:
+def test_metrics_show_requests_provisionings_machines_and_outbox(api) -> None:
     """The figures count by route template and status, and show what the registry holds."""
     api.call_home(api.add("node-3")["token"], api.report("node-3"))
     api.http.get("/nowhere/at/all")

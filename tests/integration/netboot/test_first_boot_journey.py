@@ -16,9 +16,9 @@ from typing import Any
 import pytest
 
 from fleet.home.settings import Settings
-from fleet.machines.registry import jobs, machines, tokens
+from fleet.machines.registry import machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from netboot.first_boot import installer as first_boot
 
 HOST_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
@@ -83,29 +83,31 @@ def _run(module: ModuleType) -> tuple[threading.Thread, list[int]]:
     return thread, statuses
 
 
-def _queued_job(registry: Registry) -> Any:
+def _queued_provisioning(registry: Registry) -> Any:
     with registry.read() as session:
-        return next(iter(jobs.listing(session, state=JobState.QUEUED)), None)
+        return next(iter(provisionings.listing(session, state=ProvisioningState.QUEUED)), None)
 
 
-def _finish(registry: Registry, outcome: JobState) -> None:
-    """Do for the queued job what a flow would."""
-    job = _until("the call home", lambda: _queued_job(registry))
+def _finish(registry: Registry, outcome: ProvisioningState) -> None:
+    """Do for the queued provisioning what a flow would."""
+    provisioning = _until("the call home", lambda: _queued_provisioning(registry))
     now = datetime.now(UTC)
     with registry.write() as session:
-        jobs.started(session, job.id, "run-1", now=now)
-        if outcome is JobState.SUCCEEDED:
-            jobs.succeeded(session, job.id, now=now)
+        provisionings.started(session, provisioning.id, "run-1", now=now)
+        if outcome is ProvisioningState.SUCCEEDED:
+            provisionings.succeeded(session, provisioning.id, now=now)
         else:
-            jobs.ended(session, job.id, outcome, now=now, reason="the role failed")
+            provisionings.ended(
+                session, provisioning.id, outcome, now=now, reason="the role failed"
+            )
 
 
 def test_a_machine_calls_home_until_it_is_ready(sqlite_api, script, systemctl_log, capsys) -> None:
-    """The script reports, watches its job, and on `ready` removes its token and its unit."""
+    """The script reports, watches its provisioning, and on `ready` removes its token and unit."""
     token = sqlite_api.add("node-3")["token"]
     module = script(sqlite_api.url, token)
     thread, statuses = _run(module)
-    _finish(sqlite_api.registry, JobState.SUCCEEDED)
+    _finish(sqlite_api.registry, ProvisioningState.SUCCEEDED)
     thread.join(60)
     assert [0] == statuses
     assert not module.TOKEN.exists()
@@ -118,20 +120,20 @@ def test_a_machine_calls_home_until_it_is_ready(sqlite_api, script, systemctl_lo
     assert (machine.hardware.cores or 0) >= 1
 
 
-def test_a_failed_job_is_watched_on(sqlite_api, script, systemctl_log) -> None:
+def test_a_failed_provisioning_is_watched_on(sqlite_api, script, systemctl_log) -> None:
     """After a failure the script waits for the operator's retry, and keeps token and unit."""
     module = script(sqlite_api.url, sqlite_api.add("node-3")["token"])
     thread, statuses = _run(module)
-    _finish(sqlite_api.registry, JobState.FAILED)
+    _finish(sqlite_api.registry, ProvisioningState.FAILED)
     with sqlite_api.registry.read() as session:
-        (job,) = jobs.listing(session)
+        (provisioning,) = provisionings.listing(session)
         assert MachineState.FAILED == machines.get(session, "node-3").state
     assert thread.is_alive()
     assert module.TOKEN.exists()
     assert not systemctl_log.exists()
     with sqlite_api.registry.write() as session:
-        jobs.started(session, job.id, "run-1", now=datetime.now(UTC))
-        jobs.succeeded(session, job.id, now=datetime.now(UTC))
+        provisionings.started(session, provisioning.id, "run-1", now=datetime.now(UTC))
+        provisionings.succeeded(session, provisioning.id, now=datetime.now(UTC))
     thread.join(60)
     assert [0] == statuses
 
@@ -147,7 +149,7 @@ def test_the_script_waits_for_an_api_that_is_down(
         token = tokens.mint(session, machine, now=now, life=600)
     thread, statuses = _run(script(f"http://127.0.0.1:{settings.api_port}", token))
     serve_api(registry, settings)
-    _finish(registry, JobState.SUCCEEDED)
+    _finish(registry, ProvisioningState.SUCCEEDED)
     thread.join(60)
     assert [0] == statuses
 
@@ -171,7 +173,7 @@ def test_a_spent_token_ends_the_script_well(sqlite_api, script, systemctl_log) -
     """A machine that lost the word `ready` to a power cut gets it from the refusal."""
     token = sqlite_api.add("node-3")["token"]
     sqlite_api.call_home(token, sqlite_api.report("node-3"))
-    _finish(sqlite_api.registry, JobState.SUCCEEDED)
+    _finish(sqlite_api.registry, ProvisioningState.SUCCEEDED)
     module = script(sqlite_api.url, token)
     assert 0 == module.main()
     assert not module.TOKEN.exists()
@@ -242,7 +244,7 @@ def test_the_installer_makes_a_machine_that_becomes_ready(
         "MUSTER_TOKEN": token,
     }
     finisher = threading.Thread(
-        target=_finish, args=(sqlite_api.registry, JobState.SUCCEEDED), daemon=True
+        target=_finish, args=(sqlite_api.registry, ProvisioningState.SUCCEEDED), daemon=True
     )
     finisher.start()
     done = subprocess.run(

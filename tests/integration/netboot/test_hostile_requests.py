@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from fleet.home.settings import Settings
-from fleet.machines.registry import jobs, machines
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry
 from tests.integration.conftest import OPERATOR_KEY, bearer
 
@@ -106,7 +106,7 @@ def test_a_length_that_is_never_met_binds_nothing(hostile_api) -> None:
         connection.sendall(_head(token, "Content-Length: 5000") + b'{"hostname":')
     assert 202 == api.call_home(token, api.report("node-3")).status_code
     with api.registry.read() as session:
-        assert 1 == len(jobs.listing(session))
+        assert 1 == len(provisionings.listing(session))
 
 
 def test_forwarded_addresses_of_strangers_are_ignored(hostile_api) -> None:

@@ -16,10 +16,10 @@ from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.home import todo
 from fleet.home.settings import Settings
-from fleet.machines.records import Job
-from fleet.machines.registry import jobs, machines
+from fleet.machines.records import Provisioning
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.states import MachineState, ProvisioningState
 from netboot.dispatch.outbox import Outbox
 from netboot.dispatch.reconciler import Reconciler
 from standalone.base import locks
@@ -45,20 +45,22 @@ class Site:
     orchestrator: Prefect
 
     def call_home(self, name: str) -> str:
-        """The id of a new machine's job."""
+        """The id of a new machine's provisioning."""
         answer = self.api.call_home(self.api.add(name)["token"], self.api.report(name))
         assert 202 == answer.status_code, answer.text
         self.outbox.wake()
         return answer.json()["job_id"]
 
-    def job(self, job_id: str) -> Job:
+    def provisioning(self, provisioning_id: str) -> Provisioning:
         with self.api.registry.read() as session:
-            return jobs.get(session, job_id)
+            return provisionings.get(session, provisioning_id)
 
-    def submitted(self, job_id: str) -> Job:
-        """The job once the outbox has handed it over."""
-        wait_for("the hand-over", lambda: self.job(job_id).flow_run_id is not None, 120)
-        return self.job(job_id)
+    def submitted(self, provisioning_id: str) -> Provisioning:
+        """The provisioning once the outbox has handed it over."""
+        wait_for(
+            "the hand-over", lambda: self.provisioning(provisioning_id).flow_run_id is not None, 120
+        )
+        return self.provisioning(provisioning_id)
 
     def state(self, run_id: str) -> str:
         return self.orchestrator.runs([run_id])[run_id].state_type
@@ -134,22 +136,29 @@ def site(
 
 def test_a_run_that_ended_meanwhile_comes_to_its_true_state(site: Site) -> None:
     """While the database is away the run stays what it was; then what became of it is told."""
-    job = site.submitted(site.call_home(f"node-{uuid.uuid4().hex[:6]}"))
-    assert job.flow_run_id is not None
-    site.prefect.set_state(job.flow_run_id, "RUNNING")
-    path = locks.run_lock_path(site.api.settings.locks_dir, job.flow_run_id)
+    provisioning = site.submitted(site.call_home(f"node-{uuid.uuid4().hex[:6]}"))
+    assert provisioning.flow_run_id is not None
+    site.prefect.set_state(provisioning.flow_run_id, "RUNNING")
+    path = locks.run_lock_path(site.api.settings.locks_dir, provisioning.flow_run_id)
     with locks.hold(path, what="run", timeout=60):
         with site.without_database():
             assert not site.reconciled()
-            assert site.job(job.id).state not in {JobState.FAILED, JobState.SUCCEEDED}
+            assert site.provisioning(provisioning.id).state not in {
+                ProvisioningState.FAILED,
+                ProvisioningState.SUCCEEDED,
+            }
         wait_for("a pass of the reconciler", site.reconciled)
-        assert "RUNNING" == site.state(job.flow_run_id)
+        assert "RUNNING" == site.state(provisioning.flow_run_id)
     # Its process is gone, and could not tell Prefect.
-    wait_for("the run's end", lambda: site.reconciled() and site.job(job.id).finished_at, 120)
-    assert "CRASHED" == site.state(job.flow_run_id)
-    assert JobState.FAILED is site.job(job.id).state
+    wait_for(
+        "the run's end",
+        lambda: site.reconciled() and site.provisioning(provisioning.id).finished_at,
+        120,
+    )
+    assert "CRASHED" == site.state(provisioning.flow_run_id)
+    assert ProvisioningState.FAILED is site.provisioning(provisioning.id).state
     with site.api.registry.read() as session:
-        assert MachineState.FAILED is machines.get(session, job.machine_id).state
+        assert MachineState.FAILED is machines.get(session, provisioning.machine_id).state
 
 
 def test_a_call_home_meanwhile_is_kept_and_handed_over_once(site: Site) -> None:
@@ -157,10 +166,12 @@ def test_a_call_home_meanwhile_is_kept_and_handed_over_once(site: Site) -> None:
     with site.without_database():
         ids = [site.call_home(f"node-{uuid.uuid4().hex[:6]}") for _ in range(3)]
         with pytest.raises(ServiceUnreachable):
-            site.outbox.hand_over(site.job(ids[0]))
-        assert {JobState.QUEUED} == {site.job(job_id).state for job_id in ids}
+            site.outbox.hand_over(site.provisioning(ids[0]))
+        assert {ProvisioningState.QUEUED} == {
+            site.provisioning(provisioning_id).state for provisioning_id in ids
+        }
         assert 503 == site.api.http.get("/readyz").status_code
-    runs = [site.submitted(job_id).flow_run_id for job_id in ids]
+    runs = [site.submitted(provisioning_id).flow_run_id for provisioning_id in ids]
     assert 3 == len(set(runs))
     names = [site.prefect.run(str(run))["idempotency_key"] for run in runs]
     assert ids == names
@@ -174,7 +185,7 @@ def test_a_failure_is_told_however_many_runs_wait(
     monkeypatch.setattr(clients.prefect.client, "PAGE", 2)
     monkeypatch.setattr(netboot.dispatch.reconciler, "_HOOK_SECONDS", 0)
     ids = [site.call_home(f"node-{uuid.uuid4().hex[:6]}") for _ in range(4)]
-    failed, *_ = [site.submitted(job_id).flow_run_id for job_id in ids]
+    failed, *_ = [site.submitted(provisioning_id).flow_run_id for provisioning_id in ids]
     site.prefect.set_state(str(failed), "FAILED")
     wait_for("a pass of the reconciler", site.reconciled)
     assert failed in {entry.flow_run_id for entry in todo.read(site.api.settings.todo_file)}
@@ -183,9 +194,9 @@ def test_a_failure_is_told_however_many_runs_wait(
 def test_what_waits_for_a_retired_machine_is_cancelled(site: Site) -> None:
     """Its run would begin only to fail, and leave an entry that nothing heals."""
     name = f"node-{uuid.uuid4().hex[:6]}"
-    job = site.submitted(site.call_home(name))
+    provisioning = site.submitted(site.call_home(name))
     url = f"/api/v1/machines/{name}/retire"
     assert 200 == site.api.http.post(url, headers=site.api.as_operator).status_code
     wait_for("a pass of the reconciler", site.reconciled)
-    assert "CANCELLED" == site.state(str(job.flow_run_id))
-    assert JobState.CANCELLED is site.job(job.id).state
+    assert "CANCELLED" == site.state(str(provisioning.flow_run_id))
+    assert ProvisioningState.CANCELLED is site.provisioning(provisioning.id).state

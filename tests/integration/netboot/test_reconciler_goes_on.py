@@ -13,10 +13,10 @@ from clients.prefect.environment import results_dir
 from clients.prefect.responses import FlowRun, LogLine, RunState
 from fleet.home import todo
 from fleet.home.settings import Settings
-from fleet.machines.registry import jobs, machines
+from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry
-from fleet.machines.registry.tables import JobRow
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.registry.tables import ProvisioningRow
+from fleet.machines.states import MachineState, ProvisioningState
 from netboot.dispatch.reconciler import Reconciler
 
 FAILED = RunState(
@@ -95,11 +95,11 @@ def test_a_machine_that_boots_again_and_again_takes_two_workers_at_most(
             machine = machines.add(session, name, now=now)
             for boot in range(boots):
                 session.add(
-                    JobRow(
+                    ProvisioningRow(
                         machine_id=machine.id,
                         kind="handle-call-home",
                         boot_id=f"boot-{boot}",
-                        state=JobState.RUNNING,
+                        state=ProvisioningState.RUNNING,
                         flow_run_id=f"{name}-run-{boot}",
                         created_at=now + timedelta(seconds=boot),
                     )
@@ -163,11 +163,11 @@ def test_work_that_a_power_cut_cost_prefect_is_done_again(
     registry = make_registry(migrated_sqlite_url)
     with registry.write() as session:
         machine = machines.add(session, "lab-1", now=now)
-        row = JobRow(
+        row = ProvisioningRow(
             machine_id=machine.id,
             kind="handle-call-home",
             boot_id="boot",
-            state=JobState.RUNNING,
+            state=ProvisioningState.RUNNING,
             flow_run_id="lost",
             attempts=1,
             created_at=now - timedelta(hours=1),
@@ -176,7 +176,7 @@ def test_work_that_a_power_cut_cost_prefect_is_done_again(
         session.add(row)
     reconciler_of(settings, registry, Forgetful()).reconcile()
     with registry.read() as session:
-        assert [expected] == [job.state for job in jobs.listing(session)]
+        assert [expected] == [each.state for each in provisionings.listing(session)]
 
 
 def test_what_failed_on_a_retired_machine_is_ticked(

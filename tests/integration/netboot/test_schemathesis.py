@@ -33,7 +33,7 @@ checks.ensure_resource_availability.enabled = false
 
 @pytest.fixture
 def one_machine(serve_api, registry: Registry, settings: Settings) -> tuple[Any, dict[str, str]]:
-    """An API on each database with a machine that called home: its token, id and job's id."""
+    """An API on each database with a machine that called home: its token, id and provisioning."""
     api = serve_api(registry, settings)
     enrolled = api.add("node-3")
     accepted = api.call_home(enrolled["token"], api.report("node-3")).json()
@@ -89,7 +89,7 @@ def test_the_api_keeps_to_its_document_for_operators(one_machine, tmp_path: Path
 
 
 def test_the_api_keeps_to_its_document_for_a_known_machine(one_machine, tmp_path: Path) -> None:
-    """Asked about a machine and a job that exist, the API keeps to its document as well."""
+    """Asked about a machine and a provisioning that exist, the API keeps to its document."""
     api, known = one_machine
     parameters = {"job_id": known["job_id"], "machine": "node-3"}
     assert "" == _run(
@@ -98,7 +98,7 @@ def test_the_api_keeps_to_its_document_for_a_known_machine(one_machine, tmp_path
 
 
 def test_the_api_keeps_to_its_document_for_machines(one_machine, tmp_path: Path) -> None:
-    """With a machine's token calls home and looks at its own job keep to the document."""
+    """With a machine's token calls home and looks at its own provisioning keep to the document."""
     api, known = one_machine
     failures = _run(
         tmp_path,

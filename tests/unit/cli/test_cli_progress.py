@@ -4,8 +4,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet.machines.records import Job, Machine
-from fleet.machines.states import JobState, MachineState
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.states import MachineState, ProvisioningState
 from runtime.up.laboratory.progress import (
     Enrolment,
     MachineProgress,
@@ -35,9 +35,9 @@ def machine(state: MachineState, reason: str | None = None) -> Machine:
     )
 
 
-def job(state: JobState, job_id: str = "j1") -> Job:
-    return Job(
-        id=job_id,
+def provisioning(state: ProvisioningState, provisioning_id: str = "j1") -> Provisioning:
+    return Provisioning(
+        id=provisioning_id,
         machine_id="m1",
         machine_name="lab-1",
         kind="handle-call-home",
@@ -75,25 +75,29 @@ def test_a_machine_is_enrolled_only_when_it_must_be(
 
 
 @pytest.mark.parametrize(
-    ("state", "job_state", "stale", "expected"),
+    ("state", "provisioning_state", "stale", "expected"),
     [
         (MachineState.APPROVED, None, True, False),
-        (MachineState.CALLED_HOME, JobState.QUEUED, False, False),
-        (MachineState.CONFIGURING, JobState.RUNNING, False, False),
-        (MachineState.READY, JobState.RUNNING, False, False),
-        (MachineState.READY, JobState.SUCCEEDED, False, True),
+        (MachineState.CALLED_HOME, ProvisioningState.QUEUED, False, False),
+        (MachineState.CONFIGURING, ProvisioningState.RUNNING, False, False),
+        (MachineState.READY, ProvisioningState.RUNNING, False, False),
+        (MachineState.READY, ProvisioningState.SUCCEEDED, False, True),
         (MachineState.READY, None, False, True),
-        (MachineState.FAILED, JobState.FAILED, False, True),
-        (MachineState.FAILED, JobState.FAILED, True, False),
-        (MachineState.READY, JobState.SUCCEEDED, True, False),
-        (MachineState.RETIRED, JobState.FAILED, True, True),
+        (MachineState.FAILED, ProvisioningState.FAILED, False, True),
+        (MachineState.FAILED, ProvisioningState.FAILED, True, False),
+        (MachineState.READY, ProvisioningState.SUCCEEDED, True, False),
+        (MachineState.RETIRED, ProvisioningState.FAILED, True, True),
     ],
 )
 def test_waiting_ends_when_nothing_is_under_way(
-    state: MachineState, job_state: JobState | None, stale: bool, expected: bool
+    state: MachineState, provisioning_state: ProvisioningState | None, stale: bool, expected: bool
 ):
-    """An active job or an expected call home keeps the wait up; a retired machine ends it."""
-    look = MachineProgress(machine(state), job(job_state) if job_state else None, stale=stale)
+    """An active provisioning or an expected call home keeps the wait up; retirement ends it."""
+    look = MachineProgress(
+        machine(state),
+        provisioning(provisioning_state) if provisioning_state else None,
+        stale=stale,
+    )
     assert expected is look.is_final
 
 
@@ -101,34 +105,44 @@ def test_waiting_ends_when_nothing_is_under_way(
     ("boot", "newest", "expected"),
     [
         (Boot("lab-1", None, calls_home=True), None, True),
-        (Boot("lab-1", "j1", calls_home=True), job(JobState.FAILED, "j1"), True),
-        (Boot("lab-1", "j1", calls_home=True), job(JobState.QUEUED, "j2"), False),
-        (Boot("lab-1", "j1", calls_home=False), job(JobState.SUCCEEDED, "j1"), False),
+        (Boot("lab-1", "j1", calls_home=True), provisioning(ProvisioningState.FAILED, "j1"), True),
+        (Boot("lab-1", "j1", calls_home=True), provisioning(ProvisioningState.QUEUED, "j2"), False),
+        (
+            Boot("lab-1", "j1", calls_home=False),
+            provisioning(ProvisioningState.SUCCEEDED, "j1"),
+            False,
+        ),
     ],
 )
-def test_a_job_from_before_the_boot_is_stale(boot: Boot, newest: Job | None, expected: bool):
-    """A machine that is to call home is judged by the job of that call."""
+def test_a_provisioning_from_before_the_boot_is_stale(
+    boot: Boot, newest: Provisioning | None, expected: bool
+):
+    """A machine that is to call home is judged by the provisioning of that call."""
     assert expected is boot.is_stale(newest)
 
 
-def test_a_line_tells_state_job_and_log():
+def test_a_line_tells_state_provisioning_and_log():
     """Control characters in a log's line do not reach the terminal."""
     look = MachineProgress(
-        machine(MachineState.CONFIGURING), job(JobState.RUNNING), "ok:\x1b[31m lab-1"
+        machine(MachineState.CONFIGURING),
+        provisioning(ProvisioningState.RUNNING),
+        "ok:\x1b[31m lab-1",
     )
     assert "configuring · job running · ok: [31m lab-1" == describe(look)
 
 
 def test_a_problem_names_machine_and_reason():
     """A failed machine's reason is told with the end of its run's log."""
-    look = MachineProgress(machine(MachineState.FAILED, "the disk is full"), job(JobState.FAILED))
+    look = MachineProgress(
+        machine(MachineState.FAILED, "the disk is full"), provisioning(ProvisioningState.FAILED)
+    )
     assert "lab-1 is failed: the disk is full\nThe log of its run ends with:\nlast line" == problem(
         look, 900, "last line"
     )
 
 
 def test_a_silent_machine_is_told_apart():
-    """A machine that never called home is not blamed on its job."""
+    """A machine that never called home is not blamed on its provisioning."""
     look = MachineProgress(machine(MachineState.APPROVED), None, stale=True)
     assert "lab-1 made no progress for 5 s: it is approved, and it has not called home." == problem(
         look, 5, ""

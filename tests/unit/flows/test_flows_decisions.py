@@ -202,7 +202,7 @@ def failed(*attempts: tuple[datetime, str]) -> list[tuple[int, RunState]]:
 def test_what_an_entry_is_about(
     flow: str, parameters: dict[str, str], machine: str, expected: str
 ) -> None:
-    """A machine, a job, the cluster; or nothing that a later run could heal."""
+    """A machine, a provisioning, the cluster; or nothing that a later run could heal."""
     assert expected == subject_of(flow, parameters, machine)
 
 
@@ -248,14 +248,14 @@ def test_the_parameters_describe_themselves() -> None:
 @pytest.mark.parametrize(
     ("parameters", "expected"),
     [
-        ({"machine_id": "m", "job_id": "j"}, Work(job_id="j")),
+        ({"machine_id": "m", "job_id": "j"}, Work(provisioning_id="j")),
         ({"machine": "node-1"}, Work(machine="node-1")),
         ({"limit": "node-1"}, Work()),
         ({}, Work()),
     ],
 )
 def test_a_runs_work_is_among_its_parameters(parameters: dict[str, str], expected: Work) -> None:
-    """A job, a machine by name, or nothing that could fail with the run."""
+    """A provisioning, a machine by name, or nothing that could fail with the run."""
     assert expected == work_of(parameters)
 
 

@@ -5,12 +5,12 @@ import itertools
 import pytest
 
 from fleet.machines.states import (
-    JOB_TRANSITIONS,
     MACHINE_TRANSITIONS,
-    JobState,
+    PROVISIONING_TRANSITIONS,
     MachineState,
-    check_job_transition,
+    ProvisioningState,
     check_machine_transition,
+    check_provisioning_transition,
 )
 from standalone.base.errors import IllegalTransition
 
@@ -61,13 +61,17 @@ def test_every_state_can_be_retired_but_the_last() -> None:
     assert {MachineState.RETIRED} == stuck
 
 
-def test_a_job_that_ended_succeeds_only_by_running_again() -> None:
+def test_a_provisioning_that_ended_succeeds_only_by_running_again() -> None:
     """One that waits is done with the run that has its machine."""
-    before = {state for state, after in JOB_TRANSITIONS.items() if "succeeded" in after}
-    assert {JobState.RUNNING, JobState.QUEUED, JobState.SUBMITTED} == before
+    before = {state for state, after in PROVISIONING_TRANSITIONS.items() if "succeeded" in after}
+    assert {
+        ProvisioningState.RUNNING,
+        ProvisioningState.QUEUED,
+        ProvisioningState.SUBMITTED,
+    } == before
 
 
-def test_an_illegal_job_transition_names_both_states() -> None:
+def test_an_illegal_provisioning_transition_names_both_states() -> None:
     """The error says from where and to where."""
     with pytest.raises(IllegalTransition, match="failed and cannot become succeeded"):
-        check_job_transition("j", JobState.FAILED, JobState.SUCCEEDED)
+        check_provisioning_transition("j", ProvisioningState.FAILED, ProvisioningState.SUCCEEDED)

@@ -19,7 +19,7 @@ from standalone.base import errors
         (errors.TokenRevoked("x"), 403, "token-revoked"),
         (errors.TokenSpent("x"), 403, "token-spent"),
         (errors.UnknownMachine("x"), 404, "unknown-machine"),
-        (errors.UnknownJob("x"), 404, "unknown-job"),
+        (errors.UnknownProvisioning("x"), 404, "unknown-job"),
         (errors.NameTaken("x"), 409, "name-taken"),
         (errors.IllegalTransition("x"), 409, "illegal-transition"),
         (errors.HostKeysChanged("x"), 409, "host-keys-changed"),
@@ -50,7 +50,11 @@ def test_only_a_spent_token_says_ready() -> None:
     """machine_state stands in the answer to a spent token and in no other."""
     states = [
         answer.machine_state
-        for error in (errors.TokenSpent("x"), errors.TokenExpired("x"), errors.UnknownJob("x"))
+        for error in (
+            errors.TokenSpent("x"),
+            errors.TokenExpired("x"),
+            errors.UnknownProvisioning("x"),
+        )
         if (answer := problems.answer_to(error))
     ]
     assert ["ready", None, None] == states

@@ -6,15 +6,15 @@ import pytest
 
 from clients.prefect.failures import attempts, can_begin_again, never_began
 from clients.prefect.responses import FlowRun, RunState
-from fleet.machines.records import Job
-from fleet.machines.states import JobState
+from fleet.machines.records import Provisioning
+from fleet.machines.states import ProvisioningState
 from netboot.dispatch import outbox
 from netboot.dispatch.reconciler import (
     is_for_its_hook,
     is_forgotten,
     is_stray,
-    job_end,
     lost_state,
+    provisioning_end,
 )
 
 NOW = datetime(2026, 11, 24, 12, tzinfo=UTC)
@@ -68,10 +68,10 @@ def test_a_process_whose_run_ended_is_stray(kind: str, age: float, expected: boo
 @pytest.mark.parametrize(
     ("kind", "expected"),
     [
-        ("FAILED", JobState.FAILED),
-        ("CRASHED", JobState.FAILED),
-        ("COMPLETED", JobState.FAILED),
-        ("CANCELLED", JobState.CANCELLED),
+        ("FAILED", ProvisioningState.FAILED),
+        ("CRASHED", ProvisioningState.FAILED),
+        ("COMPLETED", ProvisioningState.FAILED),
+        ("CANCELLED", ProvisioningState.CANCELLED),
         ("RUNNING", None),
         ("SCHEDULED", None),
         ("PENDING", None),
@@ -79,40 +79,40 @@ def test_a_process_whose_run_ended_is_stray(kind: str, age: float, expected: boo
         ("CANCELLING", None),
     ],
 )
-def test_a_job_ends_with_its_run(kind: str, expected: JobState | None) -> None:
-    """A job that the registry believes unfinished follows its run's final state."""
-    end = job_end(run(kind))
+def test_a_provisioning_ends_with_its_run(kind: str, expected: ProvisioningState | None) -> None:
+    """A provisioning that the registry believes unfinished follows its run's final state."""
+    end = provisioning_end(run(kind))
     assert expected == (None if end is None else end[0])
 
 
-def test_a_job_whose_run_is_gone_says_how_to_go_on() -> None:
-    """A deleted run does not leave its job running for ever."""
-    end = job_end(None)
+def test_a_provisioning_whose_run_is_gone_says_how_to_go_on() -> None:
+    """A deleted run does not leave its provisioning running for ever."""
+    end = provisioning_end(None)
     assert end is not None
-    assert JobState.FAILED == end[0]
+    assert ProvisioningState.FAILED == end[0]
     assert "muster job retry" in end[1]
 
 
 @pytest.mark.parametrize(
     ("state", "attempts", "age", "expected"),
     [
-        (JobState.SUBMITTED, 0, None, True),
-        (JobState.SUBMITTED, 1, 100, False),
-        (JobState.RUNNING, 1, 100, True),
-        (JobState.RUNNING, 1, 10, False),
-        (JobState.RUNNING, 3, 100, False),
-        (JobState.QUEUED, 0, None, False),
+        (ProvisioningState.SUBMITTED, 0, None, True),
+        (ProvisioningState.SUBMITTED, 1, 100, False),
+        (ProvisioningState.RUNNING, 1, 100, True),
+        (ProvisioningState.RUNNING, 1, 10, False),
+        (ProvisioningState.RUNNING, 3, 100, False),
+        (ProvisioningState.QUEUED, 0, None, False),
     ],
 )
 def test_a_run_that_a_power_cut_cost_prefect_is_made_again(
-    state: JobState, attempts: int, age: float | None, expected: bool
+    state: ProvisioningState, attempts: int, age: float | None, expected: bool
 ) -> None:
     """The host booted 50 seconds ago. A run that has begun since then was deleted by a person."""
     started = None if age is None else NOW - timedelta(seconds=age)
-    job = Job.model_construct(state=state, attempts=attempts, started_at=started)
+    provisioning = Provisioning.model_construct(state=state, attempts=attempts, started_at=started)
     booted = NOW - timedelta(seconds=50)
-    assert expected == is_forgotten(job, None, booted=booted)
-    assert not is_forgotten(job, run("SCHEDULED"), booted=booted)
+    assert expected == is_forgotten(provisioning, None, booted=booted)
+    assert not is_forgotten(provisioning, run("SCHEDULED"), booted=booted)
 
 
 @pytest.mark.parametrize(
@@ -177,6 +177,6 @@ def test_the_outbox_backs_off_within_bounds() -> None:
         ([1.0] * 30 + [9.6] * 20, True),
     ],
 )
-def test_a_surge_is_many_jobs_in_a_moment(arrivals: list[float], expected: bool) -> None:
-    """Twenty jobs within half a second, judged by the newest alone."""
+def test_a_surge_is_many_provisionings_in_a_moment(arrivals: list[float], expected: bool) -> None:
+    """Twenty provisionings within half a second, judged by the newest alone."""
     assert expected == outbox.is_surge(arrivals, 10.0)

@@ -13,7 +13,7 @@ import psutil
 import pytest
 
 from agent_app.errors import ToolFailed
-from agent_app.sandbox.sandbox import PROGRAM, Job, Limits
+from agent_app.sandbox.sandbox import PROGRAM, Execution, Limits
 from agent_app.sandbox.service import run_in_service
 from fleet.base.processes.children import Stop
 from fleet.home.settings import Settings
@@ -43,8 +43,8 @@ def _accepts(path: Path) -> bool:
         return probe.connect_ex(str(path)) == 0
 
 
-def shell(code: str, **files: bytes) -> Job:
-    return Job(("/usr/bin/bash", PROGRAM), code.encode(), files, outputs=("out", "absent"))
+def shell(code: str, **files: bytes) -> Execution:
+    return Execution(("/usr/bin/bash", PROGRAM), code.encode(), files, outputs=("out", "absent"))
 
 
 def test_both_tools_use_the_service(
@@ -74,8 +74,8 @@ def test_cancellation_kills_the_code(service: Path) -> None:
         return ["sleep", "736455"] in commands
 
     async def cancel() -> None:
-        job = shell("sleep 736455")
-        call = asyncio.create_task(run_in_service(service, job, Limits(seconds=600)))
+        execution = shell("sleep 736455")
+        call = asyncio.create_task(run_in_service(service, execution, Limits(seconds=600)))
         await asyncio.to_thread(wait_for, "the code's start", is_running)
         call.cancel()
         with pytest.raises(asyncio.CancelledError):

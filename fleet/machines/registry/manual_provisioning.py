@@ -1,4 +1,4 @@
-"""Track the flow run and outcome of manual provisioning, which has no provisioning job."""
+"""Track the flow run and outcome of provisioning by hand, which has no row in the outbox."""
 
 from datetime import datetime
 
@@ -6,7 +6,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from fleet.machines.records import Machine
-from fleet.machines.registry import events, jobs, machines, tokens
+from fleet.machines.registry import events, machines, provisionings, tokens
 from fleet.machines.registry.tables import EventRow
 from fleet.machines.states import MachineState
 
@@ -33,13 +33,13 @@ def started(session: Session, machine_id: str, flow_run_id: str, *, now: datetim
 
 
 def succeeded(session: Session, machine_id: str, *, now: datetime) -> Machine:
-    """Record that the machine is ready. Its waiting jobs succeed, and the token that it called home
-    with is spent.
+    """Record that the machine is ready. Its waiting provisionings succeed, and the token that it
+    called home with is spent.
     """
     machines.transition(
         session, machine_id, MachineState.CONFIGURING, now=now, message="provisioned by hand"
     )
-    jobs.settle_waiting(session, machine_id, now=now)
+    provisionings.settle_waiting(session, machine_id, now=now)
     tokens.spend_tokens(session, machine_id, now=now, used_only=True)
     return machines.transition(session, machine_id, MachineState.READY, now=now, message="ready")
 
@@ -50,12 +50,12 @@ def ended(
     """Record that the run failed or was cancelled. Its machine fails for `reason`.
 
     Nothing changes unless the machine is being configured, this run was the last to provision it,
-    and none of its provisioning jobs is running. Raises UnknownMachine.
+    and none of its provisionings is running. Raises UnknownMachine.
     """
     machine = machines.get(session, reference)
     is_ours = provisioned_by(session, machine.id) == flow_run_id
     works = machine.state is MachineState.CONFIGURING
-    if not (is_ours and works) or jobs.any_running(session, machine.id):
+    if not (is_ours and works) or provisionings.any_running(session, machine.id):
         return machine
     return machines.transition(
         session,
@@ -71,7 +71,9 @@ def unfinished(session: Session) -> list[tuple[Machine, str]]:
     """Return the machines being provisioned manually, each with its flow run."""
     found: list[tuple[Machine, str]] = []
     for machine in machines.listing(session):
-        if machine.state is MachineState.CONFIGURING and not jobs.any_running(session, machine.id):
+        if machine.state is MachineState.CONFIGURING and not provisionings.any_running(
+            session, machine.id
+        ):
             run_id = provisioned_by(session, machine.id)
             found += [(machine, run_id)] if run_id else []
     return found

@@ -7,7 +7,6 @@ import hashlib
 import io
 import re
 import tempfile
-import time
 import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Mapping
@@ -19,6 +18,7 @@ from typing import IO
 
 import httpx
 
+from clients.download import DownloadError, download
 from fleet.applications.compose.folders import MAX_BYTES
 from fleet.applications.store import listing
 from fleet.applications.store.entries import Entry, entry_of
@@ -95,7 +95,7 @@ def _renewed(settings: Settings, source: str, old: Listing | None) -> Listing:
     try:
         with _opened(settings, source) as files:
             entries, skipped = _read(files, listing.folder(settings.home) / "icons")
-    except (*_FAILURES, httpx.HTTPError, httpx.InvalidURL) as error:
+    except (*_FAILURES, DownloadError) as error:
         cause = one_line(getattr(error, "strerror", "") or str(error) or type(error).__name__)
         failed = {"tried_at": now, "stamp": tried.stamp, "error": cause.rstrip(".")}
         return (old or tried).model_copy(update=failed)
@@ -123,19 +123,8 @@ def _download(
 ) -> None:
     if settings.offline:
         raise ValueError("the setting `offline` forbids downloads")
-    deadline, headers = time.monotonic() + seconds, {"Accept-Encoding": "identity"}
-    timeout = min(seconds, 20.0)
-    with httpx.stream(
-        "GET", url, headers=headers, timeout=timeout, follow_redirects=redirects
-    ) as got:
-        if not got.is_success:
-            raise ValueError(f"it answers with HTTP {got.status_code}")
-        for chunk in got.iter_raw():
-            if max(file.tell() + len(chunk), int(got.headers.get("content-length", 0))) > limit:
-                raise ValueError(f"it is larger than {limit >> 20} MiB, the limit")
-            if time.monotonic() > deadline:
-                raise ValueError(f"it takes longer than {seconds:.0f} seconds")
-            file.write(chunk)
+    with httpx.Client(timeout=min(seconds, 20.0), follow_redirects=redirects) as client:
+        download(client, url, file, limit=limit, seconds=seconds)
 
 
 def _read(files: Files, icons: Path) -> tuple[tuple[Entry, ...], tuple[str, ...]]:
@@ -181,7 +170,7 @@ def icon(settings: Settings, name: str) -> bytes:
         file, url = io.BytesIO(), re.sub(r"\.svg$", ".png", entry.icon)
         server = re.match("https?://[^/]+/", _url(found.source))
         if server and url.startswith(server[0]) and not found.error:
-            with suppress(ValueError, httpx.HTTPError, httpx.InvalidURL):
+            with suppress(ValueError, DownloadError):
                 _download(settings, url, file, _MAX_ICON_BYTES, _ICON_SECONDS, redirects=False)
         path.parent.mkdir(exist_ok=True)
         atomic_write(path, _redrawn(file.getvalue()))

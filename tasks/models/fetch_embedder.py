@@ -7,13 +7,12 @@ transit is detected, even over plain HTTP.
 import re
 import ssl
 import time
-from collections.abc import Callable, Generator
-from contextlib import closing
+from collections.abc import Callable
 from pathlib import Path
 
 import httpx
 
-from fleet.base.checksums import receive
+from clients.download import DownloadError, Refused, TooSlow, WrongHash, WrongSize, download
 from fleet.models import embedder_store as store
 from standalone.base.errors import DeadlineExceeded, InvalidRequest, SetupFailed
 
@@ -74,16 +73,15 @@ def _download_all(
     """Fetch manifest and files into `folder`, whose name is the manifest's hash."""
     deadline = time.monotonic() + DEADLINE_SECONDS
 
-    def download(name: str, sha256: str, limit: int) -> None:
-        with closing(_chunks(client, f"{url}/{name}", deadline)) as chunks:
-            size, found = receive(chunks, folder / name, limit)
-        if size > limit or found != sha256:
-            raise SetupFailed(
-                f"{url}/{name} does not match its hash.",
-                remedy="Check that the address is complete. " + _HASH_HINT,
-            )
+    def fetch(name: str, sha256: str, limit: int) -> None:
+        address, seconds = f"{url}/{name}", deadline - time.monotonic()
+        try:
+            with (folder / name).open("w+b") as file:
+                download(client, address, file, sha256=sha256, limit=limit, seconds=seconds)
+        except DownloadError as error:
+            raise _failure(address, error) from error
 
-    download(store.MANIFEST, folder.name, store.LARGEST_MANIFEST)
+    fetch(store.MANIFEST, folder.name, store.LARGEST_MANIFEST)
     if (model := store.read_model(folder)) is None:
         raise SetupFailed(
             f"{url} is not a model that this version of Muster supports.",
@@ -91,30 +89,24 @@ def _download_all(
         )
     for name, file in model.manifest.files.items():
         report(f"fetching {name} ({file.bytes / 2**20:.1f} MiB)")
-        download(name, file.sha256, file.bytes)
+        fetch(name, file.sha256, file.bytes)
 
 
-def _chunks(client: httpx.Client, address: str, deadline: float) -> Generator[bytes, None, None]:
-    """Stream a file's content in chunks. Raises SetupFailed, DeadlineExceeded."""
-    try:
-        with client.stream("GET", address, headers={"Accept-Encoding": "identity"}) as answer:
-            if answer.status_code != httpx.codes.OK:
-                raise SetupFailed(
-                    f"{address} is not served there (HTTP status {answer.status_code}).",
-                    remedy=_HASH_HINT,
-                )
-            for chunk in answer.iter_raw():
-                if time.monotonic() > deadline:
-                    raise DeadlineExceeded(
-                        f"{address} was not delivered within {DEADLINE_SECONDS:.0f} s.",
-                        remedy="Check the network to the control node, then try again.",
-                    )
-                yield chunk
-    except (httpx.HTTPError, httpx.InvalidURL) as error:
-        raise SetupFailed(
-            f"{address} could not be fetched: {str(error) or type(error).__name__}.",
-            remedy=_remedy(error),
-        ) from error
+def _failure(address: str, error: DownloadError) -> SetupFailed | DeadlineExceeded:
+    match error:
+        case WrongHash() | WrongSize():
+            return SetupFailed(
+                f"{address} does not match its hash.",
+                remedy="Check that the address is complete. " + _HASH_HINT,
+            )
+        case Refused():
+            return SetupFailed(f"{address} is not served there: {error}.", remedy=_HASH_HINT)
+        case TooSlow():
+            return DeadlineExceeded(
+                f"{address} was not delivered within {DEADLINE_SECONDS:.0f} s.",
+                remedy="Check the network to the control node, then try again.",
+            )
+    return SetupFailed(f"{address} could not be fetched: {error}.", remedy=_remedy(error))
 
 
 def _remedy(error: Exception) -> str:

@@ -12,15 +12,16 @@ class FileServer:
     """`content` is what it gives at any path.
 
     `cuts` says after how many bytes each of the next answers ends; `refusals` are statuses that
-    come first; `length` is what it claims instead of the true one; `ranges=False` makes it ignore
-    them; each answer stops in its middle until `go_on` is set. `asked` are the `Range` headers that
-    came, in order.
+    come first; `length` is what it claims instead of the true one; `tells_length=False` omits it;
+    `ranges=False` makes it ignore ranges; each answer stops in its middle until `go_on` is set.
+    `asked` are the `Range` headers that came, in order.
     """
 
     content: bytes
     cuts: list[int] = field(default_factory=list)
     refusals: list[int] = field(default_factory=list)
     length: int | None = None
+    tells_length: bool = True
     ranges: bool = True
     asked: list[str | None] = field(default_factory=list)
     url: str = ""
@@ -42,7 +43,8 @@ class FileServer:
             request.send_error(416)
             return
         request.send_response(206 if start else 200)
-        request.send_header("Content-Length", str(total - start))
+        if self.tells_length:
+            request.send_header("Content-Length", str(total - start))
         if start:
             request.send_header("Content-Range", f"bytes {start}-{total - 1}/{total}")
         request.end_headers()

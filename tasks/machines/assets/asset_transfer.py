@@ -15,7 +15,7 @@ from typing import IO
 
 from pydantic import ValidationError
 
-from fleet.base.checksums import receive
+from fleet.base.checksums import sha256_of
 from fleet.home.settings import Settings
 from fleet.machines.installation.assets import (
     MANIFEST,
@@ -144,8 +144,10 @@ def _content(archive: tarfile.TarFile, member: tarfile.TarInfo) -> IO[bytes]:
 
 def _write(source: IO[bytes], target: Path, name: str, wanted: AssetFile) -> None:
     target.parent.mkdir(parents=True, exist_ok=True)
-    chunks = iter(lambda: source.read(_CHUNK), b"")
-    if receive(chunks, target, wanted.size) != (wanted.size, wanted.sha256):
+    with target.open("wb") as file:
+        while file.tell() <= wanted.size and (chunk := source.read(_CHUNK)):
+            file.write(chunk)
+    if (target.stat().st_size, sha256_of(target)) != (wanted.size, wanted.sha256):
         raise ImportRefused(f"Its file {name} does not match its manifest.")
 
 

@@ -1,5 +1,6 @@
 """Download files from a Debian mirror, several at a time, and verify their SHA-256."""
 
+import io
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -11,7 +12,8 @@ import httpx
 from pydantic import Field
 from tenacity import Retrying, retry_if_exception_type, stop_after_attempt, wait_exponential
 
-from fleet.base.checksums import Sha256, receive
+from clients.download import DownloadError, Refused, WrongHash, WrongSize, answer_to, download
+from fleet.base.checksums import Sha256
 from fleet.base.frozen import Frozen
 from fleet.home.apt.access import access_to
 from fleet.machines.installation.assets import PlainPath
@@ -24,7 +26,6 @@ T = TypeVar("T")
 
 _PARALLEL = 4
 _ATTEMPTS = 4
-_CHUNK = 1 << 18
 _TIMEOUT = httpx.Timeout(30.0, pool=None)
 _MEBIBYTE = 1 << 20
 _LARGEST_INDEX = 64 * _MEBIBYTE
@@ -77,7 +78,6 @@ class DebianArchive:
             timeout=_TIMEOUT,
             limits=limits,
             follow_redirects=True,
-            headers={"Accept-Encoding": "identity"},
         )
 
     def __enter__(self) -> "DebianArchive":
@@ -133,59 +133,58 @@ class DebianArchive:
     def _download(
         self, file: ArchiveFile, store: ContentStore, meter: "_Meter", stop: threading.Event
     ) -> None:
-        def chunks(answer: httpx.Response) -> Iterator[bytes]:
-            for chunk in answer.iter_raw(_CHUNK):
-                if stop.is_set():
-                    told = self._told(file.path)
-                    raise MirrorFailed(f"The download of {told} was stopped: another one failed.")
-                meter.note(file, answer.num_bytes_downloaded)
-                yield chunk
+        def note(done: int, _total: int | None) -> None:
+            if stop.is_set():
+                told = self._told(file.path)
+                raise MirrorFailed(f"The download of {told} was stopped: another one failed.")
+            meter.note(file, done)
 
-        with store.incoming() as part:
-            with self._request("GET", file.path) as answer:
-                size, sha256 = receive(chunks(answer), part, file.size)
-            if (size, sha256) != (file.size, file.sha256):
+        with store.incoming() as part, self._asking(file.path) as url:
+            try:
+                with part.open("w+b") as into:
+                    download(
+                        self._client, url, into, sha256=file.sha256, size=file.size, progress=note
+                    )
+            except (WrongSize, WrongHash) as error:
                 raise _Transient(
-                    f"{self._told(file.path)} does not match the index: {size} bytes with SHA-256 "
-                    f"{sha256}, expected {file.size} with {file.sha256}.",
+                    f"{self._told(file.path)} does not match the index: {error}.",
                     remedy="The mirror may be updating: try again later.",
-                )
-            store.keep(part, sha256)
+                ) from error
+            store.keep(part, file.sha256)
 
     def _read(self, path: str) -> bytes:
         # Like apt: a proxy's cached index would not match the new signed Release.
-        with self._request("GET", path, {"Cache-Control": "max-age=0"}) as answer:
-            content = b""
-            for chunk in answer.iter_raw(_CHUNK):
-                content += chunk
-                if len(content) > _LARGEST_INDEX:
-                    raise MirrorFailed(f"{self._told(path)} is too large for an index.")
-            return content
+        content, fresh = io.BytesIO(), {"Cache-Control": "max-age=0"}
+        with self._asking(path) as url:
+            try:
+                download(self._client, url, content, limit=_LARGEST_INDEX, headers=fresh)
+            except WrongSize as error:
+                raise MirrorFailed(f"{self._told(path)} is too large for an index.") from error
+        return content.getvalue()
 
     def _has(self, file: ArchiveFile) -> bool:
-        with suppress(NotOnMirror), self._request("HEAD", file.path) as answer:
+        with (
+            suppress(NotOnMirror),
+            self._asking(file.path) as url,
+            answer_to(self._client, "HEAD", url) as answer,
+        ):
             return answer.headers.get("content-length") in {None, str(file.size)}
         return False
 
     @contextmanager
-    def _request(
-        self, method: str, path: str, headers: dict[str, str] | None = None
-    ) -> Iterator[httpx.Response]:
-        """Stream a successful response. Raises MirrorFailed, also while the body is read."""
+    def _asking(self, path: str) -> Iterator[str]:
+        """Yield a file's URL, and turn a failed request for it into MirrorFailed."""
         told = self._told(path)
         try:
-            with self._client.stream(method, self._url(path), headers=headers) as answer:
-                if method == "HEAD":
-                    answer.read()  # otherwise the connection would not be reused
-                if answer.status_code in {httpx.codes.NOT_FOUND, httpx.codes.GONE}:
-                    raise NotOnMirror(f"The mirror has no {told}.", remedy=_REMEDY)
-                if answer.status_code != httpx.codes.OK:
-                    kind = _Transient if answer.is_server_error else MirrorFailed
-                    raise kind(f"{told} answered {answer.status_code}.", remedy=_REMEDY)
-                yield answer
-        except httpx.HTTPError as error:
-            words = f"{told} could not be fetched: {type(error).__name__} {error}".rstrip()
-            raise _Transient(words, remedy=_REMEDY) from error
+            yield self._url(path)
+        except Refused as error:
+            status = error.response.status_code
+            if status in {httpx.codes.NOT_FOUND, httpx.codes.GONE}:
+                raise NotOnMirror(f"The mirror has no {told}.", remedy=_REMEDY) from error
+            kind = _Transient if error.response.is_server_error else MirrorFailed
+            raise kind(f"{told} answered {status}.", remedy=_REMEDY) from error
+        except DownloadError as error:
+            raise _Transient(f"{told} could not be fetched: {error}.", remedy=_REMEDY) from error
 
     def _url(self, path: str) -> str:
         return f"{self._uri}/{path}"

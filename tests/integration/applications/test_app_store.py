@@ -48,7 +48,7 @@ def test_a_download_lasts_a_day_and_through_an_outage(
     server.refusals = [503]
     assert (["album"], ["album"], 2) == (names(settings), names(settings), len(server.asked))
     assert (problem := app_store.current(settings).problem)
-    assert "HTTP 503. This is its copy of" in problem.to("en")
+    assert "503 Service Unavailable. This is its copy of" in problem.to("en")
     server.content = zipped({"Apps/Wiki/docker-compose.yaml": plain_application("wiki")})
     assert ["wiki"] == names(settings, refresh=True)
     assert app_store.current(settings).problem is None

@@ -101,6 +101,22 @@ def test_a_lie_about_an_unknown_length_ends_in_an_error(server: FileServer, targ
         get(server, target, size=None)
 
 
+def test_a_server_without_a_length_cannot_fill_the_disk(server: FileServer, target: Path):
+    """The file never grows beyond the size that the catalogue knows."""
+    server.tells_length = False
+    with pytest.raises(DownloadFailed, match="more than 1000000 bytes"):
+        get(server, target, size=1_000_000)
+    assert sum(each.stat().st_size for each in target.parent.iterdir()) <= 1_000_000
+    get(server, target)
+    assert CONTENT == target.read_bytes()
+
+
+def test_a_part_that_is_longer_than_the_file_is_dropped(server: FileServer, target: Path):
+    target.with_name("model.gguf.part").write_bytes(CONTENT + b"more")
+    get(server, target)
+    assert CONTENT == target.read_bytes()
+
+
 def test_a_busy_server_is_asked_again_and_a_refusal_is_final(server: FileServer, target: Path):
     """503 passes; 404 does not, and says so at once."""
     server.refusals = [503, 503]

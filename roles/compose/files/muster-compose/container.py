@@ -77,10 +77,8 @@ class Container:
                 self._passed = state["StartedAt"]
             elif check and self._passed != state["StartedAt"]:
                 check = "starting"  # few images' checks leave time for a migration on an old PC
-            if age >= _FORGIVEN_SECONDS:
-                self.crashes = 0
-            if age >= _STEADY_SECONDS:
-                self._quick_crashes = 0
+            self.crashes = self.crashes if age < _FORGIVEN_SECONDS else 0
+            self._quick_crashes = self._quick_crashes if age < _STEADY_SECONDS else 0
             self.health, self.problem = _health(state, check, age, self.crashes, self.has_listened)
             if self.health == "starting" and self._has_ended_well:
                 self.health, self.problem = "healthy", ""

@@ -14,8 +14,9 @@ from agent_app.markdown_text import literal
 from agent_app.reminders.phrases import read
 from agent_app.reminders.sentences import kind_of, listed
 from agent_app.reminders.times import next_ring, read_time
+from fleet.base.durations import exact_duration
 from fleet.base.frozen import Frozen
-from fleet.base.messages import fold, join_and, translate
+from fleet.base.messages import fold, translate
 from fleet.base.schedules import When, describe_when
 from standalone.base.errors import InvalidRequest
 
@@ -25,7 +26,6 @@ OPERATORS = ""
 _LATE = timedelta(minutes=1)
 _SOON = timedelta(hours=3)
 _YEARLY = re.compile(r"(\d+) (\d+) (\d+) (\d+) \*")
-_UNITS = {"days": 86_400, "hours": 3_600, "minutes": 60, "seconds": 1}
 _STEM = 4
 
 
@@ -70,7 +70,7 @@ def for_chat(reminder: Reminder) -> Reminder:
 
 def title(reminder: Reminder, language: str) -> str:
     """What it is, as in "Timer “pasta” (9 minutes)"."""
-    length = duration(timedelta(seconds=reminder.seconds or 0), language)
+    length = exact_duration(reminder.seconds or 0, language)
     text = reminder.text
     return translate(f"{reminder.kind}-title", language, named=bool(text), text=text, length=length)
 
@@ -95,13 +95,13 @@ def line(reminder: Reminder, now: datetime, language: str) -> str:
         return translate("reminder-line", language, what=what, when=when)
     if reminder.kind == "reminder" and left > _LATE:
         left = timedelta(minutes=round(left / timedelta(minutes=1)))
-    rest = duration(left, language)
+    rest = exact_duration(left.total_seconds(), language)
     return translate(f"{reminder.kind}-line-soon", language, what=what, when=when, left=rest)
 
 
 def announcement(reminder: Reminder, now: datetime, language: str) -> str:
     """What a ringing one says. A late one also says when it was due."""
-    length = duration(timedelta(seconds=reminder.seconds or 0), language)
+    length = exact_duration(reminder.seconds or 0, language)
     text = reminder.text
     said = translate(f"{reminder.kind}-rings", language, named=bool(text), text=text, length=length)
     if reminder.ring is None or not reminder.ring.is_late:
@@ -117,16 +117,6 @@ def moment(at: datetime, now: datetime, language: str) -> str:
     day = format_date(at, "full", translate("when-locale", language))
     which = {0: "today", 1: "tomorrow"}.get(days, "other")
     return translate("reminder-moment", language, which=which, day=day, time=clock)
-
-
-def duration(length: timedelta, language: str) -> str:
-    """A duration in full, as in "1 hour and 20 minutes"."""
-    rest, parts = max(1, round(length.total_seconds())), []
-    for unit, size in _UNITS.items():
-        number, rest = divmod(rest, size)
-        if number:
-            parts.append(translate("reminder-amount", language, unit=unit, count=number))
-    return join_and(parts, language)
 
 
 def _rule(cron: str, language: str) -> str:

@@ -3,9 +3,10 @@
 from collections.abc import Sequence
 from datetime import datetime
 
+from fleet.base.durations import duration
 from fleet.machines.readings.records import Energy, Health, History
 from fleet.machines.readings.table import READINGS, WITH_HISTORY, Reading, Value
-from runtime.terminal.render import duration, since
+from runtime.terminal.render import since
 
 _COLUMNS = [reading.column for reading in READINGS.values() if reading.column]
 OVERVIEW_COLUMNS = ("health", "seen", *_COLUMNS, "notes")
@@ -94,7 +95,7 @@ def _shown(unit: str, value: Value) -> str:
     if unit == "mb_s":
         return f"{value:.1f} MB/s" if float(value) >= 1 else f"{1000 * float(value):.1f} kB/s"
     if unit == "hours":
-        return duration(round(float(value) * 3600))
+        return duration(float(value) * 3600, length="short")
     return _FORMATS.get(unit, "{}").format(value) or "none"
 
 

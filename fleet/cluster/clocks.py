@@ -5,10 +5,10 @@ Certificates, tokens and logs depend on correct clocks.
 
 from collections.abc import Mapping
 
+from fleet.base.durations import duration
 from fleet.cluster.status import Finding
 
 TOLERATED_SECONDS = 60.0
-_MINUTE, _HOUR, _DAY = 60, 3600, 86400
 
 
 def wrong(ahead: Mapping[str, float]) -> list[str]:
@@ -47,11 +47,5 @@ def _is_own_fault(ahead: Mapping[str, float]) -> bool:
 
 
 def _difference(seconds: float) -> str:
-    size, unit = next(
-        (abs(seconds) / length, unit)
-        for length, unit in ((_DAY, "day"), (_HOUR, "hour"), (_MINUTE, "minute"))
-        if abs(seconds) >= length or length == _MINUTE
-    )
-    count = round(size)
     where = "ahead of" if seconds > 0 else "behind"
-    return f"{count} {unit}{'' if count == 1 else 's'} {where}"
+    return f"{duration(abs(seconds))} {where}"

@@ -7,6 +7,8 @@ from typing import Any
 
 import typer
 
+from fleet.base.durations import duration
+
 # From this many rows on, a table is made without rich.
 _LONG = 100
 _GAP = "  "
@@ -82,15 +84,7 @@ def _in_words(value: object) -> str:
 
 
 def since(moment: datetime | None, now: datetime) -> str:
-    """How long ago, roughly: `42 s`, `5 min`, `3 h`, `12 d`."""
+    """How long ago, roughly: `42 sec`, `5 min`, `3 hr`, `12 days`."""
     if moment is None:
         return "–"
-    return duration(max(0, int((now - moment).total_seconds())))
-
-
-def duration(seconds: int) -> str:
-    """Format a duration in the largest unit that gives a value of at least 2."""
-    for size, unit in ((86_400, "d"), (3_600, "h"), (60, "min")):
-        if seconds >= 2 * size:
-            return f"{seconds // size} {unit}"
-    return f"{seconds} s"
+    return duration((now - moment).total_seconds(), length="short")

@@ -4,10 +4,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from babel.dates import format_timedelta
-
 from agent_app.plain_text import one_line
 from agent_app.records import Caller, ToolResult
+from fleet.base.durations import ago
 from fleet.base.finding import Finding
 from fleet.base.messages import translate
 from fleet.health.conditions import Condition, Mute, Status
@@ -119,7 +118,5 @@ class Conditions:
         text = one_line(condition.line, _LONGEST).rstrip(".")
         if condition.since is None:
             return f"{text}."
-        locale = translate("when-locale", self.language)
-        seconds = min(-1, int((condition.since - self.status.at).total_seconds()))
-        ago = format_timedelta(seconds, add_direction=True, locale=locale)
-        return translate("needs-you-since", self.language, text=text, ago=ago)
+        since = ago((self.status.at - condition.since).total_seconds(), self.language)
+        return translate("needs-you-since", self.language, text=text, ago=since)

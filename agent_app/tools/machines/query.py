@@ -16,9 +16,10 @@ from agent_app.tools.query import history
 from agent_app.tools.query.answer import Table, TableAnswer
 from agent_app.tools.query.arguments import FULL, NEEDS, Aggregate, Condition, Operator, Query
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
-from agent_app.tools.query.wording import FRESH, SHOWN, duration, listed, moment
+from agent_app.tools.query.wording import FRESH, SHOWN, listed, moment
 from catalogue.fact import Call
 from clients.muster_api import MusterApi
+from fleet.base.durations import duration
 from fleet.base.messages import localized, translate
 from fleet.home.settings import Settings
 from fleet.machines.operations.output import visible_to

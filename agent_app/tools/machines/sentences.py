@@ -3,14 +3,13 @@
 from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
-from babel.dates import format_timedelta
-
 from agent_app.plain_text import one_line
 from agent_app.runs.run_endings import full_stop, subject
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.predicates import Predicates
 from agent_app.tools.query.wording import FRESH
 from clients.prefect.responses import FINAL_STATES, FlowRun
+from fleet.base.durations import ago
 from fleet.base.messages import Text, translate
 from fleet.machines.readings.table import READINGS
 from fleet.machines.records import Machine
@@ -142,5 +141,4 @@ def _is_down(machine: Machine) -> bool:
 
 
 def _ago(moment: datetime, language: str) -> str:
-    seconds = min(-1, int((moment - datetime.now(UTC)).total_seconds()))
-    return format_timedelta(seconds, add_direction=True, locale=translate("when-locale", language))
+    return ago((datetime.now(UTC) - moment).total_seconds(), language)

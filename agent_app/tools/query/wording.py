@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
+from fleet.base.durations import duration
 from fleet.base.messages import join_and, translate
 from fleet.machines.readings.table import Value
 from fleet.machines.records import Machine
@@ -20,13 +21,6 @@ def moment(at: datetime, now: datetime, language: str) -> str:
     local = at.astimezone(now.tzinfo)
     days = (now.date() - local.date()).days
     return translate("query-moment", language, days=days, date=local.date(), time=f"{local:%H:%M}")
-
-
-def duration(seconds: float, language: str) -> str:
-    for unit, length in (("days", 86400), ("hours", 3600)):
-        if seconds >= 2 * length:
-            return translate(f"duration-{unit}", language, count=int(seconds // length))
-    return translate("duration-minutes", language, count=max(0, int(seconds // 60)))
 
 
 def listed(items: Sequence[str], language: str) -> str:

@@ -13,18 +13,6 @@ reminder-moment = { $which ->
     } um { $time }
 reminder-repeats = { $rule }, das nächste Mal { $first }
 reminder-yearly = jedes Jahr am { $day } um { $time }
-reminder-amount = { $count } { $unit ->
-        [days] Tag
-        [hours] Stunde
-        [minutes] Minute
-       *[seconds] Sekunde
-    }{ $count ->
-        [one] { "" }
-       *[other] { $unit ->
-            [days] e
-           *[other] n
-        }
-    }
 reminder-line = { $what }, { $when }.
 reminder-line-soon = { $what }, in { $left }, { $when }.
 timer-line-soon = { $what }, noch { $left }, endet { $when }.

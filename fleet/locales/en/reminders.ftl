@@ -13,15 +13,6 @@ reminder-moment = { $which ->
     } at { $time }
 reminder-repeats = { $rule }, next { $first }
 reminder-yearly = every year on { $day } at { $time }
-reminder-amount = { $count } { $unit ->
-        [days] day
-        [hours] hour
-        [minutes] minute
-       *[seconds] second
-    }{ $count ->
-        [one] { "" }
-       *[other] s
-    }
 reminder-line = { $what }, { $when }.
 reminder-line-soon = { $what }, in { $left }, { $when }.
 timer-line-soon = { $what }, { $left } left, ends { $when }.

@@ -102,7 +102,7 @@ def test_machine_show_has_every_reading_in_its_unit():
         "memory used": "75%",
         "filesystems": "/ 90 % (0 GB)",
         "kernel": "unknown",
-        "uptime": "3 d",
+        "uptime": "3 days",
         "held updates": "0",
         "reboot required": "no",
         "failed units": "a.service",

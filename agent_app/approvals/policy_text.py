@@ -29,10 +29,9 @@ class Entry:
 
 
 def decoded(raw: bytes) -> str:
-    """Decode a file in any common encoding, and normalise its line endings."""
+    """Decode a file in UTF-8, UTF-16 or UTF-32, and normalise its line endings."""
     try:
-        # Names of tools and machines are plain letters, so a wrong guess changes no rule.
-        return written.decoded(raw, other="cp1252").replace("\u00a0", " ")
+        return written.decoded(raw).replace("\u00a0", " ")
     except written.UndecodableText as error:
         raise Unreadable(str(error)) from None
 

@@ -147,11 +147,8 @@ def _read(path: Path) -> str:
         data = path.read_bytes()
     except OSError:
         return ""
-    try:
-        # Read as playbooks read it, or a secret would not be recognised.
-        return written.decoded(data, other="cp1252")
-    except written.UndecodableText:
-        return data.decode(errors="replace")
+    # Read as playbooks read it, or a secret would not be recognised.
+    return written.salvaged(data)
 
 
 def _loaded(text: str) -> Any:

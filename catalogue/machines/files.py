@@ -1,6 +1,5 @@
 """Facts about a machine's disks: what fills them, and a single file."""
 
-import codecs
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,16 +14,10 @@ from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text
 from fleet.base.sizes import size_text
+from fleet.base.written import as_unicode
 
 _PATH = r"/[^\x00-\x1f\x7f]{0,1000}"
 _MOST_BYTES = 8_192
-# UTF-32 comes before UTF-16, whose mark it begins with.
-_MARKS = (
-    (codecs.BOM_UTF32_LE, "utf-32-le"),
-    (codecs.BOM_UTF32_BE, "utf-32-be"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
 _CONTROL = re.compile(r"[\x01-\x06\x0e-\x1a\x1c-\x1f]")
 _COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 _KEY_MARK = re.compile(r"-----(BEGIN|END) [A-Z0-9 ]*PRIVATE KEY-----")
@@ -116,10 +109,7 @@ def text_in(data: bytes, start: bytes = b"", *, cut: bool = False) -> str | None
 
     A line that was cut is dropped: half of a secret or a key would not be recognised.
     """
-    encoding = next((name for mark, name in _MARKS if (start or data).startswith(mark)), "utf-8")
-    text = data.decode(encoding, "replace")
-    if encoding == "utf-8" and "\ufffd" in text.strip("\ufffd" if cut else ""):
-        text = data.decode("cp1252", "replace")
+    text = as_unicode(start + data)[len(as_unicode(start)) :]
     if "\0" in text or len(_CONTROL.findall(text)) > len(text) // 100:
         return None
     if cut:
@@ -128,7 +118,7 @@ def text_in(data: bytes, start: bytes = b"", *, cut: bool = False) -> str | None
         from standalone.base.redaction import MASK  # noqa: PLC0415 - slow
 
         text = MASK + text[mark.end() :]
-    return _COLOUR.sub("", text).removeprefix("\ufeff")
+    return _COLOUR.sub("", text)
 
 
 def _file_summary(asked: str, machine: str, rows: Sequence[File]) -> Text:
@@ -137,6 +127,6 @@ def _file_summary(asked: str, machine: str, rows: Sequence[File]) -> Text:
         "file-summary",
         machine=machine,
         path=asked if asked == row.path else f"{asked} (→ {row.path})",
-        kind=row.kind,
+        kind="foreign" if row.kind == "text" and "\ufffd" in row.content else row.kind,
         size=size_text(row.size or len(row.content)),
     )

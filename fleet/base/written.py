@@ -4,6 +4,7 @@ Each file is normalised, or rejected with its name, the line and the cause.
 """
 
 import codecs
+import json
 import re
 import tomllib
 from collections.abc import Iterator, Sequence
@@ -16,19 +17,13 @@ from standalone.base.errors import SetupFailed
 if TYPE_CHECKING:
     import yaml
 
-_MARKS = (
-    (codecs.BOM_UTF8, "utf-8-sig"),
-    # Before UTF-16, whose mark it begins with.
-    (codecs.BOM_UTF32_LE, "utf-32"),
-    (codecs.BOM_UTF16_LE, "utf-16"),
-    (codecs.BOM_UTF16_BE, "utf-16"),
-)
 _LINE_ENDS = re.compile("\r\n|[\r\x85\u2028\u2029]")
 # Web pages have such characters in their texts, and nobody sees them in an editor.
 _INVISIBLE = dict.fromkeys(map(ord, "\u200b\u2060\ufeff\xad"))
 _DOCUMENTS = (b"{\\rtf", b"PK\x03\x04", b"%PDF")
 _PAGE = re.compile(r"\s*<(?:!doctype|html|\?xml)\b", re.IGNORECASE)
-_COMMENTS = re.compile(rb"^[ \t]*#.*$", re.MULTILINE)
+# What "surrogateescape" makes of a byte that is not UTF-8.
+_FOREIGN = re.compile("[\udc80-\udcff]")
 # Typographic quotes and blanks from word processors and web pages.
 _TYPESET = str.maketrans("“”„‟″‘’‚‛′\xa0", '"' * 5 + "'" * 5 + " ")
 # What stands before a value in YAML. A hard blank there would become part of a name or value.
@@ -50,30 +45,32 @@ class UndecodableText(ValueError):
         return f"line {self.line} {self.args[0]}" if self.line else f"it {self.args[0]}"
 
 
-def decoded(data: bytes, *, other: str = "") -> str:
-    """Decode a file's bytes, with LF line endings. Pure.
+def as_unicode(data: bytes, errors: str = "replace") -> str:
+    """Decode UTF-8, UTF-16 or UTF-32, which the first bytes tell apart. No code page is guessed."""
+    return data.decode(json.detect_encoding(data), errors)
 
-    `other` is the fallback encoding after UTF-8 and UTF-16. Without a fallback, invalid bytes are
-    accepted only in comments. Raises UndecodableText.
+
+def decoded(data: bytes) -> str:
+    """A file's text, with LF line endings. Pure.
+
+    Raises UndecodableText for bytes of another encoding, unless their line is a comment.
     """
     if data.startswith(_DOCUMENTS):
         raise UndecodableText("is a document of a word processor; save it as plain text")
-    encoding = next((name for mark, name in _MARKS if data.startswith(mark)), "utf-8")
-    if encoding == "utf-8" and b"\0" in data[:4]:
-        encoding = "utf-16-be" if data[:1] == b"\0" else "utf-16-le"
-    if encoding == "utf-8" and not _is_utf8(data):
-        if other:
-            return _with_newlines(data.decode(other, "replace"))
-        data = _COMMENTS.sub(b"#", data)
     try:
-        return _with_newlines(data.decode(encoding))
-    except UnicodeDecodeError as error:
-        if encoding.startswith("utf-16") or encoding == "utf-32":
-            raise UndecodableText("is cut off or damaged: its encoding is broken") from None
-        before = data[: error.start].replace(b"\r\n", b"\n").replace(b"\r", b"\n")
-        raise UndecodableText(
-            "has a character in another encoding; save the file as UTF-8", before.count(b"\n") + 1
-        ) from None
+        text = _with_newlines(as_unicode(data, "surrogateescape"))
+    except UnicodeDecodeError:
+        raise UndecodableText("is cut off or damaged: its encoding is broken") from None
+    for number, line in enumerate(text.split("\n"), 1):
+        if _FOREIGN.search(line) and not line.lstrip(" \t").startswith("#"):
+            cause = "has a character in another encoding; save the file as UTF-8"
+            raise UndecodableText(cause, number)
+    return _FOREIGN.sub("\ufffd", text)
+
+
+def salvaged(data: bytes) -> str:
+    """Like `decoded`, but with U+FFFD instead of an error, to find the secrets of a faulty file."""
+    return _with_newlines(as_unicode(data))
 
 
 def toml_value(text: str) -> dict[str, Any]:
@@ -309,11 +306,3 @@ def invisible(text: str) -> int:
     """The first line with an invisible character; 0 if there is none. Pure."""
     lines = enumerate(text.removeprefix("\ufeff").split("\n"), 1)
     return next((number for number, line in lines if line != line.translate(_INVISIBLE)), 0)
-
-
-def _is_utf8(data: bytes) -> bool:
-    try:
-        data.decode()
-    except UnicodeDecodeError:
-        return False
-    return True

@@ -60,11 +60,16 @@ def is_private(text: str) -> bool:
 
 
 def from_file(word: str) -> str:
-    """The text of the file that `word` names on the command line, or else `word` itself."""
-    from fleet.base.written import decoded  # noqa: PLC0415 - slow
+    """The text of the file that `word` names on the command line, or else `word` itself.
+
+    Raises SetupFailed if the file is no text in UTF-8 or UTF-16.
+    """
+    from fleet.base.written import decoded, reading  # noqa: PLC0415 - slow
 
     with suppress(OSError, ValueError, RuntimeError), Path(word).expanduser().open("rb") as file:
-        return decoded(file.read(_LARGEST_FILE), other="cp1252")
+        data = file.read(_LARGEST_FILE)
+        with reading(Path(word)):
+            return decoded(data)
     if word.endswith(".pub") and not _KEY.match(word) and not is_private(word):
         raise localized(InvalidRequest, "ssh-key-no-file", path=word[:200])
     return word

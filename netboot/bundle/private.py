@@ -88,6 +88,6 @@ def fleet_names(session: Session) -> Names:
 
 
 def _text(file: Path) -> str:
-    with suppress(OSError, written.UndecodableText):
-        return written.decoded(file.read_bytes(), other="cp1252")
+    with suppress(OSError):
+        return written.salvaged(file.read_bytes())
     return ""

@@ -13,6 +13,7 @@ fact-file = { $path } auf { $machines } lesen
 file-summary =
     { $kind ->
         [text] { $path } auf { $machine } ist ein Text von { $size }.
+        [foreign] { $path } auf { $machine } ist ein Text von { $size }. Er ist nicht in UTF-8, darum erscheinen manche Zeichen als �.
         [folder] { $path } auf { $machine } ist ein Ordner.
         [binary] { $path } auf { $machine } ist eine Binärdatei von { $size } und wird nicht gezeigt.
         [missing] { $path } gibt es auf { $machine } nicht.

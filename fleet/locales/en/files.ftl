@@ -13,6 +13,7 @@ fact-file = Read { $path } on { $machines }
 file-summary =
     { $kind ->
         [text] { $path } on { $machine } is a text of { $size }.
+        [foreign] { $path } on { $machine } is a text of { $size }. It is not in UTF-8, so some characters appear as �.
         [folder] { $path } on { $machine } is a folder.
         [binary] { $path } on { $machine } is a binary file of { $size }, so it is not shown.
         [missing] There is no { $path } on { $machine }.

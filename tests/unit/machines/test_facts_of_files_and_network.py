@@ -61,7 +61,7 @@ def test_a_file_that_is_cut_anywhere_gives_only_whole_lines(lines, encoding, dat
     ("data", "text"),
     [
         (b"", ""),
-        (b"caf\xe9", "café"),
+        (b"caf\xe9", "caf\ufffd"),
         (codecs.BOM_UTF16_BE + "é".encode("utf-16-be"), "é"),
         (b"\x1b[1mbold\x1b[0m", "bold"),
         (b"\x7fELF\x02\x01\x00", None),
@@ -71,6 +71,11 @@ def test_a_file_that_is_cut_anywhere_gives_only_whole_lines(lines, encoding, dat
 )
 def test_encodings_and_binary_files(data, text):
     assert text == files.text_in(data)
+
+
+def test_the_summary_names_the_cause_of_unreadable_characters():
+    row = files.File(path="/etc/motd", kind="text", content=files.text_in(b"caf\xe9"))
+    assert "not in UTF-8" in files._file_summary(row.path, "pc", [row]).to("en")
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from fleet.machines import public_keys
-from standalone.base.errors import InvalidRequest
+from standalone.base.errors import InvalidRequest, SetupFailed
 
 
 def keygen(*arguments: object) -> str:
@@ -26,12 +26,18 @@ def read(word: object) -> list[str]:
     return public_keys.normalised(public_keys.from_file(str(word))).splitlines()
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_several_keys_in_a_file_from_windows(folder: Path, tmp_path: Path, encoding: str) -> None:
     keys = [path.read_text().strip() for path in sorted(folder.glob("*.pub"))]
     text = "\r\n".join(["# mine", *keys, "", f"  {keys[0]} again "])
     (tmp_path / "keys.txt").write_bytes(text.encode(encoding))
     assert keys == read(tmp_path / "keys.txt")
+
+
+def test_a_code_page_is_refused_with_its_line(folder: Path, tmp_path: Path) -> None:
+    (tmp_path / "keys.txt").write_bytes((folder / "rsa.pub").read_text().encode("cp1252"))
+    with pytest.raises(SetupFailed, match="line 1 has a character in another encoding"):
+        read(tmp_path / "keys.txt")
 
 
 def test_puttys_format_and_the_fingerprint(folder: Path) -> None:

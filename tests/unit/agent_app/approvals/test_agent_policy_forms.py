@@ -12,7 +12,7 @@ from agent_app.approvals.policy_parser import PolicyBroken, read, unmatched_rule
 from agent_app.records import Risk
 
 TOOLS = ("ansible", "approve_install", "provision", "retry_run", "ssh")
-ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "cp1252")
+ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be")
 QUOTES = ("“%s”", "„%s“", "‚%s‘", "«%s»", "'%s'", '"%s"', " %s ", "%s\u200b", "%s")
 
 quick = settings(
@@ -50,10 +50,7 @@ def test_a_deny_holds_in_whatever_form_it_is_written(tmp_path: Path, data: st.Da
     encoding = data.draw(st.sampled_from(ENCODINGS))
     ends = data.draw(st.sampled_from(["\n", "\r\n", "\r"]))
     path = tmp_path / "policy.yaml"
-    try:
-        path.write_bytes(text.replace("\n", ends).encode(encoding))
-    except UnicodeEncodeError:
-        return  # that encoding has no such letters
+    path.write_bytes(text.replace("\n", ends).encode(encoding))
     found = read(path)
     assert [] == unmatched_rules(found, TOOLS)
     for tool in TOOLS:

@@ -44,7 +44,7 @@ def list_models(as_json: AsJson = False) -> None:
     vision = read_status(loaded.home, "vision")
     if as_json:
         rows = [
-            model.model_dump(mode="json", exclude={"parts", "weights"})
+            model.model_dump(mode="json", exclude={"weights"})
             | {"size": model.bytes, "fetched": is_fetched(loaded, model)}
             | {"wait_seconds": waits[model.name], "is_measured": model.sha256 in host.measured}
             | {"trials": [t.model_dump(mode="json") for t in trials if t.sha256 == model.sha256]}

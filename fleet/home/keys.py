@@ -164,12 +164,11 @@ def digest_of(secret: str) -> str:
     return hashlib.sha256(secret.encode("utf-8", "surrogateescape")).hexdigest()
 
 
-def revoke_all(path: Path, *, only_home_only: bool = False) -> None:
+def revoke_all(path: Path) -> None:
     """Remove the named keys from a copy of the file. The other keys keep their restrictions."""
     if stored := _KeyFile.from_file(path):
-        for digest, key in stored.named.items():
-            if key.id in stored.home_only or not only_home_only:
-                stored.remove(digest)
+        for digest in [*stored.named]:
+            stored.remove(digest)
         stored.write(path)
 
 

@@ -162,6 +162,8 @@ EDITABLE = {
     for mark in field.metadata
     if isinstance(mark, Editable)
 }
+# `offline` is not on the page. Only its migration stores it.
+_STORED = {*EDITABLE, "offline"}
 
 
 def validated(given: Mapping[str, Any]) -> dict[str, Any]:
@@ -174,7 +176,7 @@ def validated(given: Mapping[str, Any]) -> dict[str, Any]:
 def _stored_values(home: Path) -> dict[str, Any]:
     """The valid values in the home's store. Names from a newer Muster are ignored."""
     try:
-        return validated({k: v for k, v in editable_store.read(home).items() if k in EDITABLE})
+        return validated({k: v for k, v in editable_store.read(home).items() if k in _STORED})
     except ValidationError as error:
         first = error.errors(include_url=False, include_input=False)[0]
     raise editable_store.damaged(home, f"{first['loc'][0]} {values.problem(first)}")
@@ -191,7 +193,7 @@ def _live(name: str) -> property:
     return property(value)  # pyrefly: ignore[bad-return]
 
 
-for _name in EDITABLE:
+for _name in _STORED:
     setattr(Settings, _name, _live(_name))
 
 

@@ -21,7 +21,7 @@ from clients.prefect.responses import machine_of
 from fleet.base.processes import marked
 from fleet.home import todo
 from fleet.home.settings import Settings, load_settings
-from fleet.machines.states import JobState
+from fleet.machines.states import ProvisioningState
 from flows.runtime import failures
 from flows.runtime.masking import masked, masked_errors
 from flows.runtime.runs import entered, flow_run_id, now
@@ -110,7 +110,7 @@ def record_cancellation(flow: Flow[..., Any], flow_run: FlowRun, state: State) -
         return
     settings = load_settings()
     _clean_up(settings, flow_run)
-    _end_work(settings, flow_run, JobState.CANCELLED, state.message or "cancelled")
+    _end_work(settings, flow_run, ProvisioningState.CANCELLED, state.message or "cancelled")
     failures.settle_children(settings, str(flow_run.id), "the run that called it was cancelled")
     flow_run_logger(flow_run, flow).info("cancelled; the machine is free")
 
@@ -119,12 +119,14 @@ def _record(settings: Settings, flow: Flow[..., Any], flow_run: FlowRun, state: 
     log = flow_run_logger(flow_run, flow)
     # The registry first: it needs no Prefect, and the layers behind this one mend the rest.
     reason = reason_of(state.message, state.name or state.type.value)
-    _end_work(settings, flow_run, JobState.FAILED, reason)
+    _end_work(settings, flow_run, ProvisioningState.FAILED, reason)
     if failures.record(settings, str(flow_run.id)):
         log.info("recorded in %s", settings.todo_file)
 
 
-def _end_work(settings: Settings, flow_run: FlowRun, outcome: JobState, reason: str) -> None:
+def _end_work(
+    settings: Settings, flow_run: FlowRun, outcome: ProvisioningState, reason: str
+) -> None:
     work = failures.work_of(flow_run.parameters or {})
     try:
         failures.end_work(settings, str(flow_run.id), work, outcome, reason, now())

@@ -92,15 +92,15 @@ def restore(settings: Settings, name: str, *, has_served: bool = True) -> None:
 def prepare_rollback(settings: Settings, name: str) -> None:
     """Prepare a copy for the older version that restores it. Muster may run; call it as its user.
 
-    0.5.0 carries nothing over, and would let every key use servers outside the house.
+    Raises BackupFailed if that version would forget all that has changed since the update.
     """
     folder = _existing_copy(settings, name)
     if not (folder / _CARRIES_OVER).exists():
-        kept = kept_databases(settings, name)
-        _verify_dumps(settings, folder, kept)
-        _renew_dumps(folder, kept)
-        _carry_over(settings, folder, kept)
-        revoke_all(folder / "home" / NAMED_KEYS, only_home_only=True)
+        raise BackupFailed(
+            "The previous version is too old for a rollback: it would accept revoked keys again, "
+            "and forget every change since the update.",
+            remedy="Keep this version.",
+        )
     _keep_sign_outs(settings, folder)
 
 
@@ -130,25 +130,6 @@ def _verify_dumps(settings: Settings, folder: Path, kept: list[Database]) -> Non
             if copy.stat().st_size <= 1:  # SQLite would take it for a new database
                 raise BackupFailed(f"The copy from before the update is empty: {copy}")
             verify(folder, each.name, each.engine)
-
-
-def _renew_dumps(folder: Path, databases: list[Database]) -> None:
-    """Replace the copy's dumps, once all new ones are read back. Raises BackupFailed."""
-    remove(partial := folder / "partial")
-    try:
-        for each in databases:
-            each.dump(partial)
-            verify(partial, each.name, each.engine)
-        for new in sorted(partial.glob("*/*")):
-            entry = new.relative_to(partial)
-            if not (former := folder / "superseded" / entry).exists():
-                _copy(folder / entry, former)
-            sync_paths(new)
-            sync_paths(new.replace(folder / entry).parent)
-    except OSError as error:
-        raise BackupFailed(f"{folder} cannot be written: {error.strerror}.") from error
-    finally:
-        remove(partial)
 
 
 def _carry_over(settings: Settings, folder: Path, kept: list[Database]) -> None:

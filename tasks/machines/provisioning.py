@@ -4,16 +4,19 @@ import hashlib
 import json
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
 from prefect import task
 from prefect.context import TaskRunContext
 from prefect.logging import get_run_logger
+from prefect.results import ResultRecord
+from pydantic import BaseModel
 
 from clients.prefect.environment import results_dir
+from fleet.cluster import inventory
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
-from tasks import inventory
 from tasks.base.retry import retry_transient
 from tasks.machines import ssh
 
@@ -27,13 +30,17 @@ def _done_once(context: TaskRunContext, parameters: dict[str, Any]) -> str:
     facts = [machine.id, machine.name, machine.address, machine.ssh_host_keys]
     digest = hashlib.sha256(json.dumps(facts).encode()).hexdigest()[:16]
     key = f"{context.task_run.flow_run_id}-{context.task.name.replace(' ', '-')}-{digest}"
-    result = results_dir(parameters["settings"]) / key
-    try:
-        with suppress(OSError):
-            json.loads(result.read_bytes())
-    except ValueError:  # Prefect would fail on it at every retry
-        result.unlink(missing_ok=True)
+    _expire_unless_loadable(results_dir(parameters["settings"]) / key)
     return key
+
+
+def _expire_unless_loadable(stored: Path) -> None:
+    """Delete a result that is damaged, or whose class has moved or changed; its step runs again."""
+    with suppress(OSError, ValueError):
+        # Prefect returns the raw mapping if it cannot import the class.
+        if isinstance(ResultRecord.deserialize(stored.read_bytes()).result, BaseModel):
+            return
+    stored.unlink(missing_ok=True)
 
 
 @task(

@@ -10,17 +10,10 @@ from clients.model_hub import HubFile
 from fleet.base.checksums import Sha256
 from fleet.base.frozen import Frozen
 from fleet.models.sizes import ANSWERS_FROM, billions_in, is_planner
-from tasks.base.pip_download import Distribution
 
 NAME = r"^[a-z0-9][a-z0-9.-]{0,62}$"
 _DOMAIN = r"^[a-z][a-z0-9-]{0,30}$"
 _URL = r"^https?://[^\s/]+/\S+$"
-
-
-class Part(Distribution):
-    """A wheel, and the file in it that contains the model or a part of it."""
-
-    file: str = Field(min_length=1)
 
 
 class Weights(Frozen):
@@ -32,7 +25,6 @@ class Weights(Frozen):
     files: dict[str, Sha256]
     metadata: dict[str, str] = Field(default_factory=dict[str, str])
     """Overrides of the GGUF file's `general.*` keys."""
-    legacy_parts: tuple[Part, ...] = ()
 
     @property
     def sources(self) -> list[HubFile]:
@@ -61,7 +53,10 @@ class Shape(Frozen):
 
 
 class Model(Frozen):
-    """One model with exactly one source; tasks/models.yaml describes the fields."""
+    """One model; tasks/models.yaml describes the fields.
+
+    Without a source, its file must be in the cache or in `models_folder`.
+    """
 
     name: str = Field(pattern=NAME)
     title: str
@@ -88,7 +83,6 @@ class Model(Frozen):
     lacks: str = ""
     projector: PinnedFile | None = None
     weights: Weights | None = None
-    parts: tuple[Part, ...] = ()
     url: str | None = Field(default=None, pattern=_URL)
     file: Path | None = None
 
@@ -111,8 +105,8 @@ class Model(Frozen):
 
     @model_validator(mode="after")
     def _one_source(self) -> "Model":
-        if sum(map(bool, (self.weights, self.parts, self.url, self.file))) != 1:
-            raise ValueError(f"{self.name} needs one source: parts, url or file")
+        if sum(map(bool, (self.weights, self.url, self.file))) > 1:
+            raise ValueError(f"{self.name} may have only one source: weights, url or file")
         if not self.url and self.size is None:
             raise ValueError(f"{self.name} needs its size")
         if self.projector and not (self.projector.url or self.projector.file or self.weights):
@@ -154,7 +148,7 @@ class Model(Frozen):
         """The size of the download, as far as it is known."""
         if self.weights:
             return self.weights.size
-        return sum(part.size for part in self.parts) or sum(f.bytes for f in self.files if f.url)
+        return sum(f.bytes for f in self.files if f.url)
 
     @property
     def bytes(self) -> int:

@@ -106,10 +106,8 @@ def _automatic(settings: Settings, models: Sequence[Model], stand_in: Model, hos
     if not (reason := why_not_automatic(settings)):
         return choice
     size = gigabytes(best.download_bytes)
-    remedy = f"`./muster model use {best.name}` downloads it ({size})."
-    if is_offline(settings):
-        source = best.weights.repo if best.weights else best.url
-        remedy = f"Copy {source} ({size}) into the folder that `models_folder` names."
+    source = best.weights.repo if best.weights else best.url
+    remedy = f"Copy {source} ({size}) into the folder that `models_folder` names."
     return Choice(
         model=stand_in,
         why=f"{best.title} can use tools, but is missing. {reason} {remedy} "

@@ -181,7 +181,7 @@ def test_a_model_moves_before_its_machine_is_drained(
     muster: Muster, agent: httpx.Client, settings: Settings
 ) -> None:
     """Questions about code go to the machine with the model for it, and follow when it moves."""
-    file = muster("expert", "fetch", "gemma3-270m").stdout.split()[-1]
+    file = muster("expert", "fetch", "smolvlm-256m").stdout.split()[-1]
     added = muster("expert", "add", file, "--name", "helper")
     assert 0 == added.returncode, added
     own = settings.home / "models.yaml"

@@ -1,4 +1,4 @@
-"""What a rollback keeps, when this version restores the data and when 0.5.0's own code does."""
+"""What a rollback keeps, when this version restores the data and when 0.7.0's own code does."""
 
 import json
 import os
@@ -26,6 +26,7 @@ from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import CHECKOUT, Settings
 from fleet.machines import owner_keys
 from fleet.machines.registry.database import open_registry
+from standalone.base.errors import BackupFailed
 from standalone.updater.state import Attempt, now
 from tasks.backups import before_update, postgresql, sqlite
 from tasks.backups.databases import databases_of
@@ -47,7 +48,8 @@ RESTORE_TWICE_AND_READ = """
 import json, types
 from catalogue.audit_log import AuditLog
 from fleet.backups.repository import repository_of
-from fleet.cluster import job_secrets, volumes
+from fleet.cluster import volumes
+from fleet.applications import job_secrets
 from fleet.applications import records
 from fleet.home.keys import Keyring
 from fleet.machines.registry import database, machines
@@ -69,12 +71,21 @@ with registry.read() as session:
         "audit": [f"{each.action} {each.outcome}" for each in log],
     }))
 """
+IMPORTS_OF_RELEASE = {
+    "fleet.home.settings": "fleet.settings",
+    "fleet.home.keys": "fleet.keys",
+    "fleet.backups": "fleet.backup",
+    "tasks.backups": "tasks.backup",
+    "fleet.machines.registry": "fleet.registry",
+    "fleet.applications import job_secrets": "fleet.cluster import job_secrets",
+    "fleet.applications import records": "fleet.compose import records",
+}
 
 
 @pytest.fixture(scope="module")
 def released(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("released")
-    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", "cce39396", ":!tests"])
+    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", "d33fccc1", ":!tests"])
     subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
     return folder
 
@@ -94,16 +105,19 @@ def record(settings: Settings, machine: str, action: str, outcome: str) -> None:
 @pytest.mark.parametrize(
     ("version", "engine", "migrated"),
     [
-        ("0.5.0", "sqlite", None),
-        ("0.5.0", "postgresql", None),
-        ("0.5.0", "postgresql", "registry"),
+        ("0.7.0", "sqlite", None),
+        ("0.7.0", "postgresql", "registry"),
         ("this", "sqlite", "registry"),
         ("this", "postgresql", "prefect"),
     ],
 )
 def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version, engine, migrated):
     def run(script: str) -> bytes:
-        code = CHECKOUT if version == "this" else request.getfixturevalue("released")
+        code = CHECKOUT
+        if version != "this":
+            code = request.getfixturevalue("released")
+            for present, former in IMPORTS_OF_RELEASE.items():
+                script = script.replace(present, former)
         variables = os.environ | {f"MUSTER_{k.upper()}": str(v) for k, v in values.items()}
         return subprocess.check_output([sys.executable, "-c", script], cwd=code, env=variables)
 
@@ -151,8 +165,7 @@ def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version
         "volumes": ["notes on pc-1", "photos on pc-2"],
         "application": "notes",
         "secrets": {"A": "b"},
-        # 0.5.0 would show the viewer commands, and let the tablet's requests leave the house.
-        "keys": ["laptop"] if version == "0.5.0" else ["new-phone", "laptop", "tablet"],
+        "keys": ["new-phone", "laptop", "tablet"],
         "kit": "/srv/backups",
         "watts": 77,
         "audit": ["roll_back_muster ok", "revoke_key ok", "create_key ok"],
@@ -163,6 +176,13 @@ def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version
         sqlite.values(prefect.files[-1], x) if prefect.files else postgresql.values(prefect.url, x)
         for x in ("schedule", "flow_run")
     ]
+
+
+def test_a_version_that_carries_nothing_over_is_no_target(settings: Settings) -> None:
+    before_update.save(settings, "1")
+    (settings.home / "before-update/1/carries-over").unlink()
+    with pytest.raises(BackupFailed, match="too old for a rollback"):
+        before_update.prepare_rollback(settings, "1")
 
 
 @pytest.mark.parametrize("size", [0, 8192])

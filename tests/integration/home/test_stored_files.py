@@ -86,7 +86,7 @@ from tasks.machines import provisioning as steps
 from tasks.machines.assets import asset_versions
 from tasks.machines.assets.archive_key import ArchiveKey
 from tasks.machines.assets.asset_pins import read_pins
-from tasks.machines.ssh import ensure_operator_key
+from tasks.machines.ssh import Pinned, ensure_operator_key
 from tasks.models import download_policy
 from tasks.models.own_models import known_models, remember
 from tests.support.app_store import plain_application, write_store
@@ -202,7 +202,7 @@ MARKERS: dict[str, Reader] = {
     f"watchers/{MEMBER.id}.chosen": lambda s: MEMBER.id in watcher.recorded(s),
     "jobs/names/web": lambda s: "web" in job_names.deployed(s.home),
     "backup-wanted": lambda s: backup_wanted.since(s.home) is not None,
-    "hub-downloads": lambda s: not download_policy._is_legacy(s),
+    "hub-downloads": lambda s: not download_policy._has_old_rule(s.home),
 }
 MAY_BE_EMPTY = ("secrets.yaml", "models.yaml", "owner_keys.pub", "cluster/nomad.pending")
 NAMES = (*REFUSE, *WARN, *REBUILD)
@@ -607,7 +607,9 @@ def test_a_step_with_a_damaged_result_counts_as_not_done(used, file: Path, size:
     context = Mock(**{"task_run.flow_run_id": "run", "task.name": "step"})
     given = {"settings": used, "machine": MEMBER}
     results = ResultStore(result_storage=LocalFileSystem(basepath=str(file)))
-    results.write(key=(key := steps._done_once(context, given)), obj="done")
+    results.write(
+        key=(key := steps._done_once(context, given)), obj=Pinned(path=file, changed=True)
+    )
     assert results.exists(steps._done_once(context, given))
     os.truncate(file / key, size)
     assert not results.exists(steps._done_once(context, given))
@@ -748,11 +750,9 @@ def test_a_backups_leftovers_are_discarded(used: Settings, file: Path, cut: Cut)
 @case("before-update/1/databases/registry.db")
 def test_a_rollback_to_a_damaged_database_changes_nothing(used, file: Path, cut: Cut) -> None:
     before_update.save(used, "1")
-    (file.parents[1] / "carries-over").unlink()  # as 0.5.0 saves it
     cut()
-    for roll_back in (before_update.prepare_rollback, before_update.restore):
-        with pytest.raises(MusterError, match=r"databases/registry\.db"):
-            roll_back(used, "1")
+    with pytest.raises(MusterError, match=r"databases/registry\.db"):
+        before_update.restore(used, "1")
     assert sqlite.values(used.home / "registry.db", "alembic_version")
 
 

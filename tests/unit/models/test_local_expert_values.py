@@ -69,9 +69,9 @@ def test_the_data_file_is_valid():
         {"sha256": "abc"},
         {"sha256": "G" * 64},
         {"name": "../escape"},
-        {"name": "gemma3-270m"},
+        {"name": "qwen3-0.6b"},
         {"size": 0},
-        {"weights": None},
+        {"url": "https://example.org/second-source.gguf"},
         {"domains": ["not a tag"]},
     ],
 )
@@ -81,12 +81,11 @@ def test_a_data_file_that_does_not_fit_is_refused(tmp_path: Path, values: dict[s
         read_catalogue(changed(tmp_path, **values))
 
 
-def test_a_package_cannot_be_an_option_or_an_address(tmp_path: Path):
+@pytest.mark.parametrize("package", ["--index-url=x", "https://example.org/x.whl", "a b", "./a"])
+def test_a_package_cannot_be_an_option_or_an_address(package: str):
     """What goes to pip is a name and a version, never something that pip would interpret."""
-    part = find_model("gemma3-270m").parts[0].model_dump()
-    for package in ("--index-url=x", "https://example.org/x.whl", "a b", "./a"):
-        with pytest.raises(SetupFailed):
-            read_catalogue(changed(tmp_path, weights=None, parts=[part | {"package": package}]))
+    with pytest.raises(ValueError, match="package"):
+        model_files.Engine(**read_catalogue().engine.model_dump() | {"package": package})
 
 
 def test_an_unknown_model_names_the_known_ones():
@@ -206,18 +205,6 @@ def test_an_idle_model_stays_loaded_only_in_ample_memory(is_stand_in, spare, sec
     model = find_model("qwen3-0.6b")
     available = model.memory + (spare << 30)
     assert seconds == idle_timeout(model, is_stand_in=is_stand_in, available=available)
-
-
-def test_progress_of_parts_is_progress_of_the_whole():
-    """Per cent never go back while the parts come in, and stay within a hundred."""
-    model = find_model("gemma3-270m")
-    told: list[int] = []
-    for part in model.parts:
-        tell = model_files._overall(model, part, lambda _, percent: told.append(percent or 0))
-        for percent in (0, 50, 100):
-            tell("downloading", percent)
-    assert sorted(told) == told
-    assert (0, 100) == (told[0], told[-1])
 
 
 def test_builds_and_downloads_do_not_see_the_settings(monkeypatch: pytest.MonkeyPatch):

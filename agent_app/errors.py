@@ -14,9 +14,6 @@ MusterError
 Those of the neighbours (API, Prefect, Consul) are in `clients/errors.py`.
 """
 
-from collections.abc import Iterator
-from contextlib import contextmanager
-
 from standalone.base.errors import InvalidRequest, MusterError
 
 
@@ -90,16 +87,3 @@ def translated(error: MusterError, language: str) -> MusterError:
     if language in error.translations:
         error.detail, error.remedy = error.translations[language]
     return error
-
-
-@contextmanager
-def as_tool_refusal(kind: type[MusterError] = ToolRefused) -> Iterator[None]:
-    """Give the catalogue's refusals the problem type that the tools were released with."""
-    try:
-        yield
-    except InvalidRequest as error:
-        if type(error) is not InvalidRequest:
-            raise
-        refused = kind(error.detail, remedy=error.remedy)
-        refused.translations = error.translations
-        raise refused from None

@@ -23,18 +23,6 @@ ACCEPTANCE = {
     "force": {"type": "boolean", "description": FILLED_IN},
     "accept": {"type": "string", "description": FILLED_IN},
 }
-# Arguments that released tools took, beyond their declarations.
-_RELEASED = {
-    "flow_deploy_expert": {
-        "accept": {
-            "type": ["string", "array"],
-            "items": {"type": "string"},
-            "description": FILLED_IN,
-        }
-    },
-    "flow_restart_job": {"requested_by": {"type": "string", "description": FILLED_IN}},
-    "flow_scale_expert": {"group": {"type": ["string", "null"], "description": "The task group."}},
-}
 
 
 def tool_schema(operation: Operation) -> dict[str, Any]:
@@ -46,6 +34,5 @@ def tool_schema(operation: Operation) -> dict[str, Any]:
     if operation.selects:
         own, required = SELECTION | own, ["machine", *required]
     own |= ({"when": WHEN} if operation.can_wait else {}) | ACCEPTANCE
-    own |= _RELEASED.get(operation.tool, {})
     schema = {"type": "object", "properties": own, "additionalProperties": False}
     return schema | ({"required": required} if required else {})

@@ -45,7 +45,7 @@ class AuditOutbox:
         self._waiting: deque[AuditReport] = deque(maxlen=_MOST_WAITING)
         self._sending = asyncio.Lock()
         self._spool, self._writing = AuditSpool(file), threading.Lock()
-        # 0.5.0 empties the file after delivery. A rollback to it removes this marker.
+        # Once the file has been written, an empty one means damage.
         self._used = file.with_suffix(".used")
         with suppress(OSError):
             if self._used.exists() and is_empty(file):

@@ -33,6 +33,7 @@ def not_streamed(answer: str, streamed: str) -> str:
 
 
 def title_of(approval: Mapping[str, Any], language: str) -> str:
-    """An approval's title as a sentence; older agents send none."""
-    titles = approval.get("titles") or {}
-    return str(titles.get(language) or approval.get("title") or approval["tool"]).rstrip(".")
+    """An approval's title as a sentence."""
+    return str(approval["titles"].get(language) or approval["title"] or approval["tool"]).rstrip(
+        "."
+    )

@@ -48,9 +48,9 @@ def talk(
     """Speak to the agent and hear it answer. It reconnects by itself; Ctrl-C ends it."""
     import asyncio
 
-    from cli.voice.devices import open_devices
     from clients.agent_tls import own_ca_file
     from clients.voice.connection import Endpoint
+    from clients.voice.devices import open_devices
     from clients.voice.gate import Gate, wake_word_detector
     from clients.voice.probe import require_wake_word
     from clients.voice.session import talk_from_files, talk_live

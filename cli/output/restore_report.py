@@ -110,7 +110,7 @@ def _on_control_node(settings: Settings, done: Restored) -> Iterator[str]:
     if done.is_new_disk:
         yield (
             "If the old PC returns, it is fenced once it reaches another machine: it stops its "
-            "jobs, names and DHCP. With Muster 0.5.0 or older it is not, so keep that one off."
+            "jobs, names and DHCP."
         )
     if lacks_place(settings) or (
         settings.backup_repository is None

@@ -39,12 +39,11 @@ class Ended(Frozen):
 
 
 class Record(Frozen):
-    """One job's history, oldest first. Only earlier releases use `reported`."""
+    """One job's history, oldest first."""
 
     format: Literal[1] = 1
     job: str
     ended: tuple[Ended, ...] = ()
-    reported: str = ""
 
     def with_ended(self, *new: Ended) -> "Record":
         """Add allocations and drop the oldest ones, but never the newest failure."""

@@ -49,13 +49,6 @@ def test_code_and_messages_name_pages_that_exist() -> None:
         assert not anchor or f"{Path(path).stem}#{anchor}" in addresses()
 
 
-def test_redirects_lead_from_former_sections_to_present_ones() -> None:
-    pages = manual().pages.values()
-    moved = {f"{page.name}#{old}": new for page in pages for old, new in page.moved.items()}
-    assert set() == moved.keys() & addresses()
-    assert set() == {*moved.values()} - addresses()
-
-
 def test_the_search_is_measured_on_sections_that_exist() -> None:
     questions = yaml.safe_load((CHECKOUT / "tests/data/manual-questions.yaml").read_text("utf-8"))
     assert set() == {each for labels in questions.values() for each in labels} - addresses()

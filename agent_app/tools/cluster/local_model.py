@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
-from agent_app.errors import ToolFailed, as_tool_refusal
+from agent_app.errors import ToolFailed
 from agent_app.records import Caller, ToolResult
 from agent_app.tools.own_host import examine, submit
 from catalogue.home import own_host
@@ -39,16 +39,14 @@ def make_tools(settings: Settings) -> list[Tool]:
 
     async def settle(given: Arguments) -> Arguments:
         status = read_status(settings.home)
-        with as_tool_refusal(ToolFailed):
-            return (await examine(settings, entry, **given, offers=status and status.offers)).exact
+        return (await examine(settings, entry, **given, offers=status and status.offers)).exact
 
     @tool(
         takes({"model": _MODEL}, "model"), entry.risk, titled=partial(title, entry), settle=settle
     )
     async def use_language_model(arguments: Arguments, caller: Caller) -> ToolResult:
         """Have this computer answer with another language model."""
-        with as_tool_refusal(ToolFailed):
-            chosen = await submit(settings, entry, **arguments, offers=_status(settings).offers)
+        chosen = await submit(settings, entry, **arguments, offers=_status(settings).offers)
         return ToolResult(ok=True, text=chosen_text(chosen, caller.language))
 
     return [language_models, use_language_model]

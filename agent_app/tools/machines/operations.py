@@ -9,7 +9,7 @@ from functools import cache, partial
 
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.tool import Arguments, Tool
-from agent_app.errors import as_tool_refusal, translated
+from agent_app.errors import translated
 from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
@@ -70,10 +70,9 @@ class OperationTools:
         backups = cache(
             lambda: asyncio.run_coroutine_threadsafe(self._api.backups(), loop).result()
         )
-        with nullcontext() if operation.flow is None else as_tool_refusal():
-            return await asyncio.to_thread(
-                examine, self._settings, known, operation, given, changed_before, backups=backups
-            )
+        return await asyncio.to_thread(
+            examine, self._settings, known, operation, given, changed_before, backups=backups
+        )
 
     def tool(self, operation: Operation) -> Tool:
         return Tool(

@@ -1,7 +1,7 @@
 """Splits a Markdown page into sections for reading and passages for searching. Pure."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from urllib.parse import quote
 
 from markdown_it import MarkdownIt
@@ -37,13 +37,9 @@ class PageTitle(Frozen):
 
 
 class Page(PageTitle):
-    """A manual page. Links to other pages point to web UI routes, and images to the API.
-
-    `moved` maps the anchors of its former sections to their present `page` or `page#anchor`.
-    """
+    """A manual page. Links to other pages point to web UI routes, and images to the API."""
 
     sections: tuple[Section, ...]
-    moved: Mapping[str, str]
 
 
 def route(page: str, anchor: str | None) -> str:
@@ -51,7 +47,7 @@ def route(page: str, anchor: str | None) -> str:
     return f"#/manual/{page}" + (f"?section={quote(anchor)}" if anchor else "")
 
 
-def read_page(name: str, text: str, others: Collection[str], moved: Mapping[str, str]) -> Page:
+def read_page(name: str, text: str, others: Collection[str]) -> Page:
     """Parse a page. Links to files that are not in `others` become plain text."""
 
     def relink(link: re.Match[str]) -> str:
@@ -80,7 +76,7 @@ def read_page(name: str, text: str, others: Collection[str], moved: Mapping[str,
         body = "\n".join(lines[span[1] : end]).strip("\n")
         sections.append(Section(anchor=anchor, title=title, level=level, markdown=body))
     title = sections[0].title if sections else name
-    return Page(name=name, title=title, sections=tuple(sections), moved=moved)
+    return Page(name=name, title=title, sections=tuple(sections))
 
 
 def passages_of(section: Section) -> Iterator[tuple[str, str]]:

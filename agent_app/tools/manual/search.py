@@ -9,8 +9,6 @@ from collections import defaultdict
 from collections.abc import Mapping, Sized
 from functools import cache
 
-import yaml
-
 from agent_app.intents.lexicon import lexicons, tokenize
 from agent_app.tools.manual.pages import passages_of, read_page, route
 from fleet.base.frozen import Frozen
@@ -54,12 +52,8 @@ class Passage(Frozen):
 class Manual:
     """The manual's pages by name, with their search index. Thread-safe."""
 
-    def __init__(
-        self, texts: Mapping[str, str], moved: Mapping[str, Mapping[str, str]] = {}
-    ) -> None:
-        self.pages = {
-            name: read_page(name, text, texts, moved.get(name, {})) for name, text in texts.items()
-        }
+    def __init__(self, texts: Mapping[str, str]) -> None:
+        self.pages = {name: read_page(name, text, texts) for name, text in texts.items()}
         self._passages: list[Passage] = []
         self._weights: list[float] = []
         self._lock = threading.Lock()
@@ -148,8 +142,7 @@ def manual() -> Manual:
     """The manual that was shipped with this code. The first call reads and indexes it."""
     patterns = ("README.md", "CHANGELOG.md", "docs/**/*.md")
     paths = [path for pattern in patterns for path in sorted(CHECKOUT.glob(pattern))]
-    moved = yaml.safe_load((CHECKOUT / "docs/moved.yaml").read_text("utf-8"))
-    return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths}, moved)
+    return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
 
 
 @cache

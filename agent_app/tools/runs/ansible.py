@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from agent_app.approvals.tool import MACHINE, Arguments, ToolSet, takes, tool
-from agent_app.errors import ToolRefused, as_tool_refusal
+from agent_app.errors import ToolRefused
 from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.runs.playbooks import (
@@ -70,8 +70,7 @@ class AnsibleTools(ToolSet):
     settings: Settings
 
     async def _settle_playbook(self, given: Arguments) -> Arguments:
-        with as_tool_refusal():
-            await asyncio.to_thread(check_playbook, given, self.settings)
+        await asyncio.to_thread(check_playbook, given, self.settings)
         settled = settled_playbook(given, await self.api.machines())
         await self.playbooks.unreachable(settled["machine"])
         return settled
@@ -153,8 +152,7 @@ def settled_playbook(given: Arguments, known: Sequence[Machine]) -> dict[str, An
     rest = {name: given[name] for name in ("playbook", "check") if name in given}
     if tags := tags_of(given.get("tags")):
         rest["tags"] = tags
-    with as_tool_refusal():
-        return {"machine": settled_limit(asked[0], known), **rest}
+    return {"machine": settled_limit(asked[0], known), **rest}
 
 
 def playbook_parameters(given: Arguments) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from typing import Any
 
 from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.control_node import todo_entries
-from agent_app.errors import ToolFailed, ToolRefused, as_tool_refusal
+from agent_app.errors import ToolFailed, ToolRefused
 from agent_app.records import Caller, Preview, Risk, ToolResult
 from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
@@ -118,8 +118,7 @@ class RunTools(ToolSet):
             await self._require_retryable(run)
         if ended is not None:
             entry = own_host.retry_run if ended else own_host.cancel_run
-            with as_tool_refusal(ToolFailed):
-                await examine(self.settings, entry, run=run.id)
+            await examine(self.settings, entry, run=run.id)
         if ended and self.plans and (left := await self._steps_left(run)):
             plan = await self.plans.settle({"steps": [*left.values()]})
             if self.plans.risk(plan) is Risk.DESTRUCTIVE:
@@ -265,8 +264,7 @@ class RunTools(ToolSet):
         if "steps" in given:
             numbers = await self._steps_left(run)
             parameters = accepting(run, dict(zip(numbers, given["steps"], strict=True)))
-        with as_tool_refusal(ToolFailed):
-            await submit(self.settings, own_host.retry_run, run=run.id, parameters=parameters)
+        await submit(self.settings, own_host.retry_run, run=run.id, parameters=parameters)
         await self.watcher.watch_for(caller, await self.prefect.run(run.id))
         return self._done(run, "run-retried", caller.language)
 
@@ -279,8 +277,7 @@ class RunTools(ToolSet):
     async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """End a flow run that has not ended yet."""
         run = await self.prefect.run(given["run"])
-        with as_tool_refusal(ToolFailed):
-            await submit(self.settings, own_host.cancel_run, run=run.id)
+        await submit(self.settings, own_host.cancel_run, run=run.id)
         await self.watcher.watch_for(caller, run)
         return self._done(run, "run-cancelling", caller.language)
 

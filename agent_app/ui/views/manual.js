@@ -57,8 +57,6 @@ export const Manual = ({ query: { q = "" } }) => [
 export function ManualPage({ path: [name], query: { section } }) {
   const page = useManualPage(name);
   useEffect(() => {
-    const [to, anchor] = new Map(Object.entries(page.data?.moved ?? {})).get(section)?.split("#") ?? [];
-    if (to) return location.replace(href(["manual", to], { section: anchor }));
     const target = document.getElementById(`section-${section}`);
     const show = () => target?.scrollIntoView();
     show();

@@ -1,7 +1,5 @@
 """The gate's tools for MCP clients, over streamable HTTP, with the same approvals.
 
-`/mcp/v2` offers the short list, and `/mcp` each released tool under its own name.
-
 A call that needs an approval returns the approval id at once; the tool `approval_state` reports the
 outcome. Requests are independent: there is no session that could be taken over.
 """
@@ -25,7 +23,6 @@ from starlette.types import Receive, Scope, Send
 from agent_app.approvals.tool import Tool as OurTool
 from agent_app.approvals.tool import takes
 from agent_app.errors import UnknownApproval
-from agent_app.llm.tool_list import as_asked
 from agent_app.records import ApprovalState, Caller, Origin, Reach, Risk, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.tools.machines.conditions import listed_once
@@ -51,13 +48,6 @@ _UNLISTED = frozenset(
         *("read_attachment", "convert_units", "count_days", "add_to_date"),
     }
 )
-# `/mcp` lists more tools than some clients accept (128), so it gets no further ones.
-_ONLY_SHORT = frozenset(
-    {
-        *("read_application", "draft_application", "browse_backups", "prepare_restore"),
-        *("read_history", "task_status", "calculate"),
-    }
-)
 # They need no approval, but they store something.
 _WRITE_UNASKED = frozenset({"remember", "forget", "code_runner"})
 INSTRUCTIONS = (
@@ -71,8 +61,7 @@ INSTRUCTIONS = (
 class McpEndpoint:
     """The MCP server for one request."""
 
-    def __init__(self, web: Web, *, is_short: bool = False) -> None:
-        self._is_short = is_short
+    def __init__(self, web: Web) -> None:
         self._web = web
         self._services = web.services
         server: Server[Any] = Server(
@@ -94,9 +83,7 @@ class McpEndpoint:
     async def _list(self, context: Any, _: PaginatedRequestParams | None) -> ListToolsResult:
         allowed = self._services.gate.tools_for(key_of(context.request.scope).role)
         tools = [each for each in allowed if each.name not in _UNLISTED]
-        if self._is_short:
-            return ListToolsResult(tools=[*map(listed, Toolbox(tools).listing()), _APPROVAL_TOOL])
-        offered = [described(t) for t in tools if not (t.by_hand or t.name in _ONLY_SHORT)]
+        offered = map(listed, Toolbox(tools).listing())
         return ListToolsResult(tools=[*offered, _SAY_TOOL, _APPROVAL_TOOL])
 
     async def _call(self, context: Any, params: CallToolRequestParams) -> CallToolResult:
@@ -112,13 +99,12 @@ class McpEndpoint:
             if params.name == SAY:
                 return told(await self._say(arguments, key), agent_url)
             caller = caller_of(key, str(context.request_id))
-            call = self._call_short if self._is_short else self._services.gate.call
-            work = call(params.name, arguments, caller)
+            work = self._call_gate(params.name, arguments, caller)
             return told(await self._services.on_main(work), agent_url)
         except MusterError as error:
             return _text(str(error), is_error=True)
 
-    async def _call_short(self, name: str, arguments: Any, caller: Caller) -> ToolResult:
+    async def _call_gate(self, name: str, arguments: Any, caller: Caller) -> ToolResult:
         gate = self._services.gate
         if description := Toolbox(gate.tools_for(caller.role)).help(name, arguments):
             return description
@@ -160,7 +146,7 @@ class McpEndpoint:
                 f"There is no approval {wanted[:64]!r} that was requested by an MCP client."
             )
         said = {"approval": approval.id, "state": approval.state.value, "result": approval.result}
-        if self._is_short and approval.state is ApprovalState.DONE:
+        if approval.state is ApprovalState.DONE:
             # An approval is done as soon as its run has started.
             task = await self._services.on_main(TaskLog(self._services.store).get(approval.id))
             if task and task.state in {"scheduled", "running", "cancelled", "failed"}:
@@ -192,11 +178,6 @@ def caller_of(key: Key, request_id: str) -> Caller:
         origin=Origin.MCP,
         tainted=True,
     )
-
-
-def described(tool: OurTool) -> Tool:
-    """Convert a tool's definition to MCP's format. Pure."""
-    return listed(Offer(tool.name, tool.description, as_asked(tool.parameters), (tool,)))
 
 
 def listed(offer: Offer) -> Tool:

@@ -10,8 +10,8 @@ from typing import Any
 import pytest
 from websockets.asyncio.server import ServerConnection, serve
 
-from cli.voice.devices import Devices
 from clients.voice.connection import CHUNK_BYTES, Endpoint
+from clients.voice.devices import Devices
 from clients.voice.gate import Gate, wake_word_detector
 from clients.voice.session import talk_from_files, talk_live
 from standalone.base.errors import SetupFailed

@@ -16,7 +16,7 @@ from catalogue.operation import Risk
 from cli.grammar import DECLARED_AS
 from cli.main import app as command_line
 from fleet.home.settings import CHECKOUT
-from tests.support import released
+from tests.support import interfaces
 from tests.unit.netboot.test_api_docs import app  # noqa: F401
 
 ENTRIES = all_operations().values()
@@ -111,7 +111,7 @@ def routes_outside(routes):
         if included := getattr(route, "original_router", None):
             yield from routes_outside(included.routes)
         elif not submits(route.endpoint):
-            yield from released.routes([route])
+            yield from interfaces.routes([route])
 
 
 def unexplained(names):
@@ -121,8 +121,8 @@ def unexplained(names):
 def test_every_change_is_an_entry_or_explained(app, settings):  # noqa: F811
     found = [
         *commands_outside(typer.main.get_command(command_line)),
-        *tools_outside(released.unconnected_tools(settings)),
-        *tools_outside(released.flow_tools(CHECKOUT / "prefect.yaml", settings)),
+        *tools_outside(interfaces.unconnected_tools(settings)),
+        *tools_outside(interfaces.flow_tools(CHECKOUT / "prefect.yaml", settings)),
         *routes_outside([*app.routes, *create_app(MagicMock(settings=settings)).routes]),
     ]
     stale = [p for p in PATTERNS if not any(fnmatchcase(name, p) for name in found)]

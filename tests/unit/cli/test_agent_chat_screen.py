@@ -79,10 +79,10 @@ def test_the_terminals_language_is_that_of_other_programs(
 
 
 def test_title_in_the_language_of_the_question() -> None:
-    """A title is in the language of whoever asked; an older agent's approvals have a name alone."""
+    """A title is in the language of whoever asked; without one, the tool's name is shown."""
     approval = {"tool": "provision", "title": "Configure it", "titles": {"de": "Einrichten."}}
     assert ("Einrichten", "Configure it") == (title_of(approval, "de"), title_of(approval, "en"))
-    assert "provision" == title_of({"tool": "provision"}, "de")
+    assert "provision" == title_of(approval | {"title": "", "titles": {}}, "de")
     assert [True, True, False, False] == [is_yes(each) for each in ("Ja", " y ", "", "yess")]
 
 

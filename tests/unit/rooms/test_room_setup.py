@@ -22,7 +22,7 @@ from flows.steps.operations import power_off
 from flows.steps.target import Target
 from standalone.base.errors import InvalidRequest
 from tests.support.agent_matcher import MATCHER
-from tests.support.released import unconnected_tools
+from tests.support.interfaces import unconnected_tools
 from tests.unit.cluster.test_cluster import pc
 from tests.unit.health.test_muster_rules import items
 

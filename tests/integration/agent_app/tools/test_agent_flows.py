@@ -19,6 +19,7 @@ from agent_app.tools.runs.run_tools import RunTools
 from catalogue.entries import all_operations
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
+from standalone.base.errors import InvalidRequest
 from tests.support.agent_gate import ME, Room, open_room, until
 from tests.support.agent_prefect import PrefectStage, entry_of
 
@@ -138,7 +139,7 @@ def test_deployments_become_tools_by_their_tags(stage, tmp_path):
             ({"check": "yes"}, "check must be true or false"),
             ({"anything": 1}, "anything: there is no such field"),
         ]:
-            with pytest.raises(ToolRefused, match=told):
+            with pytest.raises(InvalidRequest, match=told):
                 await made.room.gate.call("flow_run_playbook", arguments, ME)
         with pytest.raises(ToolRefused, match="how must be one of quick, slow"):
             await made.room.gate.call("flow_wipe_machine", {"machine": "a", "how": "x"}, ME)
@@ -154,7 +155,7 @@ def test_nothing_is_asked_that_needs_a_missing_cluster(stage, tmp_path):
             ("flow_place_experts", {}),
             ("flow_deploy_expert", {"name": "web"}),
         ):
-            with pytest.raises(ToolRefused, match="needs a cluster"):
+            with pytest.raises(InvalidRequest, match="needs a cluster"):
                 await made.room.gate.call(tool, given, ME)
         assert [] == await made.room.approval_queue.recent()
 
@@ -312,7 +313,7 @@ def test_a_run_is_cancelled_after_asking(stage, tmp_path):
         if state == "CANCELLING":
             await asyncio.to_thread(stage.set_state, run_id, "CANCELLED")
         await made.hears("on lab-2 was cancelled")
-        with pytest.raises(ToolFailed, match="has ended already"):
+        with pytest.raises(InvalidRequest, match="has ended already"):
             await made.room.gate.call("cancel_run", {"run": run_id}, ME)
 
     doing(tmp_path, stage, work)

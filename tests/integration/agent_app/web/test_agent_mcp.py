@@ -53,11 +53,11 @@ def text_of(result: CallToolResult) -> str:
 
 @pytest.mark.parametrize("mode", ["auto", "legacy"])
 def test_the_tools_are_the_gates(stage: WebStage, mode: str) -> None:
-    """A client of either protocol era sees every tool with its schema, and how to ask on."""
+    """A client of either protocol era reaches every tool, and sees how to ask on."""
     listed = with_client(stage, lambda client: client.list_tools(), mode=mode)
     tools = {tool.name: tool for tool in listed.tools}
-    assert {*stage.gate.tools, "approval_state", "say"} == set(tools)
-    assert stage.gate.tools["change"].parameters == tools["change"].input_schema
+    behind = tools.pop("use_tool").input_schema["properties"]["name"]["enum"]
+    assert {*stage.gate.tools, "approval_state", "say"} == {*tools, *behind}
 
 
 @pytest.mark.parametrize("mode", ["auto", "legacy"])

@@ -23,7 +23,6 @@ from fleet.home.settings import Settings
 from runtime.terminal.sign_in import sign_in_lines
 from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
-from tests.support import released
 from tests.support.agent_web import WebStage, digest, web_stage
 
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS")
@@ -79,11 +78,6 @@ def test_the_table_knows_every_documented_route(stage: WebStage) -> None:
     assert {"/ws", "/ws/voice"} == sockets
     assert {"/", "/healthz", "/mcp", "/openapi.json", "/api/status", "/v1/models"} <= http
     assert len(documented) <= len(http)
-
-
-def test_every_released_route_is_there(stage: WebStage) -> None:
-    """Programs and open pages call them."""
-    assert set() == released.recorded("agent") - set(released.routes(stage.server.app.routes))
 
 
 def test_no_route_but_the_page_answers_without_the_key(stage: WebStage) -> None:

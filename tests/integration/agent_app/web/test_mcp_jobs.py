@@ -223,7 +223,7 @@ def test_what_changed_this_week(mcp: Mcp) -> None:
         assert re.search("(?s)vlc.*all of the runs", mcp("read_history"))
 
 
-def test_the_policy_knows_the_released_names(mcp: Mcp) -> None:
+def test_the_policy_knows_the_gates_names(mcp: Mcp) -> None:
     reboot: dict[str, Any] = {"action": "reboot", "machine": "lab-2"}
     policy = Policy(deny=(Rule(tool="restart_machine,timeline", machine="lab-2"),))
     with patch.multiple(mcp.site.services.gate, policy=policy, policy_file=None):
@@ -246,11 +246,11 @@ def test_a_viewer_gets_only_its_actions(mcp: Mcp) -> None:
     viewer("read_history", fails=True)
 
 
-def test_both_lists(mcp: Mcp) -> None:
-    short, released = mcp.tools(), Mcp(mcp.site, path="/mcp").tools()
-    assert len(short) < 30
-    assert "read_history" in short.keys() - released.keys()
-    assert "Leave this out" not in str([short, released])
-    for tool in short["memory"], released["remember"], released["forget"]:
-        assert tool.annotations.read_only_hint is False
+def test_the_list_is_short_and_the_same_at_both_addresses(mcp: Mcp) -> None:
+    tools = mcp.tools()
+    assert tools == Mcp(mcp.site, path="/mcp").tools()
+    assert len(tools) < 30
+    assert {"say", "read_history"} <= tools.keys()
+    assert "Leave this out" not in str(tools)
+    assert tools["memory"].annotations.read_only_hint is False
     assert '"zone"' in mcp("use_tool", name="set_timezone")

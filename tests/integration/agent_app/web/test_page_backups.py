@@ -233,7 +233,7 @@ def test_a_lost_repository_keeps_its_last_list(site: Site, repository: Path, pag
         press(page, "Continue")
         # A listed backup can be chosen, because the flow wakes a backup machine that sleeps.
         expect(page.get_by_label("Approvals")).to_contain_text("photos")
-        with pytest.raises(AssertionError, match=r"tool-refused.*its disk is mounted"):
+        with pytest.raises(AssertionError, match=r"invalid-request.*its disk is mounted"):
             post(site.settings, "tools/restore_volume", arguments={"volume": "photos"})
     finally:
         shutil.move(away, repository)

@@ -16,6 +16,7 @@ from websockets.sync.client import connect
 from agent_app.approvals.gate import VIEWER_TOOLS
 from agent_app.assembly import assembled
 from agent_app.services import Services
+from agent_app.tools.toolbox import Toolbox
 from agent_app.web_server import WebServer
 from fleet.home.keys import Keyring, KeyRole, digest_of
 from tests.support.agent import agent_settings
@@ -204,7 +205,10 @@ def test_a_viewer_cannot_request_or_decide_a_change(agent: Agent, approval: str)
 
 def test_a_viewer_gets_only_fleet_tools(agent: Agent) -> None:
     listed = {tool["name"] for tool in agent.mcp("viewer", "tools/list")["tools"]}
-    assert {"say", "approval_state"} == listed - VIEWER_TOOLS
+    readable = Toolbox(
+        each for each in agent.services.gate.tools.values() if each.name in VIEWER_TOOLS
+    )
+    assert {"say", "approval_state"} == listed - {each.name for each in readable.listing()}
     assert not agent.mcp("viewer", "tools/call", name="experts").get("isError")
     for name in agent.services.gate.tools.keys() - VIEWER_TOOLS:
         assert 403 == agent.send("viewer", f"POST /api/tools/{name}").status_code

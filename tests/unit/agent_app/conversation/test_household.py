@@ -3,14 +3,14 @@
 import pytest
 
 from agent_app.conversation.household import NOTATIONS, read_call
-from tests.support import released
+from tests.support import interfaces
 
 SAID = "remind me at 5, to run print(1); print(2)"
 
 
 @pytest.fixture
 def tools(settings):
-    return {each.name: each for each in released.unconnected_tools(settings)}
+    return {each.name: each for each in interfaces.unconnected_tools(settings)}
 
 
 def test_each_notation_fits_its_tool(tools):

@@ -8,7 +8,7 @@ from agent_app.intents.results import Match
 from agent_app.records import Risk
 from fleet.home.settings import Settings
 from tests.support.agent_matcher import ACTION_TABLE, MATCHER
-from tests.support.released import unconnected_tools
+from tests.support.interfaces import unconnected_tools
 
 MACHINES = ("lab-1", "node-2", "node-3")
 WRITTEN = ACTION_TABLE

@@ -8,7 +8,7 @@ from agent_app.approvals.tool import Tool
 from agent_app.intents.matcher import Matcher
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
-from tests.support import released
+from tests.support import interfaces
 
 FILE = r"""
 texts:
@@ -64,7 +64,7 @@ def test_an_undeclared_slot_is_reported(tmp_path: Path) -> None:
 
 def test_every_example_calls_its_tool_with_arguments_that_it_takes(settings: Settings) -> None:
     matcher = Matcher.load()
-    tools: dict[str, Tool] = {each.name: each for each in released.unconnected_tools(settings)}
+    tools: dict[str, Tool] = {each.name: each for each in interfaces.unconnected_tools(settings)}
     for code in matcher.languages:
         for intent in matcher.language(code).text_intents:
             for example in intent.wording.examples:

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from agent_app.errors import ToolFailed, ToolRefused
+from agent_app.errors import ToolFailed
 from agent_app.records import Risk
 from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.tools.runs.ansible import playbook_parameters, settled_playbook, tags_of
@@ -20,6 +20,7 @@ from clients.muster_api import chosen_machine
 from clients.prefect.responses import Artifact, Deployment, FlowRun, LogLine, RunState
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
+from standalone.base.errors import InvalidRequest
 
 NOW = datetime(2026, 11, 24, 10, tzinfo=UTC)
 
@@ -186,7 +187,7 @@ def test_a_playbooks_arguments_are_made_exact(given, settled):
 @pytest.mark.parametrize("given", [{}, {"machine": "lab-1", "limit": "lab-2"}, {"machine": ","}])
 def test_a_playbook_needs_exactly_one_target(given):
     """None, two and an empty one are refused."""
-    with pytest.raises(ToolRefused):
+    with pytest.raises(InvalidRequest):
         settled_playbook(given, FLEET)
 
 
@@ -206,7 +207,7 @@ def test_a_group_means_its_machines_of_now():
 
 def test_a_playbook_for_all_needs_a_machine():
     """One that never called home is none."""
-    with pytest.raises(ToolRefused, match="No machine has called home"):
+    with pytest.raises(InvalidRequest, match="No machine has called home"):
         settled_playbook({"limit": "machines"}, [SILENT])
 
 

@@ -22,6 +22,7 @@ from fleet.models.local_expert import (
     write_status,
 )
 from standalone.base import locks
+from standalone.base.errors import InvalidRequest
 
 OFFERS = tuple(
     ModelOffer(
@@ -74,7 +75,7 @@ def test_a_model_is_chosen_from_the_chat(settings: Settings):
     assert "large" == read_choice(settings.home)
     run(use, {"model": "auto"}, caller())
     assert read_choice(settings.home) is None
-    with pytest.raises(ToolFailed, match="Did you mean small"):
+    with pytest.raises(InvalidRequest, match="Did you mean small"):
         run(use, {"model": "smal"}, caller())
 
 

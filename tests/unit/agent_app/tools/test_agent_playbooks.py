@@ -7,7 +7,6 @@ from unittest.mock import AsyncMock
 import pytest
 
 from agent_app.approvals.tool import Tool
-from agent_app.errors import ToolRefused
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.runs.ansible import AnsibleTools
 from agent_app.tools.runs.playbooks import Playbooks
@@ -37,7 +36,7 @@ def test_what_the_sandbox_wrote_is_never_run_as_a_playbook(check: bool) -> None:
     given = {"limit": "lab-1", "playbook": WRITTEN, "check": check}
     for tool in tools_that_run_playbooks():
         assert tool.settle is not None
-        with pytest.raises(ToolRefused, match="untrusted uploads"):
+        with pytest.raises(InvalidRequest, match="untrusted uploads"):
             asyncio.run(cast("Any", tool.settle(given)))
 
 

@@ -15,14 +15,14 @@ from agent_app.llm.tool_list import asked_for, listed_names
 from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.tools.toolbox import Toolbox, as_offered, subjects
 from agent_app.web.protocols.mcp_endpoint import listed
-from tests.support import released
+from tests.support import interfaces
 
 CALL = '{"name": "power", "arguments": {"action": "wake", "machine": "nas"}}'
 
 
 @pytest.fixture
 def tools(settings):
-    return {each.name: each for each in released.unconnected_tools(settings)}
+    return {each.name: each for each in interfaces.unconnected_tools(settings)}
 
 
 def test_every_tool_is_reached_with_its_own_arguments(tools):

@@ -15,6 +15,7 @@ from agent_app.approvals.tool import Tool
 from agent_app.errors import AlreadyDecided, ApprovalsOpen, NoExpert, ToolRefused, UnknownTool
 from agent_app.memory.embedder import SWITCH_ON
 from agent_app.records import Origin, Risk, Signal, ToolResult
+from agent_app.tools.toolbox import Offer
 from agent_app.voice import rtvi
 from agent_app.web import page, problems, socket
 from agent_app.web.api.status import degraded, preparing
@@ -420,7 +421,7 @@ def tool(risk: Risk = Risk.READ, **changes: Any) -> Tool:
 @pytest.mark.parametrize(("risk", "hint"), [(Risk.READ, True), (Risk.WRITE, None)])
 def test_mcp_says_which_tools_only_read(risk: Risk, hint: bool | None) -> None:
     """A hint for clients; what is asked is for the gate to decide."""
-    described = mcp_endpoint.described(tool(risk))
+    described = mcp_endpoint.listed(Offer("t", "Does.", {}, (tool(risk),)))
     assert described.annotations is not None
     assert hint == described.annotations.read_only_hint
 

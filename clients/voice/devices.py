@@ -58,7 +58,7 @@ class Devices:
 def open_devices() -> Iterator[Devices]:
     """Open microphone and speaker. Raises SetupFailed if PortAudio or a device is missing."""
     try:
-        import sounddevice
+        import sounddevice  # noqa: PLC0415 - fails without PortAudio
     except OSError as error:
         raise SetupFailed(
             "The audio library PortAudio is not installed.",

@@ -1,1 +1,0 @@
-"""The voice client behind `./muster talk`."""

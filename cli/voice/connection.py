@@ -1,3 +1,0 @@
-"""Alias of `clients.voice.connection`."""
-
-from clients.voice.connection import *  # noqa: F403

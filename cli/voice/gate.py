@@ -1,3 +1,0 @@
-"""Alias of `clients.voice.gate`."""
-
-from clients.voice.gate import *  # noqa: F403

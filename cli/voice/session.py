@@ -1,3 +1,0 @@
-"""Alias of `clients.voice.session`."""
-
-from clients.voice.session import *  # noqa: F403

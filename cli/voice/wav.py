@@ -1,3 +1,0 @@
-"""Alias of `clients.voice.wav`."""
-
-from clients.voice.wav import *  # noqa: F403

@@ -14,7 +14,6 @@ from fleet.base.messages import LANGUAGES
 for _name in (
     "prefect.flow_engine",
     "prefect.task_engine",
-    "prefect._internal.metrics",
     "prefect.utilities.visualization",
     "anyio._backends._asyncio",
     "pydantic.v1",

@@ -1,0 +1,92 @@
+"""Each patch changes what Prefect does. If a `stock` assertion fails, delete that patch."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from fleet.home.settings import CHECKOUT
+
+# One new process observes Prefect before and after the patches, which cannot be undone.
+OBSERVE = """
+import gc
+gc.disable()
+import asyncio, json, sqlite3, sys
+from contextlib import closing
+import httpx
+from prefect.server.api import collections
+from prefect.server.database import provide_database_interface
+from prefect.workers import base
+from prefect.workers.process import ProcessWorker
+from sqlalchemy import text
+from runtime.prefect import patches
+
+async def has_write_lock():
+    async with provide_database_interface().session_context(begin_transaction=True) as session:
+        await session.execute(text("SELECT * FROM sqlite_master"))
+        with closing(sqlite3.connect(sys.argv[1], timeout=0)) as other:
+            try:
+                other.execute("BEGIN IMMEDIATE")
+            except sqlite3.OperationalError as error:
+                return error.sqlite_errorname == "SQLITE_BUSY"
+    return False
+
+async def hosts_asked():
+    hosts = []
+    async def fake_network(_client, request, **_):
+        hosts.append(request.url.host)
+        raise httpx.ConnectError("no network")
+    httpx.AsyncClient.send = fake_network
+    collections.GLOBAL_COLLECTIONS_VIEW_CACHE.clear()
+    view = await collections.read_view_content("aggregate-worker-metadata")
+    assert "process" in view["prefect"]
+    return [*filter(None, hosts)]
+
+async def reads_packages():
+    reads = []
+    base.distributions = lambda: reads.append(True) or []
+    worker = ProcessWorker(work_pool_name="pool")
+    await worker._worker_metadata()
+    return bool(reads)
+
+async def observe():
+    return {f.__name__: await f() for f in (has_write_lock, hosts_asked, reads_packages)}
+
+async def main():
+    stock = await observe()
+    patches.lock_sqlite_at_begin()
+    patches.use_bundled_collections()
+    patches.skip_worker_metadata()
+    print(json.dumps([stock, await observe()]))
+
+asyncio.run(main())
+"""
+
+
+@pytest.fixture(scope="module")
+def observed(tmp_path_factory: pytest.TempPathFactory) -> list[dict[str, object]]:
+    home = tmp_path_factory.mktemp("prefect")
+    environment = {k: v for k, v in os.environ.items() if not k.startswith("PREFECT_")}
+    environment |= {"PREFECT_HOME": str(home), "DO_NOT_TRACK": "1"}
+    command = [sys.executable, "-c", OBSERVE, str(home / "prefect.db")]
+    return json.loads(subprocess.check_output(command, env=environment, cwd=CHECKOUT))
+
+
+def test_a_transaction_holds_the_write_lock_from_its_beginning(observed):
+    stock, patched = observed
+    assert not stock["has_write_lock"]
+    assert patched["has_write_lock"]
+
+
+def test_the_catalogue_of_workers_is_not_fetched(observed):
+    stock, patched = observed
+    assert stock["hosts_asked"]
+    assert [] == patched["hosts_asked"]
+
+
+def test_the_workers_handshake_reads_no_packages(observed):
+    stock, patched = observed
+    assert stock["reads_packages"]
+    assert not patched["reads_packages"]

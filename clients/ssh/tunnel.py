@@ -9,7 +9,7 @@ import time
 from asyncio.subprocess import DEVNULL, PIPE
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Sequence
 from contextlib import ExitStack, asynccontextmanager, contextmanager, suppress
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import Any, NamedTuple, cast
 
 import psutil
 
@@ -19,13 +19,11 @@ from fleet.machines.records import Machine
 from fleet.machines.ssh_options import connection_error, ssh_command, unreachable
 from standalone.base.errors import InvalidRequest
 
-if TYPE_CHECKING:
-    from asyncio import StreamReader
-
 _SPARE_SECONDS = 20
 _GRACE_SECONDS = 5.0
 _LOOPBACK = "127.0.0.1"
-_READY = b"ready"
+_READY = b"ready\n"
+_STDOUT = 1
 _FORWARD = re.compile(r"127\.0\.0\.1:\d+:127\.0\.0\.1:\d+")
 
 
@@ -56,30 +54,60 @@ async def forward(
     Raises InvalidRequest if the local port is taken, and the errors of `tunnel`.
     """
     with _reserved([local or 0]) as near:
-        async with _opened(settings, machine, near, [f"[{host}]:{port}"]) as process:
-            # Reading its output keeps ssh from blocking on messages about refused connections.
-            yield Forward(near[0], process.communicate)
+        async with _opened(settings, machine, near, [f"[{host}]:{port}"]) as ssh:
+            yield Forward(near[0], ssh.exited.wait)
+
+
+class _Ssh(asyncio.SubprocessProtocol):
+    """Follows ssh. Once the ports are open, its messages about refused connections are dropped."""
+
+    transport: asyncio.SubprocessTransport
+
+    def __init__(self) -> None:
+        self.output = b""
+        self.errors = b""
+        self.open_or_failed = asyncio.Event()
+        self.exited = asyncio.Event()
+
+    @property
+    def is_open(self) -> bool:
+        return _READY in self.output
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self.transport = cast("asyncio.SubprocessTransport", transport)
+
+    def pipe_data_received(self, fd: int, data: bytes) -> None:
+        if fd == _STDOUT:
+            self.output += data
+        elif not self.is_open:
+            self.errors += data
+        if self.is_open:
+            self.open_or_failed.set()
+
+    def process_exited(self) -> None:
+        self.exited.set()
+
+    def connection_lost(self, exc: Exception | None) -> None:  # noqa: ARG002
+        self.open_or_failed.set()  # ssh has exited, and its last message is read
 
 
 @asynccontextmanager
 async def _opened(
     settings: Settings, machine: Machine, near: Sequence[int], far: Sequence[str]
-) -> AsyncIterator[asyncio.subprocess.Process]:
+) -> AsyncIterator[_Ssh]:
     # ssh runs the local command once all ports are open, and ends if it cannot open one of them.
     told = ("-o", "PermitLocalCommand=yes", "-o", "LocalCommand=echo ready")
     command = await asyncio.to_thread(_command, settings, machine, near, far, *told)
-    process = await asyncio.create_subprocess_exec(
-        *command, stdin=DEVNULL, stdout=PIPE, stderr=PIPE
+    _, ssh = await asyncio.get_running_loop().subprocess_exec(
+        _Ssh, *command, stdin=DEVNULL, stdout=PIPE, stderr=PIPE
     )
-    is_open = False
     try:
-        await _until_open(process, settings, machine)
-        is_open = True
-        yield process
+        await _until_open(ssh, settings, machine)
+        yield ssh
     finally:
-        if not is_open and process.returncode is None:
-            _stop_proxies(process.pid)
-        await _end(process)
+        if not (ssh.is_open or ssh.exited.is_set()):
+            _stop_proxies(ssh.transport.get_pid())
+        await _end(ssh)
 
 
 async def keep_open(settings: Settings, machine: Machine, *ports: int) -> list[int]:
@@ -135,11 +163,11 @@ def _command(
     ]
 
 
-async def _end(process: asyncio.subprocess.Process) -> None:
+async def _end(ssh: _Ssh) -> None:
     """Stop ssh and wait for its exit, even if cancelled, so that the process cannot leak."""
-    ended = asyncio.ensure_future(process.wait())
+    ended = asyncio.ensure_future(ssh.exited.wait())
     # OpenSSH ignores SIGTERM for an instant after its local command, at the start of `client_loop`.
-    for stop in (process.terminate, process.kill):
+    for stop in (ssh.transport.terminate, ssh.transport.kill):
         with suppress(ProcessLookupError):
             stop()
         deadline = time.monotonic() + _GRACE_SECONDS
@@ -148,9 +176,8 @@ async def _end(process: asyncio.subprocess.Process) -> None:
                 await asyncio.wait([ended], timeout=left)
         if ended.done():
             break
-    ended.cancel()  # if it still waits, ssh is dead, and only its proxy keeps a pipe open
-    # From Python 3.14, `wait` leaves the pipes open. asyncio has no public way to close them.
-    vars(process)["_transport"].close()
+    ended.cancel()
+    ssh.transport.close()  # its proxy may keep a pipe open
 
 
 def _stop_proxies(pid: int) -> None:
@@ -161,18 +188,14 @@ def _stop_proxies(pid: int) -> None:
                 child.terminate()
 
 
-async def _until_open(
-    process: asyncio.subprocess.Process, settings: Settings, machine: Machine
-) -> None:
-    said, errors = cast("StreamReader", process.stdout), cast("StreamReader", process.stderr)
+async def _until_open(ssh: _Ssh, settings: Settings, machine: Machine) -> None:
     try:
         async with asyncio.timeout(settings.connect_timeout + _SPARE_SECONDS):
-            if (await said.readline()).strip() != _READY:
-                told = (await errors.read()).decode("utf-8", "replace")
-                await process.wait()
-                raise connection_error(machine, told.strip())
+            await ssh.open_or_failed.wait()
     except TimeoutError:
         raise unreachable(machine, "it took too long") from None
+    if not ssh.is_open:
+        raise connection_error(machine, ssh.errors.decode("utf-8", "replace").strip())
 
 
 @contextmanager

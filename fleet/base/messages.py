@@ -158,8 +158,9 @@ def _bundle(path: Path) -> "FluentBundle":
     # Imported on use: it takes 60 ms, and most commands and flow runs translate nothing.
     from fluent.runtime import FluentBundle, FluentResource, resolver  # noqa: PLC0415
 
-    # By default, one value over 2,500 characters turns the whole message into "{???}".
-    resolver.MAX_PART_LENGTH = sys.maxsize  # pyrefly: ignore[bad-assignment]
+    # The only patch of Fluent: one value over 2,500 characters would turn a message into "{???}".
+    limit = max(resolver.MAX_PART_LENGTH, sys.maxsize)  # reading it raises if the name has moved
+    resolver.MAX_PART_LENGTH = limit  # pyrefly: ignore[bad-assignment]
     bundle = FluentBundle([path.parent.name, "en"], use_isolating=False)
     bundle.add_resource(FluentResource(path.read_text("utf-8-sig")))
     return bundle

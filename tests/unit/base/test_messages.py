@@ -2,6 +2,8 @@
 
 import ast
 import re
+import subprocess
+import sys
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -113,6 +115,17 @@ def test_keys_in_the_code_exist_and_get_their_variables() -> None:
 )
 def test_values_are_formatted(value: object, shown: str) -> None:
     assert f"„{shown}“" == translate("quoted", "de", text=value)
+
+
+def test_fluent_still_needs_its_limit_lifted() -> None:
+    """In a new process, because this one has the patch. If this fails, delete the patch."""
+    script = """
+from fluent.runtime import FluentBundle, FluentResource
+bundle = FluentBundle(["en"])
+bundle.add_resource(FluentResource("quoted = a { $text }"))
+print(bundle.format_pattern(bundle.get_message("quoted").value, {"text": "x" * 10_000})[0])
+"""
+    assert "{???}\n" == subprocess.check_output([sys.executable, "-c", script], text=True)
 
 
 @pytest.mark.parametrize("language", ["xx", "", "../locales/de"])

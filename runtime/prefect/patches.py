@@ -58,7 +58,7 @@ def skip_worker_metadata() -> None:
     from prefect.workers.base import BaseWorker
 
     @wraps(BaseWorker._worker_metadata)
-    async def nothing(self: Any) -> None:
+    async def nothing(self: Any) -> None:  # noqa: ARG001
         return None
 
     BaseWorker._worker_metadata = nothing

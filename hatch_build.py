@@ -21,7 +21,7 @@ class Metadata(MetadataHookInterface):
         # pip takes a package of the same version for the same package.
         metadata["version"] = f"{self.config['version']}{_commit(Path(self.root))}"
         running, _, _ = Path(self.root, "constraints.txt").read_text().partition("\n\n")
-        pins = [line for line in running.splitlines() if not line.startswith("#")]
+        pins = [line.split()[0] for line in running.splitlines() if not line.startswith("#")]
         metadata["dependencies"] = [*metadata["dependencies"], *pins]
 
 

@@ -4,14 +4,14 @@ import ipaddress
 import re
 from collections.abc import Mapping
 from fnmatch import fnmatchcase
-from pathlib import Path, PurePosixPath
+from pathlib import PurePosixPath
 
 from fleet.base.frozen import Frozen
 from netboot.first_boot.installer import system_check
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 ADMIN = "muster"
-_TEMPLATES = Path(__file__).resolve().parent / "templates"
 _USER = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.-]*")
 _LOADER = """\
 import json, sys, types
@@ -58,8 +58,8 @@ def first_look() -> str:
 
 
 def program(script: str, function: str, *arguments: object) -> str:
-    """A Python program that calls a function of a script in templates/, and prints JSON."""
-    source = (_TEMPLATES / f"{script}.py").read_text(encoding="utf-8")
+    """A Python program that calls a function of a script in standalone/member/, and prints JSON."""
+    source = (PRODUCT / f"standalone/member/{script}.py").read_text(encoding="utf-8")
     call = f"load({script!r}, {source!r}).{function}(*{arguments!r})"
     return f"{_LOADER}print('\\n' + json.dumps({call}))\n"
 

@@ -18,6 +18,7 @@ from fleet.home.pki.authority import authority_of
 from fleet.home.settings import Settings
 from netboot.templating import environment_of
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 UNIT_NAME = "muster-first-boot.service"
 SCRIPT_PATH = "/usr/local/lib/muster/muster_first_boot.py"
@@ -178,7 +179,7 @@ def _public_files(api_url: str, ca: str | None = None) -> list[RenderedFile]:
     """The files without secrets."""
     values = {"api_url": _checked_url(api_url), **({"ca_file": CA_PATH} if ca else {})}
     config = json.dumps(values) + "\n"
-    script = (_TEMPLATES / "muster_first_boot.py").read_bytes()
+    script = (PRODUCT / "standalone/member/muster_first_boot.py").read_bytes()
     unit = (_TEMPLATES / UNIT_NAME).read_bytes()
     return [
         RenderedFile(CONFIG_PATH, config.encode(), 0o644),

@@ -36,7 +36,6 @@ from tasks.machines.ssh import ensure_operator_key
 from tests.support import sandbox_client, speech
 from tests.support.browser import browser_page
 from tests.support.laboratory import require_laboratory
-from tests.support.updates import released_packages
 
 NAME = control_node.NAME
 _PAGE_MS = 400_000
@@ -284,7 +283,7 @@ def boot(settings: Settings, folder: Path) -> Node:
     """Boot a plain Debian 13 with Python's packages at hand."""
     ensure_operator_key(settings)
     machine = control_node.boot(settings)
-    bring_wheels(settings, machine, also=expert_packages() + released_packages())
+    bring_wheels(settings, machine, also=expert_packages())
     bring_models(settings, machine)
     if not (folder / "checkout").exists():
         _copy_checkout(folder / "checkout")

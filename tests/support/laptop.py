@@ -26,7 +26,6 @@ from tests.support.cluster import make_site
 from tests.support.control_node import NAME, Node
 from tests.support.lan import LanStand, lan_stand
 from tests.support.muster_up import wait_until
-from tests.support.updates import released_packages
 
 SECONDS = 1800
 _SERVER = "attic"
@@ -145,9 +144,7 @@ class Laptop:
         self.muster("machine", "add", f"anna@{self.node.address}", *login, "--no-cluster", "--yes")
 
     def offer_wheels(self, node: Node) -> None:
-        bring_wheels(
-            self.stand.settings, node.machine, also=expert_packages() + released_packages()
-        )
+        bring_wheels(self.stand.settings, node.machine, also=expert_packages())
         pip = f"[global]\nno-index = true\nfind-links = {WHEELS}\n"
         (node.root / "etc/pip.conf").write_text(pip)
 

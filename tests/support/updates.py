@@ -1,6 +1,7 @@
 """The places where Muster and its Python packages are published, and a power cut."""
 
 import os
+import re
 import shutil
 import ssl
 import subprocess
@@ -11,8 +12,12 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 
+from packaging.requirements import Requirement
+
 from bench.disk import Disk
-from fleet.home.settings import CHECKOUT
+from fleet.home.settings import CHECKOUT, Settings
+from lab.machine import LabMachine
+from lab.wheels import bring_packages
 from standalone.base.atomic_files import atomic_write
 
 
@@ -43,12 +48,16 @@ def publish_release(folder: Path, commit: str) -> str:
     return publish(folder, f"Release {commit}")
 
 
-def released_packages() -> list[str]:
-    """The pins that the releases need besides today's. All up to 0.6.0 have the same versions."""
-    running, _, rest = git(CHECKOUT, "show", "56902f22:constraints.txt").partition("\n\n")
-    needed = [*running.splitlines(), *(pin for pin in rest.splitlines() if pin.startswith("uv=="))]
-    today = (CHECKOUT / "constraints.txt").read_text().splitlines()
-    return [pin for pin in needed if pin not in today and not pin.startswith("#")]
+def bring_release(settings: Settings, machine: LabMachine, commit: str) -> None:
+    """Bring the packages of a release up to 0.7.0, which runs on the machine's own Python."""
+    python = Path(f"/proc/{machine.leader_pid}/root/usr/bin/python3").readlink().name
+    version = python.removeprefix("python")
+    markers = {"python_version": version, "python_full_version": f"{version}.2"}
+    running, _, rest = git(CHECKOUT, "show", f"{commit}:constraints.txt").partition("\n\n")
+    tools = re.findall(r"(?m)^(?:editables|hatchling|tomlkit|trove-classifiers|uv)==.*", rest)
+    pins = [Requirement(pin) for pin in (*running.splitlines(), *tools) if not pin.startswith("#")]
+    needed = [pin for pin in pins if not pin.marker or pin.marker.evaluate(markers)]
+    bring_packages(settings, machine, [f"{pin.name}{pin.specifier}" for pin in needed], version)
 
 
 def publish_checkout(folder: Path) -> str:

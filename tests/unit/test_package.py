@@ -1,42 +1,70 @@
 """What a wheel of Muster requires and how an installed one finds its way."""
 
 import ast
+import re
 import sys
+import tomllib
 from importlib.metadata import distribution, packages_distributions
 from pathlib import Path
 
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
+from fleet.cluster.jobs.templates import render_file
 from fleet.home.settings import CHECKOUT
 from hatch_build import name_installed_command
 from standalone.base import product
 
 ROOMS = [path.parent for path in CHECKOUT.glob("*/__init__.py")]
 NOT_IN_THE_WHEEL = {"bench", "tests"}
+PARTS = (CHECKOUT / "constraints.txt").read_text().split("\n\n")
+PROJECT = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]
 
 
-def running_pins() -> dict[str, Requirement]:
-    running = (CHECKOUT / "constraints.txt").read_text().partition("\n\n")[0]
-    lines = [Requirement(line) for line in running.splitlines() if not line.startswith("#")]
-    return {canonicalize_name(each.name): each for each in lines}
+def pins_of(part: int) -> dict[str, Requirement]:
+    lines = PARTS[part].splitlines()
+    pins = [Requirement(line.split()[0]) for line in lines if not line.startswith("#")]
+    return {canonicalize_name(each.name): each for each in pins}
 
 
-def test_the_pins_are_complete():
-    """All that a pinned package needs is pinned too, so an install has no versions to choose."""
-    pins = running_pins()
-    missing = {
-        canonicalize_name(need.name)
-        for name, pin in pins.items()
-        if not pin.marker or pin.marker.evaluate()
-        for need in map(Requirement, distribution(name).requires or ())
-        if not need.marker or need.marker.evaluate({"extra": ""})
-    } - set(pins)
-    assert set() == missing
+def needs_of(requirement: Requirement) -> set[str]:
+    """The names of this package and of all that it needs, with the extras that are asked for."""
+    names, left, seen = set(), [requirement], set()
+    while left:
+        if (need := left.pop()) not in seen:
+            seen.add(need)
+            names.add(canonicalize_name(need.name))
+            left += [
+                each
+                for each in map(Requirement, distribution(need.name).requires or ())
+                if not each.marker
+                or any(each.marker.evaluate({"extra": extra}) for extra in ("", *need.extras))
+            ]
+    return names - {"pip"}  # it comes with Python
 
 
-def test_every_import_comes_from_a_pinned_package():
-    """A package that only tests need is not there for whoever installs the wheel."""
+def test_the_pins_are_what_the_dependencies_need():
+    """The launcher installs the pins and resolves nothing, so none may be missing."""
+    running = set().union(*map(needs_of, map(Requirement, PROJECT["dependencies"])))
+    assert running == set(pins_of(0))
+    for_tests = map(Requirement, PROJECT["optional-dependencies"]["dev"])
+    assert set().union(*map(needs_of, for_tests)) <= {*running, *pins_of(1), *pins_of(2)}
+
+
+def test_every_pin_has_one_version_and_its_hashes():
+    lines = [line for part in PARTS for line in part.splitlines() if not line.startswith("#")]
+    pin = re.compile(r"[a-z0-9-]+==[\w.]+( --hash=sha256:[0-9a-f]{64})+")
+    assert [] == [line for line in lines if not pin.fullmatch(line)]
+    assert len(lines) == len({line.partition("==")[0] for line in lines})
+
+
+def test_the_workers_of_the_cluster_install_the_servers_prefect():
+    job = render_file(CHECKOUT / "nomad/prefect-worker.nomad.j2", {"url": "http://127.0.0.1/api"})
+    assert f"'{pins_of(0)['prefect']}'" in job
+
+
+def test_every_import_comes_from_a_declared_dependency():
+    """Another package may drop what it needs, and the wheel lacks what only tests need."""
     homes = packages_distributions()
     ours = {room.name for room in ROOMS}
     wanted = {
@@ -44,12 +72,12 @@ def test_every_import_comes_from_a_pinned_package():
         for room in ROOMS
         if room.name not in NOT_IN_THE_WHEEL
         for path in room.rglob("*.py")
-        if path != CHECKOUT / "tests/runner/ansible_lint.py"  # a script of `./muster test`
         for name in _always_imported(path)
         if name not in ours and name not in sys.stdlib_module_names
     }
+    declared = {canonicalize_name(Requirement(each).name) for each in PROJECT["dependencies"]}
     found = {name: {canonicalize_name(home) for home in homes.get(name, ())} for name in wanted}
-    assert {} == {name: found[name] for name in wanted if not found[name] & set(running_pins())}
+    assert {} == {name: found[name] for name in wanted if not found[name] & declared}
 
 
 def _always_imported(path: Path) -> set[str]:

@@ -8,7 +8,6 @@ Entries of the setting `api_namespace_binds` have the form `<netns-name>=<host>:
 `muster-1a2b3c4d=10.213.0.1:8100`. Put an IPv6 address in square brackets.
 """
 
-import ctypes
 import hashlib
 import ipaddress
 import os
@@ -23,7 +22,6 @@ from typing import TypeVar
 from standalone.base.errors import SetupFailed
 
 NETNS_DIR = Path("/run/netns")
-_CLONE_NEWNET = 0x40000000
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,127}")
 _BACKLOG = 2048
 _HIGHEST_PORT = 65_535
@@ -138,7 +136,7 @@ def _enter(netns: str) -> None:
             remedy="`ip netns list` shows the namespaces of this host.",
         ) from error
     try:
-        _setns(descriptor)
+        os.setns(descriptor, os.CLONE_NEWNET)
     except OSError as error:
         raise SetupFailed(
             f"The network namespace {netns} cannot be entered: {error.strerror}.",
@@ -146,14 +144,6 @@ def _enter(netns: str) -> None:
         ) from error
     finally:
         os.close(descriptor)
-
-
-def _setns(descriptor: int) -> None:
-    # os.setns needs Python 3.12.
-    libc = ctypes.CDLL(None, use_errno=True)
-    if libc.setns(descriptor, _CLONE_NEWNET) != 0:
-        number = ctypes.get_errno()
-        raise OSError(number, os.strerror(number))
 
 
 def _is_address(host: str) -> bool:

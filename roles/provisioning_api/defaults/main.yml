@@ -37,6 +37,7 @@ provisioning_api_installer_site: "{{ lookup('ansible.builtin.env', 'MUSTER_SITE'
 
 # Variables for pip, such as PIP_INDEX_URL or PIP_PROXY, when the machine's own configuration does
 # not lead to a package index. Model downloads get them too, so HF_ENDPOINT and HTTPS_PROXY work here.
+# So does CONDA_CHANNEL_ALIAS, the mirror from which the launcher installs Python.
 provisioning_api_pip_environment: {}
 
 # The user that everything runs as; people's user is role common's.

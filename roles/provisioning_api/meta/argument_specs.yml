@@ -77,7 +77,7 @@ argument_specs:
         type: path
         default: /opt/muster
       provisioning_api_pip_environment:
-        description: Variables for pip.
+        description: Variables for pip, and for the downloads of Python and of models.
         type: dict
         default: {}
       provisioning_api_user:

@@ -136,7 +136,7 @@
     mode: "0644"
   when: not ansible_check_mode
 
-# The launcher installs the exact versions of constraints.txt if they, or the checkout's path, have
+# The launcher installs Python and the pins of constraints.txt if they, or the checkout's path, have
 # changed.
 - name: Install the Python packages
   ansible.builtin.command:

@@ -110,9 +110,7 @@ class Build:
             archive = self._download(incoming)
             self._tell("unpacking the sources of llama.cpp", None)
             with tarfile.open(archive) as tar:
-                # Debian 12's Python 3.11.2 has no filters; the archive's SHA-256 is verified.
-                tar.extraction_filter = getattr(tarfile, "data_filter", None)
-                tar.extractall(incoming / "tree")  # noqa: S202
+                tar.extractall(incoming / "tree", filter="data")
             next((incoming / "tree").iterdir()).replace(source)
             shutil.rmtree(incoming)
         return source / "llama.cpp"

@@ -3,28 +3,15 @@
 import hashlib
 import json
 import os
-import shutil
 import subprocess
 import sys
-import tempfile
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from fleet.home.settings import CHECKOUT
-from runtime.packages import FOR_REAL_PCS
 from standalone.base import locks
 from tests.support.command_line import run_muster
-
-
-@pytest.fixture
-def open_folder() -> Iterator[Path]:
-    """A folder that every user may enter; pytest's own are closed."""
-    folder = Path(tempfile.mkdtemp(prefix="muster-test-"))
-    folder.chmod(0o755)
-    yield folder
-    shutil.rmtree(folder)
 
 
 @pytest.fixture
@@ -218,151 +205,3 @@ def _launcher_of_this_venv() -> str:
     if not (CHECKOUT / ".venv" / "base.stamp").exists():
         pytest.skip("this checkout was not set up by ./muster")
     return str(CHECKOUT / "muster")
-
-
-def test_the_launcher_names_what_is_missing(open_folder: Path):
-    """Without Python an ordinary user is told the packages and the command."""
-    if os.geteuid() != 0:
-        pytest.skip("needs root, to become an ordinary user")
-    checkout = open_folder / "a checkout"
-    checkout.mkdir()
-    for name in ("muster", "pyproject.toml", "constraints.txt"):
-        shutil.copy(CHECKOUT / name, checkout)
-    tools = open_folder / "bin"
-    tools.mkdir()
-    names = (
-        "sh",
-        "dirname",
-        "readlink",
-        "cat",
-        "sha256sum",
-        "flock",
-        "id",
-        "apt-get",
-        "date",
-        "rm",
-    )
-    for name in names:
-        found = shutil.which(name)
-        assert found is not None
-        (tools / name).symlink_to(found)
-    shutil.chown(checkout, "nobody")
-    result = subprocess.run(
-        [
-            "setpriv",
-            "--reuid=nobody",
-            "--regid=nogroup",
-            "--clear-groups",
-            "env",
-            "-i",
-            f"PATH={tools}",
-            "sh",
-            str(checkout / "muster"),
-            "up",
-            "--lan",
-        ],
-        capture_output=True,
-        text=True,
-        check=False,
-        cwd="/",
-    )
-    assert 1 == result.returncode
-    names = " ".join(FOR_REAL_PCS)
-    assert f"Run as root: apt-get install python3 python3-venv {names}\n" in result.stderr
-
-
-def test_the_launcher_passes_over_a_python_that_is_too_new(tmp_path: Path):
-    """A version manager puts the newest Python first, for which not every package is built."""
-    checkout, newest, system = (tmp_path / name for name in ("checkout", "newest", "a system"))
-    for folder in (checkout, newest, system):
-        folder.mkdir()
-    for name in ("muster", "pyproject.toml", "constraints.txt"):
-        shutil.copy(CHECKOUT / name, checkout)
-    for folder, minor in ((newest, 15), (system, 14)):
-        fake = folder / "python3.14"
-        fake.write_text(
-            f"#!{sys.executable}\nimport sys\n"
-            f"sys.version_info, sys.executable = (3, {minor}, 0), {str(fake)!r}\n"
-            "sys.exit('venv' in sys.argv or '-I' in sys.argv and exec(sys.stdin.read()))\n"
-        )
-        fake.chmod(0o755)
-    path = os.pathsep.join([str(newest), str(system), os.environ["PATH"]])
-    result = subprocess.run(
-        [checkout / "muster", "status"],
-        capture_output=True,
-        text=True,
-        check=False,
-        env=os.environ | {"PATH": path},
-        timeout=60,
-    )
-    assert f"{system}/python3.14 could not make" in result.stderr
-
-
-@pytest.mark.parametrize(
-    ("command", "extras"), [("machine", "."), ("test", ".[dev]"), ("bench", ".[dev]")]
-)
-def test_the_launcher_takes_no_failed_set_up_for_a_whole_one(
-    tmp_path: Path, command: str, extras: str
-):
-    """Also on a disk so full that not even pip's log was kept: the next start sets up again.
-
-    What runs on the stages of tests is set up with what tests need.
-    """
-    checkout, tools = tmp_path / "a checkout", tmp_path / "bin"
-    for folder in (checkout / ".venv" / "bin", tools):
-        folder.mkdir(parents=True)
-    for name in ("muster", "pyproject.toml", "constraints.txt"):
-        shutil.copy(CHECKOUT / name, checkout)
-    asked = tmp_path / "asked"
-    programs = {
-        checkout / ".venv/bin/python": 'case "$*" in *"pip install"*) echo "$*" >"$ASKED"; exit 1;;'
-        " esac",
-        tools / "tee": "exec cat",
-    }
-    for program, script in programs.items():
-        program.write_text(f"#!/bin/sh\n{script}\n")
-        program.chmod(0o755)
-    path = f"{tools}{os.pathsep}{os.environ['PATH']}"
-    result = subprocess.run(
-        [checkout / "muster", command],
-        capture_output=True,
-        text=True,
-        check=False,
-        env=os.environ | {"PATH": path, "ASKED": str(asked)},
-        timeout=60,
-    )
-    assert 1 == result.returncode
-    assert "pip could not install" in result.stderr
-    assert extras == asked.read_text().split()[-1]
-    assert not (checkout / ".venv" / "base.stamp").exists()
-
-
-def test_the_launcher_changes_no_packages_that_up_has_loaded(tmp_path: Path):
-    """After a `git pull` beside a running `up` the next command says what to do."""
-    checkout = tmp_path / "checkout"
-    (checkout / ".venv" / "bin").mkdir(parents=True)
-    for name in ("muster", "pyproject.toml", "constraints.txt"):
-        shutil.copy(CHECKOUT / name, checkout)
-    python = checkout / ".venv/bin/python"
-    python.write_text('#!/bin/sh\ncase "$*" in *"-m cli up"*) echo up; exec sleep 300 ;; esac\n')
-    python.chmod(0o755)
-
-    def muster(command: str) -> "subprocess.Popen[str]":
-        return subprocess.Popen(
-            [checkout / "muster", command],
-            stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
-            text=True,
-        )
-
-    with muster("up") as up:
-        assert up.stdout is not None
-        assert "up\n" == up.stdout.readline()
-        with (checkout / "constraints.txt").open("a") as pins:
-            pins.write("# another version\n")
-        told = muster("machine").communicate(timeout=60)[1]
-        up.kill()
-    assert "./muster up still runs from it" in told
-    again = muster("machine")
-    assert "Python packages" in again.communicate(timeout=60)[1]
-    assert 0 == again.returncode

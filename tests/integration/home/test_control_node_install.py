@@ -68,6 +68,14 @@ for card in eth0 enp2s0; do nmcli connection add type ethernet con-name $card if
 nmcli connection up eth0
 cp /usr/share/python-wheels/pip-*.whl /var/cache/wheels
 """
+# As the manual says: the launcher provides Python 3.14, here the wheel's copy of it.
+_INSTALL_WITH_PIPX = """
+python3 -m zipfile --extract /srv/muster-*.whl .
+rm muster_product/__init__.py
+sh muster_product/muster --help
+pipx install --python "$(readlink -f muster_product/.venv/bin/python)" /srv/muster-*.whl
+rm -r muster_product
+"""
 _CURL = ("curl", "-fs", "--fail-early", "--cacert", "/var/lib/muster/ca/ca.crt")
 _LOGINS = "grep ^root: /etc/shadow; sshd -T | grep -i authentication; hostname"
 
@@ -112,7 +120,7 @@ def installed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Installed]:
             (node.root / name).write_text(text)
         node.inside("sh", "-ec", _PREPARE, timeout=900)
         shutil.copy(build_wheel(folder), node.root / "srv")
-        as_owner(node, "pipx install /srv/muster-*.whl")
+        as_owner(node, _INSTALL_WITH_PIPX)
         logins = node.inside("sh", "-ec", _LOGINS)
         (advice,) = re.findall("Run: (.*)", as_owner(node, "! muster control-node install 2>&1"))
         yield Installed(node, logins, as_owner(node, f"{advice} --no-boot-files --yes"))

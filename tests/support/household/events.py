@@ -27,7 +27,7 @@ from tests.support.household.house import GALLERY, KEEPER, OTHER, SPARE, House
 from tests.support.kernel_machine import INSTALL
 from tests.support.laptop import SECONDS
 from tests.support.mission_control import save_setting
-from tests.support.updates import git, publish, publish_checkout, publish_release
+from tests.support.updates import bring_release, git, publish, publish_checkout, publish_release
 from tests.support.waiting import wait_for
 
 
@@ -78,6 +78,8 @@ def buy_pcs(house: House, release: str = "", members: Sequence[str] = (KEEPER, O
     for pc in house.pcs:
         house.on(pc, docker_settings(house.address(KEEPER)))
     laptop.offer_wheels(laptop.node)
+    if release:
+        bring_release(laptop.stand.settings, laptop.node.machine, release)
 
 
 def enrol(house: House) -> None:

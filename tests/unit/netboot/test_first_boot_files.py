@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from fleet.home.pki.authority import authority_of
-from fleet.home.settings import Settings
+from fleet.home.settings import CHECKOUT, Settings
 from netboot.first_boot import installer
 from netboot.first_boot.installer import RenderedFile
 from standalone.base.errors import SetupFailed
@@ -15,6 +15,7 @@ from standalone.base.errors import SetupFailed
 URL = "http://10.213.0.1:8100"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s me@here"
 TEMPLATES = Path(installer.__file__).parent / "templates"
+SCRIPT = CHECKOUT / "standalone/member/muster_first_boot.py"
 GOLDEN = Path(__file__).parent / "golden" / "install.sh"
 
 
@@ -26,7 +27,7 @@ def test_first_boot_files_are_complete() -> None:
         ),
         RenderedFile(
             "/usr/local/lib/muster/muster_first_boot.py",
-            (TEMPLATES / "muster_first_boot.py").read_bytes(),
+            SCRIPT.read_bytes(),
             0o755,
         ),
         RenderedFile(
@@ -42,7 +43,7 @@ def test_first_boot_files_are_complete() -> None:
 def test_unit_and_script_agree_on_their_paths() -> None:
     """The unit starts the script where it is put, and waits for the token that is put there."""
     unit = (TEMPLATES / installer.UNIT_NAME).read_text(encoding="utf-8")
-    script = (TEMPLATES / "muster_first_boot.py").read_text(encoding="utf-8")
+    script = SCRIPT.read_text(encoding="utf-8")
     assert f"ExecStart=/usr/bin/python3 {installer.SCRIPT_PATH}\n" in unit
     assert f"ConditionPathExists={installer.TOKEN_PATH}\n" in unit
     assert "Wants=network-online.target\nAfter=network-online.target" in unit
@@ -54,8 +55,8 @@ def test_unit_and_script_agree_on_their_paths() -> None:
 def test_the_installer_is_the_golden_one() -> None:
     """The installer is, letter for letter, the kept one with script and unit put in."""
     golden = GOLDEN.read_text(encoding="utf-8")
-    for name in ("muster_first_boot.py", "muster-first-boot.service"):
-        golden = golden.replace(f"<{name}>\n", (TEMPLATES / name).read_text(encoding="utf-8"))
+    for file in (SCRIPT, TEMPLATES / installer.UNIT_NAME):
+        golden = golden.replace(f"<{file.name}>\n", file.read_text(encoding="utf-8"))
     assert golden == installer.install_script(URL, [KEY])
 
 

@@ -16,7 +16,7 @@ from fleet.home.settings import CHECKOUT
 from fleet.machines.hardware import read_hardware, x86_64_level
 from fleet.machines.registry.reports import HOST_KEY_TYPES
 
-SCRIPT = CHECKOUT / "netboot" / "first_boot" / "templates" / "muster_first_boot.py"
+SCRIPT = CHECKOUT / "standalone/member/muster_first_boot.py"
 
 
 def _load() -> ModuleType:

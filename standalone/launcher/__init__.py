@@ -1,0 +1,1 @@
+"""What the launcher runs before Muster has its own Python."""

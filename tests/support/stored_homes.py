@@ -32,8 +32,7 @@ def unpack_home(release: str, folder: Path) -> Path:
     [stored], home = DATA.glob(f"home-{release}*"), folder / "var"
     if stored.is_file():
         with tarfile.open(stored) as archive:
-            archive.extraction_filter = getattr(tarfile, "data_filter", None)  # not in 3.11.2
-            archive.extractall(folder)
+            archive.extractall(folder, filter="data")
         return home
     shutil.copytree(stored, home)
     _load_dumps(home)

@@ -2,7 +2,6 @@
 
 import json
 import logging
-import sys
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
@@ -132,12 +131,7 @@ REFUSED = [
     Hostile("UTF-16 of nothing", 422, raw=b"\xff\xfe"),
     Hostile("a NUL byte", 422, raw=b"\x00"),
     Hostile("JSON nested without end", 400, raw=b"[" * 60_000),
-    # Python 3.14 reads to the end of this, where older ones give up at their recursion limit.
-    Hostile(
-        "objects nested without end",
-        422 if sys.version_info >= (3, 14) else 400,
-        raw=b'{"a":' * 12_000,
-    ),
+    Hostile("objects nested without end", 422, raw=b'{"a":' * 12_000),
     Hostile("a number without end", 400, raw=b'{"hardware":{"n":' + b"9" * 60_000 + b"}}"),
     Hostile(
         "a form",

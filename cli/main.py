@@ -18,6 +18,7 @@ from cli.control_node.handover import hand_over
 from cli.grammar import DECLARED_AS
 from cli.top_group import TopGroup
 from cli.tree import Declared, arrange, commands_in
+from runtime import own_site
 from runtime.terminal.failure import host_error, print_failure
 from runtime.terminal.next_command import suggest_next_command
 from standalone.base.errors import MusterError
@@ -172,6 +173,7 @@ def main() -> None:
     """Run a command; on failure, print one line with the error and one with the remedy."""
     try:
         hand_over(sys.argv[1:])
+        own_site.prepare(sys.argv[1:])
         is_completing = os.environ.get(completion.VARIABLE)
         words = completion.start_completing() if is_completing else sys.argv[1:] or _HELP
         make_app(*words[:2])(prog_name="muster")

@@ -1,6 +1,5 @@
 ---
-# Variables of control nodes beside those in group_vars/control_nodes.yml, which owners may have
-# edited: what is new stands here, so that an update does not touch their file.
+# Variables of control nodes that follow from others. The updater's play reads only this file.
 control_nodes:
   vars:
     pxe_server_hosts_dir: "{{ provisioning_api_home | default('/var/lib/muster') }}/pxe/hosts"

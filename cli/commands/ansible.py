@@ -93,9 +93,9 @@ def _title(program: str, words: Sequence[str]) -> str:
 def _playbook(word: str, site: Path) -> str:
     """Resolve the name of a playbook: in the working folder, the site, or among Muster's own.
 
-    A control node's commands run in `/`.
+    A control node's commands run in `/`. In the clone, the site's comes before Muster's.
     """
-    if not word.endswith((".yaml", ".yml")) or os.path.exists(word):
+    if not word.endswith((".yaml", ".yml")) or (os.path.exists(word) and Path.cwd() != PRODUCT):
         return word
     places = (site / word, playbook_path(PRODUCT / word))
     return next((str(each) for each in places if os.path.isfile(each)), word)

@@ -6,8 +6,7 @@ from typing import Annotated
 
 import typer
 
-from standalone.base.errors import SetupFailed
-from standalone.base.product import PRODUCT
+from standalone.base.product import OWN_SITE, PRODUCT
 
 TEMPLATE = Path(__file__).parents[1] / "site"
 # Git and the build of a package would obey the template's own.
@@ -22,20 +21,18 @@ def init(
     """Create a site folder: your playbook, inventory, roles, policy and settings.
 
     Existing files are left unchanged. Muster uses the site when you run commands in that folder, or
-    with --site FOLDER. The folder can be its own git repository.
+    with --site FOLDER. The folder can be its own git repository. In a clone, this fills its
+    folder `site`.
     """
     place = folder.expanduser().resolve()
     if place == PRODUCT:
-        raise SetupFailed(
-            "This folder is Muster itself, which needs no other site.",
-            remedy="Name a folder of your own: ./muster init ../my-site",
-        )
+        place = OWN_SITE
     made = make_site(place)
     if not made:
         typer.echo(f"{place} is a site already; nothing was changed.")
         return
     typer.echo(f"✓ {place}: made {', '.join(made)}")
-    where = "" if place == Path.cwd() else f" --site {shlex.quote(str(folder))}"
+    where = "" if place in {Path.cwd(), OWN_SITE} else f" --site {shlex.quote(str(folder))}"
     typer.echo(f"→ ./muster up{where}")
 
 

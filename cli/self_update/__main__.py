@@ -22,6 +22,7 @@ from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_member
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
+from runtime import own_site
 from runtime.claim import holder, lock_path
 from runtime.opening import known_machines, settings, settings_for_machines
 from runtime.terminal import flow_run
@@ -70,6 +71,7 @@ def check() -> None:
 
 def finish(status: str) -> None:
     """Record the outcome, and bring the agent's job and the machines to this version."""
+    own_site.prepare()
     told = json.loads(status)
     latest = Attempt.of(told["latest"])
     _audit(latest)

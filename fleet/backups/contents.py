@@ -11,7 +11,6 @@ In the repository, a backup of a home has these parts:
 """
 
 import os
-import subprocess
 from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 from typing import Literal
@@ -23,7 +22,6 @@ from fleet.home.settings import Settings
 from fleet.home.state.files import FILES, declaration_of
 from standalone.base.errors import BackupFailed
 from standalone.base.product import PRODUCT
-from standalone.updater.source import added_files
 
 MANIFEST = "manifest.json"
 # A backup leaves these out of the home, and a restore leaves them in place.
@@ -43,21 +41,12 @@ SAVED_ANYWAY = tuple(
 # Generated code writes here, so a link may point at any file of this computer.
 _UNTRUSTED = Path("agent/workspaces")
 _NOT_OF_THE_SITE = frozenset({".venv", "__pycache__", "muster.iso"})
-# The owner's files in a clone that git tracks or ignores.
-_OWNERS_IN_CLONE = (
-    "muster.toml",
-    "playbook.yaml",
-    "policy.yaml",
-    "inventory/static.yaml",
-    "inventory/group_vars/control_nodes.yml",
-)
-_OUR_INVENTORY = ("control_nodes.yaml", "facts.yaml", "plugins", "registry.yaml")
 
 Engine = Literal["sqlite", "postgresql"]
 
 
 class Manifest(Frozen):
-    """Describes a backup. `site` is None if the site was Muster's own clone.
+    """Describes a backup. `site` is None for a clone's own, which until 0.7.0 was the clone.
 
     `files` has the original path of each file in `files/`. `count` is the number of files and links
     in all parts, by which a restore recognises an incomplete backup. `places` has the path in the
@@ -117,13 +106,9 @@ def home_entries(settings: Settings, skip: Collection[Path]) -> Iterator[tuple[P
 
 
 def site_entries(settings: Settings, skip: Collection[Path]) -> Iterator[tuple[Path, Path]]:
-    """Yield (name, source) for the site folder; in a clone, only for the owner's files."""
+    """Yield (name, source) for the site folder."""
     skip = {*skip, settings.home.resolve(), settings.cache_dir.resolve()}
-    if settings.site == PRODUCT:
-        for name, source in _existing(PRODUCT, dict.fromkeys([*_OWNERS_IN_CLONE, *_untracked()])):
-            if not any(source.is_relative_to(each) for each in skip):
-                yield name, source
-    elif settings.site.is_dir() and settings.site.resolve() not in skip:
+    if settings.site.is_dir() and settings.site.resolve() not in skip:
         site = settings.site.resolve()
         yield Path(), site
         yield from _walk(site, Path(), lambda name: name.name not in _NOT_OF_THE_SITE, skip)
@@ -154,12 +139,12 @@ def places(settings: Settings) -> dict[str, Path]:
 def named_files(settings: Settings) -> dict[str, Path]:
     """The existing files that settings name and that the home and the site do not cover."""
     named = key_files(settings) | {"policy": settings.agent_policy, "playbook": settings.playbook}
-    covered = [settings.home] if settings.site == PRODUCT else [settings.home, settings.site]
+    covered = (settings.home, settings.site)
     return {
         name: path
         for name, path in named.items()
         if path and path.is_file() and not any(map(path.is_relative_to, covered))
-        if path.parent != PRODUCT or path.name not in _OWNERS_IN_CLONE
+        if path != PRODUCT / "playbook.yaml"
     }
 
 
@@ -169,22 +154,13 @@ def files_below(folder: Path) -> list[Path]:
     return sorted(path.relative_to(folder) for path in found)
 
 
-def added_to_copy(product: Path) -> list[str]:
-    """The owner's files in a control node's copy of a clone, which has no git."""
-    found = [each for each in product.glob("inventory/*") if each.name not in _OUR_INVENTORY]
-    found += [product / name for name in added_files(product)]
-    for role in product.glob("roles/*/"):
-        meta = role / "meta/main.yml"
-        if not (meta.is_file() and b"namespace: muster\n" in meta.read_bytes()):
-            found.append(role)
-    paths = {path for each in found for path in (each, *each.rglob("*"))}
-    return sorted(str(path.relative_to(product)) for path in paths if path.is_file())
+def hiding_roles(site: Path) -> list[Path]:
+    """In the backup of a clone that was its own site: the owner's additions to Muster's roles.
 
-
-def beside_site(product: Path = PRODUCT) -> Iterator[tuple[Path, Path]]:
-    """The inventory files that the owner added to a clone. They apply beside any other site."""
-    names = (name for name in added_to_copy(product) if name.startswith("inventory/"))
-    return _existing(product, [name for name in names if name not in _OWNERS_IN_CLONE])
+    In a site, they would hide those roles.
+    """
+    same = (role for role in site.glob("roles/*") if (PRODUCT / "roles" / role.name).is_dir())
+    return [role for role in same if not any(role.glob("tasks/main.*"))]
 
 
 def _walk(
@@ -217,12 +193,3 @@ def _walk(
 
 def _existing(folder: Path, names: Collection[str]) -> Iterator[tuple[Path, Path]]:
     return ((Path(n), (folder / n).resolve()) for n in names if (folder / n).is_file())
-
-
-def _untracked() -> list[str]:
-    """The files that the owner has added to Muster's clone."""
-    if not (PRODUCT / ".git").exists():
-        return added_to_copy(PRODUCT)
-    git = ["git", "-c", f"safe.directory={PRODUCT}", "-C", str(PRODUCT)]
-    listing = subprocess.check_output([*git, "ls-files", "-z", "--others", "--exclude-standard"])
-    return [os.fsdecode(name) for name in listing.split(b"\0") if name]

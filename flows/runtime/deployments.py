@@ -2,7 +2,7 @@
 
 import shlex
 import sys
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import closing
 from typing import Any
 from uuid import UUID
@@ -71,7 +71,7 @@ def engine_command(settings: Settings) -> str:
 
 
 def deploy(settings: Settings) -> None:
-    """Deploy what has changed in prefect.yaml and the catalogue.
+    """Deploy what has changed in prefect.yaml and the catalogue, and the site's own entries.
 
     The owner's pauses, limits, parameters and schedules stay. `prefect deploy` would reset them.
     """
@@ -80,8 +80,9 @@ def deploy(settings: Settings) -> None:
         for known in before:
             keep_former_defaults(client, known)
     with_parameters = {each.name for each in before if each.parameters}
-    project, standing = _project(), have_work(settings)
-    listed = list(filter(is_plain, project["deployments"]))
+    own, standing = prefect_deploy.project_of(settings.site), have_work(settings)
+    replaced = prefect_deploy.names_in(own)
+    listed = [each for each in _listed() if each["name"] not in replaced]
     wanted = [*map(fields_of, listed), *map(deployment_of, deployed(settings.site).values())]
     with closing(RetryingPrefect(settings)) as prefect:
         for fields in wanted:
@@ -98,22 +99,8 @@ def deploy(settings: Settings) -> None:
         for name, cron in (_crons(listed) | {"backup-home": cron_of(settings)}).items():
             prefect.set_standing_schedule(name, *cron, create=True)
     standing_schedules.update(settings)
-    if others := [entry for entry in project["deployments"] if entry not in listed]:
-        prefect_deploy.run(settings, project | {"deployments": others})
-
-
-def is_plain(entry: dict[str, Any]) -> bool:
-    """Whether an entry is like Muster's own, which need none of Prefect's slow command."""
-    schedules = [set(each) for each in entry.get("schedules") or ()]
-    return (
-        set(entry) <= {"name", "entrypoint", "description", "tags", "work_pool", "schedules"}
-        and all(entry.values())
-        and entry.get("work_pool") == {"name": "{{ $MUSTER_WORK_POOL }}"}
-        and str(entry).count("{{") == 1
-        and schedules in ([], [{"cron", "timezone"}])
-        and ":" not in entry.get("entrypoint", ":")
-        and load_flow_from_entrypoint(entry["entrypoint"]).name == entry.get("name")
-    )
+    if replaced:
+        prefect_deploy.run(settings, own)
 
 
 def fields_of(entry: dict[str, Any]) -> dict[str, Any]:
@@ -137,14 +124,15 @@ def _crons(listed: Sequence[dict[str, Any]]) -> dict[str, tuple[str, str]]:
     }
 
 
-def _project() -> dict[str, Any]:
-    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())
+def _listed() -> list[dict[str, Any]]:
+    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
 
 
-def ensure_automation() -> None:
+def ensure_automation(settings: Settings) -> None:
     """Create or update the automation that starts record-failure for each failed run."""
     with get_client(sync_client=True) as client:
-        wanted = automation(client.read_deployment_by_name(RECORDER).id)
+        own = prefect_deploy.names_in(prefect_deploy.project_of(settings.site))
+        wanted = automation(client.read_deployment_by_name(RECORDER).id, own)
         known = client.read_automations_by_name(AUTOMATION)
         if not known:
             client.create_automation(wanted)
@@ -152,7 +140,7 @@ def ensure_automation() -> None:
             client.update_automation(known[0].id, wanted)
 
 
-def automation(recorder_id: UUID) -> AutomationCore:
+def automation(recorder_id: UUID, own: Collection[str] = ()) -> AutomationCore:
     """The automation that starts record-failure for each deployed run that fails or crashes.
 
     The trigger matches the state type, because event names contain the state name, which can vary.
@@ -172,7 +160,7 @@ def automation(recorder_id: UUID) -> AutomationCore:
             match_related=ResourceSpecification(
                 {
                     "prefect.resource.role": "deployment",
-                    "prefect.resource.name": recorded(),
+                    "prefect.resource.name": sorted({*recorded(), *own}),
                 }
             ),
             posture=Posture.Reactive,
@@ -197,7 +185,7 @@ def automation(recorder_id: UUID) -> AutomationCore:
 
 def recorded() -> list[str]:
     """The names of the deployments whose failures are recorded: all except the recorder."""
-    listed = (each["name"] for each in _project()["deployments"])
+    listed = (each["name"] for each in _listed())
     return sorted({*listed, *deployed()} - {"record-failure"})
 
 

@@ -1,8 +1,9 @@
-"""Prefect's own `deploy` command, for entries of prefect.yaml that use more than Muster's do."""
+"""Prefect's own `deploy` command, for the owner's entries in the site's prefect.yaml."""
 
 import os
 import subprocess
 import sys
+from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Any
 
@@ -12,13 +13,24 @@ from prefect.client.orchestration import get_client
 from prefect.client.schemas.actions import DeploymentUpdate
 from prefect.client.schemas.responses import DeploymentResponse
 
+from fleet.base.written import read_yaml
 from fleet.home.settings import CHECKOUT, Settings
 from standalone.base.errors import SetupFailed
 
 
+def project_of(site: Path) -> dict[str, Any]:
+    """Empty if the site has no such file. Raises SetupFailed."""
+    file = site / "prefect.yaml"
+    return (read_yaml(file) or {}) if file.exists() else {}
+
+
+def names_in(project: dict[str, Any]) -> set[str]:
+    return {entry.get("name", "") for entry in project.get("deployments") or ()}
+
+
 def run(settings: Settings, project: dict[str, Any]) -> None:
     """Deploy a project's entries, and keep the owner's choices. Raises SetupFailed."""
-    names = {entry.get("name") for entry in project["deployments"]}
+    names = names_in(project)
     with get_client(sync_client=True) as client:
         before = [each for each in client.read_deployments() if each.name in names]
     with NamedTemporaryFile("w", suffix=".yaml", encoding="utf-8") as file:
@@ -40,7 +52,7 @@ def run(settings: Settings, project: dict[str, Any]) -> None:
     if done.returncode:
         raise SetupFailed(
             f"`prefect deploy` failed: {(done.stdout + done.stderr)[-2000:]}",
-            remedy="Correct the entries that you added to prefect.yaml.",
+            remedy=f"Correct {settings.site / 'prefect.yaml'}.",
         )
 
 

@@ -26,7 +26,7 @@ def main() -> int:
     try:
         deployments.ensure_work_pool(settings)
         deployments.deploy(settings)
-        deployments.ensure_automation()
+        deployments.ensure_automation(settings)
     except httpx.HTTPError as error:
         print(  # noqa: T201
             f"The Prefect server at {settings.prefect_url} refused the deployments: "

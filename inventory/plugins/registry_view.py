@@ -13,7 +13,7 @@ name: registry_view
 short_description: Machines from the registry's generated inventory view
 description:
   - Reads C(inventory/machines.yaml) in Muster's home. That is E(MUSTER_HOME), else C(home) in
-    E(MUSTER_CONFIG) or in the checkout's C(muster.toml), else the checkout's C(var).
+    E(MUSTER_CONFIG) or in the checkout's C(site/muster.toml), else the checkout's C(var).
   - The view is absent before the first machine is registered; that is an empty inventory.
 options:
   plugin:
@@ -54,6 +54,6 @@ def _home(checkout: Path) -> Path:
         from fleet.home.configuration.files import read_config  # noqa: PLC0415
 
         named = os.environ.get("MUSTER_CONFIG")
-        config = Path(named) if named else as_saved(checkout / "muster.toml")
+        config = Path(named) if named else as_saved(checkout / "site" / "muster.toml")
         home = read_config(config).get("home", checkout / "var")
     return Path(home).expanduser()

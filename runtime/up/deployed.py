@@ -61,6 +61,8 @@ def fingerprint(settings: Settings) -> str | None:
     for pattern in _SOURCES:
         for path in sorted(CHECKOUT.glob(pattern)):
             found.update(f"\0{path.name}\0".encode() + path.read_bytes())
+    if (own := settings.site / "prefect.yaml").exists():
+        found.update(own.read_bytes())
     return found.hexdigest()
 
 

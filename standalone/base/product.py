@@ -12,6 +12,10 @@ from pathlib import Path
 PRODUCT = Path(__file__).resolve().parents[2]
 # Only a wheel has this file, as it puts everything into one package.
 IS_INSTALLED = (PRODUCT / "__init__.py").is_file()
+OWN_SITE = PRODUCT / "site"
+"""The site folder of a clone, or of a control node's copy."""
+SITE_JOURNAL = ".moving.json"
+"""In that folder, while the owner's files are moving there."""
 INSTALLER = (Path(sys.executable).parent if IS_INSTALLED else PRODUCT) / "muster"
 """The program that runs this copy of Muster."""
 COMMAND = Path("/usr/local/bin/muster")
@@ -24,7 +28,7 @@ def playbook_path(path: Path) -> Path:
     is_alias = not os.path.exists(path) and os.path.isfile(own) and path.resolve().parent == PRODUCT
     if not is_alias:
         return path
-    # Ansible reads these only beside the playbook, and a clone's owner keeps them at its root.
+    # Ansible reads these only beside the playbook, and a clone may have them at its root.
     for name in ("group_vars", "host_vars"):
         if (PRODUCT / name).is_dir():
             with suppress(FileExistsError):

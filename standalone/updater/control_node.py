@@ -23,10 +23,10 @@ from standalone.base.failure_output import cause_in
 from standalone.base.product import PRODUCT
 from standalone.base.programs import captured, run_checked
 from standalone.updater import git
-from standalone.updater.files import carry_over, mirror, remove
+from standalone.updater.files import mirror, remove
 from standalone.updater.installation import Installation, polling
 from standalone.updater.offers import record_of
-from standalone.updater.source import RECORD, source_of, with_added_files
+from standalone.updater.source import RECORD
 from standalone.updater.state import NODE_SETTINGS, Plan, Workplace
 
 UNIT = "muster-update.service"
@@ -128,7 +128,7 @@ class ControlNode(Installation):
     def install(self) -> None:
         self._play("provisioning_api")
         for copy in self._installers_copy():
-            mirror(self.new, copy, (".venv", "var"))
+            mirror(self.new, copy, (".venv", "site", "var"))
 
     def check(self) -> None:
         self._wait_until_healthy()
@@ -157,8 +157,8 @@ class ControlNode(Installation):
         self._wait_until_healthy()
 
     def _unpack(self) -> None:
-        original, wheel = self.folder / "original", self.folder / "wheel"
-        for folder in (self.new, original, wheel):
+        wheel = self.folder / "wheel"
+        for folder in (self.new, wheel):
             remove(folder)
         if self.offer.is_wheel:
             with zipfile.ZipFile(self.offer.url) as packed:
@@ -169,16 +169,7 @@ class ControlNode(Installation):
             (self.new / "__init__.py").unlink()
         else:
             git.export(self.place.mirror, self.offer.commit, self.new)
-        installed = source_of(self.product)
-        is_comparable = not (installed.is_package or self.offer.is_wheel)
-        if is_comparable and git.has(self.place.mirror, installed.commit):
-            git.export(self.place.mirror, installed.commit, original)
-            carry_over(self.product, original, self.new)
-            remove(original)
-        elif not (self.product / "site").is_dir():
-            carry_over(self.product, None, self.new)
-        record = record_of(self.offer, is_package=self.offer.is_wheel)
-        atomic_write(self.new / RECORD, with_added_files(record, self.product))
+        atomic_write(self.new / RECORD, record_of(self.offer, is_package=self.offer.is_wheel))
 
     def _play(self, role: str) -> None:
         """With the saved copy's Ansible, since the play replaces the installed one."""

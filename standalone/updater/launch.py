@@ -69,6 +69,13 @@ def roll_back(place: Workplace) -> None:
         _record(place, undoable(place).reversed())
 
 
+def take_over_rollback(place: Workplace) -> None:
+    """Have this version's updater undo a clone's last update: 0.7.0's cannot move the site back."""
+    if not place.is_node and (attempt := place.read().undoable):
+        for folder in filter(Path.is_dir, (place.folder / attempt.id, place.folder)):
+            atomic_write(folder / place.program.name, _packed())
+
+
 def resume(place: Workplace) -> None:
     with _launching(place):
         pass

@@ -14,7 +14,6 @@ from standalone.updater.source import (
     build_of,
     plain_url,
     source_of,
-    with_added_files,
 )
 from standalone.updater.state import Offer, Plan, Workplace, now
 
@@ -72,7 +71,7 @@ def replace_dead_source(product: Path, offer: Offer) -> None:
     old = source_of(product)
     if not (old.is_remote or (old.url and Path(old.url).exists())):
         record = replace(old, url=offer.url, ref=offer.ref).to_json()
-        atomic_write(product / RECORD, with_added_files(record, product))
+        atomic_write(product / RECORD, record)
 
 
 def require_protected(source: Path, name: str) -> None:

@@ -67,22 +67,6 @@ def source_of(product: Path = PRODUCT) -> Source:
     return found or Source()
 
 
-def added_files(product: Path = PRODUCT) -> list[str]:
-    """The owner's jobs, playbooks and roles in a clone, or in a control node's copy of one."""
-    if (product / ".git").exists() and shutil.which("git"):
-        ask, where = partial(_ask_git, product), ("-z", "--", "nomad", "playbooks", "roles")
-        since = ("--name-only", "--no-renames", "--diff-filter=A", _of_clone(product).commit)
-        names = ask("ls-files", "--others", "--exclude-standard", *where)
-        return sorted(filter(None, (names + ask("diff", *since, *where)).split("\0")))
-    record = product / RECORD
-    return list(json.loads(record.read_bytes()).get("added", ())) if record.exists() else []
-
-
-def with_added_files(record: str, product: Path = PRODUCT) -> str:
-    """A copy has no git, so its record tells the backup which files are the owner's."""
-    return json.dumps(json.loads(record) | {"added": added_files(product)}, indent=1) + "\n"
-
-
 def upstream_of(source: Source) -> Source:
     """For another computer: the remote that a local clone follows, if that has this version."""
     found, visited = source, set[str]()
@@ -142,4 +126,4 @@ def _of_package(product: Path) -> Source | None:
 
 
 if __name__ == "__main__":
-    sys.stdout.write(with_added_files(source_of().to_json()))
+    sys.stdout.write(source_of().to_json())

@@ -11,7 +11,7 @@ from pathlib import Path
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import SetupFailed
-from standalone.updater import git
+from standalone.updater import clone_site, git
 from standalone.updater.files import mirror
 from standalone.updater.installation import Installation, polling
 from standalone.updater.offers import record_of
@@ -80,6 +80,7 @@ class Clone(UnderUp):
 
     def restore(self) -> None:
         git.switch(self.product, *reversed(self._commits()))
+        clone_site.move_back(self.product)
         self.sync()
         super().restore()
 

@@ -2,7 +2,7 @@
 
 import filecmp
 import os
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 
 from clients.restic import Snapshot
@@ -13,7 +13,7 @@ from fleet.home import active, control_node
 from fleet.home.settings import Settings
 from fleet.machines.registry.database import newest_revision
 from standalone.base.errors import BackupFailed
-from standalone.base.product import PRODUCT
+from standalone.base.product import OWN_SITE
 from tasks.backups.databases import copy_path, databases_of
 from tasks.backups.moves import Move
 
@@ -60,13 +60,14 @@ def make_plan(
     """Plan the restore of the backup in `folder`. Raises BackupFailed if it would fail halfway."""
     # A control node's playbook owns all but the home, and a trial may share the rest.
     is_home_only = is_trial or bool(control_node.addresses())
-    # A site folder's files must not land in Muster's own clone.
-    site = manifest.site if manifest.site and settings.site == PRODUCT else settings.site
+    # A fresh clone restores another site folder to its own place.
+    site = manifest.site if manifest.site and settings.site == OWN_SITE else settings.site
     site = settings.site if is_home_only else site
-    outside = dict(_site_entries(site, Path("site"), folder))
+    hiding = [each.relative_to(folder) for each in contents.hiding_roles(folder / "site")]
+    outside = dict(_site_entries(site, Path("site"), folder, hiding))
     outside |= {path: Path("files", name) for name, path in manifest.files.items()}
     moves = [*_home_moves(settings, manifest, folder), *_database_moves(settings, manifest, folder)]
-    skipped = {}
+    skipped = {site / each.relative_to("site"): each for each in hiding}
     for move in moves:
         if not _can_replace(move.target):
             raise BackupFailed(
@@ -85,13 +86,18 @@ def make_plan(
     return Plan(backup=backup, manifest=manifest, site=site, moves=tuple(moves), skipped=skipped)
 
 
-def _site_entries(target: Path, source: Path, folder: Path) -> Iterator[tuple[Path, Path]]:
+def _site_entries(
+    target: Path, source: Path, folder: Path, without: Collection[Path]
+) -> Iterator[tuple[Path, Path]]:
     """Yield (target, source) for the site's files, and for folders that are missing as a whole."""
-    if not (target.is_dir() and (folder / source).is_dir()):
+    if source in without:
+        return
+    is_whole = not any(each.is_relative_to(source) for each in without)
+    if is_whole and not (target.is_dir() and (folder / source).is_dir()):
         yield target, source
     elif target.name != ".git":  # the present history may be newer
         for entry in sorted((folder / source).iterdir()):
-            yield from _site_entries(target / entry.name, source / entry.name, folder)
+            yield from _site_entries(target / entry.name, source / entry.name, folder, without)
 
 
 def _home_moves(settings: Settings, manifest: Manifest, folder: Path) -> Iterator[Move]:

@@ -29,7 +29,7 @@ from fleet.machines.records import Machine
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import newest_revision, open_registry
 from standalone.base.errors import BackupFailed, MusterError
-from standalone.base.product import PRODUCT, version
+from standalone.base.product import OWN_SITE, PRODUCT, version
 from tasks.backups import identity, kit, local, prune, work
 from tasks.backups.databases import databases_of
 from tasks.backups.waking import wake_keepers
@@ -156,6 +156,8 @@ def check_source(settings: Settings, repository: Repository) -> None:
             f"There is nothing to back up: {settings.home} has no registry.",
             remedy="Check MUSTER_HOME, or start Muster first: muster up",
         )
+    if settings.site == PRODUCT:  # only in the health check of an update from 0.7.0
+        raise BackupFailed("An update is unfinished.", remedy="See: muster self status")
     refuse_nested(settings, repository)
 
 
@@ -217,13 +219,12 @@ def assemble(settings: Settings, repository: Repository | None, folder: Path) ->
     _gather(contents.site_entries(settings, skip), folder / "site")
     if control_node.has_installer():  # its site may be a copy of another folder
         _gather([(Path("muster.toml"), control_node.OWNER_SETTINGS.resolve())], folder / "site")
-        _gather(contents.beside_site(), folder / "site")
     _gather(((Path(name), path.resolve()) for name, path in named.items()), folder / "files")
     manifest = contents.Manifest(
         muster=version(),
         registry_revision=newest_revision(),
         databases={each.name: each.engine for each in databases},
-        site=None if settings.site == PRODUCT else settings.site,
+        site=None if settings.site == OWN_SITE else settings.site,
         files=named,
         cluster_snapshot=_CLUSTER_SNAPSHOT if has_snapshot else None,
         count=len(contents.files_below(folder)),

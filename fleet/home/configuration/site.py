@@ -8,7 +8,7 @@ from pathlib import Path
 from fleet.base.loose_names import as_saved, require_target
 from fleet.home.configuration import ansible_config
 from standalone.base.errors import SetupFailed
-from standalone.base.product import IS_INSTALLED, PRODUCT, users_folder
+from standalone.base.product import IS_INSTALLED, OWN_SITE, PRODUCT, users_folder
 
 MARK = ".muster-site"
 
@@ -21,7 +21,7 @@ def find_site(named: str | os.PathLike[str] | None) -> Path:
     """
     usual = usual_site()
     if named:
-        site = Path(os.path.abspath(Path(named).expanduser()))
+        site = site_of(Path(os.path.abspath(Path(named).expanduser())))
         if site != usual and not site.is_dir():
             raise SetupFailed(
                 f"There is no site folder {site}.",
@@ -41,10 +41,15 @@ def find_site(named: str | os.PathLike[str] | None) -> Path:
     return here
 
 
+def site_of(folder: Path) -> Path:
+    """A clone stands for its site, once it has one. 0.7.0's updater and control nodes name it."""
+    return OWN_SITE if folder.resolve() == PRODUCT and OWN_SITE.is_dir() else folder
+
+
 def usual_site() -> Path:
-    """Return the default site folder: the Git checkout, or a per-user folder if installed."""
+    """Return the default site folder: the clone's `site/`, or a per-user folder if installed."""
     if not IS_INSTALLED:
-        return PRODUCT
+        return OWN_SITE
     if os.geteuid() == 0:
         return Path("/etc/muster")
     return users_folder(os.environ, "XDG_CONFIG_HOME", ".config")

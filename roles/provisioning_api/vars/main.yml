@@ -57,11 +57,9 @@ __provisioning_api_parts:
   - standalone
   - tasks
 
-# The owner's folder of playbook, inventory and roles, where it is another than the checkout.
-__provisioning_api_site: "{{ lookup('ansible.builtin.env', 'MUSTER_SITE') }}"
-__provisioning_api_has_site: >-
-  {{ __provisioning_api_site is directory
-     and __provisioning_api_site | realpath != provisioning_api_source | realpath }}
+# The owner's folder of playbook, inventory and roles. By hand, that is the clone's own.
+__provisioning_api_site: "{{ lookup('ansible.builtin.env', 'MUSTER_SITE') or provisioning_api_source ~ '/site' }}"
+__provisioning_api_has_site: "{{ __provisioning_api_site is directory }}"
 # A site in this folder is used in place. Any other is copied, since the services cannot read it.
 __provisioning_api_own_site: /etc/muster/site
 __provisioning_api_links_site: >-
@@ -132,7 +130,7 @@ __provisioning_api_lan_addresses:
 
 # The role's own settings; those in provisioning_api_settings are added and win.
 __provisioning_api_settings:
-  site: "{{ provisioning_api_checkout ~ ('/site' if __provisioning_api_has_site | bool else '') }}"
+  site: "{{ provisioning_api_checkout }}/site"
   home: "{{ provisioning_api_home }}"
   cache_dir: "{{ provisioning_api_cache }}"
   database_url: "postgresql+psycopg://{{ provisioning_api_user }}@/muster?host=/run/postgresql"

@@ -16,7 +16,7 @@ from fleet.home.configuration.site import find_site
 from fleet.home.control_node import SETTINGS, SITE
 from fleet.home.settings import Settings
 from fleet.machines.installation.assets import live_id
-from standalone.base.product import PRODUCT
+from standalone.base.product import OWN_SITE, PRODUCT
 from tasks.home.control_node.install_plan import HOME, Computer
 
 _PEOPLE = range(1000, 60000)
@@ -26,8 +26,8 @@ _ROLES_MARK = "# Made by Muster's role"
 def site_folder() -> Path:
     """The site for the inventory. Not /etc/muster itself, which will hold secrets."""
     site = find_site(os.environ.get("MUSTER_SITE"))
-    # After a restore, the clone that installed the control node is no longer its site.
-    has_left_clone = site == PRODUCT and bool(glob.glob(f"{SITE}/inventory/installed-*.yaml"))
+    # After a restore, the control node no longer uses the site of the clone that installed it.
+    has_left_clone = site == OWN_SITE and bool(glob.glob(f"{SITE}/inventory/installed-*.yaml"))
     return SITE if has_left_clone or site == SETTINGS.parent else site
 
 

@@ -13,7 +13,7 @@ from fleet.home.control_node import OWNER_SETTINGS, SITE, STANDBY
 from fleet.home.settings import Settings, load_settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import InvalidName, SetupFailed
-from standalone.base.product import COMMAND, PRODUCT
+from standalone.base.product import COMMAND, OWN_SITE
 from tasks.backups.work import Steps
 from tasks.home.control_node import (
     cards,
@@ -131,7 +131,7 @@ def take_over(
 
     A move and a restore both do this before they replace the home. Raises MusterError.
     """
-    name, target = own_name(), SITE if site == PRODUCT else site
+    name, target = own_name(), SITE if site == OWN_SITE else site
     predecessor.add_files(old, target)
     owner_settings.add(old.settings)
     if old.left_out:

@@ -14,7 +14,7 @@ from fleet.home.configuration.files import read_config
 from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import BackupFailed
-from tasks.home.move.contents import Request, is_of_site, is_portable, without_partial_roles
+from tasks.home.move.contents import Request, is_of_site, is_portable
 
 MOVED = "provisioning_api_moved_settings"
 """In the entry of a control node that was a machine of the fleet first."""
@@ -46,14 +46,13 @@ def of_backup(folder: Path) -> Predecessor:
     manifest = contents.Manifest.model_validate_json((folder / contents.MANIFEST).read_bytes())
     site = folder / "site"
     written = read_config(as_saved(site / "muster.toml"))
+    hiding = contents.hiding_roles(site)
     files = {
         name: site / name
         for name in contents.files_below(site)
         if is_of_site(name) and "site" / name not in manifest.places.values()
-        if not (site / name).is_symlink()
+        if not ((site / name).is_symlink() or any(map((site / name).is_relative_to, hiding)))
     }
-    if manifest.site is None:
-        files = without_partial_roles(files)
     files |= {Path(n): folder / "files" / k for k, n in _NAMED_FILES.items() if k in manifest.files}
     if manifest.databases.get("registry") == "sqlite":  # a control node has PostgreSQL
         names = ("lan_https_port", "lan_http_port")

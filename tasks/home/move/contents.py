@@ -30,7 +30,6 @@ _OF_THIS_COMPUTER = (
     *("agent_https_only", "prefect_auth_string", "ssh_proxies", "trusted_proxies", "verbose"),
 )
 _NOT_OF_THE_SITE = (".*", "muster.toml*", "*recovery_kit*", "*.iso", "inventory/installed-*")
-_FOR_DEVELOPERS = ("CONTRIBUTING.md", "bench", "muster_product", "tests", "var")
 
 
 class Request(Frozen):
@@ -102,17 +101,9 @@ def is_of_site(name: Path) -> bool:
     return not _matches(str(name), _NOT_OF_THE_SITE)
 
 
-def without_partial_roles(files: dict[Path, Path]) -> dict[Path, Path]:
-    """Drop a clone's additions to Muster's roles. In a site, they would hide those roles."""
-    roles = {name.parts[:2] for name in files if name.match("roles/*/tasks/main.*")}
-    return {n: path for n, path in files.items() if n.parts[0] != "roles" or n.parts[:2] in roles}
-
-
 def _site(settings: Settings) -> dict[str, Path]:
     """The owner's files, as a site folder. The keys and secrets are in the backup."""
     found = dict(contents.site_entries(settings, ()))
-    if settings.site == PRODUCT:
-        found = _in_clone(found)
     private = (settings.home, settings.cache_dir, *contents.key_files(settings).values())
     private = [path.resolve() for path in private if not settings.site.is_relative_to(path)]
     files = {
@@ -122,15 +113,8 @@ def _site(settings: Settings) -> dict[str, Path]:
         if is_of_site(name)
     }
     named = {"playbook.yaml": settings.playbook, "policy.yaml": settings.agent_policy}
-    return files | {name: path.resolve() for name, path in named.items() if path and path.is_file()}
-
-
-def _in_clone(saved: dict[Path, Path]) -> dict[Path, Path]:
-    """Add what the owner may have committed."""
-    ours = (*_parts(), *_FOR_DEVELOPERS)
-    added = [path for path in sorted(PRODUCT.glob("[!.]*")) if path.name not in ours]
-    added += sorted(PRODUCT.glob("inventory/*_vars"))
-    return without_partial_roles(saved) | dict(entry for x in added for entry in _files_in(x))
+    own = {name: path for name, path in named.items() if path and path != PRODUCT / name}
+    return files | {name: path.resolve() for name, path in own.items() if path.is_file()}
 
 
 def _parts() -> list[str]:

@@ -5,6 +5,7 @@ from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from typing import Any
 
+import yaml
 from prefect.settings import PREFECT_API_URL, temporary_settings
 
 from fleet.cluster import credentials
@@ -118,24 +119,22 @@ def test_muster_ends_only_its_own_pauses(prefect: PrefectStage, settings: Settin
         pause_both()
 
 
-def test_an_owners_entry_may_use_all_of_prefects_format(prefect, monkeypatch) -> None:
-    project = deployments._project()
-    assert all(map(deployments.is_plain, project["deployments"]))
+def test_an_owners_entry_may_use_all_of_prefects_format(prefect, tmp_path, monkeypatch) -> None:
     entry = {
         "name": "yearly",
         "entrypoint": "flows/check_cluster.py:check_cluster",
         "description": "In {{ $MUSTER_WORK_POOL }}",
-        "work_pool": project["definitions"]["pool"],
+        "work_pool": {"name": "{{ $MUSTER_WORK_POOL }}"},
         "schedules": [{"interval": 3e7, "active": False}, {"cron": "0 3 1 1 *", "active": False}],
     }
-    monkeypatch.setattr(deployments, "_project", lambda: project | {"deployments": [entry]})
+    (tmp_path / "prefect.yaml").write_text(yaml.safe_dump({"pull": [], "deployments": [entry]}))
     monkeypatch.setenv("PREFECT_API_URL", url := f"{prefect.settings.prefect_url}/api")
     flow = prefect.api("GET", "/flows/name/check-cluster")
     old = {"name": "yearly", "flow_id": flow["id"], "paused": True}
     path = f"/deployments/{prefect.api('POST', '/deployments/', old)['id']}"
     try:
         with temporary_settings({PREFECT_API_URL: url}):
-            deployments.deploy(prefect.settings)
+            deployments.deploy(prefect.settings.model_copy(update={"site": tmp_path}))
         found = prefect.api("GET", path)
         assert f"In {prefect.settings.work_pool}" == found["description"]
         assert (True, 2) == (found["paused"], len(found["schedules"]))

@@ -17,7 +17,7 @@ from bench.disk import Disk, disk_in
 from fleet.base.processes import marked
 from fleet.home.settings import CHECKOUT
 from standalone.base.errors import MusterError
-from standalone.updater import launch, offers
+from standalone.updater import clone_site, launch, offers
 from standalone.updater.git import remove_stale_locks
 from standalone.updater.state import Plan, Workplace, short
 from tests.conftest import free_port
@@ -123,6 +123,17 @@ def test_a_broken_update_goes_back_and_the_good_one_can_still_be_undone(fake: Fa
     assert "M playbook.yaml" == git(fake.clone, "status", "--short")
     assert "The owner's" == git(fake.clone, "log", "-1", "--format=%s")
     assert "no update to roll back" in fake.updater("self", "rollback", "--yes")[1]
+
+
+def test_a_rollback_to_a_version_without_a_site_brings_the_edits_back(fake: Fake) -> None:
+    (fake.clone / "playbook.yaml").write_text("edited")
+    assert 0 == fake.update()[0]
+    for program in fake.place.folder.rglob(fake.place.program.name):
+        program.write_text("0.7.0's")
+    launch.take_over_rollback(fake.place)
+    assert ["playbook.yaml"] == clone_site.move_in(fake.clone)
+    assert (0, FIRST) == (fake.updater("self", "rollback", "--yes")[0], fake.state)
+    assert "M playbook.yaml" == git(fake.clone, "status", "--short")
 
 
 @pytest.mark.parametrize(("verb", "expected"), [("update", SECOND), ("rollback", FIRST)])

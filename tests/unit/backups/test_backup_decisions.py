@@ -57,10 +57,18 @@ def test_a_new_file_is_saved_and_generated_links_are_not_followed(settings, tmp_
     assert found["agent/workspaces/w/link"].is_symlink()
 
 
-def test_of_a_clone_only_the_owners_files_are_saved(settings: Settings) -> None:
-    names = {str(name) for name, _ in contents.site_entries(settings, ())}
-    assert {"playbook.yaml", "inventory/static.yaml"} <= names
-    assert names.isdisjoint({"muster", "cli/main.py", "roles/common/tasks/main.yml"})
+def test_the_backup_of_a_clone_without_a_site_fills_the_site(tmp_path: Path) -> None:
+    """An addition to one of Muster's roles would hide it."""
+    own = ["muster.toml", "playbook.yaml", "roles/mine/tasks/main.yml"]
+    write(folder := tmp_path / "backup", "home/x", "site/roles/common/files/added")
+    write(folder / "site", *own)
+    write(tmp_path, "home/x")
+    settings = Settings(home=tmp_path / "home").model_copy(update={"site": tmp_path / "site"})
+    plan = make_plan(settings, BACKUP, MANIFEST, folder)
+    for move in plan.moves:
+        move.apply(folder)
+    assert own == [str(each) for each in contents.files_below(settings.site)]
+    assert [Path("site/roles/common")] == list(plan.skipped.values())
 
 
 def test_a_restore_overwrites_only_its_own_home_and_site(tmp_path: Path) -> None:

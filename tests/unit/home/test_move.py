@@ -169,12 +169,6 @@ def test_the_site_moves_without_its_secrets(laptop, tmp_path) -> None:
     assert {"source/muster", "source/source.json"} < set(files)
 
 
-def test_a_clones_own_files_become_a_site(laptop) -> None:
-    files = contents.installation(Settings(home=laptop.home), MACHINE)
-    assert {"site/playbook.yaml", "site/inventory/static.yaml"} < set(files)
-    assert not any(name.startswith(("site/roles/common", "site/var")) for name in files)
-
-
 @pytest.mark.parametrize(
     ("fact", "reason"),
     [

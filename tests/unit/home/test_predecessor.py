@@ -2,18 +2,14 @@
 
 import json
 import os
-import shutil
 from pathlib import Path
 
 import pytest
 import yaml
 
-from fleet.backups.contents import MANIFEST, Manifest, added_to_copy, beside_site
-from fleet.home.settings import CHECKOUT
+from fleet.backups.contents import MANIFEST, Manifest
 from standalone.base.errors import SetupFailed
-from standalone.updater.source import RECORD, with_added_files
 from tasks.home.control_node import computer, install_plan, owner_settings, predecessor
-from tests.support.updates import git, publish
 
 PORTS = {"pxe_server_moved_https_listen": ["8143"], "pxe_server_moved_http_listen": ["8180"]}
 GROUP_VARS = "inventory/group_vars/machines.yaml"
@@ -79,30 +75,6 @@ def test_after_a_rollback_the_newer_settings_win(tmp_path: Path, age: int, timeo
     owner_settings.add({}, file)
     assert not legacy.exists()
     assert moved | {"connect_timeout": timeout} == owner_settings.read(file)
-
-
-def test_a_copied_clone_saves_the_owners_inventory_and_roles(tmp_path: Path) -> None:
-    own = [GROUP_VARS, "roles/mine/tasks/main.yml"]
-    write(tmp_path, dict.fromkeys(own, ""))
-    assert own == added_to_copy(tmp_path)
-    editable = ["inventory/group_vars/control_nodes.yml", "inventory/static.yaml"]
-    (copy := tmp_path / "copy").mkdir()
-    for part in ("inventory", "roles"):
-        (copy / part).symlink_to(CHECKOUT / part)
-    assert editable == added_to_copy(copy)
-    assert ([], [Path(GROUP_VARS)]) == ([*beside_site(copy)], [*dict(beside_site(tmp_path))])
-
-
-def test_a_copied_clone_knows_the_owners_jobs_and_playbooks(tmp_path: Path) -> None:
-    publish(tmp_path / "source", "Muster", {"playbooks/cluster.yaml": ""})
-    git(tmp_path, "clone", "--quiet", "source", "clone")
-    publish(clone := tmp_path / "clone", "Mine", {"playbooks/mine.yaml": ""})
-    write(clone, {"nomad/mine.nomad": ""})
-    record = with_added_files("{}", clone)
-    shutil.rmtree(clone / ".git")
-    write(clone, {RECORD: record})
-    assert ["nomad/mine.nomad", "playbooks/mine.yaml"] == added_to_copy(clone)
-    assert record == with_added_files("{}", clone)
 
 
 def test_only_musters_own_nginx_may_hold_the_ports(tmp_path: Path) -> None:

@@ -1,8 +1,8 @@
 """The site folder: what is the user's own stays theirs, and every part of Muster finds it there."""
 
-import hashlib
 import json
 import os
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -19,6 +19,7 @@ from fleet.home.configuration.site import (
 )
 from fleet.home.settings import CHECKOUT, load_settings
 from fleet.machines.ansible.inventory_files import check_inventories
+from runtime import own_site
 from standalone.base.errors import SetupFailed
 
 
@@ -52,10 +53,10 @@ def test_init_writes_only_what_is_missing(tmp_path: Path, capsys: pytest.Capture
     assert "nothing was changed" in capsys.readouterr().out
 
 
-def test_a_clone_is_not_made_a_site_of_its_own():
-    """Its files are the product's, which the next update would touch."""
-    with pytest.raises(SetupFailed, match="needs no other site"):
-        init(CHECKOUT)
+def test_init_in_a_clone_fills_its_site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr("cli.commands.init.OWN_SITE", tmp_path)
+    init(CHECKOUT)
+    assert (tmp_path / "policy.yaml").exists()
 
 
 def test_a_site_has_playbook_policy_and_settings(site: Path):
@@ -77,12 +78,23 @@ def test_a_site_without_a_playbook_gets_the_products(site: Path):
     assert CHECKOUT / "playbook.yaml" == load_settings(site=site).playbook
 
 
-def test_a_clone_is_its_own_site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
-    """Whoever edited playbook and inventory in place goes on with them."""
+def test_a_clone_has_a_site_of_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
+    """A control node that 0.7.0 installed names the clone itself."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.delenv("MUSTER_SITE", raising=False)
-    assert CHECKOUT == find_site(None)
-    assert (CHECKOUT / "inventory",) == inventories(CHECKOUT)
+    assert CHECKOUT / "site" == find_site(None)
+    monkeypatch.setattr("fleet.home.configuration.site.OWN_SITE", tmp_path)
+    assert (tmp_path, tmp_path) == (find_site(CHECKOUT), load_settings(site=CHECKOUT).site)
+
+
+@pytest.mark.parametrize("name", ["muster.toml", "policy.yaml"])
+def test_a_file_beside_the_clones_site_is_not_ignored(name: str, tmp_path: Path, monkeypatch):
+    (site := tmp_path / "site").mkdir()
+    monkeypatch.setattr(own_site, "PRODUCT", tmp_path)
+    monkeypatch.setattr(own_site, "OWN_SITE", site)
+    (tmp_path / name).touch()
+    own_site.prepare(["--site", str(tmp_path.parent), "up"])
+    with pytest.raises(SetupFailed, match=f"does not read {name}"):
+        own_site.prepare([f"--site={site}", "up"])
 
 
 def test_a_named_site_must_exist(tmp_path: Path):
@@ -149,28 +161,24 @@ def test_the_sites_own_ansible_cfg_counts(site: Path):
 
 
 def test_every_setting_of_the_products_ansible_cfg_reaches_such_a_site():
-    """As a variable, or among the paths, which `ansible_variables` sets."""
-    paths = {"inventory", "inventory_plugins", "callback_plugins", "roles_path"}
+    """As a variable, or among the paths and plugins, which Muster names itself."""
+    paths = {"enable_plugins", "inventory", "inventory_plugins", "callback_plugins", "roles_path"}
     names = ansible_config._settings(CHECKOUT / "ansible.cfg").keys()
     assert names == ansible_config.VARIABLES.keys() | paths
 
 
-@pytest.mark.parametrize(
-    ("name", "digest"),
-    [
-        ("playbook.yaml", "3f6c0b0b10c1e365298a2c541473f9aa9b3244d9841c4a043281875ddb7704c8"),
-        (
-            "inventory/static.yaml",
-            "1f058d31e845821844d07c58803aaaf6a1d174820a61b4d44f6038fcc1a55c14",
-        ),
-        (
-            "inventory/group_vars/control_nodes.yml",
-            "b8f4e9452db9472fe400cbbee22f4fe732e0e5089d7bcd68707fb1d135ec4342",
-        ),
-    ],
-)
-def test_files_that_owners_edited_never_change(name: str, digest: str):
-    """`git pull` stops at a file that both sides changed. New defaults go elsewhere: into a role,
-    into inventory/group_vars/, or into cli/site/ for new sites.
-    """
-    assert digest == hashlib.sha256((CHECKOUT / name).read_bytes()).hexdigest()
+@pytest.mark.parametrize("has_site", [True, False])
+def test_ansible_by_hand_reads_the_clones_site(tmp_path: Path, has_site: bool):
+    shutil.copy(CHECKOUT / "ansible.cfg", tmp_path)
+    shutil.copytree(CHECKOUT / "inventory", tmp_path / "inventory")
+    if has_site:
+        (own := tmp_path / "site/inventory/host_vars").mkdir(parents=True)
+        (own / "../static.yaml").resolve().write_text("machines: {hosts: {nas: }}")
+        (own / "nas.yaml").write_text("room: attic")
+    listed = subprocess.check_output(
+        [Path(sys.executable).with_name("ansible-inventory"), "--list"],
+        cwd=tmp_path,
+        env={"HOME": str(tmp_path), "MUSTER_HOME": str(tmp_path), "LC_ALL": "C.UTF-8"},
+        stdin=subprocess.DEVNULL,
+    )
+    assert has_site == (b'"room": "attic"' in listed)

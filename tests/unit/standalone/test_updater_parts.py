@@ -22,7 +22,7 @@ from fleet.home.settings import CHECKOUT, Settings
 from runtime.update_plans import restarted_up
 from standalone.base.errors import MusterError, Unreachable
 from standalone.updater import control_node, offers, service
-from standalone.updater.files import carry_over, mirror
+from standalone.updater.files import mirror
 from standalone.updater.source import RECORD, Source, plain_url, source_of, upstream_of
 from standalone.updater.state import Offer, Plan, Workplace
 from standalone.updater.terminal import WAITING_UP
@@ -170,17 +170,6 @@ def test_recorded_variables_are_never_templates() -> None:
     Loader.add_constructor("!unsafe", lambda _, node: ("unsafe", node.value))
     text = control_node.as_extra_vars({"a": {"b": ["{{ ü", 1, None, True, "no"]}})
     assert {"a": {"b": [("unsafe", "{{ ü"), 1, None, True, "no"]}} == yaml.load(text, Loader)
-
-
-def test_the_owners_files_are_carried_into_the_new_version(tmp_path: Path) -> None:
-    first = {"playbook.yaml": "1", "cli/a.py": "1", "roles/gone": "1"}
-    owners = {"playbook.yaml": "mine", "roles/own": "mine"}
-    original, installed = tree(tmp_path / "1", first), tree(tmp_path / "opt", first | owners)
-    new = tree(tmp_path / "2", {"playbook.yaml": "1", "cli/a.py": "2"})
-    carry_over(installed, original, new)
-    assert owners | {"cli/a.py": "2"} == contents(new)
-    with pytest.raises(MusterError, match=r"edited cli/a\.py, which"):
-        carry_over(tree(installed, {"cli/a.py": "mine"}), original, new)
 
 
 def test_a_mirror_keeps_the_folder_and_what_is_excepted(tmp_path: Path) -> None:

@@ -8,8 +8,8 @@ from pydantic import BaseModel, Field, SecretStr, field_validator
 from fleet.base import values, web_addresses
 from fleet.base.host import followed_addresses
 from fleet.home.configuration.sections.field_types import CommaSeparated, absolute
-from standalone.base.product import PRODUCT as CHECKOUT
-from standalone.base.product import state_folder
+from fleet.home.configuration.site import site_of
+from standalone.base.product import OWN_SITE, state_folder
 
 
 def _mdns_label(written: str) -> str:
@@ -21,7 +21,7 @@ def _mdns_label(written: str) -> str:
 
 class ServerSettings(BaseModel, defer_build=True):
     # where things are kept
-    site: Path = CHECKOUT
+    site: Path = OWN_SITE
     home: Path = Field(default_factory=state_folder)
     cache_dir: Path = Path.home() / ".cache" / "muster"
     todo_path: Path | None = None
@@ -72,3 +72,4 @@ class ServerSettings(BaseModel, defer_build=True):
     _server_hosts = field_validator("api_host", "prefect_host")(web_addresses.host)
     _server_urls = field_validator("public_url")(web_addresses.url)
     _server_paths = field_validator("site", "home", "cache_dir", "todo_path")(absolute)
+    _own_site = field_validator("site")(site_of)

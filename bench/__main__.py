@@ -7,44 +7,15 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import UTC, datetime
 from importlib import import_module
 
-from bench import boot_scripts, large_site, latency, memory, playbook_run, scaling, throughput
+from bench import memory, playbook_run
 from bench.figures import Figure, markdown
 from bench.host import describe
 from bench.plane import control_plane, stop_in_order_on_signals
-
-# These machines do not exist, so each run should end after one quick refusal.
-_NO_RETRY = {"MUSTER_TRANSIENT_RETRIES": "0", "MUSTER_CONNECT_TIMEOUT": "2"}
 
 
 def _rest() -> list[Figure]:
     with control_plane() as plane:
         return memory.measure(plane)
-
-
-def _latency() -> list[Figure]:
-    with control_plane(**_NO_RETRY) as plane:
-        return latency.measure(plane)
-
-
-def _throughput() -> list[Figure]:
-    with control_plane(**_NO_RETRY) as plane:
-        return throughput.measure(plane)
-
-
-def _scaling() -> list[Figure]:
-    return scaling.measure(**_NO_RETRY)
-
-
-def _large_site() -> list[Figure]:
-    # The machines' addresses are invented, so nothing may check their health.
-    unchecked = {"MUSTER_API_KEYS": large_site.DIGEST, "MUSTER_HEALTH_EVERY": "0"}
-    with control_plane(**unchecked, **_NO_RETRY) as plane:
-        return large_site.measure(plane)
-
-
-def _boot() -> list[Figure]:
-    with control_plane() as plane:
-        return boot_scripts.measure(plane)
 
 
 def _playbook() -> list[Figure]:
@@ -64,18 +35,9 @@ VOICE = {
     "voice-safety": _module("voice.safety"),
 }
 BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
-    "latency": _latency,
-    "throughput": _throughput,
-    "scaling": _scaling,
-    "large-site": _large_site,
-    "health": _module("health"),
-    "backup": _module("backup"),
     "volume-backup": _module("volume_backup"),
     "compose": _module("compose"),
-    "job-cp": _module("job_cp"),
-    "boot": _boot,
     "playbook": _playbook,
-    "install": _module("package_install"),
     "operation": _module("operation"),
     "operation-one": _module("operation", with_many=False),
     "memory": _rest,
@@ -86,24 +48,13 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "intents": _module("intents"),
     "understanding": _module("understanding"),
     "planning": _module("planning"),
-    "old-cpu": _module("old_cpu"),
     "routing": _module("routing"),
     "first-token": _module("first_token"),
-    "typed-question": _module("typed_question"),
-    "failover": _module("failover"),
-    "conversations": _module("conversations"),
-    "gateway": _module("gateway"),
     "turns": _module("turns"),
-    "slow-client": _module("slow_client"),
     "page": _module("page"),
     "calls": _module("tool_calls"),
     **VOICE,
     "room": _module("voice.room"),
-    "power-on": _module("power_on"),
-    "power-cuts": _module("power_cuts"),
-    "cluster": _module("cluster"),
-    "expert-job": _module("expert_job"),
-    "pool": _module("pool"),
     "clone": _module("fresh_clone"),
     "release": _module("release"),
 }

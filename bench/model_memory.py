@@ -15,9 +15,10 @@ from pathlib import Path
 import httpx
 import yaml
 
-from bench.experts import free_port, wait_until_ok
+from bench.plane import free_port
 from bench.random_gguf import SHAPES, write
 from fleet.home.settings import load_settings
+from standalone.base.polling import attempts
 from tasks.models.gguf_header import read_header
 from tasks.models.llama_cpp import build_cache, llama_engine
 
@@ -25,6 +26,19 @@ CONTEXT = 8192
 # More than llama.cpp reads at a time.
 _QUESTION, _ANSWER = 600, 16
 _ANSWER_SECONDS = 3600.0
+
+
+def _wait_until_ok(url: str, process: subprocess.Popen[bytes], *, seconds: float = 120) -> None:
+    """Wait until a server answers 200. Raises RuntimeError if it ends or takes too long."""
+    for _ in attempts(seconds):
+        if process.poll() is not None:
+            raise RuntimeError(f"the server for {url} ended ({process.returncode})")
+        try:
+            if httpx.get(url, timeout=2, trust_env=False).is_success:
+                return
+        except httpx.TransportError:
+            pass
+    raise RuntimeError(f"{url} did not answer in {seconds:.0f} s")
 
 
 def measure(path: Path, threads: int) -> dict[str, float]:
@@ -42,7 +56,7 @@ def measure(path: Path, threads: int) -> dict[str, float]:
     environment = os.environ | build_cache.RUN_ENVIRONMENT
     with subprocess.Popen(command, stderr=subprocess.DEVNULL, env=environment) as server:
         try:
-            wait_until_ok(f"http://127.0.0.1:{port}/health", server)
+            _wait_until_ok(f"http://127.0.0.1:{port}/health", server)
             url = f"http://127.0.0.1:{port}/completion"
             times = [_processor_seconds(server.pid)]
             for read, written in ((_QUESTION, 1), (1, _ANSWER + 1)):

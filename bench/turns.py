@@ -12,8 +12,8 @@ from pathlib import Path
 import httpx
 
 from agent_app.app import freeze_heap
-from bench import experts
 from bench.figures import Figure, percentile
+from fleet.home.settings import CHECKOUT
 from tests.support.agent import Stage, agent_settings, ended_well, staged
 
 TURNS = 300
@@ -50,7 +50,12 @@ def measure() -> list[Figure]:
 @contextmanager
 def _model() -> Iterator[str]:
     """Run a scripted model in a process of its own; yields its URL."""
-    command = [sys.executable, str(experts.SCRIPT), "--say", "Hello , world ."]
+    command = [
+        sys.executable,
+        str(CHECKOUT / "tests/support/scripted_expert.py"),
+        "--say",
+        "Hello , world .",
+    ]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         try:

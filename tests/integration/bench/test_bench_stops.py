@@ -9,11 +9,9 @@ import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
-import httpx
 import pytest
 
 from bench import __main__ as bench_main
-from bench.experts import experts
 from bench.figures import Figure
 from fleet.base.processes.marked import HOME_MARK, end, marked
 from fleet.home.settings import CHECKOUT
@@ -77,10 +75,3 @@ def test_what_cannot_be_measured_costs_no_other_figure(monkeypatch: pytest.Monke
 
     monkeypatch.setattr(bench_main, "BENCHMARKS", {"bad": fail, "good": lambda: [figure]})
     assert ([figure], ["bad"]) == bench_main.measure(["bad", "good"])
-
-
-def test_the_experts_of_measurements_answer() -> None:
-    """They start and say their text, and end with the measurement."""
-    with experts("one") as (expert,):
-        assert httpx.get(f"{expert.url}/models", trust_env=False, timeout=10).is_success
-    assert expert.process.poll() is not None

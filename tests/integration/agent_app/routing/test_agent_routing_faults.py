@@ -19,7 +19,7 @@ from tests.support.agent_router import GOOD, HELLO, ask, complete, heard, pair, 
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until, wait_for
 
-# Far below every time-out, far above what a busy host takes; `./muster bench failover` measures.
+# Far below every time-out, far above what a busy host takes.
 SOON = 2.0
 FAULTS: dict[str, tuple[Script, Fault]] = {
     "says it is loading": (Script(status=503), Fault.LOADING),

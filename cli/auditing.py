@@ -13,6 +13,7 @@ from cli.control_node import handover
 from fleet.home.audit import AuditReport, Requester
 from fleet.home.settings import Settings
 from standalone.base.product import COMMAND
+from standalone.base.programs import captured
 
 _SECONDS = 120
 
@@ -47,11 +48,11 @@ def audited(
 
 def _hand_over(report: AuditReport) -> None:
     """Only the control node's command line has its settings and its user."""
-    subprocess.run(
+    captured(
         [str(COMMAND), "audit", "--record"],
         input=report.model_dump_json().encode(),
         env=handover.node_environment(),
-        capture_output=True,
         timeout=_SECONDS,
         check=True,
+        text=False,
     )

@@ -8,7 +8,6 @@
 """
 
 import os
-import subprocess
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -16,6 +15,7 @@ from enum import StrEnum
 from pathlib import Path
 
 from lab.processes import wait_until
+from standalone.base.programs import captured
 
 CGROUP_ROOT = Path("/sys/fs/cgroup")
 _SYSTEMD_RUNS = Path("/run/systemd/system")
@@ -70,7 +70,7 @@ def ensure_bus(kind: CgroupKind) -> None:
     """
     if kind is CgroupKind.SCOPE:
         # If this fails, nspawn reports the reason.
-        subprocess.run(["systemctl", "start", "dbus.socket"], capture_output=True, check=False)
+        captured(["systemctl", "start", "dbus.socket"])
 
 
 def enter_group(kind: CgroupKind, group: str, root: Path = CGROUP_ROOT) -> None:

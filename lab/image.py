@@ -16,6 +16,7 @@ from fleet.home.apt.sources import NEWER_KEYRING, Mirrors, find_mirrors
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
 from standalone.base.locks import exclusively
+from standalone.base.programs import captured
 
 KEYRINGS_DIR = Path("/usr/share/keyrings")
 RECIPE = 1
@@ -141,7 +142,7 @@ def _build(mirrors: Mirrors, base: Path, progress: Progress) -> None:
     try:
         _run_mmdebstrap(unfinished, source_lines(mirrors, find_keyring()), progress)
         _finish(unfinished)
-        subprocess.run(["sync", "--file-system", unfinished], check=True, capture_output=True)
+        captured(["sync", "--file-system", unfinished], check=True)
         os.rename(unfinished, base)
     finally:
         _remove_unfinished(base.parent)
@@ -200,4 +201,4 @@ def _remove_unfinished(images: Path) -> None:
 
 def _architecture() -> str:
     command = ["dpkg", "--print-architecture"]
-    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
+    return captured(command, check=True).stdout.strip()

@@ -150,7 +150,7 @@ def _prepare(spec: LaunchSpec) -> None:
         _inside(spec, "systemctl", "enable", *spec.enable)
     if first:
         # Otherwise a power cut of this host could leave the machine with empty files for ever.
-        subprocess.run(["sync", "--file-system", spec.folder], check=True, capture_output=True)
+        captured(["sync", "--file-system", spec.folder], check=True)
         spec.prepared.touch()
 
 

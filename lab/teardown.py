@@ -6,7 +6,6 @@ time, and everything in its network namespaces, which nothing else uses.
 
 import os
 import shutil
-import subprocess
 from pathlib import Path
 
 import psutil
@@ -20,6 +19,7 @@ from lab.pc_store import list_pcs
 from lab.processes import kill_and_wait
 from lab.proxy_process import find_proxy, stop_proxy
 from lab.store import lab_folder, lab_lock, list_records, machine_lock
+from standalone.base.programs import captured
 
 
 def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:
@@ -38,7 +38,7 @@ def cleanup_leftovers(settings: Settings) -> tuple[str, ...]:
         *_end_namespaces(settings),
     ]
     for mount in mounts_below(lab_folder(settings)):
-        subprocess.run(["umount", "--lazy", str(mount)], check=True, capture_output=True)
+        captured(["umount", "--lazy", str(mount)], check=True)
         found.append(f"mount {mount}")
     return tuple(found)
 

@@ -17,6 +17,7 @@ from fleet.rooms import sound_cards
 from fleet.rooms.records import DEFAULT_CARD
 from standalone.base.errors import ConfigurationFailed, MusterError
 from standalone.base.polling import attempts
+from standalone.base.programs import captured
 from standalone.base.remote_text import sanitize
 
 _SECONDS = 30
@@ -93,9 +94,7 @@ class RoomDevices:
         command = command_on(self.settings, self.machine, bounded)
         seconds = _SECONDS + self.settings.connect_timeout + 5
         try:
-            done = subprocess.run(
-                command, input=given, capture_output=True, timeout=seconds, check=False
-            )
+            done = captured(command, input=given, timeout=seconds, text=False)
         except subprocess.TimeoutExpired:
             done = subprocess.CompletedProcess(command, SSH_FAILED, b"", b"Connection timed out")
         if done.returncode == SSH_FAILED and self.machine:

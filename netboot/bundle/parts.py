@@ -3,7 +3,6 @@
 import os
 import platform
 import re
-import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from importlib import metadata
@@ -25,6 +24,7 @@ from netboot.doctor.observe import observe, observe_host
 from netboot.doctor.rules import diagnose, diagnose_host
 from standalone.base.errors import SetupFailed
 from standalone.base.product import COMMAND, IS_INSTALLED, version
+from standalone.base.programs import captured
 
 Lines = Iterator[str]
 
@@ -116,7 +116,7 @@ def errors(settings: Settings, process: str, *, with_messages: bool) -> Lines:
     else:
         command = ["journalctl", "-q", "-o", "cat", "-n", "2000", "-u", f"muster-{process}"]
         with privileges.as_root():
-            content = subprocess.run(command, capture_output=True, timeout=10, check=False).stdout
+            content = captured(command, timeout=10, text=False).stdout
         if not content:
             raise SetupFailed("The journal is empty, or needs root: sudo muster doctor --bundle")
     pattern = f"{_PROBLEM}|{_FRAME}" if with_messages else _FRAME

@@ -13,6 +13,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from standalone.base.product import COMMAND, INSTALLER, PRODUCT
+from standalone.base.programs import captured
 from standalone.first_boot import clock
 from standalone.first_boot.progress import Progress, Step, Stuck
 from standalone.first_boot.terminal import Terminal
@@ -70,9 +71,7 @@ def _set_clock(progress: Progress) -> None:
     is_asking = progress.run("systemctl", "restart", "systemd-timesyncd.service")
     if is_asking and _happens(_SYNCHRONISED.exists, _NTP_SECONDS):
         return
-    listed = subprocess.run(
-        [*_APT, "update", "--print-uris"], capture_output=True, text=True, check=False
-    )
+    listed = captured([*_APT, "update", "--print-uris"])
     clock.follow(
         clock.archives(listed.stdout), lambda now: time.clock_settime(time.CLOCK_REALTIME, now)
     )
@@ -88,7 +87,7 @@ def _install_debian_packages(progress: Progress) -> None:
             is_waiting=True,
         )
     states = ["dpkg-query", "--show", "--showformat=${db:Status-Abbrev}${binary:Package}\n"]
-    listed = subprocess.run(states, capture_output=True, text=True, check=False).stdout
+    listed = captured(states).stdout
     install = (*_APT, "install", "--no-install-recommends", "--fix-broken")
     half = half_installed(listed)
     if half or not is_clean:

@@ -4,7 +4,6 @@ import json
 import os
 import re
 import signal
-import subprocess
 import time
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -15,7 +14,7 @@ from typing import Any
 from standalone.base.errors import DeadlineExceeded, SetupFailed
 from standalone.base.failure_output import cause_in
 from standalone.base.polling import attempts
-from standalone.base.programs import run_checked
+from standalone.base.programs import in_session, run_checked
 from standalone.updater.state import OWN_COMMAND, Offer, Plan, Workplace
 
 _COMMAND_SECONDS = 3600.0
@@ -81,27 +80,20 @@ class Installation(ABC):
         variables = {**os.environ, **self.plan.environment, **own, **(environment or {})}
         with self.place.log.open("ab") as log:
             start = log.tell()
-            process = subprocess.Popen(
+            with in_session(
                 command,
-                stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
                 cwd=self.plan.up_folder if os.path.isdir(self.plan.up_folder) else "/",
                 env=variables,
-                start_new_session=True,
                 # It inherits the lock, so that no other updater starts if it outlives this one.
                 close_fds=self.place.is_node,
                 **options,
-            )
-        try:
-            for _ in polling(f"{Path(command[0]).name} to end", seconds):
-                if process.poll() is not None:
-                    break
-                watch()
-        except BaseException:
-            os.killpg(process.pid, signal.SIGKILL)
-            process.wait()
-            raise
+            ) as process:
+                for _ in polling(f"{Path(command[0]).name} to end", seconds):
+                    if process.poll() is not None:
+                        break
+                    watch()
         if process.returncode:
             output = self.place.log.read_bytes()[start:].decode(errors="replace")
             cause = cause_in(re.split(r"(?m)^(?:✗ |fatal: )", output)[-1], 800)

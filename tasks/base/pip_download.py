@@ -1,7 +1,6 @@
 """Download pinned Python packages with pip, and with this host's own configuration of pip."""
 
 import os
-import subprocess
 import sys
 import threading
 from collections.abc import Iterator
@@ -13,6 +12,7 @@ from pydantic import Field
 from fleet.base.checksums import Sha256, sha256_of
 from fleet.base.frozen import Frozen
 from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 from standalone.base.redaction import Redactor
 from tasks.base.cache import Progress
 from tasks.base.commands import output_of
@@ -90,7 +90,7 @@ def is_managed(settings: str | None = None) -> bool:
     """
     if settings is None:
         command = [sys.executable, "-m", "pip", "config", "list", "--disable-pip-version-check"]
-        done = subprocess.run(command, capture_output=True, text=True, check=False, timeout=_CONFIG)
+        done = captured(command, timeout=_CONFIG)
         if done.returncode != 0:
             return True
         settings = done.stdout

@@ -1,7 +1,6 @@
 """Muster's source as anybody may get it: without the owner's files, paths and addresses."""
 
 import io
-import subprocess
 import tarfile
 from collections.abc import Iterator
 from dataclasses import replace
@@ -12,6 +11,7 @@ import yaml
 
 from standalone.base.errors import InvalidRequest, SetupFailed
 from standalone.base.product import PRODUCT
+from standalone.base.programs import captured
 from standalone.updater.source import RECORD, Source, plain_url, source_of, upstream_of
 
 _ROLE_VARIABLES = "roles/provisioning_api/vars/main.yml"
@@ -82,7 +82,7 @@ def _of_package(product: Path) -> Iterator[File]:
 
 def _of_commit(clone: Path, commit: str) -> Iterator[File]:
     git = ["git", "-c", f"safe.directory={clone}", "-C", str(clone), "archive", commit]
-    done = subprocess.run(git, capture_output=True, check=False)
+    done = captured(git, text=False)
     if done.returncode:
         raise SetupFailed(f"git cannot pack {commit}: {done.stderr.decode(errors='replace')}")
     with tarfile.open(fileobj=io.BytesIO(done.stdout)) as archive:

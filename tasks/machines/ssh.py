@@ -18,6 +18,7 @@ from fleet.machines.records import Machine
 from fleet.machines.ssh_options import known_hosts_path, write_known_hosts
 from standalone.base.atomic_files import sync_paths
 from standalone.base.errors import InvalidRequest, SetupFailed, VerificationFailed
+from standalone.base.programs import captured
 
 FACTS_PATH = "/etc/ansible/facts.d/muster.fact"
 # Constants only, so that the remote shell has nothing to interpret.
@@ -183,13 +184,7 @@ def _play_again(machine: Machine) -> str:
 
 def _keygen(*arguments: str) -> str:
     try:
-        done = subprocess.run(
-            ["ssh-keygen", *arguments],
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            check=True,
-        )
+        done = captured(["ssh-keygen", *arguments], check=True)
     except FileNotFoundError:
         raise SetupFailed(
             "ssh-keygen is missing.", remedy="Install it: apt install openssh-client"

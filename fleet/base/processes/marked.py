@@ -51,16 +51,6 @@ def with_words(*words: str) -> list[psutil.Process]:
     ]
 
 
-def groups_of_session(session: int) -> set[int]:
-    """The process groups in the session that the process `session` has started."""
-    groups = set[int]()
-    for pid in psutil.pids():
-        with suppress(OSError):  # it has ended meanwhile
-            if os.getsid(pid) == session:
-                groups.add(os.getpgid(pid))
-    return groups
-
-
 def end(processes: list[psutil.Process], *, grace: float, at_once: bool = False) -> int:
     """Terminate processes, and kill those that are still alive after `grace` seconds. `at_once`
     kills them immediately, so that they cannot report their own termination.

@@ -1,7 +1,6 @@
 """A signed apt repository that replaces HashiCorp's where the laboratory cannot reach it."""
 
 import shutil
-import subprocess
 import tempfile
 from collections.abc import Iterable
 from datetime import UTC, datetime
@@ -15,6 +14,7 @@ from lab.store import fallback_folder
 from runtime.lab_access import VERSIONS
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 from tasks.machines.assets.archive_key import ArchiveKey
 from tasks.machines.assets.debian_packages import Package, package_of
 from tasks.machines.assets.frozen_mirror import write_indices
@@ -72,6 +72,6 @@ def _package(root: Path, binary: Binary) -> Package:
     (tree / "usr/bin" / binary.name).chmod(0o755)
     path = f"pool/{tree.name}-1_amd64.deb"
     command = ["dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, root / path]
-    subprocess.run(command, check=True, capture_output=True, timeout=300)
+    captured(command, check=True, timeout=300)
     size, digest = (root / path).stat().st_size, sha256_of(root / path)
     return package_of(f"{control}Filename: {path}\nSize: {size}\nSHA256: {digest}\n")

@@ -23,6 +23,7 @@ from fleet.base.messages import localized, translate
 from fleet.cluster.volumes import Volume, overlap
 from standalone.base.errors import BackupFailed, InvalidRequest
 from standalone.base.failure_output import cause_in
+from standalone.base.programs import captured
 from standalone.base.remote_text import sanitize
 from tasks.backups.volumes.folder import RemoteFolder
 from tasks.backups.volumes.repository import PartlyRestored, VolumeRepository
@@ -173,7 +174,7 @@ def _then_joined(
 def _join(folder: RemoteFolder, path: str) -> None:
     command, seconds = folder.command("join", place_of(path), path), folder.settings.run_timeout
     try:
-        subprocess.run(command, input=b"", capture_output=True, timeout=seconds, check=True)
+        captured(command, input=b"", timeout=seconds, check=True, text=False)
     except (subprocess.CalledProcessError, subprocess.TimeoutExpired) as error:
         cause = cause_in((error.stderr or b"it did not answer").decode(errors="replace"))
         raise BackupFailed(

@@ -1,7 +1,6 @@
 """Find a dead PC's data disk, with its backups, among this computer's disks. Needs root."""
 
 import json
-import subprocess
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -12,7 +11,7 @@ from tempfile import mkdtemp
 from fleet.backups.repository import Repository
 from fleet.machines import data_disk
 from standalone.base.product import PRODUCT
-from standalone.base.programs import output_or_nothing, run_checked
+from standalone.base.programs import captured, output_or_nothing, run_checked
 
 _SCRIPT = PRODUCT / "roles/common/files/muster_data_disk.py"
 # `norecovery` leaves even the journal alone: the disk may be anybody's.
@@ -64,10 +63,10 @@ def _mounted(filesystem: Filesystem) -> Iterator[Path]:
     folder = Path(mkdtemp(prefix="muster-disk-")).resolve()
     mount = ["mount", "-o", _READ_ONLY, filesystem.device, str(folder)]
     try:
-        subprocess.run(mount, capture_output=True, check=False)
+        captured(mount)
         yield folder
     finally:
-        subprocess.run(["umount", "--lazy", str(folder)], capture_output=True, check=False)
+        captured(["umount", "--lazy", str(folder)])
         folder.rmdir()
 
 

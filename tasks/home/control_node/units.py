@@ -1,6 +1,5 @@
 """Stop and start a control node's services. Needs root as the saved user id."""
 
-import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -16,7 +15,7 @@ from fleet.machines.operations.units import FAILED_UNIT, last_log_lines
 from standalone.base import locks
 from standalone.base.errors import DeadlineExceeded, SetupFailed
 from standalone.base.failure_output import cause_in
-from standalone.base.programs import output_or_nothing
+from standalone.base.programs import captured, output_or_nothing
 
 _TARGET = "muster.target"
 _LOCK_SECONDS = 2.0
@@ -64,9 +63,7 @@ def start(settings: Settings) -> None:
 def systemctl(*arguments: str, check: bool = True) -> str:
     """Run systemctl as root, and return its output. Raises SetupFailed."""
     with as_root():
-        done = subprocess.run(
-            ["systemctl", *arguments], capture_output=True, text=True, check=False
-        )
+        done = captured(["systemctl", *arguments])
     if check and done.returncode:
         logged = map(_logged, FAILED_UNIT.findall(done.stderr))
         raise SetupFailed(

@@ -7,7 +7,6 @@ gpg-agent.
 
 import os
 import shutil
-import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -19,6 +18,7 @@ from fleet.home.settings import Settings
 from fleet.home.state.reading import intact
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 from tasks.base.commands import environment
 
 BORN = datetime(2010, 1, 1, tzinfo=UTC)
@@ -100,12 +100,7 @@ def _home() -> Iterator[Path]:
     try:
         yield home
     finally:
-        subprocess.run(
-            ["gpgconf", "--homedir", str(home), "--kill", "all"],
-            capture_output=True,
-            timeout=_TIMEOUT,
-            check=False,
-        )
+        captured(["gpgconf", "--homedir", str(home), "--kill", "all"], timeout=_TIMEOUT)
         shutil.rmtree(home, ignore_errors=True)
 
 
@@ -128,13 +123,12 @@ def _gpg(home: Path, arguments: Sequence[str], *, at: datetime = BORN, stdin: by
         *arguments,
     ]
     try:
-        result = subprocess.run(
+        result = captured(
             command,
             input=stdin,
-            capture_output=True,
             timeout=_TIMEOUT,
-            check=False,
             env=environment() | {"LC_ALL": "C.UTF-8"},
+            text=False,
         )
     except FileNotFoundError as error:
         raise SetupFailed(

@@ -10,6 +10,7 @@ from fleet.base.frozen import Frozen
 from fleet.home.apt.sources import fields_of, stanzas
 from fleet.machines.installation.cpio import Entry, read_cpio
 from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 
 INSTALLER = "debian-installer-13-netboot-amd64"
 IPXE = "ipxe"
@@ -73,7 +74,7 @@ def unpack(deb: Path, folder: Path, patterns: list[str]) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     reader = subprocess.Popen(["dpkg-deb", "--fsys-tarfile", str(deb)], stdout=subprocess.PIPE)
     try:
-        result = subprocess.run(
+        result = captured(
             [
                 "tar",
                 "--extract",
@@ -85,10 +86,7 @@ def unpack(deb: Path, folder: Path, patterns: list[str]) -> None:
                 *patterns,
             ],
             stdin=reader.stdout,
-            capture_output=True,
-            text=True,
             timeout=_TIMEOUT,
-            check=False,
         )
     finally:
         if reader.stdout is not None:

@@ -136,7 +136,7 @@ def test_the_message_bus_is_started_where_a_scope_is_asked_for(
 ) -> None:
     """Debian starts none that has only just come with nspawn's package."""
     asked: list[list[str]] = []
-    monkeypatch.setattr(cgroups.subprocess, "run", lambda command, **_: asked.append(command))
+    monkeypatch.setattr(cgroups, "captured", lambda command, **_: asked.append(command))
     cgroups.ensure_bus(kind)
     assert ([["systemctl", "start", "dbus.socket"]] if starts else []) == asked
 

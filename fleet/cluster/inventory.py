@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from filelock import FileLock
 
 from fleet.base.frozen import Frozen
 from fleet.cluster import volumes
@@ -18,6 +17,7 @@ from fleet.machines.cluster_label import LABEL
 from fleet.machines.installation.assets import ARCHIVE_KEY, live_dir
 from fleet.machines.records import FORMER_ADDRESSES, Machine
 from fleet.machines.ssh_options import ssh_options
+from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 
 FILE_NAME = "machines.yaml"
@@ -100,12 +100,14 @@ def refresh(settings: Settings, read: Callable[[], Iterable[Machine]]) -> Invent
     """Rewrite the inventory file atomically under a lock, unless nothing has changed.
 
     `read` returns the machines and is called under the lock; otherwise a slow run could drop a
-    machine that another run had just added. Raises filelock.Timeout if another process holds the
+    machine that another run had just added. Raises DeadlineExceeded if another process holds the
     lock for 30 seconds.
     """
     path = settings.inventory_dir / FILE_NAME
     path.parent.mkdir(parents=True, exist_ok=True)
-    with FileLock(f"{settings.locks_dir / 'inventory.lock'}", timeout=_LOCK_SECONDS):
+    with locks.exclusively(
+        settings.locks_dir / "inventory.lock", what="The inventory", timeout=_LOCK_SECONDS
+    ):
         listed = list(read())
         own, keys = control_node.addresses(), owner_keys.read(settings)
         text = render(listed, settings, own, volumes.read(settings), keys)

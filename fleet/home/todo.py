@@ -15,11 +15,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
 
-from filelock import FileLock
-
 from fleet.base.error_details import split_details, with_details
 from fleet.home import flow_names
 from fleet.home.state.reading import warn_if_empty
+from standalone.base import locks
 from standalone.base.redaction import Redactor
 
 HEADER = """\
@@ -138,7 +137,7 @@ def update(
     clean = [replace(e, reason=redact(e.reason), excerpt=redact(e.excerpt)) for e in opens]
     path = path.resolve()  # replace the target of a symbolic link, not the link
     path.parent.mkdir(parents=True, exist_ok=True)
-    with FileLock(f"{path}.lock", timeout=_LOCK_SECONDS):
+    with locks.exclusively(Path(f"{path}.lock"), what="TODO.md", timeout=_LOCK_SECONDS):
         warn_if_empty(path)
         # People edit this file too, so keep bytes that are not UTF-8 as they are.
         before = path.read_text(encoding="utf-8", errors=_AS_IT_IS) if path.exists() else ""

@@ -3,11 +3,10 @@
 from collections.abc import Callable
 from pathlib import Path
 
-from filelock import FileLock
-
 from fleet.home import backup_wanted
 from fleet.home.settings import Settings
 from fleet.home.state.reading import intact, warn_if_empty
+from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 
 _LOCK_SECONDS = 30
@@ -21,7 +20,9 @@ def read(settings: Settings) -> list[str]:
 
 def update(settings: Settings, change: Callable[[list[str]], list[str]]) -> bool:
     """Replace the keys with what `change` makes of them. Returns whether they differ."""
-    with FileLock(settings.locks_dir / "owner-keys.lock", timeout=_LOCK_SECONDS):
+    with locks.exclusively(
+        settings.locks_dir / "owner-keys.lock", what="The list of SSH keys", timeout=_LOCK_SECONDS
+    ):
         before = read(settings)
         if (after := change(before)) != before or not after:
             _write(_path(settings), after)

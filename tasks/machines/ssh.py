@@ -6,8 +6,6 @@ import subprocess
 from collections.abc import Iterable
 from pathlib import Path
 
-from filelock import FileLock
-
 from clients.ssh.client import error_output, query
 from fleet.base.frozen import Frozen
 from fleet.base.loose_names import require_file
@@ -16,6 +14,7 @@ from fleet.home.state.reading import refuse_if_needed, warn_of_loss
 from fleet.home.state.survey import is_empty
 from fleet.machines.records import Machine
 from fleet.machines.ssh_options import known_hosts_path, write_known_hosts
+from standalone.base import locks
 from standalone.base.atomic_files import sync_paths
 from standalone.base.errors import InvalidRequest, SetupFailed, VerificationFailed
 from standalone.base.programs import captured
@@ -63,7 +62,7 @@ def ensure_key(path: Path) -> Path:
     """
     require_file(path)
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with FileLock(f"{path}.lock", timeout=_SPARE_SECONDS):
+    with locks.exclusively(Path(f"{path}.lock"), what="Muster's SSH key", timeout=_SPARE_SECONDS):
         public = path.with_name(f"{path.name}.pub")
         if is_empty(path):
             warn_of_loss(path)

@@ -69,5 +69,5 @@ def _add_to_do(settings: Settings, record: Move, reason: str) -> None:
         run_url=settings.flow_run_url(record.run),
         excerpt="",
     )
-    with suppress(OSError):  # the cause may be a full disk
+    with suppress(OSError, MusterError):  # the cause may be a full disk
         todo.update(settings.todo_file, [entry])

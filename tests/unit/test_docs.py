@@ -39,7 +39,7 @@ def test_pages_have_unique_names() -> None:
 
 
 def test_code_and_messages_name_pages_that_exist() -> None:
-    # Owners edit static.yaml, so it never changes.
+    # static.yaml is still as in 0.7.0, whose updater refuses a change to a file that was edited.
     search = ["git", "grep", "-IhoE", r"\bdocs/[a-z/-]+\.md(#[a-z0-9-]+)?", "--", ":!tests"]
     search += [":!fleet/applications/compose/known_images.yaml"]  # it cites other projects' manuals
     search += [":!inventory/static.yaml", ":!*.md"]

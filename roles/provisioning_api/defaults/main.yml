@@ -28,7 +28,7 @@ provisioning_api_moved_settings: {}
 
 # The checkout on the machine that runs Ansible, and where it goes. What is copied are its parts,
 # never its state.
-provisioning_api_source: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | default(playbook_dir, true) }}"
+provisioning_api_source: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') or role_path | dirname | dirname }}"
 provisioning_api_checkout: /opt/muster
 # Set by `muster control-node install`: the program on the control node that runs this playbook.
 provisioning_api_installer: ""

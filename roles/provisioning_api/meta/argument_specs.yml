@@ -71,7 +71,7 @@ argument_specs:
       provisioning_api_source:
         description: The checkout to copy, on the machine that runs Ansible.
         type: path
-        default: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') | default(playbook_dir, true) }}"
+        default: "{{ lookup('ansible.builtin.env', 'MUSTER_PRODUCT') or role_path | dirname | dirname }}"
       provisioning_api_checkout:
         description: Where the checkout goes.
         type: path

@@ -106,7 +106,8 @@ def status(node: Node) -> dict[str, Any]:
 
 def possessions(node: Node) -> list[object]:
     """Machines, keys, a conversation, the CA, and the owner's inventory."""
-    files = ("var/lib/muster/ca/ca.key", f"opt/muster/{_OWNERS_FILE}", "etc/muster/prefect-auth")
+    site = "opt/muster/site" if (node.root / "opt/muster/site").exists() else "opt/muster"
+    files = ("var/lib/muster/ca/ca.key", f"{site}/{_OWNERS_FILE}", "etc/muster/prefect-auth")
     paths = ("/api/keys", "/api/conversations/kept/messages")
     asked = [node.agent("GET", path, node.chat_key()) for path in paths]
     assert [200, 200] == [each.status for each in asked]

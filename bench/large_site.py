@@ -17,13 +17,13 @@ from bench.callers import call_home, enrol
 from bench.figures import Figure
 from bench.plane import Plane, wait_for
 from clients.prefect.client import Prefect
+from fleet.cluster import inventory
 from fleet.home.settings import CHECKOUT
 from fleet.machines.hardware import Hardware
 from fleet.machines.registry import machines
 from fleet.machines.registry.tables import MachineRow, ProvisioningRow
 from fleet.machines.states import ACTIVE_PROVISIONING_STATES, MachineState, ProvisioningState
 from netboot.dispatch.reconciler import Reconciler
-from tasks import inventory
 
 KEY = secrets.token_urlsafe()
 DIGEST = hashlib.sha256(KEY.encode()).hexdigest()

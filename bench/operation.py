@@ -17,6 +17,7 @@ from pathlib import Path
 
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in
+from fleet.cluster import inventory
 from fleet.home.settings import CHECKOUT
 from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import open_registry
@@ -25,7 +26,6 @@ from lab import machine as laboratory
 from lab.addresses import ssh_proxy_entry
 from lab.provision import InjectedFile
 from lab.teardown import cleanup_leftovers
-from tasks import inventory
 from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 
 NAMES = [f"pc-{number}" for number in range(1, 21)]

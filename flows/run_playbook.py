@@ -9,6 +9,7 @@ from prefect.logging import get_run_logger
 from prefect.runtime import flow_run
 from pydantic import Field
 
+from fleet.cluster import inventory
 from fleet.home.settings import CHECKOUT, Settings
 from fleet.machines.ansible.inventory_groups import with_inventory_groups
 from fleet.machines.groups import without_groups
@@ -19,7 +20,6 @@ from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from standalone.base.errors import InvalidRequest, UnknownMachine
 from standalone.base.product import playbook_path
-from tasks import inventory
 from tasks.base.retry import TRANSIENT, Log, retry_transient
 from tasks.machines import ssh
 from tasks.machines.ansible import playbook_runs

@@ -24,7 +24,7 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.recovery import survivors
 from clients.cluster.voters import is_heard
 from clients.errors import Refused, ServiceUnreachable
-from fleet.cluster import credentials, servers
+from fleet.cluster import credentials, inventory, servers
 from fleet.cluster.jobs import templates
 from fleet.cluster.jobs.deployments import Deployment, JobReport, JobState, Plan
 from fleet.cluster.status import ClusterStatus
@@ -37,7 +37,6 @@ from lab.addresses import lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from standalone.base.redaction import Redactor
-from tasks import inventory
 from tasks.base.retry import retry_transient
 from tasks.cluster.deployment import follow
 from tasks.machines.ansible import playbook_runs

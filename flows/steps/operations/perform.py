@@ -26,6 +26,7 @@ from catalogue.state import State, StateActor
 from clients.cluster.connection import answering
 from clients.cluster.workload import Snapshot
 from fleet.applications import basis
+from fleet.cluster import inventory
 from fleet.cluster.jobs import names as job_names
 from fleet.machines.operations.results import MachineResult
 from fleet.machines.records import Machine
@@ -39,7 +40,6 @@ from flows.steps.operations.actors import MachineActor
 from flows.steps.target import Target
 from standalone.base.errors import StillStarting
 from standalone.base.remote_text import sanitize, show_command
-from tasks import inventory
 
 
 def perform(operation: Operation, given: Mapping[str, Any]) -> str:

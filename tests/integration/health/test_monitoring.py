@@ -13,6 +13,7 @@ from sqlalchemy import func, select
 
 from clients.muster_api import MusterApi
 from fleet.backups import status
+from fleet.cluster import inventory
 from fleet.health.conditions import Mute
 from fleet.health.stored import alerts, mutes
 from fleet.health.stored.checks import record_checks
@@ -29,7 +30,6 @@ from monitor.collector import Collector
 from monitor.notifier import Notifier
 from monitor.probe import Probe
 from standalone.base.errors import InvalidRequest
-from tasks import inventory
 from tests.conftest import free_port
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.command_line import run_muster

@@ -13,19 +13,22 @@ from pathlib import Path
 import pytest
 import yaml
 from prefect.serializers import JSONSerializer
-from pydantic import BaseModel
 from sqlalchemy import MetaData, create_engine, select
 
 from agent_app.approvals.queue import ApprovalQueue
 from agent_app.conversation.thread_store import ThreadStore
 from agent_app.events import Hub
+from agent_app.lists.store import Lists
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
+from agent_app.reminders.book import Reminders
 from agent_app.runs.task_log import TaskLog
 from agent_app.storage.store import Store
+from clients.prefect.environment import results_dir
 from fleet.backups import status
+from fleet.cluster import inventory
 from fleet.home import todo
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import Settings, load_settings
@@ -35,8 +38,7 @@ from fleet.machines.registry.database import Registry
 from fleet.machines.registry.tables import TokenRow
 from fleet.machines.states import MachineState, ProvisioningState
 from standalone.base.redaction import Redactor
-from tasks import inventory
-from tasks.machines import ssh
+from tasks.machines import provisioning, ssh
 from tests.integration.machines.test_registry_upgrade import migrate
 from tests.support.agent_memory import conversations_in
 from tests.support.stored_homes import NAMED_KEY, RELEASES, unpack_home
@@ -69,6 +71,9 @@ CONTENTS = {
     "cce39396": Contents(("lab-1",), "10.213.0.98", 14, 3, 0, ("the router is under the stairs",)),
     "56902f22": Contents(
         ("lab-1",), "10.213.0.98", 16, 3, 1, ("the spare cable is under the stairs",)
+    ),
+    "d33fccc1": Contents(
+        ("lab-1",), "10.213.0.98", 16, 3, 1, ("the spare router is under the stairs",)
     ),
 }
 every_release = pytest.mark.parametrize("release", RELEASES)
@@ -169,15 +174,16 @@ def test_the_inventory_and_the_pinned_host_keys_stay(
 
 
 @every_release
-def test_prefects_stored_results_are_read(release: str, old: Settings) -> None:
-    """They name their classes by module path, and a retried run loads them."""
-    stored = [path.read_text() for path in (old.home / "prefect" / "storage").iterdir()]
-    results = [json.loads(text).get("result", text) for text in stored if "__class__" in text]
-    assert CONTENTS[release].results == len(results)
-    for result in results:
-        loaded = JSONSerializer().loads(result.encode())
-        assert isinstance(loaded, BaseModel)
-        assert json.loads(result)["data"].items() <= loaded.model_dump(mode="json").items()
+def test_stored_results_of_moved_classes_stop_no_retry(release: str, old: Settings) -> None:
+    """A step's result expires, so the step runs again. A playbook's is read, and counts as done."""
+    stored = [path for path in results_dir(old).iterdir() if "__class__" in path.read_text()]
+    assert CONTENTS[release].results == len(stored)
+    for path in stored:
+        if "storage_key" in path.read_text():
+            provisioning._expire_unless_loadable(path)
+            assert not path.exists()
+        else:
+            assert "successful" == JSONSerializer().loads(path.read_bytes())["data"]["end"]
 
 
 @every_release
@@ -292,6 +298,7 @@ def test_health_readings_and_their_history_are_read(registry: Registry) -> None:
         ("2e81fa88", "c2ae7b16ce88"),
         ("cce39396", "a1d780face4c"),
         ("56902f22", "ee1934dfff3f"),
+        ("d33fccc1", "5f58f655be92"),
     ],
 )
 def test_a_named_key_signs_in_with_its_role_and_can_be_revoked(old: Settings, key_id: str) -> None:
@@ -313,7 +320,7 @@ def test_remembered_variables_and_limits_are_read(old: Settings, registry: Regis
     )
 
 
-@pytest.mark.parametrize("release", ["2e81fa88", "cce39396", "56902f22"])
+@pytest.mark.parametrize("release", ["2e81fa88", "cce39396", "56902f22", "d33fccc1"])
 def test_a_setting_from_the_page_applies(old: Settings, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("MUSTER_HOME", str(old.home))
     assert 55 == load_settings().machine_watts
@@ -341,3 +348,16 @@ def test_a_task_and_its_conversations_thread_are_read(old: Settings) -> None:
 @pytest.mark.parametrize("release", ["56902f22"])
 def test_a_key_stays_limited_to_the_house(old: Settings) -> None:
     assert not Keyring(old).authenticate(NAMED_KEY).outside
+
+
+@pytest.mark.parametrize("release", ["d33fccc1"])
+def test_reminders_and_lists_are_read(old: Settings) -> None:
+    with closing(Store(old.agent_dir / "agent.db")) as store:
+        hub = Hub(Redactor())
+        reminders = asyncio.run(Reminders(store, hub, lambda: datetime.now(UTC)).listing(None))
+        [shopping] = asyncio.run(Lists(store, hub).all()).values()
+    assert [
+        ("put the bins out", "0 19 * * 2"),
+        ("renew the passport", datetime(2027, 12, 1, 9, tzinfo=UTC)),
+    ] == [(each.text, each.schedule) for each in reminders]
+    assert ["oat milk", "candles"] == [each.text for each in shopping]

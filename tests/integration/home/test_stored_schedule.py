@@ -1,6 +1,7 @@
 """A release's Prefect database keeps its schedule and runs when today's flows are deployed."""
 
 import os
+import pkgutil
 from contextlib import closing
 from pathlib import Path
 
@@ -30,6 +31,9 @@ from tests.support.stored_homes import unpack_home
         pytest.param(
             "56902f22", 3, ("lab-1",), "7059ad98-e1b9-418b-8ec2-2d60a76a2154", id="56902f22"
         ),
+        pytest.param(
+            "d33fccc1", 3, ("lab-1",), "caad881e-8038-4631-bd20-f137c707f235", id="d33fccc1"
+        ),
     ],
 )
 def test_the_schedule_and_the_runs_survive_an_update(
@@ -43,6 +47,10 @@ def test_the_schedule_and_the_runs_survive_an_update(
     try:
         server.start()
         server.deploy()
+        # A schedule starts the module that its deployment names, and modules move.
+        for each in server.api("POST", "/deployments/filter", {}):
+            if each["entrypoint"]:
+                assert each["name"] == pkgutil.resolve_name(each["entrypoint"]).name
         with closing(Prefect(settings)) as prefect:
             [weekly] = prefect.schedules()
             assert ("update-machines", f"0 {hour} * * 0") == (weekly.deployment, weekly.cron)

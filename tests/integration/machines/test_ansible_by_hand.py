@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 
 from fleet.base.names import RESERVED_NAMES
+from fleet.cluster.inventory import render
 from fleet.home.settings import CHECKOUT, Settings
 from fleet.machines.registry import machines
 from runtime.opening import registry
-from tasks.inventory import render
 from tests.support.sample_fleet import add_machine
 from tests.unit.machines.test_inventory_view import machine
 

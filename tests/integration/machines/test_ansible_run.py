@@ -21,6 +21,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 
 from cli.commands.init import make_site
 from fleet.base.processes import marked
+from fleet.cluster import inventory
 from fleet.home.settings import CHECKOUT, Settings
 from fleet.machines.records import Machine
 from lab import machine as laboratory
@@ -36,7 +37,6 @@ from standalone.base.errors import (
     Unreachable,
     VerificationFailed,
 )
-from tasks import inventory
 from tasks.machines import ssh
 from tasks.machines.ansible.events import Event
 from tasks.machines.ansible.playbook_runs import PlaybookRun, environment, private_parent, run

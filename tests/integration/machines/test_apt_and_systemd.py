@@ -11,6 +11,7 @@ import pytest
 from catalogue.entries import operations
 from catalogue.parameters import values_in
 from catalogue.requests import examine
+from fleet.cluster import inventory
 from flows.run_playbook import run_with_retries
 from flows.runtime.records import Records
 from flows.runtime.runs import Run
@@ -22,7 +23,6 @@ from standalone.base.errors import (
     InvalidRequest,
     MirrorUnreachable,
 )
-from tasks import inventory
 from tasks.machines import systemd
 from tasks.machines.ansible.playbook_runs import PlaybookRun
 from tests.support.laboratory import inside

@@ -3,6 +3,7 @@
 import pytest
 import yaml
 
+from fleet.cluster import inventory
 from fleet.home.settings import Settings
 from fleet.machines.careful import Setting
 from fleet.machines.records import Machine
@@ -12,7 +13,6 @@ from fleet.machines.registry.reports import CallHome
 from fleet.machines.ssh_logins import login
 from fleet.machines.states import MachineState
 from standalone.base.errors import AlreadyEnrolled, NameTaken
-from tasks import inventory
 from tests.support.enrolled import NEXT_BOOT, NOW, accepted, add, report
 
 

@@ -6,13 +6,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+from fleet.cluster import inventory
 from fleet.home.configuration.site import ansible_environment
 from fleet.home.settings import Settings
 from fleet.machines import owner_keys
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.variables import remember
-from tasks import inventory
 from tests.support.enrolled import key
 from tests.support.health import add_ready
 

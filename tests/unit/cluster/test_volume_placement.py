@@ -14,13 +14,12 @@ from fleet.backups.repository import Repository, own_kit, write_kit
 from fleet.backups.volume_problems import with_restores
 from fleet.backups.volume_status import Latest
 from fleet.base.finding import Finding
-from fleet.cluster import credentials, volumes
+from fleet.cluster import credentials, inventory, volumes
 from fleet.cluster.jobs.placement_failures import sentences
 from fleet.cluster.volumes import Folder, Placement, refuse_system_folder
 from fleet.machines.registry import health
 from monitor.cluster_view import member_of
 from standalone.base.errors import InvalidRequest
-from tasks import inventory
 from tests.support.cluster import ready_machine
 from tests.support.health import add_ready
 

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
+from fleet.cluster import inventory
 from fleet.home.settings import CHECKOUT, Settings
 from fleet.machines.ansible.inventory_groups import with_inventory_groups
 from fleet.machines.records import Machine
 from fleet.machines.selection import select
 from standalone.base.errors import UnknownMachine
-from tasks import inventory
 from tests.unit.machines.test_inventory_view import machine
 
 FLEET = [machine("pc-1"), machine("pc-2"), machine("nas", labels={"rack": "attic"})]

@@ -9,11 +9,11 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
+from fleet.cluster.inventory import refresh, render
 from fleet.home import control_node
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
-from tasks.inventory import refresh, render
 
 NOW = datetime(2026, 1, 2, tzinfo=UTC)
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"

@@ -1,7 +1,6 @@
 """Turns an attached text or PDF file into plain text."""
 
 import asyncio
-import codecs
 import json
 import sys
 import unicodedata
@@ -20,16 +19,7 @@ PDF_SECONDS, PDF_MEMORY = 60, 512 << 20
 _PDF_PROGRAM = Path(__file__).with_name("pdf_pages.py")
 # JSON writes a character as at most two \uXXXX.
 _JSON_BYTES = 13 * MOST_CHARACTERS
-_SAMPLE = 16_384
-# UTF-32 comes first, because its little-endian mark begins with that of UTF-16.
-_MARKS = {
-    "utf-32": (codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE),
-    "utf-16": (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE),
-    "utf-8-sig": (codecs.BOM_UTF8,),
-}
 _OFFICE = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0", b"{\\rtf")
-_MOST_UNREADABLE = 0.02
-_SHORTEST_SAMPLE, _LAST_ASCII = 32, 0x7F
 
 Pages = tuple[str, ...]
 Cause = str
@@ -70,34 +60,20 @@ async def read_document(workspace: Workspace, name: str) -> Document:
 
 
 def _from_text(name: str, data: bytes) -> Pages | Cause:
+    import chardet  # noqa: PLC0415 - seldom needed
+
     if data.startswith(_OFFICE):
         return "office"
     data = data[: 4 * MOST_CHARACTERS + 8]
-    text = data.decode(_encoding(data), "replace")
-    start = text[:_SAMPLE]
-    unreadable = sum(c == "\ufffd" or (c < " " and c not in "\t\n\f\r\x1b") for c in start)
-    if unreadable > 1 + _MOST_UNREADABLE * len(start):
+    # Without the code pages of DOS and old Macs, which a short Western text is mistaken for.
+    era = chardet.EncodingEra.MODERN_WEB
+    found = chardet.detect(data, encoding_era=era, prefer_superset=True, max_bytes=len(data) + 1)
+    if found["encoding"] is None:
         return "binary" if is_document(name) else "picture"
+    text = data.decode(found["encoding"], "replace")
     if len(text) > MOST_CHARACTERS:
         return "too-long"
     return (text,) if (text := _tidy(text)) else "empty"
-
-
-def _encoding(data: bytes) -> str:
-    from charset_normalizer import from_bytes  # noqa: PLC0415 - seldom needed
-
-    sample = data[:_SAMPLE]
-    if marked := next((name for name, marks in _MARKS.items() if data.startswith(marks)), None):
-        return marked
-    if sample.count(0) > len(sample) / 4:
-        return "utf-16-be" if sample[::2].count(0) > sample[1::2].count(0) else "utf-16-le"
-    text = data.decode("utf-8", "replace")
-    if 2 * text.count("\ufffd") <= len(text) - len(text.encode("ascii", "ignore")):
-        return "utf-8"
-    # Detection confuses the Latin code pages in a short text, so it only tells other scripts.
-    is_latin = sum(byte > _LAST_ASCII for byte in sample) < len(sample) / 4
-    best = None if is_latin or len(sample) < _SHORTEST_SAMPLE else from_bytes(sample).best()
-    return best.encoding if best else "cp1252"
 
 
 async def _from_pdf(data: bytes) -> Pages | Cause:

@@ -50,7 +50,15 @@ def test_every_encoding_gives_the_same_text(tmp_path: Path, encoding: str, line_
     assert (LETTER,) == read(tmp_path, "LETTER.TXT", data).pages
 
 
-@pytest.mark.parametrize(("text", "encoding"), [("5 € für Öl", "cp1252"), (RUSSIAN, "cp1251")])
+@pytest.mark.parametrize(
+    ("text", "encoding"),
+    [
+        ("5 € für Öl", "cp1252"),
+        ("Name;Straße;Betrag" + "\nJörg;Hauptstraße 5;12,50 €" * 20, "cp1252"),
+        ("Zażółć gęślą jaźń, proszę zapłacić rachunek do końca miesiąca.", "cp1250"),
+        (RUSSIAN, "cp1251"),
+    ],
+)
 def test_code_pages_of_windows(tmp_path: Path, text: str, encoding: str) -> None:
     assert (text,) == read(tmp_path, "note", text.encode(encoding)).pages
 

@@ -17,13 +17,13 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Literal
 
-from filelock import FileLock
 from pydantic import Field, ValidationError
 
 from fleet.base.frozen import Frozen
 from fleet.base.messages import localized
 from fleet.home import backup_wanted, room_rights
 from fleet.home.settings import Settings
+from standalone.base import locks
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
@@ -360,7 +360,9 @@ class Keyring:
             if folder.stat().st_uid != os.geteuid():
                 # The agent could not read a file that root writes here.
                 raise PermissionError("its folder belongs to another user")
-            with FileLock(f"{self._path}.lock", timeout=_LOCK_SECONDS):
+            with locks.exclusively(
+                Path(f"{self._path}.lock"), what="The file of keys", timeout=_LOCK_SECONDS
+            ):
                 stored = self._stored().model_copy(deep=True)
                 yield stored
                 stored.write(self._path)

@@ -1,7 +1,6 @@
 """Prefect's own `deploy` command, for the owner's entries in the site's prefect.yaml."""
 
 import os
-import subprocess
 import sys
 from pathlib import Path
 from tempfile import NamedTemporaryFile
@@ -16,6 +15,7 @@ from prefect.client.schemas.responses import DeploymentResponse
 from fleet.base.written import read_yaml
 from fleet.home.settings import CHECKOUT, Settings
 from standalone.base.errors import SetupFailed
+from standalone.base.programs import captured
 
 
 def project_of(site: Path) -> dict[str, Any]:
@@ -38,13 +38,10 @@ def run(settings: Settings, project: dict[str, Any]) -> None:
         file.flush()
         deploy = ["--no-prompt", "deploy", "--all", "--prefect-file", file.name]
         try:
-            done = subprocess.run(
+            done = captured(
                 [sys.executable, "-m", "prefect", *deploy],
                 cwd=CHECKOUT,
                 env=os.environ | {"MUSTER_WORK_POOL": settings.work_pool},
-                capture_output=True,
-                text=True,
-                check=False,
             )
         finally:
             for known in before:

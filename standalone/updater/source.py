@@ -3,7 +3,6 @@
 import json
 import re
 import shutil
-import subprocess
 import sys
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields, replace
@@ -13,6 +12,7 @@ from typing import Any, Self
 from urllib.parse import unquote, urlsplit
 
 from standalone.base.product import PRODUCT
+from standalone.base.programs import captured
 
 RECORD = "source.json"
 """The file in which a copy without git's data carries its source."""
@@ -97,7 +97,7 @@ def build_of(name: str) -> tuple[int, str]:
 
 def _ask_git(clone: Path, *words: str) -> str:
     command = ["git", "-c", f"safe.directory={clone}", "-C", str(clone), *words]
-    return subprocess.run(command, capture_output=True, text=True, check=False).stdout.strip()
+    return captured(command).stdout.strip()
 
 
 def _of_clone(clone: Path, branch: str = "") -> Source:

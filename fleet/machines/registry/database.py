@@ -17,6 +17,7 @@ from sqlalchemy.exc import ArgumentError
 from sqlalchemy.orm import Session
 
 from fleet.home.state.reading import refuse_if_needed, warn_of_loss
+from standalone.base import locks
 from standalone.base.errors import SetupFailed
 
 if TYPE_CHECKING:
@@ -107,9 +108,8 @@ def _ensure_file(database: Path) -> None:
     """Create a SQLite file. SQLite itself would silently take an emptied one for a new one."""
     if database.exists() and database.stat().st_size > 1:
         return
-    from filelock import FileLock  # noqa: PLC0415
-
-    with FileLock(f"{database}.migrate.lock", timeout=60):  # a new file is briefly empty
+    # A new file is briefly empty.
+    with locks.exclusively(Path(f"{database}.migrate.lock"), what="The registry", timeout=60):
         if database.exists():
             if database.stat().st_size > 1:
                 return
@@ -153,12 +153,11 @@ def _migrate(engine: Engine, database: str | None) -> Path | None:
         return None
     # The imports are slow, and most calls find a registry that is up to date.
     from alembic.config import Config  # noqa: PLC0415
-    from filelock import FileLock  # noqa: PLC0415
 
     config = Config()
     config.set_main_option("script_location", str(MIGRATIONS))
     if engine.dialect.name == "sqlite" and database:
-        with FileLock(f"{database}.migrate.lock", timeout=60):
+        with locks.exclusively(Path(f"{database}.migrate.lock"), what="The registry", timeout=60):
             saved = _save(Path(database), _revision(engine))
             with engine.begin() as connection:
                 # One transaction: an interrupted start must not leave half a schema.

@@ -12,11 +12,10 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import IO, cast
 
-from filelock import FileLock
 from pydantic import Field
 
 from fleet.base.frozen import Frozen
@@ -157,9 +156,14 @@ def _check_owner(parent: Path) -> None:
         )
 
 
+def _changing_folders(settings: Settings) -> AbstractContextManager[int]:
+    path = settings.locks_dir / "runs.lock"
+    return locks.exclusively(path, what="The folder of playbook runs", timeout=_LOCK_SECONDS)
+
+
 def _remove(settings: Settings, path: Path) -> None:
     """Remove a run's private folder, and its parent if under the system's temporary folder."""
-    with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
+    with _changing_folders(settings):
         shutil.rmtree(path, ignore_errors=True)
         if not path.is_relative_to(settings.home):
             with suppress(OSError):  # another run's folder is still there
@@ -170,7 +174,7 @@ def remove_leftovers(settings: Settings) -> None:
     """Remove the private folders of runs that were killed."""
     parent = private_parent(settings)
     if parent.exists():
-        with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
+        with _changing_folders(settings):
             _remove_unlocked(settings, parent)
 
 
@@ -189,7 +193,7 @@ def _private_dir(settings: Settings) -> Iterator[Path]:
     parent = private_parent(settings)
     with ExitStack() as stack:
         settings.locks_dir.mkdir(parents=True, exist_ok=True)
-        with FileLock(settings.locks_dir / "runs.lock", timeout=_LOCK_SECONDS):
+        with _changing_folders(settings):
             parent.mkdir(parents=True, exist_ok=True, mode=0o700)
             _remove_unlocked(settings, parent)
             path = Path(tempfile.mkdtemp(dir=parent))

@@ -109,7 +109,7 @@ def test_keys_in_the_code_exist_and_get_their_variables() -> None:
         (None, ""),
         (Path("/etc"), "/etc"),
         ("{ $text } {0}", "{ $text } {0}"),
-        (Text("duration-minutes", count=1), "1 Minute"),
+        (Text("list-and", first="a", last="b"), "a und b"),
         pytest.param("x" * 10_000, "x" * 10_000, id="long"),
     ],
 )
@@ -130,7 +130,7 @@ print(bundle.format_pattern(bundle.get_message("quoted").value, {"text": "x" * 1
 
 @pytest.mark.parametrize("language", ["xx", "", "../locales/de"])
 def test_unknown_language_falls_back_to_english(language: str) -> None:
-    assert "2 minutes" == translate("duration-minutes", language, count=2)
+    assert "a and b" == translate("list-and", language, first="a", last="b")
 
 
 def test_unknown_key_is_an_error() -> None:

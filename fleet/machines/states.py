@@ -86,6 +86,3 @@ def _allowed(states: frozenset[MachineState] | frozenset[ProvisioningState]) -> 
     if not states:
         return "This state is final."
     return f"From here it can become {', '.join(sorted(states))}."
-
-
-JobState = ProvisioningState

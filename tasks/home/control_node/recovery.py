@@ -28,8 +28,8 @@ from fleet.home.privileges import as_root
 from fleet.home.settings import Settings
 from fleet.machines.ansible.inventory_groups import with_inventory_groups
 from fleet.machines.own_computer import own_machine, own_member
-from fleet.machines.records import Job, Machine
-from fleet.machines.registry import jobs, machines, tokens
+from fleet.machines.records import Machine, Provisioning
+from fleet.machines.registry import machines, provisionings, tokens
 from fleet.machines.registry.database import Registry, open_registry
 from fleet.machines.ssh_logins import login
 from fleet.machines.states import MachineState
@@ -208,16 +208,18 @@ def _enrol(settings: Settings, own: Machine | None, first_boot: FirstBoot) -> st
             token = tokens.mint(session, machine, now=now, life=settings.token_life)
         _install(first_boot.script(settings), token)
 
-        def started() -> Job | None:
+        def started() -> Provisioning | None:
             time.sleep(1)
             with opened.read() as session:
                 called = tokens.token_row(session, token).ssh_host_keys is not None
-                found = jobs.listing(session, machine=machine.id, limit=1) if called else ()
-            return next((job for job in found if job.flow_run_id), None)
+                found = (
+                    provisionings.listing(session, machine=machine.id, limit=1) if called else ()
+                )
+            return next((each for each in found if each.flow_run_id), None)
 
         what = f"{machine.name} to call home; see `journalctl -u {first_boot.unit}`"
         wait_until(lambda: started() is not None, what=what, timeout=settings.start_timeout)
-        return str(job.flow_run_id) if (job := started()) else ""
+        return str(found.flow_run_id) if (found := started()) else ""
 
 
 def _registry(settings: Settings) -> closing[Registry]:

@@ -14,7 +14,7 @@ _NEVER_IGNORED = ("muster.toml", "policy.yaml", "operations")
 
 def prepare(arguments: Sequence[str] = ()) -> None:
     """Does nothing for a command with another site. Raises SetupFailed or OSError."""
-    if IS_INSTALLED or (OWN_SITE.exists() and not _is_left_to_do()):
+    if IS_INSTALLED or (os.path.lexists(OWN_SITE) and not _is_left_to_do()):
         return
     # An update may still go back, to a version that reads the files where they are.
     if (PRODUCT / ".update/unfinished").exists() or not _uses_own_site(arguments):
@@ -29,7 +29,7 @@ def prepare(arguments: Sequence[str] = ()) -> None:
 
 
 def _is_left_to_do() -> bool:
-    return (OWN_SITE / SITE_JOURNAL).exists() or bool(_strays())
+    return os.path.exists(OWN_SITE / SITE_JOURNAL) or bool(_strays())
 
 
 def _strays() -> list[str]:

@@ -21,7 +21,8 @@ from standalone.base.programs import captured
 def project_of(site: Path) -> dict[str, Any]:
     """Empty if the site has no such file. Raises SetupFailed."""
     file = site / "prefect.yaml"
-    return (read_yaml(file) or {}) if file.exists() else {}
+    # While 0.7.0's updater checks this version's health, the clone is still the site.
+    return (read_yaml(file) or {}) if site != CHECKOUT and file.exists() else {}
 
 
 def names_in(project: dict[str, Any]) -> set[str]:

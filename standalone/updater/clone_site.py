@@ -53,7 +53,7 @@ def move_in(product: Path) -> list[str]:
     """Make the site, and return the names that went there. Raises OSError or SetupFailed."""
     site = product / "site"
     with _alone(product):
-        if not site.exists():
+        if not os.path.lexists(site):
             _copy_to_site(product)
         elif not (site / SITE_JOURNAL).exists():
             return []
@@ -275,7 +275,8 @@ def _write(file: Path, content: str | bytes, product: Path) -> None:
 def _make_folder(folder: Path, product: Path) -> None:
     if not folder.is_dir():
         _make_folder(folder.parent, product)
-        folder.mkdir(mode=0o755)
+        folder.mkdir()
+        folder.chmod(0o755)  # a control node's services read it
         _give_to_owner(folder, product)
 
 

@@ -62,6 +62,9 @@ def read_operations(
         return {}, {}
     taken = {word for each in built_in for word in (each.name, each.tool.replace("_", "-"))}
     taken |= {each.command.split()[0] for each in built_in}
+    # In the chat, "reboot lab-1" must mean Muster's own operation.
+    on_machines = (each for each in built_in if not (each.on_cluster or each.in_process))
+    taken |= {each.command.removeprefix("machine ") for each in on_machines}
     taken |= {each["name"] for each in read_yaml(CHECKOUT / "prefect.yaml")["deployments"]}
     found, errors = {}, {}
     for path in sorted((site / "operations").glob("[!.]*")):

@@ -3,13 +3,10 @@
 from itertools import takewhile
 from typing import Any
 
-import typer
 from typer.core import TyperCommand, TyperOption
 
 from cli.completion import complete_machines
-from cli.grammar import DECLINED_WITH_ZERO, SUPERSEDED
 from cli.output import usage
-from standalone.base.errors import MusterError
 
 AFTER_DASHES = "muster.after_dashes"
 """In a context's `meta`: how many words follow `--`, which the parser drops."""
@@ -50,21 +47,6 @@ class Command(TyperCommand):
         if ctx.meta.get(_HAS_ON):
             return [*self._params_with_on, self.get_help_option(ctx)]
         return super().get_params(ctx)
-
-    def invoke(self, ctx: Any) -> None:
-        path = usage.path_of(ctx)
-        try:
-            super().invoke(ctx)
-        except typer.Abort as abort:
-            # With a context, nobody has answered: the input ended, or Ctrl-C was pressed.
-            if path not in DECLINED_WITH_ZERO or abort.__context__:
-                raise
-        except MusterError as error:
-            if path in SUPERSEDED:
-                error.remedy = f"{error.remedy} ({SUPERSEDED[path]})".strip()
-            raise
-        if path in SUPERSEDED and not ctx.params.get("as_json"):
-            typer.echo(SUPERSEDED[path], err=True)
 
     def collect_usage_pieces(self, ctx: Any) -> list[str]:  # noqa: ARG002
         return [*usage.synopsis(self), "[OPTIONS]"]

@@ -49,10 +49,10 @@ def completion(
     typer.echo(_SCRIPTS[shell])
 
 
-def start_completing() -> list[str]:
-    """Let typer answer the shell. Returns the finished words after the program's name."""
+def start_completing() -> None:
+    """Let typer answer the shell."""
     from typer._click.shell_completion import add_completion_class
-    from typer._completion_classes import FishComplete, completion_init
+    from typer._completion_classes import FishComplete
 
     class Lines(FishComplete):
         """Each offer as the whole word, a tab and its help, which typer would wrap."""
@@ -65,11 +65,7 @@ def start_completing() -> list[str]:
                 for each in self.get_completions(finished, begun)
             )
 
-    completion_init()  # for typer's scripts, which owners may have saved
     add_completion_class(Lines, "lines")
-    if words := os.environ.get("COMP_WORDS"):
-        return words.split()[1 : int(os.environ["COMP_CWORD"])]
-    return f"{os.environ.get('_TYPER_COMPLETE_ARGS', '')}.".split()[1:-1]
 
 
 def complete_machines(ctx: Any, incomplete: str) -> list[Any]:

@@ -17,13 +17,18 @@ MEANT: Mapping[str, Mapping[str, str]] = {
         "start": "up",
         "health": "status",
         "install": "package install",
+        "update": "machine update",
         "upgrade": "machine update",
+        "reboot": "machine reboot",
         "shutdown": "machine power-off",
         "list": "machine list",
         "ls": "machine list",
         "logs": "job logs",
         "log": "runs logs",
         "jobs": "job status",
+        "deploy": "job deploy",
+        "run": "exec",
+        "restore": "backup restore",
         "config": "settings list",
     },
     "machine": {
@@ -39,7 +44,14 @@ MEANT: Mapping[str, Mapping[str, str]] = {
         "shutdown": "power-off",
         "upgrade": "update",
     },
-    "job": {"kill": "stop", "remove": "stop", "run": "deploy", "rerun": "dispatch", "ls": "status"},
+    "job": {
+        "kill": "stop",
+        "remove": "stop",
+        "run": "deploy",
+        "rerun": "dispatch",
+        "ls": "status",
+        "list": "status",
+    },
 }
 _ENDS = "Ctrl-C in the terminal of `{path} up` ends Muster."
 _SAID = "The agent understands plain words: `{path} chat {said}`."
@@ -63,9 +75,7 @@ class Group(TyperGroup):
         meant = MEANT.get("muster" if is_top else str(ctx.info_name), {}).get(args[0].lower())
         if meant:
             return f"Did you mean `{path} {meant}`?"
-        # `restart` is a request for the agent, not a misspelt `restore`.
-        is_typo = args[0] != "restart" and get_close_matches(args[0], self.commands, cutoff=0.65)
-        if not is_top or is_typo:
+        if not is_top or get_close_matches(args[0], self.commands, cutoff=0.65):
             return None
         if args[0].lower() in {"stop", "down", "quit", "exit"} and len(args) == 1:
             return _ENDS.format(path=path)

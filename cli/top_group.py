@@ -1,21 +1,25 @@
 """The group `muster` itself: its help, and the owner's operations."""
 
 import os
+from collections import ChainMap
 from pathlib import Path
 from typing import Any
 
 import typer
 
 from cli.command import Command
-from cli.grammar import YIELD_TO_OWNER
 from cli.groups import Group
 from cli.output.help_text import OVERVIEW
 from cli.output.usage import summary
+from cli.tree import Commands
 from standalone.base.errors import MusterError
 
 
 class TopGroup(Group):
-    """Reads the owner's operations only for help, and for a name that may be one of them."""
+    """Reads the owner's operations only for help, and for a name that is no command."""
+
+    def __init__(self, **kwargs: Any) -> None:
+        super().__init__(**kwargs | {"commands": Commands()})
 
     def format_help(self, ctx: Any, formatter: Any) -> None:
         formatter.write(OVERVIEW)
@@ -25,25 +29,19 @@ class TopGroup(Group):
 
     def list_commands(self, ctx: Any) -> list[str]:
         if _may_have_operations(ctx):
-            self.commands = {**_own_commands(ctx)[0], **self.commands}
+            self._add(_own_commands(ctx)[0])
         return super().list_commands(ctx)
 
     def resolve_command(self, ctx: Any, args: list[str]) -> tuple[str | None, Any, list[str]]:
-        name = args[0]
-        if name not in self.commands or (self._yields(args) and _may_have_operations(ctx)):
+        if (name := args[0]) not in self.commands:
             own, errors = _own_commands(ctx)
             if name in errors and not ctx.resilient_parsing:
                 raise errors[name]
-            if name in own:
-                return name, own[name], args[1:]
-            self.commands = {**own, **self.commands}
+            self._add(own)
         return super().resolve_command(ctx, args)
 
-    def _yields(self, args: list[str]) -> bool:
-        """An owner's operation needs --on. Without that, one of our verbs means our command."""
-        has_verb = set(args[1:2]) & set(getattr(self.commands[args[0]], "commands", ()))
-        has_on = any(word.partition("=")[0] == "--on" for word in args)
-        return args[0] in YIELD_TO_OWNER and (has_on or not has_verb)
+    def _add(self, own: dict[str, Any]) -> None:
+        self.commands = ChainMap(self.commands, own)
 
 
 def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:

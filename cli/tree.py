@@ -1,69 +1,134 @@
-"""Arrange the declared commands under their nouns, as `cli/grammar.py` says."""
+"""Where each command is declared. A command is imported and built when it is first used."""
 
 from collections.abc import Iterator, Mapping
 from copy import copy
+from functools import cache
+from importlib import import_module
+from typing import Any
 
 import typer
 from typer.models import CommandInfo
 
 from cli.command import Command
-from cli.grammar import NOUNS, RENAMED, SUPERSEDED
 from cli.groups import Group
+from standalone.base.product import IS_INSTALLED
 
 Declared = CommandInfo | typer.Typer
 
+# A function or a Typer below `cli`. A verb is listed if its group need not import its module.
+# The catalogue adds its operations.
+_PLACES = {
+    "up": "commands.up.up",
+    "status": "commands.status.status",
+    "init": "commands.init.init",
+    "ansible": "commands.ansible.ansible",
+    "test": "commands.test.test",
+    "bench": "commands.bench.bench",
+    "chat": "commands.chat.chat",
+    "talk": "commands.talk.talk",
+    "sign-in": "commands.sign_in.sign_in",
+    "machine": "commands.machine.app",
+    "look": "commands.look.app",
+    "schedule": "commands.schedule.app",
+    "job": "commands.job.app",
+    "job deploy": "commands.job_deploy.deploy",
+    "job validate": "commands.job_deploy.validate",
+    "job search": "commands.job_store.search",
+    "job notes": "commands.job_store.notes",
+    "job open": "commands.job_open.open_in_browser",
+    "job exec": "commands.access.execute",
+    "job cp": "commands.access.copy",
+    "runs": "commands.runs.app",
+    "audit": "commands.audit.audit",
+    "alert": "commands.alert.app",
+    "completion": "completion.completion",
+    "cluster": "commands.cluster.app",
+    "control-node": "commands.control_node.app",
+    "self": "commands.self_update.app",
+    "backup": "commands.backup.app",
+    "backup restore": "commands.backup_restore.restore",
+    "take-over": "commands.take_over.take_over",
+    "volume": "commands.volume.app",
+    "todo": "commands.todo.app",
+    "settings": "commands.settings.app",
+    "limit": "commands.limit.app",
+    "room": "commands.room.app",
+    "env": "commands.env.env",
+    "doctor": "commands.doctor.doctor",
+    "lab": "commands.lab.app",
+    "key": "commands.key.app",
+    "ca": "commands.ca.app",
+    "assets": "commands.assets.app",
+    "stick": "commands.stick.stick",
+    "model": "commands.model.app",
+    "memory": "commands.memory.app",
+}
+if IS_INSTALLED:  # a package has no tests
+    del _PLACES["test"], _PLACES["bench"]
 
-def commands_in(group: typer.Typer, path: str) -> Iterator[tuple[str, Declared]]:
-    """All commands and groups below this one, each with its words."""
-    for each in group.registered_commands:
-        name = each.name or typer.main.get_command_name(getattr(each.callback, "__name__", ""))
-        yield f"{path} {name}", each
-    for each in group.registered_groups:
-        if inner := each.typer_instance:
-            if each.name:
-                yield f"{path} {each.name}", inner
-            yield from commands_in(inner, f"{path} {each.name}" if each.name else path)
+
+class Commands(Mapping[str, Any]):
+    """The commands of one group, by name. A module's command replaces a generated one."""
+
+    def __init__(self, noun: str = "", verbs: Mapping[str, CommandInfo] | None = None) -> None:
+        self._noun = noun
+        self._verbs = verbs or {}
+        self._built: dict[str, Any] = {}
+
+    def __getitem__(self, name: str) -> Any:
+        if name not in self._built:
+            self._built[name] = _build(name, self._declared(name))
+        return self._built[name]
+
+    def __iter__(self) -> Iterator[str]:
+        paths = (path.rpartition(" ") for path in (*_PLACES, *_generated()))
+        listed = (name for noun, _, name in paths if noun == self._noun)
+        return iter(dict.fromkeys([*self._verbs, *listed]))
+
+    def __len__(self) -> int:
+        return sum(1 for _ in self)
+
+    def _declared(self, name: str) -> Declared:
+        if name.split() != [name]:  # "job deploy" in quotes is no command
+            raise KeyError(name)
+        if name in self._verbs:
+            return self._verbs[name]
+        path = f"{self._noun} {name}".strip()
+        return _imported(_PLACES[path]) if path in _PLACES else _generated()[path]
 
 
-def arrange(app: typer.Typer, declared: Mapping[str, Declared], only: str = "") -> None:
-    """Add the commands in all their spellings; with `only`, those that begin with these words."""
-    spelt = dict(_spellings(declared))
-    groups = {"": app}
-
-    def group_at(path: str) -> typer.Typer:
-        if path not in groups:
-            parent, _, name = path.rpartition(" ")
-            hidden = all(each.hidden for at, each in spelt.items() if at.startswith(f"{path} "))
-            groups[path] = _group_like(declared.get(path))
-            if path in NOUNS:
-                groups[path].info.help = NOUNS[path]
-            group_at(parent).add_typer(groups[path], name=name, cls=Group, hidden=hidden)
-        return groups[path]
-
-    for path, command in spelt.items():
-        if not only or f"{path} ".startswith(f"{only} "):
-            parent, _, command.name = path.rpartition(" ")
-            command.cls = Command
-            group_at(parent).registered_commands.append(command)
+def _imported(place: str) -> Declared:
+    module_name, _, attribute = place.rpartition(".")
+    module = import_module(f"cli.{module_name}")
+    if isinstance(found := getattr(module, attribute), typer.Typer):
+        return found
+    return CommandInfo(callback=found, context_settings=getattr(module, "CONTEXT", None))
 
 
-def _spellings(declared: Mapping[str, Declared]) -> Iterator[tuple[str, CommandInfo]]:
-    for path, each in declared.items():
-        new = RENAMED.get(path)
-        if isinstance(each, typer.Typer):
-            if new and each.registered_callback:  # what the group does without a verb
-                yield new, CommandInfo(callback=each.registered_callback.callback)
-            continue
-        old = copy(each)
-        if new:
-            yield new, copy(each)
-        if new or path in SUPERSEDED:
-            old.hidden, old.epilog = True, SUPERSEDED.get(path, f"This is now: muster {new}")
-        yield path, old
+@cache
+def _generated() -> dict[str, Declared]:
+    from cli.commands import operations
+
+    return dict(operations.commands())
 
 
-def _group_like(declared: Declared | None) -> typer.Typer:
-    group = typer.Typer(no_args_is_help=True)
+def _build(name: str, declared: Declared) -> Any:
     if isinstance(declared, typer.Typer):
-        group.info, group.registered_callback = copy(declared.info), declared.registered_callback
-    return group
+        verbs: Any = Commands(name, dict(_verbs_of(declared)))
+        help_text = declared.info.help
+        return Group(
+            name=name, commands=verbs, help=help_text, no_args_is_help=True, rich_markup_mode=None
+        )
+    command = copy(declared)
+    command.name, command.cls = name, Command
+    return typer.main.get_command_from_info(
+        command, pretty_exceptions_short=False, rich_markup_mode=None
+    )
+
+
+def _verbs_of(group: typer.Typer) -> Iterator[tuple[str, CommandInfo]]:
+    for each in group.registered_commands:
+        yield each.name or typer.main.get_command_name(getattr(each.callback, "__name__", "")), each
+    for each in group.registered_groups:
+        if each.typer_instance:
+            yield from _verbs_of(each.typer_instance)

@@ -2,7 +2,7 @@
 
 UEFI starts Debian's signed shim and GRUB from a FAT partition. BIOS starts a GRUB that this host
 assembles. Both read the same menu. The image holds Muster's address and CA, and no secret. The
-generic stick (cli/commands/generic_stick.py) is assembled in the same way.
+generic stick (cli/commands/stick_generic.py) is assembled in the same way.
 """
 
 import shutil

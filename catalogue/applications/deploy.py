@@ -37,7 +37,7 @@ def _stage(settings: "Settings", values: Values) -> None:
 
 
 @flow_entry(
-    "deploy",
+    "job deploy",
     *("name", "variables", "digest", "detach", "accept"),
     *("create_cluster", "backup_on", "copy_on", "basis", "keeps_nomad"),
     asks=True,

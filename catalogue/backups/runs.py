@@ -85,7 +85,7 @@ def _machine_with_folder(cluster: Cluster, draft: str) -> str | None:
     return None
 
 
-@flow_entry("backup now", is_harmless=True)
+@flow_entry("backup create", is_harmless=True)
 def backup_home(cluster: Cluster) -> Change:
     """Back up Muster's home, its databases, the site folder and jobs' volumes."""
     return Change(Text("preview-backup-home", repository=cluster.repository()))

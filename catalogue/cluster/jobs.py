@@ -31,7 +31,7 @@ Payload = Annotated[str, Arg(_PAYLOAD, pattern=r"(?s).{0,16384}", read=_text_of)
 
 
 @operation(
-    "cluster stop", name="stop-expert", tool="flow_stop_expert", button="on", inverse="start_job"
+    "job stop", name="stop-expert", tool="flow_stop_expert", button="on", inverse="start_job"
 )
 def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Stop an application or another job, and its runs. It can be started again."""
@@ -52,7 +52,7 @@ def stop_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     return actor.result(job.name, "job-stopped", detail=kind, undo=undo)
 
 
-@operation("cluster start", button="off", inverse="flow_stop_expert")
+@operation("job start", button="off", inverse="flow_stop_expert")
 def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Start a stopped job again, as it was."""
     state = cluster.job(name)
@@ -85,7 +85,7 @@ def start_job(cluster: Cluster, name: JobName) -> ClusterSteps:
 
 
 @operation(
-    "cluster scale",
+    "job scale",
     name="scale-expert",
     tool="flow_scale_expert",
     button="on",
@@ -114,7 +114,7 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
 
 
 @operation(
-    "cluster roll-back",
+    "job rollback",
     name="roll-back-expert",
     tool="flow_roll_back_expert",
     button="on",
@@ -140,7 +140,7 @@ def roll_back_job(cluster: Cluster, name: JobName, backup: Pinned = "") -> Clust
     return actor.result(name, "job-rolled-back", detail=str(earlier), count=running)
 
 
-@operation("cluster restart", tool="flow_restart_job", rolling=True, button="on")
+@operation("job restart", tool="flow_restart_job", rolling=True, button="on")
 def restart_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     """Restart a job's instances, one at a time."""
     job = cluster.job(name)
@@ -152,7 +152,7 @@ def restart_job(cluster: Cluster, name: JobName) -> ClusterSteps:
     return actor.result(job.name, "job-restarted", count=0 if job.is_application else count)
 
 
-@operation("cluster dispatch", tool="flow_dispatch_job")
+@operation("job dispatch", tool="flow_dispatch_job")
 def dispatch_job(
     cluster: Cluster,
     name: JobName,

@@ -22,7 +22,7 @@ _SAME_SIZE = 0.95  # firmware and kernels reserve different amounts
 
 
 @operation(
-    "cluster drain",
+    "machine drain",
     tool="flow_drain_machine",
     disturbs=lambda values: Disturbance(drains=not values["back"]),
     inverse="flow_drain_machine",

@@ -37,7 +37,7 @@ def bootstrap_agent(_: Cluster) -> Change:
     return Change(Text("preview-bootstrap-agent"))
 
 
-@flow_entry("cluster check")
+@flow_entry("cluster repair")
 def check_cluster(_: Cluster) -> Change:
     """Repair the cluster where possible, and note in TODO.md what needs a person."""
     return Change(Text("preview-check-cluster"))

@@ -23,7 +23,7 @@ _UNITS = {"percent": " %", "celsius": " °C", "hours": " h"}
 _SOMEBODY = "an operator"
 
 
-@adapted("mute", is_harmless=True, title_words=lambda given: {"names": given["target"]})
+@adapted("alert mute", is_harmless=True, title_words=lambda given: {"names": given["target"]})
 def mute(
     state: State,
     target: Annotated[str, line("A machine, a kind of condition, or a condition's id.")],
@@ -46,7 +46,9 @@ def mute(
 
 
 @adapted(
-    "unmute", is_harmless=True, title_words=lambda given: {"names": ", ".join(given["targets"])}
+    "alert unmute",
+    is_harmless=True,
+    title_words=lambda given: {"names": ", ".join(given["targets"])},
 )
 def unmute(
     state: State, targets: Annotated[list[str], Arg("What is muted.", schema=LINES)]
@@ -63,7 +65,7 @@ def unmute(
 
 
 @adapted(
-    "todo dismiss",
+    "alert dismiss",
     is_harmless=True,
     title_words=lambda given: {"count": len(given.get("requests") or ())},
 )

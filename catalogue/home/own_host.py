@@ -37,7 +37,7 @@ def _prefect(host: Host) -> "closing[Prefect]":
     return closing(Prefect(host.settings))
 
 
-@local("key new", needs_registry=False)
+@local("key create", needs_registry=False)
 def create_key(
     host: Host,
     name: Name,
@@ -86,7 +86,7 @@ def issue_certificate(state: State, name: Name, work: Work) -> StateSteps:
     return _steps(Text("state-plan-certificate"), work)
 
 
-@local("expert use", needs_registry=False)
+@local("model use", needs_registry=False)
 def use_language_model(host: Host, model: Name, offers: Found = None) -> HostSteps:
     """Choose the model that this host serves."""
     from fleet.models.local_expert import choose_model, find_offer
@@ -99,7 +99,7 @@ def use_language_model(host: Host, model: Name, offers: Found = None) -> HostSte
     return _steps(Text("state-plan-use-model"), choose)
 
 
-@local("expert add", needs_registry=False)
+@local("model add", needs_registry=False)
 def add_language_model(state: State, name: Name, work: Work) -> StateSteps:
     """Add a model of the owner's."""
     return _steps(Text("state-plan-add-model"), work)
@@ -132,15 +132,15 @@ def cancel_run(host: Host, run: Name, name: Name = "") -> HostSteps:
         return (yield from _steps(Text("state-plan-cancel"), partial(prefect.cancel, run)))
 
 
-@local("job retry")
+@local("runs retry (a provisioning)")
 def retry_provisioning(state: State, name: Name, work: Work) -> StateSteps:
-    """Retry a provisioning job."""
+    """Retry a provisioning."""
     return _steps(Text("state-plan-retry"), work)
 
 
-@local("job cancel")
+@local("runs cancel (a provisioning)")
 def cancel_provisioning(state: State, name: Name, work: Work) -> StateSteps:
-    """Cancel a provisioning job."""
+    """Cancel a provisioning."""
     return _steps(Text("state-plan-cancel"), work)
 
 

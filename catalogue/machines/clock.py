@@ -16,7 +16,7 @@ Zone = Annotated[
 ]
 
 
-@operation("timezone", sets="time zone", inverse="set_timezone")
+@operation("machine timezone", sets="time zone", inverse="set_timezone")
 def set_timezone(shell: Shell, zone: Zone) -> Steps:
     """Set the time zone. It is restored if a machine is reinstalled."""
     name = zone_named(zone)

@@ -99,7 +99,7 @@ def _title_words(exact: Values) -> Values:
 
 
 @operation(
-    "run",
+    "exec",
     tool="ssh",
     risk=Risk.DESTRUCTIVE,
     disturbs=lambda values: disturbance_of(values["command"]),

@@ -39,7 +39,7 @@ _SHOWN = 6
     sets="package {packages}",
     button="on",
     inverse="remove_package",
-    enables=("service *", "timezone"),
+    enables=("service *", "machine timezone"),
 )
 def install_packages(shell: Shell, packages: Wanted) -> Steps:
     """Install Debian packages. They are restored if a machine is reinstalled."""
@@ -110,7 +110,7 @@ def _of_an_update(values: Values) -> Disturbance:
 
 
 @operation(
-    "update",
+    "machine update",
     tool="update_machine",
     disturbs=_of_an_update,
     rolling=True,

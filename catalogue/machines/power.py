@@ -15,7 +15,7 @@ OnlyIfIdle = Annotated[
 
 
 @operation(
-    "reboot",
+    "machine reboot",
     tool="restart_machine",
     disturbs=lambda _: Disturbance("reboot"),
     rolling=True,
@@ -36,7 +36,7 @@ def reboot_machines(shell: Shell, only_if_required: OnlyIfRequired = False) -> S
 
 
 @operation(
-    "power-off",
+    "machine power-off",
     tool="power_off",
     disturbs=lambda _: Disturbance("off"),
     sets="power",
@@ -50,7 +50,12 @@ def power_off_machines(shell: Shell, only_if_idle: OnlyIfIdle = False) -> Steps:
 
 
 @operation(
-    "wake", tool="wake_machine", sets="power", button="off", inverse="power_off", is_harmless=True
+    "machine wake",
+    tool="wake_machine",
+    sets="power",
+    button="off",
+    inverse="power_off",
+    is_harmless=True,
 )
 def wake_machines(shell: Shell) -> Steps:
     """Switch machines on, by Wake-on-LAN or their wake command."""

@@ -51,7 +51,7 @@ class Waste:
         return not (self.total or self.kernels)
 
 
-@operation("clean", tool="free_disk_space", risk=Risk.DESTRUCTIVE)
+@operation("machine clean", tool="free_disk_space", risk=Risk.DESTRUCTIVE)
 def clean_machines(shell: Shell, journal_days: Days = 7) -> Steps:
     """Free disk space: delete apt's cache, old kernels and old journal files."""
     before = _waste(shell, journal_days)

@@ -14,7 +14,7 @@ _SOURCE = Arg("Its name on the hub: OWNER/REPO[:QUANT].", pattern=r"\S{3,250}", 
 _MODEL = Arg("The model's name; `auto` leaves the choice to Muster again.", pattern=r"\S{1,63}")
 
 
-@flow_entry("expert place", "check", "model", "over", "digest", "pool", asks=True)
+@flow_entry("model place", "check", "model", "over", "digest", "pool", asks=True)
 def place_experts(
     cluster: Cluster,
     check: Check = False,
@@ -29,7 +29,7 @@ def place_experts(
     return Change(Text("preview-by-check-run"))
 
 
-@flow_entry("expert start", "machine", "model", "check", "digest", asks=True)
+@flow_entry("model start", "machine", "model", "check", "digest", asks=True)
 def serve_model(
     cluster: Cluster,
     machine: MachineName,
@@ -43,7 +43,7 @@ def serve_model(
     return Change(Text("preview-by-check-run"), pins={"machine": cluster.named(machine).name})
 
 
-@flow_entry("expert stop", "machine", "check", "digest", asks=True)
+@flow_entry("model stop", "machine", "check", "digest", asks=True)
 def stop_model(
     cluster: Cluster, machine: MachineName, check: Check = False, digest: Digest = ""
 ) -> Change:
@@ -53,7 +53,7 @@ def stop_model(
     return Change(Text("preview-by-check-run"), pins={"machine": cluster.named(machine).name})
 
 
-@flow_entry("expert download", "source", needs_fleet=False)
+@flow_entry("model download", "source", needs_fleet=False)
 def add_model(cluster: Cluster, source: Annotated[str, _SOURCE]) -> Change:
     """Download a GGUF language model from the Hugging Face Hub, and list it."""
     from clients import hub_gguf, model_hub  # noqa: PLC0415 - slow
@@ -65,7 +65,7 @@ def add_model(cluster: Cluster, source: Annotated[str, _SOURCE]) -> Change:
     return Change(Text("preview-add-model", files=names, size=gigabytes(size)))
 
 
-@flow_entry("expert build")
+@flow_entry("model build")
 def build_llama_cpp(_: Cluster) -> Change:
     """Build the program that serves language models, for all machines of the cluster."""
     return Change(Text("preview-build-llama-cpp"))

@@ -17,7 +17,7 @@ from runtime.terminal.render import print_json, print_result, print_table
 if TYPE_CHECKING:
     from fleet.machines.installation.assets import Manifest
 
-app = typer.Typer(help="What PCs boot and install from.", no_args_is_help=True)
+app = typer.Typer(help="What PCs boot and install from.")
 
 _MEBIBYTE = 1 << 20
 

@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from cli.commands import backup_kit
-from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
 from fleet.base.error_details import details_last
 from runtime.opening import known_machines, registry, settings_for_machines
@@ -29,11 +28,7 @@ if TYPE_CHECKING:
     from tasks.backups.save_volumes import Outcome
     from tasks.backups.second import Outcome as SecondOutcome
 
-app = typer.Typer(
-    cls=Group,
-    help="Backups of Muster itself: setup, kit, now, list, check, prune.",
-    no_args_is_help=True,
-)
+app = typer.Typer(help="Backups of Muster and of jobs' volumes.")
 Kit = Annotated[
     Path | None,
     typer.Argument(
@@ -167,8 +162,8 @@ def _set_up(
 app.command("kit")(backup_kit.kit)
 
 
-@app.command("now")
-def now(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
+@app.command("create")
+def create(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Back up Muster and jobs' volumes, and delete old backups. Muster may be running."""
     from catalogue.backups.runs import backup_home
     from cli.flow_commands import run_here

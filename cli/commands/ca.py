@@ -15,7 +15,7 @@ from standalone.base.errors import SetupFailed
 if TYPE_CHECKING:
     from fleet.home.settings import Settings
 
-app = typer.Typer(help="The CAs and certificates for HTTPS.", no_args_is_help=True)
+app = typer.Typer(help="The CAs and certificates for HTTPS.")
 
 
 @app.command("show")

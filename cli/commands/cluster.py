@@ -7,14 +7,12 @@ from typing import Annotated
 
 import typer
 
-from cli.commands import cluster_jobs
 from cli.options import AsJson, Plan, Yes
 from runtime.opening import cluster_members, known_machines, settings_for_machines
 from runtime.terminal.render import print_json, print_result, print_table
 from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
-app = typer.Typer(help="One cluster of machines: its servers and its jobs.", no_args_is_help=True)
-app.add_typer(cluster_jobs.app)
+app = typer.Typer(help="The Nomad and Consul cluster itself. For what runs on it: muster job")
 
 
 @app.command("create")
@@ -115,8 +113,8 @@ def agent(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None
     run_flow(bootstrap_agent, {}, plan=plan, yes=yes, as_json=as_json)
 
 
-@app.command("check")
-def check(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
+@app.command("repair")
+def repair(yes: Yes = False, plan: Plan = False, as_json: AsJson = False) -> None:
     """Repair the cluster and list remaining problems in TODO.md. This also runs hourly."""
     from catalogue.cluster.whole import check_cluster
     from cli.flow_commands import run_flow

@@ -9,12 +9,12 @@ from typing import Annotated
 
 import typer
 
-from cli.commands.move import move
+from cli.commands.control_node_move import move
 from cli.options import AcceptUnsigned, AsJson, Yes
 from runtime.terminal.render import print_json
 from standalone.base.errors import InvalidRequest, SetupFailed
 
-app = typer.Typer(help="The computer that runs Muster all the time.", no_args_is_help=True)
+app = typer.Typer(help="The computer that runs Muster all the time.")
 
 _NEXT = "Next: start a PC from the network, or from a stick (sudo muster stick), and approve it."
 _SCREEN = "This computer's screen shows the address and a QR code. If you work there, log out."

@@ -1,252 +1,116 @@
-"""`muster job validate`, and the hidden verbs about provisioning jobs. See `cli/grammar.py`."""
+"""`muster job status` and `logs`. `cli/tree.py` and the catalogue add the other verbs."""
 
-from datetime import UTC, datetime
-from functools import partial
-from typing import TYPE_CHECKING, Annotated
+from contextlib import suppress
+from typing import Annotated
 
 import typer
 
-from catalogue.home import own_host
-from cli.commands import access, app_store
-from cli.commands.deploy import validate
-from cli.groups import Group
-from cli.options import AsJson, Plan, Yes
-from cli.own_state import change
-from runtime.opening import open_prefect, registry, settings
-from runtime.terminal.render import print_json, print_result, print_table, since
-from standalone.base.errors import InvalidRequest, UnknownMachine, UnknownProvisioning
+from cli.options import AsJson
+from cli.output.applications import print_wake_hints
+from runtime.opening import known_machines, settings_for_machines
+from runtime.terminal.render import print_json, print_table
 
-if TYPE_CHECKING:
-    from clients.prefect.client import Prefect
-    from fleet.machines.records import Provisioning
-    from fleet.machines.registry.database import Registry
-    from fleet.machines.states import ProvisioningState
+app = typer.Typer(help="What runs on the cluster.")
 
-app = typer.Typer(cls=Group, no_args_is_help=True)
-app.command()(validate)
-app.command()(app_store.search)
-app.command()(app_store.notes)
-app.command("exec")(access.execute)
-app.command("cp")(access.copy)
-
-ProvisioningId = Annotated[
-    str,
-    typer.Argument(
-        metavar="JOB",
-        help="The job's id or its first characters; or a machine's name, for its newest job.",
-    ),
-]
-
-_SHORT = 8
+JobName = Annotated[str, typer.Argument(metavar="JOB", help="The job.")]
 
 
-@app.command("list")
-def list_provisionings(
+@app.command("status")
+def status(
+    name: Annotated[
+        str | None,
+        typer.Argument(
+            metavar="JOB", help="Only this job, and why it does not run if it does not."
+        ),
+    ] = None,
+    stopped: Annotated[bool, typer.Option("--all", help="Also list stopped jobs.")] = False,
     as_json: AsJson = False,
-    state: Annotated[
-        str | None, typer.Option(help="Only jobs in this state, such as failed.")
-    ] = None,
-    machine: Annotated[str | None, typer.Option(help="Only jobs of this machine.")] = None,
-    before: Annotated[
-        str | None, typer.Option(metavar="JOB", help="Only jobs that follow this one in the list.")
-    ] = None,
-    limit: Annotated[int, typer.Option(min=1, max=500, help="How many jobs at most.")] = 500,
 ) -> None:
-    """List the newest jobs, newest first."""
-    from fleet.machines.registry import provisionings
+    """Show what runs on the cluster, on which machines and at which addresses."""
+    import asyncio
+    from functools import partial
 
-    wanted = _provisioning_state(state)
-    with registry() as opened, opened.read() as session:
-        found = provisionings.listing(
-            session, state=wanted, machine=machine, before=before, limit=limit
-        )
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.job_overview import JobOverview
+    from fleet.applications.job_history import history_of
+    from fleet.base.error_details import without_details
+
+    loaded = settings_for_machines()
+    fleet = known_machines(loaded)
+    overview = JobOverview(loaded, fleet, history_of(loaded), partial(on_nomad, loaded, fleet))
+    if name:
+        report = asyncio.run(overview.report(name))
+        if as_json:
+            print_json(report)
+        else:
+            typer.echo("\n".join(report.sentences))
+            print_wake_hints([report.state])
+        return
+    found = asyncio.run(overview.listing(stopped=stopped))
+    for note in overview.notes:
+        typer.echo(without_details(note.to("en")), err=True)
     if as_json:
         print_json(found)
-        return
-    if not found:
-        typer.echo("There are no such jobs.")
-        return
-    now = datetime.now(UTC)
-    rows = [
-        (
-            each.id,
-            each.machine_name,
-            each.state,
-            each.attempts,
-            since(each.created_at, now),
-            each.error,
-        )
-        for each in found
-    ]
-    print_table(("job", "machine", "state", "attempts", "made", "error"), rows)
-    if len(found) == limit:
-        typer.echo(f"Older ones: muster job list --before {found[-1].id}", err=True)
-
-
-@app.command("show")
-def show_provisioning(provisioning_id: ProvisioningId, as_json: AsJson = False) -> None:
-    """Show one job, with the link to its run."""
-    loaded = settings()
-    with registry(loaded) as opened:
-        provisioning = _find(opened, provisioning_id)
-    url = loaded.flow_run_url(provisioning.flow_run_id) if provisioning.flow_run_id else None
-    facts = provisioning.model_dump(mode="json" if as_json else "python") | {"run_url": url}
-    if as_json:
-        print_json(facts)
     else:
-        print_table(("job", provisioning.id), [(name, value) for name, value in facts.items()])
+        columns = ("job", "type", "status", "running", "waiting", "where")
+        rows = [
+            (j.name, j.type, j.health, j.running, j.waiting, "\n".join(j.places)) for j in found
+        ]
+        print_table(columns, rows)
+        for each in (each for each in found if each.application or each.health == "setting_up"):
+            typer.echo(each.sentence)
+        print_wake_hints(found)
+        if job := next((j for j in found if j.is_failing or j.health == "pending"), None):
+            typer.echo(f"To see why a job does not run: muster job status {job.name}", err=True)
 
 
-@app.command("log")
-def print_log(
-    provisioning_id: ProvisioningId,
+@app.command("logs")
+def logs(
+    name: JobName,
     follow: Annotated[
-        bool, typer.Option("-f", "--follow", help="Keep printing until the job has ended.")
+        bool, typer.Option("--follow", "-f", help="Keep printing new lines, until Ctrl-C.")
+    ] = False,
+    lines: Annotated[
+        int,
+        typer.Option("--lines", "--tail", "-n", min=0, max=100_000, help="Last lines of each log."),
+    ] = 100,
+    machine: Annotated[str | None, typer.Option(help="Only the logs on this machine.")] = None,
+    task: Annotated[
+        str | None, typer.Option("--task", "--container", help="Only this task or Compose service.")
+    ] = None,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print JSON; with --follow, one object per line.")
+    ] = False,
+    *,
+    reveal: Annotated[
+        bool, typer.Option("--reveal", help="Show passwords too. The audit log records this.")
     ] = False,
 ) -> None:
-    """Print the log of the job's flow run."""
-    from runtime.terminal.flow_run import shown
+    """Show what a job writes to stdout and stderr, on all its machines."""
+    import asyncio
 
-    loaded = settings()
-    with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        provisioning = _find(opened, provisioning_id)
-        if not follow:
-            for line in prefect.logs(_run_of(provisioning)):
-                typer.echo(shown(line))
-            return
-        provisioning = follow_provisioning(opened, prefect, provisioning)
-    typer.echo(f"The job {provisioning.state}.", err=True)
+    from cli.commands.job_logs import audit_reveal, follow_logs, print_logs
+    from clients.cluster.connection import on_nomad
+    from clients.cluster.nomad_logs import LogReader
+    from fleet.applications.job_history import history_of
 
-
-@app.command("retry")
-def retry_provisioning(
-    provisioning_id: ProvisioningId,
-    *,
-    as_json: AsJson = False,
-    plan: Plan = False,
-    yes: Yes = False,
-) -> None:
-    """Run a failed or cancelled job again, from where it stopped."""
-    from netboot.dispatch import provisioning_control
-
-    loaded = settings()
-    with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        found = _find(opened, provisioning_id).id
-        given = {"name": found, "work": partial(provisioning_control.retry, opened, prefect, found)}
-        provisioning = change(own_host.retry_provisioning, given, plan, yes, as_json)
-    text = f"Job {provisioning.id} of {provisioning.machine_name} will run again."
-    print_result(
-        provisioning, f"{text}\nFollow it: muster job log -f {provisioning.id[:_SHORT]}", as_json
-    )
-
-
-@app.command("cancel")
-def cancel_provisioning(
-    provisioning_id: ProvisioningId,
-    *,
-    as_json: AsJson = False,
-    plan: Plan = False,
-    yes: Yes = False,
-) -> None:
-    """Cancel a job; if it is running, its Ansible processes are stopped too."""
-    from fleet.machines.states import ProvisioningState
-    from netboot.dispatch import provisioning_control
-
-    loaded = settings()
-    with registry(loaded) as opened, open_prefect(loaded) as prefect:
-        found = _find(opened, provisioning_id).id
-        given = {
-            "name": found,
-            "work": partial(provisioning_control.cancel, opened, prefect, found),
-        }
-        provisioning = change(own_host.cancel_provisioning, given, plan, yes, as_json)
-    ended = provisioning.state is ProvisioningState.CANCELLED
-    text = f"Job {provisioning.id} is {'cancelled' if ended else 'being cancelled'}."
-    print_result(provisioning, text, as_json)
-
-
-def _find(registry: "Registry", provisioning_id: str) -> "Provisioning":
-    """Find a job by id or id prefix; given a machine name, return that machine's newest job.
-
-    Raises UnknownJob, or InvalidRequest if the prefix is ambiguous.
-    """
-    from fleet.machines.registry import machines, provisionings
-
-    with registry.read() as session:
-        begun = provisionings.beginning_with(session, provisioning_id)
-        if len(begun) > 1:
-            raise InvalidRequest(
-                f"Several jobs have an id that begins with {provisioning_id[:80]!r}.",
-                remedy="Give more characters of the id.",
-            )
-        if begun:
-            return begun[0]
-        try:
-            machine = machines.find(session, provisioning_id)
-        except UnknownMachine as error:
-            raise UnknownProvisioning(
-                f"There is no job {provisioning_id[:80]!r}, and no machine of that name.",
-                remedy=error.remedy if "?" in error.remedy else "See: muster job list",
-            ) from error
-        newest = provisionings.listing(session, machine=machine.id, limit=1)
-        if not newest:
-            raise UnknownProvisioning(
-                f"{machine.name} has no job yet.",
-                remedy=f"A job is created when the machine calls home. See: muster machine show "
-                f"{machine.name}",
-            )
-        return newest[0]
-
-
-def _run_of(provisioning: "Provisioning") -> str:
-    if provisioning.flow_run_id is None:
-        raise InvalidRequest(
-            f"Job {provisioning.id} has no run and so no log yet; it is {provisioning.state}.",
-            remedy=f"Follow it: muster job log -f {provisioning.id[:_SHORT]}",
-        )
-    return provisioning.flow_run_id
-
-
-def follow_provisioning(
-    registry: "Registry", prefect: "Prefect", provisioning: "Provisioning"
-) -> "Provisioning":
-    """Print the log until the job and its flow run have ended and all lines have arrived."""
-    from runtime.terminal.flow_run import lines_until, shown
-
-    current = provisioning
-
-    def has_ended() -> bool:
-        nonlocal current
-        current = _find(registry, provisioning.id)
-        return _has_ended(prefect, current)
-
-    for line in lines_until(prefect, lambda: current.flow_run_id, has_ended):
-        typer.echo(shown(line))
-    return current
-
-
-def _has_ended(prefect: "Prefect", provisioning: "Provisioning") -> bool:
-    """Whether the job and its flow run have both ended; the job's state lags after a retry."""
-    from clients.prefect.responses import FINAL_STATES
-    from fleet.machines.states import ACTIVE_PROVISIONING_STATES
-
-    if provisioning.state in ACTIVE_PROVISIONING_STATES:
-        return False
-    if provisioning.flow_run_id is None:
-        return True
-    run = prefect.runs([provisioning.flow_run_id]).get(provisioning.flow_run_id)
-    return run is None or run.state_type in FINAL_STATES
-
-
-def _provisioning_state(text: str | None) -> "ProvisioningState | None":
-    from fleet.machines.states import ProvisioningState
-
-    if text is None:
-        return None
-    try:
-        return ProvisioningState(text)
-    except ValueError:
-        raise InvalidRequest(
-            f"Jobs have no state {text[:80]!r}.",
-            remedy=f"Use one of: {', '.join(ProvisioningState)}.",
-        ) from None
+    loaded = settings_for_machines()
+    history = history_of(loaded)
+    if reveal:
+        audit_reveal(loaded, name)
+    redact = str if reveal else history.redact
+    reader = LogReader(name, redact, lines=lines, machine=machine, history=history, task=task)
+    if follow:
+        with suppress(KeyboardInterrupt):
+            asyncio.run(follow_logs(loaded, known_machines(loaded), reader, as_json=as_json))
+        return
+    found = asyncio.run(on_nomad(loaded, known_machines(loaded), reader.read))
+    if as_json:
+        print_json(found)
+    elif any(log.text or log.error for log in found):
+        print_logs(found)
+    else:
+        what = f"{task} of {name}" if task else name
+        typer.echo(f"{what} has no log lines. Its state: muster job status {name}", err=True)
+    if any(log.error for log in found):
+        raise typer.Exit(1)

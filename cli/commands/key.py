@@ -15,14 +15,14 @@ if TYPE_CHECKING:
     from fleet.home.settings import Settings
 
 
-app = typer.Typer(help="Keys for the API and for the agent.", no_args_is_help=True)
+app = typer.Typer(help="Keys for the API and for the agent.")
 Name = Annotated[str, typer.Argument(metavar="NAME", help="The key's name.")]
 _READS_LOGS = "It reads logs, which can show passwords."
 _READS_NO_LOGS = "It cannot read logs, which can show passwords. For a key that can, add --logs."
 
 
-@app.command("new")
-def new_key(
+@app.command("create")
+def create_key(
     name: Annotated[
         str | None, typer.Argument(metavar="NAME", help="Who or what gets the key.")
     ] = None,

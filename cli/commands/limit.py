@@ -10,7 +10,7 @@ from cli.own_state import change, user
 from runtime.opening import registry, settings
 from runtime.terminal.render import print_json, print_result, print_table
 
-app = typer.Typer(help="Your own limits for disks, memory, heat and more.", no_args_is_help=True)
+app = typer.Typer(help="Your own limits for disks, memory, heat and more.")
 
 _READINGS = "disk, memory, temperature, load, battery, uptime, updates, held_updates or users."
 ReadingName = Annotated[str, typer.Argument(metavar="READING", help=_READINGS)]

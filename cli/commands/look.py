@@ -8,12 +8,9 @@ import typer
 from catalogue.entries import facts
 from catalogue.fact import Fact
 from cli.commands.operations import Exclude, On, arguments_in, keyword, set_parameters, signature_of
-from cli.groups import Group
 from cli.options import AsJson
 
-app = typer.Typer(
-    cls=Group, help="Look at machines, without changing anything.", no_args_is_help=True
-)
+app = typer.Typer(help="Look at machines, without changing anything.")
 
 
 def _command_of(fact: Fact) -> Callable[..., None]:

@@ -10,7 +10,6 @@ from urllib.parse import urlsplit
 import typer
 
 from cli.commands import access, machine_install
-from cli.groups import Group
 from cli.options import AsJson, Plan, Reference, Yes
 from cli.own_state import change
 from fleet.base.host.listening import is_loopback
@@ -24,12 +23,7 @@ if TYPE_CHECKING:
     from fleet.machines.records import Machine
     from netboot.api.enrol import Enrolment
 
-app = typer.Typer(
-    cls=Group,
-    help="Machines: list, show, add, label, rename, token, address, downtime, forget-disk, "
-    "replace, retire; approve, inspect, disks, log, preseed, revoke.",
-    no_args_is_help=True,
-)
+app = typer.Typer(help="Add, inspect, update, reboot and retire machines.")
 app.add_typer(machine_install.app)
 app.command()(access.ssh)
 
@@ -199,7 +193,7 @@ def add_machine(
 
     privileges.drop()
     if "@" in name:
-        from cli.commands.adopt import Request, adopt
+        from cli.commands.machine_add import Request, adopt
 
         options = (*([f"Port={port}"] if port else []), *(ssh_option or ()))
         request = Request(name, options, called, frozenset(allow or ()), allow_sudo, no_cluster)

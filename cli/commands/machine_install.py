@@ -241,7 +241,7 @@ def serial_of(disk: "Disk", disks: Sequence["Disk"]) -> str:
     return f"none of its own: use {other}"
 
 
-@app.command("log")
+@app.command("install-log")
 def show_log(
     reference: Reference,
     whole: Annotated[bool, typer.Option("--all", help="All lines, not only the last.")] = False,

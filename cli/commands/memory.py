@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-app = typer.Typer(help="The agent's memory and its semantic search.", no_args_is_help=True)
+app = typer.Typer(help="The agent's memory and its semantic search.")
 
 
 @app.command("embeddings")

@@ -27,7 +27,7 @@ def commands() -> Iterator[tuple[str, CommandInfo | typer.Typer]]:
     for operation in operations().values():
         if group := operation.command.rpartition(" ")[0]:
             subject = inspect.getdoc(inspect.getmodule(operation.steps))
-            yield group, typer.Typer(help=subject, no_args_is_help=True)
+            yield group, typer.Typer(help=subject)
         yield operation.command, CommandInfo(callback=command_of(operation))
 
 

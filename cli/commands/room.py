@@ -6,7 +6,7 @@ from cli.options import AsJson
 from runtime.opening import registry, settings
 from runtime.terminal.render import print_json, print_table
 
-app = typer.Typer(help="Rooms in which Muster listens and speaks.", no_args_is_help=True)
+app = typer.Typer(help="Rooms in which Muster listens and speaks.")
 
 _SWITCHES = ("may_approve", "camera", "announce_urgent", "outside")
 

@@ -12,16 +12,17 @@ from catalogue.home import own_host
 from cli.options import AsJson, Force, Plan, Yes
 from cli.own_state import change
 from fleet.home import flow_names
-from runtime.opening import known_machines, open_prefect, settings
+from runtime.opening import known_machines, open_prefect, registry, settings
 from runtime.terminal.render import print_json, print_result, print_table
-from standalone.base.errors import InvalidRequest
+from standalone.base.errors import ConfigurationFailed, InvalidRequest
 
 if TYPE_CHECKING:
     from clients.prefect.client import Prefect
     from clients.prefect.responses import FlowRun
     from fleet.home.settings import Settings
+    from fleet.machines.records import Provisioning
 
-app = typer.Typer(help="What Muster has done, and is doing now.", no_args_is_help=True)
+app = typer.Typer(help="What Muster has done, and is doing now.")
 
 Run = Annotated[
     str, typer.Argument(help="An id; or for the newest run `last`, `failed` or a machine's name.")
@@ -113,12 +114,16 @@ def retry(
     """Repeat a failed or cancelled run, and follow it.
 
     An operation gets a new preview and a new run, on the machines where it has not succeeded.
+    A machine's name also finds its provisioning, if that ended without a run.
     """
     from catalogue.entries import operations
     from catalogue.requests import arguments_of
     from cli.operation_run import operate
     from fleet.machines.operations.results import read_results
 
+    if unsubmitted := _provisioning_without_run(run):
+        _retry_provisioning(unsubmitted, plan=plan, yes=yes, as_json=as_json)
+        return
     with _opened(run) as (loaded, prefect, found):
         _require(found, "failed", "cancelled")
         if found.deployment in _RESUMED:
@@ -148,7 +153,13 @@ def retry(
 
 @app.command("cancel")
 def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = False) -> None:
-    """Cancel a run. What it has already changed stays."""
+    """Cancel a run. What it has already changed stays.
+
+    A machine's name also finds its provisioning, if that still waits for Prefect.
+    """
+    if unsubmitted := _provisioning_without_run(run):
+        _cancel_provisioning(unsubmitted, plan=plan, yes=yes, as_json=as_json)
+        return
     with _opened(run) as (loaded, prefect, found):
         given = {"name": _title(loaded, found), "run": found.id}
         change(own_host.cancel_run, given, plan, yes, as_json)
@@ -164,6 +175,45 @@ def _opened(wanted: str) -> "Iterator[tuple[Settings, Prefect, FlowRun]]":
     loaded = settings()
     with open_prefect(loaded) as prefect:
         yield loaded, prefect, choose(wanted, newest(prefect))
+
+
+def _provisioning_without_run(wanted: str) -> "Provisioning | None":
+    from cli.provisioning import find, has_run
+
+    loaded = settings()
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
+        found = find(opened, wanted)
+        return None if found is None or has_run(prefect, found) else found
+
+
+def _retry_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_json: bool) -> None:
+    from cli.provisioning import follow
+    from fleet.machines.states import ProvisioningState
+    from netboot.dispatch import provisioning_control
+
+    loaded, name = settings(), found.machine_name
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
+        work = partial(provisioning_control.retry, opened, prefect, found.id)
+        change(own_host.retry_provisioning, {"name": found.id, "work": work}, plan, yes, as_json)
+        typer.echo(f"Configuring {name}. This goes on if you press Ctrl-C.", err=True)
+        ended = follow(opened, prefect, found)
+    if ended.state is not ProvisioningState.SUCCEEDED:
+        raise ConfigurationFailed(
+            f"The provisioning of {name} ended as {ended.state}: {ended.error}",
+            remedy=f"Correct the cause, then run: muster runs retry {name}",
+        )
+    print_result(ended, f"{name} is ready.", as_json)
+
+
+def _cancel_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_json: bool) -> None:
+    from netboot.dispatch import provisioning_control
+
+    loaded = settings()
+    with registry(loaded) as opened, open_prefect(loaded) as prefect:
+        work = partial(provisioning_control.cancel, opened, prefect, found.id)
+        given = {"name": found.id, "work": work}
+        ended = change(own_host.cancel_provisioning, given, plan, yes, as_json)
+    print_result(ended, f"The provisioning of {found.machine_name} is {ended.state}.", as_json)
 
 
 def _require(run: "FlowRun", *states: State) -> None:

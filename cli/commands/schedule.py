@@ -5,17 +5,12 @@ from typing import Annotated
 import typer
 
 from catalogue.home import own_host
-from cli.groups import Group
 from cli.options import AsJson, Plan, Yes
 from cli.own_state import change
 from runtime.opening import open_prefect, settings
 from runtime.terminal.render import print_json, print_result, print_table
 
-app = typer.Typer(
-    cls=Group,
-    help="Scheduled operations: list, cancel. To add one, give an operation --when.",
-    no_args_is_help=True,
-)
+app = typer.Typer(help="Scheduled operations: list, cancel. To add one, give an operation --when.")
 
 
 @app.command("list")

@@ -11,7 +11,7 @@ from runtime.terminal.render import print_json
 if TYPE_CHECKING:
     from catalogue.operation import Operation
 
-app = typer.Typer(help="Update Muster itself, or go back.", no_args_is_help=True)
+app = typer.Typer(help="Update Muster itself, or go back.")
 
 
 @app.command("update")

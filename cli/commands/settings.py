@@ -13,18 +13,16 @@ from runtime.terminal.render import print_json, print_result, print_table
 
 app = typer.Typer(help="Show or change the settings that apply without a restart.")
 
-Name = Annotated[str, typer.Argument(help="A setting that `muster settings` lists.")]
+Name = Annotated[str, typer.Argument(help="A setting from `muster settings list`.")]
 Value = Annotated[
     str | None,
     typer.Argument(help="Leave out a secret: it is then asked for, or read from standard input."),
 ]
 
 
-@app.callback(invoke_without_command=True)
-def show(context: typer.Context, as_json: AsJson = False) -> None:
+@app.command("list")
+def list_settings(as_json: AsJson = False) -> None:
     """Show the settings that apply without a restart, and where their values come from."""
-    if context.invoked_subcommand:
-        return
     from catalogue.home.editable.listing import listing
 
     loaded = settings()
@@ -83,7 +81,7 @@ def add_entry(
 @app.command("remove")
 def remove_entry(
     name: Name,
-    number: Annotated[int, typer.Argument(help="The URL's number in `muster settings`.")],
+    number: Annotated[int, typer.Argument(help="The URL's number in `muster settings list`.")],
     as_json: AsJson = False,
     *,
     plan: Plan = False,

@@ -78,7 +78,7 @@ def stick(
 
 
 def _generic(file: Path, url: str | None, *, accept_unsigned: bool, as_json: bool) -> None:
-    from cli.commands.generic_stick import make_generic_stick
+    from cli.commands.stick_generic import make_generic_stick
     from runtime.opening import settings
 
     with redirect_stdout(sys.stderr) if as_json else nullcontext():

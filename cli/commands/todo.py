@@ -4,23 +4,17 @@ from typing import Annotated
 
 import typer
 
-from catalogue.health import alerts
-from cli.groups import Group
-from cli.options import AsJson, Plan, Yes
-from cli.own_state import change, user
+from cli.options import AsJson
 
-app = typer.Typer(cls=Group, invoke_without_command=True)
+app = typer.Typer(help="Failures that no later run has solved, from TODO.md.")
 
 
-@app.callback()
-def todo(
-    context: typer.Context,
+@app.command("list")
+def list_entries(
     everything: Annotated[bool, typer.Option("--all", help="Show solved entries too.")] = False,
     as_json: AsJson = False,
 ) -> None:
     """Print the open entries of TODO.md: failures that no later run has solved."""
-    if context.invoked_subcommand:
-        return
     from dataclasses import asdict
 
     from fleet.home import todo as todo_file
@@ -48,24 +42,3 @@ def todo(
     typer.echo(f"Excerpts of their logs: {loaded.todo_file}")
     if any(e.open and not e.is_finding for e in entries):
         typer.echo("If you will not retry one: muster alert dismiss ID")
-
-
-@app.command()
-def dismiss(
-    ids: Annotated[
-        list[str] | None, typer.Argument(help="From `muster todo`.", show_default=False)
-    ] = None,
-    everything: Annotated[bool, typer.Option("--all", help="Every failed request.")] = False,
-    *,
-    as_json: AsJson = False,
-    plan: Plan = False,
-    yes: Yes = False,
-) -> None:
-    """Tick failed requests that you will not retry. An outage ends only with its cause."""
-    from runtime.terminal.render import print_result
-
-    if bool(ids) == everything:
-        raise typer.BadParameter("Give either ids or --all.")
-    done = change(alerts.dismiss, {"requests": ids or None, "by": user()}, plan, yes, as_json)
-    text = "\n".join(f"Dismissed: {each.title}" for each in done)
-    print_result([each.title for each in done], text or "There are no failed requests.", as_json)

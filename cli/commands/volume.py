@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Annotated, Any
 import typer
 
 from cli.commands.backup import Second
-from cli.groups import Group
 from cli.options import AsJson, Force, Plan, Yes
 from fleet.base.error_details import details_last
 from runtime.opening import known_machines, settings_for_machines
@@ -24,11 +23,7 @@ if TYPE_CHECKING:
     from fleet.home.settings import Settings
     from tasks.backups.restore_volumes import Plan as Placing
 
-app = typer.Typer(
-    cls=Group,
-    help="Jobs' host volumes: list, add, remove, back up, find files, restore, move.",
-    no_args_is_help=True,
-)
+app = typer.Typer(help="Jobs' host volumes: list, add, remove, back up, find files, restore, move.")
 
 _TITLES = {"saved_at": "last backup", "verified_at": "verified", "deleted": "of the deleted"}
 _ENTRY = ("path", "kind", "size", "changed")

@@ -9,6 +9,7 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
+from importlib import import_module
 
 from clients.cluster import runner_updates
 from clients.http_check import answers
@@ -63,9 +64,8 @@ def restore(name: str, state: str = "failed") -> None:
 
 def check() -> None:
     """Fail unless this version reads the registry, and has the command that undoes it."""
-    from cli.main import make_app
-
-    make_app("self")
+    for module in ("cli.main", "cli.commands.self_update"):
+        import_module(module)
     known_machines(settings())
 
 

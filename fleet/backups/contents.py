@@ -88,7 +88,7 @@ def refuse_unfinished_restore(settings: Settings) -> None:
     if os.path.exists(unfinished_restore(settings)):
         raise BackupFailed(
             f"A restore of {settings.home} is unfinished.",
-            remedy="Finish it: muster restore",
+            remedy="Finish it: muster backup restore",
         )
 
 

@@ -77,7 +77,7 @@ def check_provisioning_transition(
     """Raise IllegalTransition, naming both states, unless `new` may follow `old`."""
     if new not in PROVISIONING_TRANSITIONS[old]:
         raise IllegalTransition(
-            f"Job {provisioning_id} is {old} and cannot become {new}.",
+            f"Provisioning {provisioning_id} is {old} and cannot become {new}.",
             remedy=_allowed(PROVISIONING_TRANSITIONS[old]),
         )
 

@@ -92,8 +92,8 @@ def show_log(
         provisioning = provisionings.get(session, job_id)
     if provisioning.flow_run_id is None:
         raise NoRunYet(
-            f"Job {provisioning.id} is {provisioning.state} and has no flow run at Prefect.",
-            remedy="Muster submits queued jobs as soon as Prefect is reachable.",
+            f"Provisioning {provisioning.id} is {provisioning.state} and has no run at Prefect.",
+            remedy="Muster submits queued provisionings as soon as Prefect is reachable.",
         )
     lines = services.orchestrator.logs(provisioning.flow_run_id, offset=offset, limit=limit)
     redact = Redactor()

@@ -31,7 +31,7 @@ def retry(registry: Registry, orchestrator: Prefect, provisioning_id: str) -> Pr
         if not run.has_ended:
             raise IllegalTransition(
                 f"The run of provisioning {provisioning.id} has not ended: it is {run.state_type}.",
-                remedy=f"Follow it: muster job log -f {provisioning.id}",
+                remedy=f"Follow it: muster runs logs -f {run.id}",
             )
         orchestrator.retry(run.id)
         with registry.read() as session:
@@ -69,7 +69,7 @@ def _check_retry(provisioning: Provisioning) -> None:
     if provisioning.state in {ProvisioningState.QUEUED, ProvisioningState.RUNNING}:
         raise IllegalTransition(
             f"The provisioning of {provisioning.machine_name} is already {provisioning.state}.",
-            remedy=f"Follow it: muster job log -f {provisioning.id}",
+            remedy=f"See: muster runs list --on {provisioning.machine_name}",
         )
 
 
@@ -79,7 +79,7 @@ def _check_cancel(provisioning: Provisioning) -> None:
         raise IllegalTransition(
             f"The provisioning of {provisioning.machine_name} has ended ({provisioning.state}), "
             "so there is nothing to cancel.",
-            remedy=f"Read its log: muster job log {provisioning.id}",
+            remedy=f"See: muster runs list --on {provisioning.machine_name}",
         )
 
 

@@ -82,7 +82,7 @@ def provisioning_end(run: FlowRun | None) -> tuple[ProvisioningState, str] | Non
     if run is None:
         return (
             ProvisioningState.FAILED,
-            "Prefect lost its flow run; `muster job retry` creates a new one",
+            "Prefect lost its flow run; `muster runs retry MACHINE` creates a new one",
         )
     if run.state_type in FAILED_STATES:
         return ProvisioningState.FAILED, _reason(run.state)

@@ -20,6 +20,6 @@ def record(settings: Settings, provisioning: Provisioning, reason: str, *, now: 
         flow_run_id=provisioning.id,
         attempt=max(1, provisioning.attempts),
         run_url=f"{settings.api_url}/api/v1/jobs/{provisioning.id}",
-        excerpt=f"./muster job retry {provisioning.id}",
+        excerpt=f"./muster runs retry {provisioning.machine_name}",
     )
     todo.update(settings.todo_file, [entry])

@@ -240,7 +240,7 @@ def failed(case: Case) -> Finding | None:
         "configuration-failed",
         f"{case.who} booted, but its configuration failed.",
         case.machine.reason or "",
-        "Read `./muster todo`, fix the fault and retry the job.",
+        "Read `./muster todo list`, fix the fault and retry the run.",
     )
 
 

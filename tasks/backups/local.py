@@ -57,7 +57,7 @@ def keep_up(settings: Settings, fleet: Sequence[Machine]) -> None:
         kit.write_pair(settings, first, first.second)
     # Without this copy, the loss of the home's folder would make the repository unreadable.
     copy = local.folder_of(latest.home_id) / KIT
-    if local.is_standard():  # `muster restore` looks there, wherever the backups are
+    if local.is_standard():  # `muster backup restore` looks there, wherever the backups are
         copy.parent.mkdir(mode=0o700, exist_ok=True)
     if copy.parent.exists() and first != Repository.from_file(copy):
         write_kit(copy, first)
@@ -72,7 +72,7 @@ def recreate_if_gone(settings: Settings, fleet: Sequence[Machine]) -> None:
 
 
 def retire_kit(home_id: str) -> None:
-    """Keep `muster restore FOLDER` from choosing a home that a restore has replaced."""
+    """Keep `muster backup restore FOLDER` from choosing a home that a restore has replaced."""
     with suppress(FileNotFoundError):
         (copy := local.folder_of(home_id) / KIT).rename(copy.with_name(f"replaced-{KIT}"))
 

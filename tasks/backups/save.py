@@ -150,7 +150,7 @@ def check_source(settings: Settings, repository: Repository) -> None:
     contents.refuse_unfinished_restore(settings)
     active.require_active(settings)
     if recovery.is_under_way(settings):  # the newest backup would have an empty cluster
-        raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster restore")
+        raise BackupFailed("A restore is unfinished.", remedy="Finish it: muster backup restore")
     if not databases_of(settings)[0].exists:
         raise BackupFailed(
             f"There is nothing to back up: {settings.home} has no registry.",

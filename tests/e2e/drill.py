@@ -104,10 +104,10 @@ def laboratory(folder: Path) -> Iterator[Lab]:
             (variables / "lab-3.yaml").write_text("nomad_host_volumes: {data: /srv/data}\n")
             lab.muster("cluster", "create", "--yes")
             lab.shell("lab-3", "echo first >/srv/data/note")
-            lab.muster("deploy", "notes", "--yes")
+            lab.muster("job", "deploy", "notes", "--yes")
             web = settings.site / "nomad" / "probed.nomad.j2"
             web.write_text(web.read_text().replace("8080", "8081").replace("(2)", "(3)"))
-            lab.muster("deploy", "probed", "--yes")
+            lab.muster("job", "deploy", "probed", "--yes")
             await_first_backup(lab.settings, "lab-3/data", 600)  # it stops `notes`
             yield lab
 

@@ -177,7 +177,7 @@ def test_an_operation_added_by_a_file_runs_through_every_entrance(muster, owner)
 
 
 def test_a_viewer_changes_nothing(muster, owner):
-    key = muster.muster_json("key", "new", "guest", "--role", "viewer")["key"]
+    key = muster.muster_json("key", "create", "guest", "--role", "viewer")["key"]
     waiting = owner.asked(owner.says("restart lab-1"))
     with httpx.Client(
         base_url=muster.settings.agent_url,

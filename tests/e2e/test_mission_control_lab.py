@@ -172,7 +172,7 @@ def test_a_killed_machine_is_offline_everywhere_and_notified_once(
     for each in pages:
         expect(row(each, "lab-2")).to_contain_text("Online")
     wait_for("the recovery", lambda: messages()[1:], 300)
-    assert [] == stand.muster_json("todo")
+    assert [] == stand.muster_json("todo", "list")
     assert ["lab-2: offline", "Resolved: lab-2: offline"] == [each[0] for each in messages()]
     assert [2, 1] == [len(each) for each in messages()], "only a remedy follows"
 

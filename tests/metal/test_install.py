@@ -81,7 +81,7 @@ def test_a_new_machine_has_compressed_swap_and_no_failed_unit(stand: UpStand, na
     machine = stand.machine(name)
     assert machine is not None
     script = "systemctl --failed; cat /proc/swaps /sys/block/zram0/comp_algorithm"
-    said = stand.muster("run", "--on", machine.name, "--yes", "--", "sh", "-c", script)
+    said = stand.muster("exec", "--on", machine.name, "--yes", "--", "sh", "-c", script)
     for expected in ("0 loaded units listed", "/dev/zram0 ", "[zstd]"):
         assert expected in said
 

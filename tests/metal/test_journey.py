@@ -107,8 +107,8 @@ def approve_and_restart(node: Node) -> None:
 
 def check_jobs(node: Node) -> None:
     """Nomad runs the agent and the model, systemd runs neither, and the model answers."""
-    step(node, "cluster", "jobs")
-    running = {job["name"]: job["running"] for job in muster(node, "cluster", "jobs")}
+    step(node, "job", "status")
+    running = {job["name"]: job["running"] for job in muster(node, "job", "status")}
     assert {"pipecatapp": 1, MODEL_JOB: 1} == running
     assert "flock" == node.systemds_agent()
     wait_for("systemd's model server to stop", lambda: ["nobody"] == node.model_servers())
@@ -117,7 +117,7 @@ def check_jobs(node: Node) -> None:
 
 def check_that_bootstrap_again_changes_nothing(node: Node) -> None:
     def allocations() -> list[Any]:
-        return [[a["id"] for a in job["allocations"]] for job in muster(node, "cluster", "jobs")]
+        return [[a["id"] for a in job["allocations"]] for job in muster(node, "job", "status")]
 
     before = allocations()
     assert f"The models stay as they are: {MODEL_JOB}." in step(node, "cluster", "agent")
@@ -141,7 +141,7 @@ def has_joined(node: Node) -> bool:
 
 def failures(node: Node) -> list[str]:
     """The journey's entries in TODO.md. On shared cores it has health alerts too."""
-    entries = muster(node, "todo")
+    entries = muster(node, "todo", "list")
     return [each["title"] for each in entries if each["flow"].startswith(_JOURNEY_FLOWS)]
 
 

@@ -20,13 +20,13 @@ def test_thirty_minutes_with_planned_work_are_silent(lab: Lab) -> None:
     end, items = time.monotonic() + SOAK_SECONDS, set[str]()
 
     def planned_work() -> None:
-        lab.muster("reboot", "all", "--yes", "--force")
-        lab.muster("deploy", "nightly", "--yes")
-        lab.muster("cluster", "stop", "web", "--yes", "--force")
-        lab.muster("deploy", "web", "--yes")
-        lab.muster("power-off", "lab-3", "--yes", "--force")
+        lab.muster("machine", "reboot", "all", "--yes", "--force")
+        lab.muster("job", "deploy", "nightly", "--yes")
+        lab.muster("job", "stop", "web", "--yes", "--force")
+        lab.muster("job", "deploy", "web", "--yes")
+        lab.muster("machine", "power-off", "lab-3", "--yes", "--force")
         time.sleep(300)  # being off for a while is what is tested
-        lab.muster("wake", "lab-3", "--yes")
+        lab.muster("machine", "wake", "lab-3", "--yes")
 
     with ThreadPoolExecutor() as threads:
         work = threads.submit(planned_work)

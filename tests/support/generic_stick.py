@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
-from cli.commands.generic_stick import make_generic_stick
+from cli.commands.stick_generic import make_generic_stick
 from fleet.base.host.namespaces import open_listening_socket
 from fleet.home.apt.sources import Mirrors, debian_sources
 from fleet.home.pki.authority import Authority, ensure

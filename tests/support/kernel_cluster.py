@@ -91,7 +91,9 @@ class KernelCluster:
     def deploy(self, name: str, driver: str, port: int, volume: str) -> None:
         """Deploy inspected.nomad.j2."""
         values = {"name": name, "driver": driver, "port": port, "volume": volume, "image": IMAGE}
-        self.muster("deploy", "inspected", "--yes", *(f"--set={k}={v}" for k, v in values.items()))
+        self.muster(
+            "job", "deploy", "inspected", "--yes", *(f"--set={k}={v}" for k, v in values.items())
+        )
 
     def ask(self, port: int, question: str) -> str:
         """Wait for that job's answer, asking from the network."""

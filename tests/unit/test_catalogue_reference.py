@@ -5,7 +5,6 @@ import os
 from agent_app.intents.subjects import Entry, built_in, command_of
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
-from cli.grammar import RENAMED
 from fleet.home.settings import CHECKOUT
 from tests.support.agent_matcher import MATCHER
 
@@ -48,7 +47,7 @@ def described(parameter: Parameter) -> str:
 def row(entry: Entry) -> str:
     wording = MATCHER.wording_of(entry, "en")
     cells = (
-        f"`muster {RENAMED.get(command_of(entry), command_of(entry))}`",
+        f"`muster {command_of(entry)}`",
         entry.summary,
         f"`{entry.tool}`",
         f"“{wording.examples[0]}”",

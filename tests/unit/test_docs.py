@@ -1,8 +1,10 @@
 """The pages for people: their links, the files they name and the commands they show are real."""
 
+import ast
 import re
 import subprocess
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +27,13 @@ FILE = re.compile(
 )
 MUSTER: Any = typer.main.get_command(app)
 COMMAND = re.compile(r"(?:^|`|\./|bin/|&& )muster ([a-z-][^`\n#|;&>]*)", re.M)
+# In a message, a command follows a colon, a quote or an indent, and ends with its sentence.
+# A list of units and the laboratory proxy's greeting only look like one.
+ADVICE = re.compile(
+    r"""(?:^\s*|[:=] |[`"'„“>]|sudo |#  +)(?:\./)?muster (?!muster-|lab proxy)"""
+    r"""([a-z-][^`"'“”<{\n|;,:.()]*)""",
+    re.M,
+)
 SHOWN = re.compile(r"```.*?```|`[^`\n]+`", re.DOTALL)
 
 
@@ -66,11 +75,31 @@ def test_every_command_that_a_page_shows_exists() -> None:
     shown = {
         command
         for page in PAGES
+        if page.name != "CHANGELOG.md"  # it names the commands of earlier versions
         for code in SHOWN.findall(page.read_text(encoding="utf-8"))
         for command in COMMAND.findall(code.replace("\\\n", " "))
     }
     assert len(shown) > 50
     assert {} == {command: word for command in sorted(shown) if (word := unknown_word(command))}
+
+
+def test_every_command_that_a_message_names_exists() -> None:
+    named = {command for text in messages() for command in ADVICE.findall(text)}
+    assert len(named) > 150
+    assert {} == {command: word for command in sorted(named) if (word := unknown_word(command))}
+
+
+def messages() -> Iterator[str]:
+    """Python's strings, and the whole of the product's other files."""
+    search = ["git", "grep", "-Ilw", "muster", "--", ":!tests", ":!*.md"]
+    for name in subprocess.check_output(search, cwd=CHECKOUT, text=True).splitlines():
+        text = (CHECKOUT / name).read_text(encoding="utf-8")
+        if not name.endswith(".py"):
+            yield text
+            continue
+        for node in ast.walk(ast.parse(text)):
+            if isinstance(node, ast.Constant) and isinstance(node.value, str):
+                yield node.value
 
 
 def unknown_word(command: str) -> str | None:

@@ -134,7 +134,7 @@ def _where_it_is(holder: Holder) -> str:
     if holder.is_drained:
         return (
             f'The data of "{name}" is on {machine}, which is drained. End the drain with `muster '
-            f"cluster drain {machine} --back`, or run `muster volume move {name} --to MACHINE`."
+            f"machine drain {machine} --back`, or run `muster volume move {name} --to MACHINE`."
         )
     return (
         f'The data of "{name}" is on {machine}, which is offline. Switch it on or, if it is dead, '

@@ -41,7 +41,7 @@ disk-second-remedy = Gib diese erst frei: muster disk release { $machine }
 disk-would-hide = In { $mount } auf { $machine } liegen Dateien, die die Platte verdecken würde.
 disk-would-hide-remedy = Verschiebe sie erst in einen anderen Ordner.
 disk-needs-packages = Auf { $machine } fehlen diese Pakete: { $packages }.
-disk-needs-packages-remedy = Installiere sie: muster install { $packages } --on { $machine }
+disk-needs-packages-remedy = Installiere sie: muster package install { $packages } --on { $machine }
 disk-needs-wipe = Die Platte { $serial } { $holds ->
         [none] hat kein Dateisystem
        *[other] enthält { $holds }, braucht aber genau ein ext4-, XFS- oder Btrfs-Dateisystem

@@ -89,7 +89,7 @@ setting-from-site = /etc/muster/site/muster.toml legt das fest. Um es hier zu ä
 setting-overridden = { $label }: { $reason }
 
 setting-unknown = Es gibt keine Einstellung „{ $name }“. { $hint }
-setting-unknown-remedy = `muster settings` zeigt die, die du ändern kannst.
+setting-unknown-remedy = `muster settings list` zeigt die, die du ändern kannst.
 setting-not-editable = { $name } lässt sich nicht ändern, während Muster läuft.
 setting-not-editable-remedy = Setze es in muster.toml und starte Muster neu.
 setting-of-installer = { $name } lässt sich nicht ändern, während Muster läuft.

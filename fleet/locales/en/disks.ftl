@@ -41,7 +41,7 @@ disk-second-remedy = Give that one up first: muster disk release { $machine }
 disk-would-hide = { $mount } on { $machine } has files, which the disk would hide.
 disk-would-hide-remedy = Move them to another folder first.
 disk-needs-packages = { $machine } lacks these packages: { $packages }.
-disk-needs-packages-remedy = Install them: muster install { $packages } --on { $machine }
+disk-needs-packages-remedy = Install them: muster package install { $packages } --on { $machine }
 disk-needs-wipe = The disk { $serial } { $holds ->
         [none] has no filesystem
        *[other] holds { $holds }, but needs exactly one ext4, XFS or Btrfs filesystem

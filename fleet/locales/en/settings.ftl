@@ -98,7 +98,7 @@ setting-overridden = { $label }: { $reason }
 ## Errors
 
 setting-unknown = There is no setting “{ $name }”. { $hint }
-setting-unknown-remedy = `muster settings` lists those that you can change.
+setting-unknown-remedy = `muster settings list` shows those that you can change.
 setting-not-editable = { $name } cannot be changed while Muster runs.
 setting-not-editable-remedy = Set it in muster.toml, and restart Muster.
 setting-of-installer = { $name } cannot be changed while Muster runs.

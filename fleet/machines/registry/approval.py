@@ -34,8 +34,8 @@ def approve(session: Session, reference: str, *, name: str | None = None) -> Mac
     machine = machines.get(session, reference)
     if machines.has_active_provisioning(session, machine.id):
         raise IllegalTransition(
-            f"{machine.name} has called home and has an unfinished configuration job.",
-            remedy=f"Wait for the job or cancel it: muster job list --machine {machine.name}",
+            f"{machine.name} has called home and has an unfinished provisioning.",
+            remedy=f"Wait for it, or cancel it: muster runs cancel {machine.name}",
         )
     if name is not None:
         machine = machines.rename(session, machine.id, name, now=now)

@@ -38,7 +38,7 @@ _COMMANDS = {
     Stage.SILENT: _APPROVE,
     Stage.INSTALL_FAILED: _APPROVE,
     Stage.NOT_BACK: "muster doctor {name}",
-    Stage.SETUP_FAILED: "muster job list --machine {name}",
+    Stage.SETUP_FAILED: "muster runs list --on {name}",
 }
 _APPROVABLE = {
     *(Stage.WAITING, Stage.AWAY, Stage.EXPIRED, Stage.WITHDRAWN),

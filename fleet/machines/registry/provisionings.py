@@ -31,7 +31,8 @@ def get(session: Session, provisioning_id: str, *, lock: bool = False) -> Provis
 def unknown(provisioning_id: str) -> UnknownProvisioning:
     """The error for a provisioning that does not exist, or that the caller may not see."""
     return UnknownProvisioning(
-        f"There is no job {provisioning_id[:80]!r}.", remedy="See: muster job list"
+        f"There is no provisioning {provisioning_id[:80]!r}.",
+        remedy="See: GET /api/v1/jobs, or muster runs list",
     )
 
 
@@ -120,8 +121,8 @@ def started(
     row = _row(session, provisioning_id, lock=True)
     if row.state == ProvisioningState.CANCELLED and row.flow_run_id is None:
         raise IllegalTransition(
-            f"Job {row.id} was cancelled before it began.",
-            remedy=f"Nothing was done. To run the job anyway: muster job retry {row.id}",
+            f"Provisioning {row.id} was cancelled before it began.",
+            remedy=f"Nothing was done. To run it anyway: muster runs retry {row.machine.name}",
         )
     if row.state == ProvisioningState.SUCCEEDED and not row.attempts:
         row.attempts, row.flow_run_id = 1, flow_run_id

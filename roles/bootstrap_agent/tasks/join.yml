@@ -27,7 +27,7 @@
   ansible.builtin.debug:
     msg: >-
       {{ bootstrap_agent_name }} has not configured itself, so it cannot join a cluster yet.
-      Its own TODO.md says how to go on: sudo muster todo
+      Its own TODO.md says how to go on: sudo muster todo list
   when:
     - not ansible_check_mode
     - (bootstrap_agent_machine.stdout | from_json).state != 'ready'

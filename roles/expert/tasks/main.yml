@@ -6,7 +6,7 @@
     fail_msg: >-
       The plan has llama.cpp for 64-bit {{ __expert_place.architecture | default('') }}, but {{ inventory_hostname }}
       has a {{ ansible_facts.userspace_bits }}-bit system on {{ ansible_facts.architecture }}. If that is 64-bit, reboot
-      it, so that it reports its hardware; otherwise drain it. Then run: muster expert place
+      it, so that it reports its hardware; otherwise drain it. Then run: muster model place
     quiet: true
   when: __expert_place.architecture is defined
 

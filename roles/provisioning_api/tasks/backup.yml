@@ -13,7 +13,7 @@
     path: /etc/systemd/system/muster-backup.timer
   register: provisioning_api_nightly
 
-# The files that it wrote stay, and `muster restore` opens them.
+# The files that it wrote stay, and `muster backup restore` opens them.
 - name: Remove the nightly timer
   when: provisioning_api_nightly.stat.exists
   block:

@@ -61,7 +61,7 @@ class Laboratory(BaseLaboratory):
     """The machines lab-1 … lab-N of one Muster home, and their connection settings."""
 
     programs = (PROXY,)
-    remedy = "Retry its run in Prefect's UI, or: ./muster job retry JOB"
+    remedy = "Retry its run in Prefect's UI, or: ./muster runs retry MACHINE"
 
     def __init__(
         self,

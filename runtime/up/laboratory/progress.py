@@ -77,7 +77,7 @@ def describe(look: MachineProgress) -> str:
         return "waiting for its call home"
     parts = [str(look.state)]
     if look.provisioning is not None and look.provisioning.state in ACTIVE_PROVISIONING_STATES:
-        parts.append(f"job {look.provisioning.state}")
+        parts.append(f"provisioning {look.provisioning.state}")
     if look.log:
         parts.append("".join(c if c.isprintable() else " " for c in look.log).strip()[:_LINE])
     return " · ".join(parts)
@@ -96,7 +96,7 @@ def problem(look: MachineProgress, waited: float, log: str) -> str:
     else:
         called = look.provisioning is not None and not look.stale
         where = (
-            f"its job is {look.provisioning.state}"
+            f"its provisioning is {look.provisioning.state}"
             if look.provisioning and called
             else "it has not called home"
         )

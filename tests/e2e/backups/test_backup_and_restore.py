@@ -105,7 +105,7 @@ def use_and_restore(settings: Settings, folder: Path) -> Restored:
         assert {"backup-cluster", "check-cluster"} == paused(settings)
 
         muster_json(settings, "machine", "add", "pc-1")
-        key = muster_json(settings, "key", "new", "anna", "--role", "operator")["key"]
+        key = muster_json(settings, "key", "create", "anna", "--role", "operator")["key"]
         ask(f"{settings.agent_url}/api/memory", key, text=MEMORY)
         ask(f"{settings.agent_url}/api/state/save", key, name="exam")
         reboot = ("reboot-machines/reboot-machines", {"machines": ["pc-1"]})
@@ -117,11 +117,11 @@ def use_and_restore(settings: Settings, folder: Path) -> Restored:
         files &= set(contents.files_below(settings.home))
         assert "the databases registry, prefect, agent" in run_flow(settings, "check-backup")
 
-        muster_json(settings, "restore", "--yes")
+        muster_json(settings, "backup", "restore", "--yes")
         assert [] == marked.marked(marked.HOME_MARK, str(settings.home))
         assert 0 == up.wait(60)
     shutil.rmtree(settings.home)
-    muster_json(settings, "restore", kit, "--yes")
+    muster_json(settings, "backup", "restore", kit, "--yes")
     return Restored(settings, files, key, schedule.id, overdue)
 
 
@@ -174,7 +174,7 @@ def test_the_restored_home_runs(restored: Restored, engine: str, request) -> Non
     if engine == "postgresql":
         urls = postgresql_databases(request.getfixturevalue("postgresql_server"))
         settings = Settings(**settings.model_dump() | urls)
-        muster_json(settings, "restore", "--yes")
+        muster_json(settings, "backup", "restore", "--yes")
     with running(settings), closing(Prefect(settings)) as prefect:
         assert [restored.schedule] == [each.id for each in prefect.schedules()]
         assert ["pc-1"] == [each["name"] for each in muster_json(settings, "machine", "list")]

@@ -98,14 +98,14 @@ def lab(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
             made.muster("cluster", "create", "--yes")
             made.shell(client, "echo first >/srv/data/note")
             assert "has no backup" in made.muster("volume", "restore", "data", "--yes", code=1)
-            made.muster("deploy", "notes", "--yes")
+            made.muster("job", "deploy", "notes", "--yes")
             await_first_backup(made.settings, f"{client}/data", SECONDS)
             yield made
 
 
 def test_a_backup_runs_the_jobs_command_and_stops_it_meanwhile(lab: Lab) -> None:
     starts = lab.await_served(lab.client, "starts")
-    assert f"data on {lab.client} is in backup" in lab.muster("backup", "now")
+    assert f"data on {lab.client} is in backup" in lab.muster("backup", "create")
     assert f"{starts}\nstarted" == lab.await_served(lab.client, "starts")
     assert "first" == lab.served(lab.client, "dump")
 
@@ -132,7 +132,7 @@ def test_a_deployment_waits_for_the_machine_that_a_backup_has_drained(lab: Lab) 
     (volume,) = volumes.read(lab.settings).volumes
     with VolumeJobs(lab.settings, known_machines(lab.settings), volume).stopped():
         deploying = subprocess.Popen(
-            [sys.executable, "-P", "-m", "cli", "deploy", "probed", "--yes"],
+            [sys.executable, "-P", "-m", "cli", "job", "deploy", "probed", "--yes"],
             env=os.environ | lab.settings.to_environment(),
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -141,13 +141,13 @@ def test_a_deployment_waits_for_the_machine_that_a_backup_has_drained(lab: Lab) 
         has_waited = any(f"Waiting for {lab.client}" in line for line in deploying.stdout)
     output, _ = deploying.communicate()
     assert (True, 0) == (has_waited, deploying.returncode), output
-    lab.muster("cluster", "stop", "web", "--yes", "--force")
+    lab.muster("job", "stop", "web", "--yes", "--force")
     assert "first" == lab.await_served(lab.client)
 
 
 def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
     before = [each["id"] for each in lab.json("volume", "list", "data")]
-    command = [sys.executable, "-P", "-m", "cli", "backup", "now"]
+    command = [sys.executable, "-P", "-m", "cli", "backup", "create"]
     # This fake restic hangs, so the job is still stopped when the backup dies.
     fake = "printf '#!/bin/sh\\ntouch /run/reading; exec sleep 60\\n' >/usr/local/bin/restic"
     lab.shell(lab.client, f"{fake}; chmod +x /usr/local/bin/restic")
@@ -166,12 +166,12 @@ def test_the_job_starts_again_after_its_backup_is_killed(lab: Lab) -> None:
 def test_a_volume_is_restored_on_another_machine_and_its_job_serves_the_old_data(lab: Lab) -> None:
     lab.shell(lab.client, "echo unsaved >/srv/data/note; sync")
     laboratory.crash(lab.settings, lab.client)
-    assert "was not backed up" in lab.muster("backup", "now", code=1)
+    assert "was not backed up" in lab.muster("backup", "create", code=1)
     assert "volume_backup_failed" in {each["kind"] for each in lab.json("status")["attention"]}
     todo = lab.settings.todo_file
     wait_for("TODO.md", lambda: todo.exists() and "volume_backup_failed" in todo.read_text())
     advice = f"is on {lab.client}, which is offline"
-    wait_for("the advice", lambda: advice in lab.muster("cluster", "jobs", "notes"), SECONDS)
+    wait_for("the advice", lambda: advice in lab.muster("job", "status", "notes"), SECONDS)
     offer = f"muster volume restore data --from {lab.client} --to"
     wait_for("the offer", lambda: offer in str(lab.json("status")["attention"]), SECONDS)
 
@@ -196,9 +196,9 @@ def test_the_dead_machine_returns_without_its_old_copy(lab: Lab) -> None:
     wait_for("its automatic repair", lambda: lab.member(lab.client)["runs_jobs"], 2 * SECONDS)
     wait_for("it to take jobs", lambda: not lab.member(lab.client)["is_drained"], SECONDS)
     assert lab.member(lab.client)["runs_jobs"]
-    lab.muster("cluster", "drain", lab.server, "--force")
-    assert f"is on {lab.server}, which is drained" in lab.muster("cluster", "jobs", "notes")
-    lab.muster("cluster", "drain", lab.server, "--back")
+    lab.muster("machine", "drain", lab.server, "--force")
+    assert f"is on {lab.server}, which is drained" in lab.muster("job", "status", "notes")
+    lab.muster("machine", "drain", lab.server, "--back")
     assert "second" == lab.await_served(lab.server)
     assert starts == lab.shell(lab.client, "cat /srv/data/starts")
 
@@ -233,7 +233,7 @@ def test_a_missing_volume_is_not_made_anew_but_restored(lab: Lab) -> None:
 
 
 def test_an_emptied_volume_is_a_condition_and_one_file_comes_back(lab: Lab) -> None:
-    lab.muster("cluster", "stop", "notes", "--yes", "--force")
+    lab.muster("job", "stop", "notes", "--yes", "--force")
     lab.shell(lab.client, "rm /srv/data/*")
     assert "--as-is" in lab.muster("volume", "backup", "data", code=1)
     assert "volume_shrunk" in {each["kind"] for each in lab.json("status")["attention"]}
@@ -270,11 +270,11 @@ def test_a_restore_fails_if_the_job_crashes_on_the_restored_files(lab: Lab) -> N
     lab.shell(lab.client, "touch /srv/data/corrupt")
     lab.muster("volume", "backup", "data")
     lab.shell(lab.client, "rm /srv/data/corrupt")
-    lab.muster("deploy", "notes", "--yes")
+    lab.muster("job", "deploy", "notes", "--yes")
     output = lab.muster("volume", "restore", "data", "--yes", "--force", code=1)
     assert "/data/corrupt" in output
     lab.shell(lab.client, "rm /srv/data/corrupt")
-    lab.muster("deploy", "notes", "--yes")
+    lab.muster("job", "deploy", "notes", "--yes")
     assert lab.await_served(lab.client, "starts")
 
 
@@ -288,10 +288,10 @@ def test_a_sleeping_backup_machine_is_woken(lab: Lab) -> None:
     assert "volume_backup_same_machine" in str(lab.json("status")["attention"])
     with registry(lab.settings) as opened, opened.write() as session:
         health.record_wake(session, lab.client, succeeded=True, now=datetime.now(UTC))
-    lab.muster("power-off", lab.client, "--yes", "--force")
+    lab.muster("machine", "power-off", lab.client, "--yes", "--force")
     with registry(lab.settings) as opened, opened.write() as session:
         health.plan_downtime(session, lab.client, "asleep", by="the test", now=datetime.now(UTC))
-    assert f"✓ wake {lab.client}" in lab.muster("backup", "now")
+    assert f"✓ wake {lab.client}" in lab.muster("backup", "create")
     lab.muster("backup", "setup", "--second", folder)
     keep_kit(lab.muster)
     assert "volume_backup_same_machine" not in str(lab.json("status")["attention"])

@@ -67,7 +67,7 @@ def muster(settings: Settings) -> Iterator[Muster]:
 @pytest.fixture(scope="module")
 def fleet(muster: Muster, settings: Settings) -> Iterator[Operations]:
     """The cluster with two instances of `web`. The second test upgrades its Nomad."""
-    deployed = muster("deploy", "probed", "--yes")
+    deployed = muster("job", "deploy", "probed", "--yes")
     assert 0 == deployed.returncode, deployed
     with (
         closing(open_registry(settings.registry_url)) as registry,
@@ -273,7 +273,7 @@ def test_the_quorum_is_guarded(fleet: Operations, muster: Muster, servers: list[
     laboratory.crash(fleet.settings, dead)
 
     def preview() -> str:
-        shown = muster("power-off", other, "--plan")
+        shown = muster("machine", "power-off", other, "--plan")
         return " ".join((shown.stdout + shown.stderr).split())
 
     wait_for("the warning", lambda: "loses its quorum" in preview())
@@ -312,8 +312,8 @@ def test_an_unplaceable_job_wakes_a_sleeping_member(
     assert ("online", None) == status()
 
     wait_for("it to sleep", lambda: status() == ("off", "asleep"), 600)
-    assert f"{client} does not answer" not in muster("cluster", "check").stdout
-    deployed = muster("deploy", "probed", "--yes", "--set", "count=4")
+    assert f"{client} does not answer" not in muster("cluster", "repair").stdout
+    deployed = muster("job", "deploy", "probed", "--yes", "--set", "count=4")
     assert 0 == deployed.returncode, deployed
     assert client in {each.machine for each in snapshot(fleet).allocations}
 

@@ -53,14 +53,14 @@ def agent(muster: Muster, settings: Settings) -> Iterator[httpx.Client]:
 
 
 def open_entries(settings: Settings) -> str:
-    """Their titles, which the table of `muster todo` may wrap at any word."""
+    """Their titles, which the table of `muster todo list` may wrap at any word."""
     return "\n".join(each.title for each in todo.read(settings.todo_file) if each.open)
 
 
 def wait_until_ticked(muster: Muster, settings: Settings) -> None:
     with suppress(AssertionError):  # the next one names what is left
         wait_for("the entries to be ticked", lambda: not open_entries(settings), 300)
-    listed = muster("todo").stdout
+    listed = muster("todo", "list").stdout
     assert "Nothing to do" in listed, listed
 
 
@@ -72,18 +72,21 @@ def test_three_machines_are_one_cluster(muster: Muster) -> None:
 
 def test_a_job_is_deployed(muster: Muster, settings: Settings) -> None:
     """What fails is told with its cause, stands in TODO.md, and is ticked by the next success."""
-    first = muster("deploy", "web", "--yes")
+    first = muster("job", "deploy", "web", "--yes")
     assert 0 == first.returncode, first
     assert "2 of 2 healthy" in first.stdout
-    assert "Nothing changes." in muster("deploy", "web", "--plan").stdout
-    refused = muster("deploy", "web", "--yes", "--set", "memory=1000000")
+    assert "Nothing changes." in muster("job", "deploy", "web", "--plan").stdout
+    refused = muster("job", "deploy", "web", "--yes", "--set", "memory=1000000")
     assert (1, True) == (refused.returncode, "too little free memory" in refused.stderr), refused
-    failed, cause = muster("deploy", "web", "--yes", "--set", "module=nothing"), "No module named"
+    failed, cause = (
+        muster("job", "deploy", "web", "--yes", "--set", "module=nothing"),
+        "No module named",
+    )
     assert (1, True) == (failed.returncode, cause in failed.stderr), failed
     assert "Traceback" not in failed.stdout
     wait_for("the entry", lambda: cause in open_entries(settings))
     with ThreadPoolExecutor(2) as threads:
-        change = ("deploy", "web", "--yes", "--set", "memory=70")
+        change = ("job", "deploy", "web", "--yes", "--set", "memory=70")
         both = [threads.submit(muster, *change) for _ in range(2)]
     assert [0, 0] == [each.result().returncode for each in both], both[0].result()
     wait_until_ticked(muster, settings)
@@ -91,11 +94,11 @@ def test_a_job_is_deployed(muster: Muster, settings: Settings) -> None:
 
 def test_nomad_goes_in_mid_deployment(muster: Muster, settings: Settings) -> None:
     """The run waits, then names the cause; its retry finishes."""
-    assert 0 == muster("cluster", "stop", "web").returncode
+    assert 0 == muster("job", "stop", "web").returncode
     with ThreadPoolExecutor(1) as thread:
-        change = ("deploy", "web", "--yes", "--set", "healthy=45s")
+        change = ("job", "deploy", "web", "--yes", "--set", "healthy=45s")
         deploying = thread.submit(muster, *change)
-        wait_for("it to begin", lambda: "web runs" in muster("cluster", "jobs", "web").stdout, 300)
+        wait_for("it to begin", lambda: "web runs" in muster("job", "status", "web").stdout, 300)
         for name in MACHINES:
             inside(settings, name, "systemctl", "stop", "nomad")
         failed = deploying.result()
@@ -104,7 +107,7 @@ def test_nomad_goes_in_mid_deployment(muster: Muster, settings: Settings) -> Non
     wait_for("the entry", lambda: "Nomad on lab-" in open_entries(settings))
     for name in MACHINES:
         inside(settings, name, "systemctl", "start", "nomad")
-    wait_for("Nomad", lambda: 0 == muster("cluster", "jobs").returncode)
+    wait_for("Nomad", lambda: 0 == muster("job", "status").returncode)
     finished = muster(*change)
     assert 0 == finished.returncode, finished
     wait_until_ticked(muster, settings)
@@ -119,7 +122,7 @@ def test_machines_serve_one_model_together(
     """
     # A new host needs longer for this than a command may take here.
     engine = build_cache.build(settings, lambda *_: None, target="every")
-    placed = muster("expert", "place", "--yes", "--model", SMALL_MODEL, "--over", "3")
+    placed = muster("model", "place", "--yes", "--model", SMALL_MODEL, "--over", "3")
     assert 0 == placed.returncode, placed
     together = f"expert-{SMALL_MODEL}-shared"
 
@@ -157,7 +160,7 @@ def test_each_machine_serves_a_model(muster: Muster, settings: Settings) -> None
     """A real one, small enough for all of them. What nobody serves any more leaves the disk."""
     models = "/srv/muster/experts/models"
     inside(settings, "lab-1", "sh", "-c", f"mkdir -p {models} && touch {models}/old.gguf")
-    placed = muster("expert", "place", "--yes")
+    placed = muster("model", "place", "--yes")
     assert 0 == placed.returncode, placed
     assert "3 machines serve" in placed.stdout
     assert "old" not in inside(settings, "lab-1", "ls", models)
@@ -170,23 +173,23 @@ def test_a_member_gets_its_lost_model_back(muster: Muster, settings: Settings) -
     inside(settings, "lab-3", "sh", "-c", lose)
 
     def is_repaired() -> bool:
-        return "language model back to lab-3" in muster("cluster", "check").stdout
+        return "language model back to lab-3" in muster("cluster", "repair").stdout
 
     wait_for("the check to notice", is_repaired, 600)
     assert inside(settings, "lab-3", *look)
-    assert "does not serve" not in muster("todo").stdout
+    assert "does not serve" not in muster("todo", "list").stdout
 
 
 def test_a_model_moves_before_its_machine_is_drained(
     muster: Muster, agent: httpx.Client, settings: Settings
 ) -> None:
     """Questions about code go to the machine with the model for it, and follow when it moves."""
-    file = muster("expert", "fetch", "smolvlm-256m").stdout.split()[-1]
-    added = muster("expert", "add", file, "--name", "helper")
+    file = muster("model", "fetch", "smolvlm-256m").stdout.split()[-1]
+    added = muster("model", "add", file, "--name", "helper")
     assert 0 == added.returncode, added
     own = settings.home / "models.yaml"
     own.write_text(own.read_text().replace("general", "coder"))
-    placed = muster("expert", "place", "--yes", "--model", "helper")
+    placed = muster("model", "place", "--yes", "--model", "helper")
     assert 0 == placed.returncode, placed
 
     def expert(question: str) -> str:
@@ -207,14 +210,14 @@ def test_a_model_moves_before_its_machine_is_drained(
     assert "helper" not in expert("What is the capital of France?")
     first = machine()
     with ThreadPoolExecutor(1) as thread:
-        draining = thread.submit(muster, "cluster", "drain", first, "--force")
+        draining = thread.submit(muster, "machine", "drain", first, "--force")
         while not draining.done():
             expert("Write a Python function.")
             time.sleep(0.5)  # answers without a pause would take both cores from the move
     assert 0 == draining.result().returncode, draining.result()
     assert machine() not in {"", first}
     wait_for("the model for code", lambda: "helper" in expert("Write a Python function."))
-    returned = muster("cluster", "drain", first, "--back")
+    returned = muster("machine", "drain", first, "--back")
     assert 0 == returned.returncode, returned
     assert inside(settings, first, "pgrep", "--full", "alias")
 
@@ -225,7 +228,7 @@ def test_a_full_disk_is_named(muster: Muster, settings: Settings) -> None:
     fill += "cat /dev/zero > /var/lib/consul/big; systemctl start consul"
     inside(settings, "lab-3", "sh", "-c", f"{fill} || true")
     wait_for("Consul to miss it", lambda: "does not answer" in muster("cluster", "status").stdout)
-    muster("cluster", "check")
+    muster("cluster", "repair")
     cause = "no space left on device"
     wait_for("the evidence", lambda: cause in muster("status", "--json").stdout)
     free = "systemctl stop consul; umount /var/lib/consul; systemctl start consul"
@@ -246,7 +249,7 @@ def test_a_token_that_has_ended_comes_back(muster: Muster, settings: Settings) -
     known = json.loads(ask(own, "self"))["AccessorID"]
     assert "true" == ask(credentials.token_of(settings, "consul"), known, "DELETE")
     wait_for("the token to be gone", lambda: "not found" in ask(own, "self"))
-    assert "new tokens for members: 1" in muster("cluster", "check").stdout
+    assert "new tokens for members: 1" in muster("cluster", "repair").stdout
     wait_for("the token to be there", lambda: own in ask(own, "self"))
 
 
@@ -262,7 +265,7 @@ def test_certificates_that_have_ended_are_renewed(muster: Muster, settings: Sett
     copied = muster("ansible", "playbook", str(CHECKOUT / "cluster_certificates.yaml"))
     assert 0 == copied.returncode, copied
     assert "has no leader" in muster("cluster", "status").stdout
-    checked = muster("cluster", "check")
+    checked = muster("cluster", "repair")
     assert "the certificates of lab-1, lab-2, lab-3 have expired" in checked.stdout, checked
     assert "The cluster works: 3 servers" in muster("cluster", "status").stdout
 
@@ -272,7 +275,7 @@ def test_two_of_three_are_lost(muster: Muster, settings: Settings) -> None:
     for name in ("lab-1", "lab-3"):
         laboratory.crash(settings, name)
     wait_for("the status", lambda: "lab-1, lab-3 do not" in muster("cluster", "status").stdout)
-    assert "has no leader" in muster("cluster", "jobs").stderr
+    assert "has no leader" in muster("job", "status").stderr
     recovered = muster("cluster", "recover", "--yes")
     assert 0 == recovered.returncode, recovered
     assert "The cluster works: 1 server (lab-2)" in recovered.stdout

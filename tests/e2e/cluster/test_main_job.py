@@ -16,7 +16,9 @@ import pytest
 
 from fleet.base.processes.marked import HOME_MARK, end, marked
 from fleet.home.settings import Settings
+from fleet.machines.registry import provisionings
 from lab.teardown import cleanup_leftovers
+from runtime.opening import registry
 from tests.support.command_line import run_muster
 from tests.support.flows import playbook
 from tests.support.homes import reused_home
@@ -110,6 +112,11 @@ def ask(settings: Settings, *arguments: str) -> list[dict[str, Any]]:
     return json.loads(muster(settings, *arguments, "--json"))
 
 
+def provisioning_states(settings: Settings) -> list[str]:
+    with registry(settings) as opened, opened.read() as session:
+        return [each.state for each in provisionings.listing(session)]
+
+
 def test_one_command_makes_a_machine_ready_and_leaves_nothing(clean_lab: Settings, tmp_path: Path):
     """`up --lab 1 --check` ends with 0 once the machine is ready, from a wheel in an empty folder.
     Run again, from the checkout, it keeps its state.
@@ -129,24 +136,24 @@ def test_one_command_makes_a_machine_ready_and_leaves_nothing(clean_lab: Setting
     assert [("lab-1", "ready")] == [
         (m["name"], m["state"]) for m in ask(clean_lab, "machine", "list")
     ]
-    assert ["succeeded"] == [job["state"] for job in ask(clean_lab, "job", "list")]
-    assert [] == ask(clean_lab, "todo")
+    assert ["succeeded"] == provisioning_states(clean_lab)
+    assert [] == ask(clean_lab, "todo", "list")
 
     second = check(clean_lab)
     assert 0 == second.returncode, second.stdout + second.stderr
     assert re.search(r"lab-1 is ready since .* and answers over SSH", second.stdout)
-    assert ["succeeded"] == [job["state"] for job in ask(clean_lab, "job", "list")]
+    assert ["succeeded"] == provisioning_states(clean_lab)
     assert [] == leftovers(clean_lab)
     assert before == interfaces()
 
 
-def test_a_failed_job_is_read_and_retried_from_the_command_line(
+def test_a_failed_run_is_read_and_retried_from_the_command_line(
     clean_lab: Settings,
     start: Callable[[], tuple[Popen, Path]],
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ):
-    """`up` stays after a failure; `job log` shows it, and `job retry` heals it once mended."""
+    """`up` stays after a failure; `runs logs` shows it, and `runs retry` heals it once mended."""
     cause = tmp_path / "cause"
     cause.touch()
     fails = f"""
@@ -159,17 +166,16 @@ when: lookup('ansible.builtin.fileglob', '{cause}') | length > 0
     process, log = start()
     wait_for("Everything runs.", log, process)
     assert "lab-1 is failed" in log.read_text()
-    (job,) = ask(clean_lab, "job", "list")
-    assert "the cause is there" in muster(clean_lab, "job", "log", job["id"])
-    assert 1 <= len(ask(clean_lab, "todo"))
+    assert "the cause is there" in muster(clean_lab, "runs", "logs", "lab-1")
+    assert 1 <= len(ask(clean_lab, "todo", "list"))
 
     cause.unlink()
-    muster(clean_lab, "job", "retry", job["id"][:8])
-    assert "The job succeeded." in muster(clean_lab, "job", "log", "--follow", job["id"])
+    assert "The run has completed." in muster(clean_lab, "runs", "retry", "lab-1", "--yes")
+    assert ["succeeded"] == provisioning_states(clean_lab)
     assert ["ready"] == [machine["state"] for machine in ask(clean_lab, "machine", "list")]
     process.send_signal(signal.SIGINT)
     assert 0 == process.wait(120)
-    assert [] == ask(clean_lab, "todo")
+    assert [] == ask(clean_lab, "todo", "list")
     assert [] == leftovers(clean_lab)
 
 
@@ -206,6 +212,6 @@ def test_a_machine_that_fails_makes_the_check_fail(
     assert 1 == result.returncode
     assert "lab-1 is failed" in result.stderr
     assert "Fail on purpose" in result.stderr
-    assert ["failed"] == [job["state"] for job in ask(clean_lab, "job", "list")]
-    assert 1 <= len(ask(clean_lab, "todo"))
+    assert ["failed"] == provisioning_states(clean_lab)
+    assert 1 <= len(ask(clean_lab, "todo", "list"))
     assert [] == leftovers(clean_lab)

@@ -111,7 +111,7 @@ def test_each_machine_gets_an_application(lab: ComposeLab, tmp_path: Path) -> No
 
 def test_records_are_written_around_a_backup(lab: ComposeLab) -> None:
     add(lab, "first")
-    lab.muster("backup", "now", "--yes")
+    lab.muster("backup", "create", "--yes")
     add(lab, "late")
     assert cluster_backups(lab.stand.settings)
 
@@ -149,7 +149,7 @@ def test_it_rejoins_and_its_newer_data_is_named(lab: ComposeLab) -> None:
 
 def test_more_records_are_backed_up(lab: ComposeLab) -> None:
     add(lab, "second")
-    lab.muster("backup", "now", "--yes")
+    lab.muster("backup", "create", "--yes")
 
 
 def test_the_other_is_replaced(lab: ComposeLab, capsys: pytest.CaptureFixture[str]) -> None:

@@ -179,7 +179,7 @@ class Fleet:
         """Retry the newest provisioning of each machine that is not ready, until all are."""
         for name in NAMES:
             if self.stand.machine(name).state is not MachineState.READY:
-                self.stand.muster("job", "retry", self.newest_provisioning(name).id)
+                self.stand.muster("runs", "retry", name, "--yes", seconds=SETTLE_SECONDS)
         for name in NAMES:
             wait_until(
                 lambda name=name: self.stand.machine(name).state is MachineState.READY,
@@ -276,7 +276,7 @@ def test_cancel_in_the_middle_of_a_run(ready_fleet: Fleet) -> None:
     fleet, stand = ready_fleet, ready_fleet.stand
     provisioning = stand.provisioning(fleet.begin_work()["lab-1"])
     assert provisioning.flow_run_id is not None
-    stand.muster("job", "cancel", provisioning.id)
+    stand.muster("runs", "cancel", provisioning.flow_run_id, "--yes")
     stand.work_for(1)
     fleet.settle()
     machine = stand.machine("lab-1")

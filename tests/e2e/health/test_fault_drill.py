@@ -59,7 +59,7 @@ def prepare(lab: Lab) -> None:
             mount {below}; mkdir {below}/up {below}/work; mount {top}
         """
         lab.shell(name, script)
-    lab.muster("backup", "now")
+    lab.muster("backup", "create")
     # A disk that the monitor has never seen cannot be missed.
     wait_for("the disks", lambda: "SERIAL-sdb" in lab.muster("machine", "show", "lab-1", "--json"))
 
@@ -292,7 +292,7 @@ ROUNDS = {
             "service unplaced",
             ["Job web has only 3 of 4 instances; it cannot be placed"],
             lambda lab: on_jobs(lab.settings, lambda jobs: jobs.scale("web", 4)),
-            lambda lab: lab.muster("deploy", "probed", "--yes"),
+            lambda lab: lab.muster("job", "deploy", "probed", "--yes"),
         ),
     ],
     "by hand": [

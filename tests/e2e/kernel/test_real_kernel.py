@@ -136,7 +136,7 @@ def test_a_backup_pauses_both_tasks_and_lands_on_the_disk(lab: KernelCluster) ->
     before = set(lab.member.run(snapshots).split())
     assert "started" == lab.ask(EXEC, "tick") == lab.ask(DOCKER, "tick")
     try:
-        said = " ".join(lab.muster("backup", "now").split())
+        said = " ".join(lab.muster("backup", "create").split())
     finally:
         lab.member.run("cd /srv/early; touch stop; test -s bridged.ticks -a -s contained.ticks")
     assert "with a pause of" in said

@@ -80,7 +80,7 @@ def test_packages_and_commands(stand, owner):
     do(owner, "remove hello from lab-1", "Nothing to remove")
     assert "openssh-server" in owner.says("remove openssh-client from lab-1")["text"]
     do(owner, "run `mkdir -v /srv/new` on lab-1", "created directory")
-    assert "    new" in stand.muster("run", "--on", "lab-1", "--yes", "--", "ls", "/srv")
+    assert "    new" in stand.muster("exec", "--on", "lab-1", "--yes", "--", "ls", "/srv")
     assert "lab-2 answers" in str(owner.calls("ssh", machine="all", command=["uname", "-r"]))
 
 
@@ -100,7 +100,7 @@ def test_power_off_and_wake(owner):
 def test_schedules_run_when_they_are_due(stand):
     due = datetime.now(UTC) + timedelta(minutes=3)
     for name, when in {"once": "in 30 seconds", "daily": f"daily at {due:%H:%M}"}.items():
-        stand.muster("run", "--on", "lab-1", "--when", when, "-y", "--", "touch", f"/mnt/{name}")
+        stand.muster("exec", "--on", "lab-1", "--when", when, "-y", "--", "touch", f"/mnt/{name}")
     wait_until(
         lambda: stand.on_machine("lab-1", "ls", "/mnt").split() == ["daily", "once"],
         "both runs",

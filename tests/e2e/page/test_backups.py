@@ -26,7 +26,7 @@ def machine(stand: Stand, cluster: None) -> str:
     if not any(each["name"] == "data" for each in stand.muster_json("volume", "list")):
         stand.muster("volume", "add", "data", name, "--yes", "--force", seconds=2 * UP_SECONDS)
     stand.on_machine(name, "sh", "-c", "echo first >/srv/data/note")
-    stand.muster("deploy", "notes", "--yes", seconds=UP_SECONDS)
+    stand.muster("job", "deploy", "notes", "--yes", seconds=UP_SECONDS)
     await_first_backup(stand.settings, f"{name}/data", UP_SECONDS)
     return name
 
@@ -81,7 +81,7 @@ def test_the_cluster_goes_back_to_its_backup(stand: Stand, machine: str, page: P
     with completes(stand, "backup-cluster"):
         page.get_by_role("button", name="Back up cluster").click()
     newest = max((stand.settings.home / "backups").iterdir(), key=lambda f: f.stat().st_mtime)
-    stand.muster("cluster", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
+    stand.muster("job", "stop", "notes", "--yes", "--force", seconds=UP_SECONDS)
     assert not runs_notes()
 
     with completes(stand, "restore-cluster"):

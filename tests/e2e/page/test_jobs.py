@@ -112,7 +112,7 @@ def test_the_volume_outlasts_the_playbook_and_can_be_removed(stand: Stand) -> No
     stand.muster("cluster", "create", "--yes", seconds=2 * SECONDS)
     assert is_configured()
     assert "guest-book" in [each.name for each in volumes.read(stand.settings).on(machine)]
-    stand.muster("cluster", "stop", "guests", "--yes", seconds=SECONDS)
+    stand.muster("job", "stop", "guests", "--yes", seconds=SECONDS)
     stand.muster("volume", "remove", "guest-book", machine, "--yes", "--force", seconds=SECONDS)
     assert not is_configured()
     assert SECRET in stand.on_machine(machine, "cat", "/srv/guest-book/first")

@@ -42,14 +42,16 @@ def test_a_chosen_model_runs_until_it_is_stopped(stand: Stand, page: Page) -> No
     assert [name] == [each for each in (name, *others) if server(stand, each)]
     visit(page, "")
     expect(page.locator("#first-steps li").filter(has_text="Serve a model")).to_contain_text("Done")
-    plan = stand.muster("plan", "experts", seconds=600)
+    plan = stand.muster("model", "place", "--plan", seconds=600)
     assert f"{name}: SmolLM2 135M Instruct, as you chose" in plan
 
     visit(page, "models")
     press(own, "Stop")
     approve(stand, page, "stop-model", f"{name} stops serving {MODEL}")
     expect(own).to_contain_text("Stopped")
-    stand.muster("cluster", "check", seconds=900)
+    stand.muster("cluster", "repair", seconds=900)
     assert "" == server(stand, name)
-    assert f"{name}: no model, because you stopped" in stand.muster("plan", "experts", seconds=600)
-    assert "as you chose" in stand.muster("expert", "start", name, "--plan", seconds=600)
+    assert f"{name}: no model, because you stopped" in stand.muster(
+        "model", "place", "--plan", seconds=600
+    )
+    assert "as you chose" in stand.muster("model", "start", name, "--plan", seconds=600)

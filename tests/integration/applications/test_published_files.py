@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 from agent_app.sandbox.compose import read_compose
 from catalogue.applications.previews import deploying, placing
 from catalogue.operation import Cluster
-from cli.main import make_app
+from cli.main import app
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
 from fleet.applications import fit, job_secrets, records
@@ -129,7 +129,7 @@ def test_a_fence_keeps_line_numbers_and_stays_inside_a_value():
 )
 def test_an_empty_file_is_called_empty(tmp_path, name, text):
     (tmp_path / name).write_text(text)
-    done = CliRunner().invoke(make_app("job", "validate"), ["job", "validate", name], input=text)
+    done = CliRunner().invoke(app, ["job", "validate", name], input=text)
     assert "is empty" in str(done.exception)
 
 

@@ -134,7 +134,7 @@ def test_a_restore_keeps_what_it_replaces(home: Settings, template, tmp_path: Pa
     (home.assets_dir / "mirror").write_text("large")
     with small_disk(home.site, "1m"):
         (home.site / "playbook.yaml").write_text("edited")
-        previous = Path(muster_json(home, "restore", "--yes")["previous"])
+        previous = Path(muster_json(home, "backup", "restore", "--yes")["previous"])
         assert template[1] == state_of(home)
         assert 0o700 == (home.site / "roles" / "old").stat().st_mode & 0o777
     assert "large" == (home.assets_dir / "mirror").read_text()
@@ -151,7 +151,7 @@ def test_a_reminder_comes_back_with_a_restore(home: Settings) -> None:
         added = asyncio.run(book.add("reminder", "daily at 7", "pills", language="en", **where))
         save(home)
         asyncio.run(book.cancel(added))
-    muster_json(home, "restore", "--yes")
+    muster_json(home, "backup", "restore", "--yes")
     with closing(Store(path)) as store:
         book = Reminders(store, Hub(), lambda: now + timedelta(days=1))
         assert [added] == asyncio.run(book.listing(None))
@@ -181,7 +181,7 @@ def test_a_kit_restores_what_lay_outside_of_the_home(home: Settings, tmp_path: P
         shutil.rmtree(folder)
 
     bare = Settings(home=used.home)
-    to_do = muster_json(bare, "restore", kit, "--yes")["to_do"]
+    to_do = muster_json(bare, "backup", "restore", kit, "--yes")["to_do"]
     assert f"Start Muster: muster --site {used.site} up" == to_do[0]
     assert (secret, "new") == (key.read_text(), (used.site / "playbook.yaml").read_text())
     assert 0 == open_grants(bare)
@@ -197,7 +197,7 @@ def test_a_restore_fails_if_the_restored_settings_name_another_home(home, tmp_pa
     (home.site / "muster.toml").write_text('database_url = "sqlite:////srv/registry.db"')
     save(home)
     (home.site / "muster.toml").unlink()
-    done = run_muster("restore", "--yes", **home.to_environment() | {"MUSTER_CONFIG": ""})
+    done = run_muster("backup", "restore", "--yes", **home.to_environment() | {"MUSTER_CONFIG": ""})
     assert 1 == done.returncode
     assert "muster.toml changes database_url" in done.stderr
 
@@ -206,13 +206,13 @@ def test_retention_spares_other_homes_and_other_data(home: Settings) -> None:
     ours = f"muster-home,home:{status.read(home.home).home_id}"
     for tags, hour in ((ours, 1), (ours, 2), (ours, 3), ("muster-home,home:other", 1)):
         restic(home, "backup", f"--tag={tags}", f"--time=2020-01-01 0{hour}:00:00", str(home.site))
-    newest = muster_json(home, "backup", "now")["id"]
+    newest = muster_json(home, "backup", "create")["id"]
     listed = muster_json(home, "backup", "list")
     old = [(each["home_id"], each["time"][11:13]) for each in listed[:-2]]
     assert newest == listed[-1]["id"]
     assert ("other", "01") in old
     assert ["03"] == [hour for who, hour in old if who != "other" and hour != "01"]
-    assert "several homes" in failure_of(home, "restore", "--yes")
+    assert "several homes" in failure_of(home, "backup", "restore", "--yes")
 
 
 def test_a_backup_from_the_future_is_reported_and_displaces_none(home, tmp_path: Path) -> None:
@@ -224,16 +224,16 @@ def test_a_backup_from_the_future_is_reported_and_displaces_none(home, tmp_path:
     found = problems.decide(ahead, needs_copy=False, now=datetime.now(UTC))
     assert ["backup_future"] == [each.kind for each in found]
     before = {each["id"] for each in muster_json(home, "backup", "list")}
-    newest = muster_json(home, "backup", "now")["id"]
+    newest = muster_json(home, "backup", "create")["id"]
     assert before | {newest} == {each["id"] for each in muster_json(home, "backup", "list")}
-    done = muster(home, "restore", "--to", tmp_path / "unpacked")
+    done = muster(home, "backup", "restore", "--to", tmp_path / "unpacked")
     assert f"Backup {newest} is in" in done.stdout
     assert "dated in the future (2101-01-01)" in done.stderr
 
 
 def test_a_wrong_password_changes_nothing(home: Settings) -> None:
     wrong, before = changed(home, backup_password="wrong"), state_of(home)
-    for command in (("restore", "--yes"), ("backup", "now")):
+    for command in (("backup", "restore", "--yes"), ("backup", "create")):
         assert "The password does not open" in failure_of(wrong, *command)
     assert before == state_of(home)
     outcomes = {each["action"]: each["outcome"] for each in muster_json(home, "audit")}
@@ -246,11 +246,11 @@ def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_pa
         shutil.rmtree(tmp_path / "repository" / "reserve")
         shutil.copytree(tmp_path / "repository", disk, dirs_exist_ok=True)
         full = changed(home, backup_repository=str(disk))
-        assert f"{disk} is full" in failure_of(full, "backup", "now")
+        assert f"{disk} is full" in failure_of(full, "backup", "create")
         shown = muster(full, "status")
         assert 3 == shown.returncode
         assert f"The last backup failed: The backup repository {disk} is full" in shown.stdout
-        muster_json(full, "restore", "--yes")
+        muster_json(full, "backup", "restore", "--yes")
     assert template[1] == state_of(home)
 
 
@@ -278,12 +278,12 @@ def test_damaged_state_files_change_no_restore(home, tmp_path: Path, has_own_kit
         write_kit(own_kit(home), present_kit(home))
         (home.home / "home-id.json").unlink()
     (home.home / "backup.json").write_text("")
-    newest, saved = muster_json(home, "backup", "now")["id"], state_of(home)
+    newest, saved = muster_json(home, "backup", "create")["id"], state_of(home)
     contents.unfinished_restore(home).mkdir()
     more = ("settings.json", "volume-backups.json", "backup-work/restoring/plan.json")
     for name in (*contents.files_below(home.home), *more):
         (home.home / name).write_bytes(b"\xff{")
-    assert newest == muster_json(home, "restore", kit, "--yes")["backup"]["id"]
+    assert newest == muster_json(home, "backup", "restore", kit, "--yes")["backup"]["id"]
     assert saved == state_of(home)
 
 
@@ -344,10 +344,10 @@ def test_a_copy_in_s3_survives_the_loss_of_all_else(home: Settings, tmp_path: Pa
 
         shutil.rmtree(used.home)
         assert muster_json(used, "backup", "list", kit, "--second")
-        muster_json(used, "restore", kit, "--yes")
+        muster_json(used, "backup", "restore", kit, "--yes")
         assert ["new", "old"] == state_of(used)["machines"]
         VolumeRepository(used).save(volume, folder)
-        assert "There is no backup repository" in failure_of(used, "backup", "now")
+        assert "There is no backup repository" in failure_of(used, "backup", "create")
         assert "Some backups are in only one of the two" in muster(used, "status").stdout
         muster_json(used, "backup", "setup", "--no-second")
         assert {} == status.read(used.home).failures
@@ -364,7 +364,7 @@ def test_a_damaged_repository_changes_nothing(home: Settings, tmp_path: Path) ->
     damaged[len(damaged) // 3] ^= 1
     pack.chmod(0o600)
     pack.write_bytes(damaged)
-    for command in (("backup", "check"), ("restore", "--yes")):
+    for command in (("backup", "check"), ("backup", "restore", "--yes")):
         assert "is damaged" in failure_of(home, *command)
     assert before == state_of(home)
     assert ["check"] == list(status.read(home.home).failures)
@@ -374,16 +374,16 @@ def test_a_repository_that_has_disappeared_or_lies_in_the_home_is_refused(
     home, tmp_path: Path
 ) -> None:
     (tmp_path / "repository").rename(home.home / "repository")
-    assert "its disk is mounted" in failure_of(home, "backup", "now")
+    assert "its disk is mounted" in failure_of(home, "backup", "create")
     inside = changed(home, backup_repository=str(home.home / "repository"))
-    for command in (("backup", "now"), ("restore", "--yes")):
+    for command in (("backup", "create"), ("backup", "restore", "--yes")):
         assert "which it backs up" in failure_of(inside, *command)
 
 
 def test_a_restore_refuses_what_it_cannot_stop(home: Settings) -> None:
     before = state_of(home)
     with closing(sqlite3.connect(home.agent_dir / "agent.db")):
-        error = failure_of(changed(home, connect_timeout=1), "restore", "--yes")
+        error = failure_of(changed(home, connect_timeout=1), "backup", "restore", "--yes")
     assert f"process {os.getpid()}" in error
     assert before == state_of(home)
 
@@ -393,11 +393,11 @@ def test_without_root_a_control_node_only_unpacks_a_backup(
 ) -> None:
     monkeypatch.setattr("fleet.home.control_node.addresses", lambda: {"127.0.0.1"})
     before, folder = state_of(home), tmp_path / "unpacked"
-    assert "sudo muster backup restore" in failure_of(home, "restore", "--yes")
+    assert "sudo muster backup restore" in failure_of(home, "backup", "restore", "--yes")
     assert "services may not write" in failure_of(home, "backup", "setup")
-    muster_json(home, "restore", "--to", folder)
+    muster_json(home, "backup", "restore", "--to", folder)
     assert "old:" == (folder / "home" / "secrets.yaml").read_text()
-    assert "exists already" in failure_of(home, "restore", "--to", folder)
+    assert "exists already" in failure_of(home, "backup", "restore", "--to", folder)
     assert before == state_of(home)
 
 
@@ -435,12 +435,12 @@ def test_a_restore_killed_at_ten_random_moments(home: Settings, template, tmp_pa
         if not is_unfinished:
             assert before == state_of(home), moment
             continue
-        assert "Finish it: muster restore" in failure_of(home, "machine", "list")
+        assert "Finish it: muster backup restore" in failure_of(home, "machine", "list")
         with pytest.raises(BackupFailed, match="unfinished"), claim(home):
             pytest.fail("`up` would start")
         with pytest.raises(BackupFailed, match="A trial would replace"):
             restore.check_trial(home)
-        previous = Path(muster_json(home, "restore")["previous"])
+        previous = Path(muster_json(home, "backup", "restore")["previous"])
         assert template[1] == state_of(home), moment
         kept = state_of(changed(home, home=previous / "home", site=previous / "site"))
         assert before == {name: (template[1] | kept).get(name) for name in before}, moment
@@ -468,13 +468,13 @@ def test_postgresql_is_restored_as_an_ordinary_user(postgresql_server: str, tmp_
         )
         for run, days in (("due", -1), ("later", 1)):
             connection.execute(add_run, {"name": run, "at": datetime.now(UTC) + timedelta(days)})
-    muster_json(home, "backup", "now")
+    muster_json(home, "backup", "create")
     use(home, "new")
 
     impatient = changed(home, connect_timeout=1)
-    assert f"{name}_prefect (connections: 1)" in failure_of(impatient, "restore", "--yes")
+    assert f"{name}_prefect (connections: 1)" in failure_of(impatient, "backup", "restore", "--yes")
     prefect.dispose()
-    previous = Path(muster_json(home, "restore", "--yes")["previous"])
+    previous = Path(muster_json(home, "backup", "restore", "--yes")["previous"])
     assert (saved, 0) == (state_of(home), open_grants(home))
     with prefect.connect() as connection:
         assert ["later"] == list(connection.scalars(text("SELECT name FROM flow_run")))
@@ -503,7 +503,7 @@ def test_a_laptops_backup_moves_to_a_control_node(
     assert laptop.ssh_key_file.read_text() == node.ssh_key_file.read_text()
     assert "fresh" == (node.site / "playbook.yaml").read_text()
     assert "A restore is unfinished" in muster(node, "status").stdout
-    assert "Finish it: muster restore" in failure_of(node, "backup", "now")
+    assert "Finish it: muster backup restore" in failure_of(node, "backup", "create")
     recovery.record(node).unlink()
     muster_json(node, "machine", "add", "next")  # its event needs an unused id
 
@@ -534,12 +534,12 @@ def test_the_files_of_the_timer_are_restored(postgresql_server: str, tmp_path: P
     (archive,) = files.glob("keys-*.tar")
     whole, before = archive.read_bytes(), state_of(home)
     archive.write_bytes(whole[:1536])
-    assert "is damaged" in failure_of(home, "restore", files, "--yes")
-    assert "There is no backup at" in failure_of(home, "restore", tmp_path, "--yes")
+    assert "is damaged" in failure_of(home, "backup", "restore", files, "--yes")
+    assert "There is no backup at" in failure_of(home, "backup", "restore", tmp_path, "--yes")
     assert before == state_of(home)
     archive.write_bytes(whole)
     (listed,) = muster_json(home, "backup", "list", files)
-    muster_json(home, "restore", files, "--backup", listed["id"], "--yes")
+    muster_json(home, "backup", "restore", files, "--backup", listed["id"], "--yes")
     replaced = ("machines", "agent", "secrets.yaml", "keys/operator_ed25519")
     assert (before | {name: saved[name] for name in replaced}, 0) == (
         state_of(home),
@@ -591,7 +591,7 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     second = repository_of(used).model_copy(update={"address": "sftp:other:/repositories/copy"})
     setup.adopt_second(used, second)
     volume, folder = saved_volume(used, tmp_path / "data")
-    assert muster_json(used, "backup", "now")["second"]["succeeded"]
+    assert muster_json(used, "backup", "create")["second"]["succeeded"]
     assert 2 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
     set_reserve(used, second, is_wanted=False)
     assert 1 == len(list(sftp_folder.glob("repositories/*/reserve/*")))
@@ -618,7 +618,7 @@ def test_a_kit_reaches_another_machine_and_gives_no_shell(
     assert opened(
         used, tmp_path / "kit.json", second=False, ask=Mock(side_effect=["127.0.0.8", " 127.0.0.1"])
     )
-    muster_json(used, "restore", tmp_path / "kit.json", "--yes", "--address", "127.0.0.1")
+    muster_json(used, "backup", "restore", tmp_path / "kit.json", "--yes", "--address", "127.0.0.1")
     text, mode = saved["recovery_kit.json"]
     assert saved | {"recovery_kit.json": (text.replace(".0.9", ".0.1", 1), mode)} == state_of(used)
     kit["sftp"] |= {"host": "127.0.0.1", "host_keys": [Path(f"{key}.pub").read_text().strip()]}

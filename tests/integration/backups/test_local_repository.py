@@ -144,7 +144,7 @@ def test_a_control_node_backs_itself_up_unasked(home, tmp_path, monkeypatch) -> 
     assert not status.read(home.home).is_on_second_disk
 
     shutil.rmtree(home.home)
-    muster_json(home, "restore", folder, "--yes")
+    muster_json(home, "backup", "restore", folder, "--yes")
     assert "saved:" == (home.home / "secrets.yaml").read_text()
     assert repository_of(home).is_own
 
@@ -159,7 +159,7 @@ def test_a_control_nodes_folder_leads_to_the_restored_home(home, tmp_path, monke
     new = settings_below(tmp_path / "new", backup_repository=None)
     open_registry(new.registry_url).close()
     local.start(new)
-    muster_json(new, "restore", own_kit(home), "--yes")
+    muster_json(new, "backup", "restore", own_kit(home), "--yes")
     save(new, prunes=False)
     assert repository_of(home).address == Repository.from_file(source_of(folder)).address
 

@@ -206,7 +206,7 @@ def test_a_broken_cluster_is_restored_from_any_file(own, sqlite_api, fake_restor
     enrol(sqlite_api, "node-1", **{LABEL: "server"})
     (file := tmp_path / "from a stick").touch()
     assert "running jobs failed" in muster(own, f"cluster restore '{file}' --plan").stdout
-    assert 0 == muster(own, f"cluster restore '{file}'", "n\n").exit_code
+    assert 1 == muster(own, f"cluster restore '{file}'", "n\n").exit_code
     fake_restore.assert_not_awaited()
     done = muster(own, f"cluster restore '{file}' --yes --json")
     assert {"file": str(file), "rollback": None} == json.loads(done.stdout)
@@ -216,4 +216,4 @@ def test_a_broken_cluster_is_restored_from_any_file(own, sqlite_api, fake_restor
 @pytest.mark.parametrize(("command", "code"), [("uptime", 0), ("rm x", 1)])
 def test_only_a_destructive_command_needs_a_name(command, code, own, monkeypatch):
     monkeypatch.setattr("cli.operation_run._has_terminal", lambda: True)
-    assert code == muster(own, f"run --on lab-1 -- {command}", "y\n").exit_code
+    assert code == muster(own, f"exec --on lab-1 -- {command}", "y\n").exit_code

@@ -184,7 +184,7 @@ def test_a_recovery_is_the_same_at_every_entrance(site, sqlite_api, prefect, mon
         enrol(sqlite_api, name, **{LABEL: "server"})
     preview = muster(site, "cluster recover --plan").stdout.strip()
     assert "node-2, node-3 must stay off" in preview
-    assert [0, 0] == [muster(site, "cluster recover", each).exit_code for each in ("n\n", "y\n")]
+    assert [1, 0] == [muster(site, "cluster recover", each).exit_code for each in ("n\n", "y\n")]
     monkeypatch.setattr("cli.operation_run._has_terminal", lambda: True)
     assert [1, 0] == [muster(site, "cluster recover", x).exit_code for x in ("y\n", "cluster\n")]
 

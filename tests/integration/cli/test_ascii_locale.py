@@ -22,6 +22,6 @@ def test_text_and_json_are_printed(tmp_path: Path, start: list[str], locale: dic
         command = [sys.executable, *start, *arguments]
         return subprocess.check_output(command, env=variables, cwd=CHECKOUT)
 
-    assert "ö" in str(json.loads(muster("settings", "--json")))
+    assert "ö" in str(json.loads(muster("settings", "list", "--json")))
     assert b"ro " in muster("init", str(tmp_path / "Büro ✓"))
     assert (tmp_path / "Büro ✓").is_dir()

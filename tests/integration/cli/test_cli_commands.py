@@ -29,7 +29,7 @@ def from_json(result: subprocess.CompletedProcess[str]) -> object:
     return json.loads(result.stdout)
 
 
-@pytest.mark.parametrize("listing", [("machine", "list"), ("job", "list"), ("todo",)])
+@pytest.mark.parametrize("listing", [("machine", "list"), ("todo", "list")])
 def test_listings_are_json_arrays(home: Path, listing: tuple[str, ...]):
     """Every listing prints an array with --json, an empty one when there is nothing."""
     assert [] == from_json(muster(home, *listing, "--json"))
@@ -103,9 +103,7 @@ def test_a_new_token_is_another(home: Path):
         (("machine", "show", "nobody"), ("no machine 'nobody'", "muster machine list")),
         (("machine", "add", "localhost"), ("reserved", "node-3")),
         (("machine", "add", "Büro"), ("RFC 1123", "node-3")),
-        (("job", "show", "1234"), ("no job '1234'", "muster job list")),
         (("ca", "show"), ("no certificate authority yet", "muster ca issue")),
-        (("job", "list", "--state", "lost"), ("no state", "queued")),
     ],
 )
 def test_a_failure_says_what_to_do_next(
@@ -156,10 +154,10 @@ def test_a_home_that_cannot_be_one_is_told(tmp_path: Path, command: tuple[str, .
 
 def test_a_key_is_printed_with_its_digest(home: Path):
     """The digest that Muster keeps is that of the printed key."""
-    made = from_json(muster(home, "key", "new", "--json"))
+    made = from_json(muster(home, "key", "create", "--json"))
     assert isinstance(made, dict)
     assert hashlib.sha256(made["key"].encode()).hexdigest() == made["sha256"]
-    assert "MUSTER_API_KEYS" in muster(home, "key", "new").stdout
+    assert "MUSTER_API_KEYS" in muster(home, "key", "create").stdout
 
 
 def test_commands_find_where_up_listens(home: Path):

@@ -3,18 +3,23 @@
 import json
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
+from datetime import UTC, datetime
+from uuid import uuid4
 
 import httpx
 import pytest
 from typer.testing import CliRunner
 
-from cli.main import make_app
+from cli.main import app
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from fleet.machines.operations.results import RESULTS
+from fleet.machines.registry import provisionings
+from fleet.machines.states import ProvisioningState
 from runtime.terminal import flow_run
 from runtime.terminal.flow_run import RunFailed, follow
 from tests.integration.agent_app.tools.test_operation_tools import site
+from tests.support import enrolled
 from tests.support.waiting import wait_for
 
 __all__ = ["site"]
@@ -23,7 +28,7 @@ __all__ = ["site"]
 @pytest.fixture
 def runs(site):
     return lambda line, answer="": CliRunner().invoke(
-        make_app("runs"), f"runs {line}", input=answer, env=site.to_environment()
+        app, f"runs {line}", input=answer, env=site.to_environment()
     )
 
 
@@ -72,8 +77,39 @@ def test_a_run_is_cancelled_and_resumed_only_with_consent(site, prefect, runs):
             prefect.set_state(run, "COMPLETED", "")
     assert "has completed" in retried.result().stdout
     assert "first attempt" not in retried.result().output
-    log = CliRunner().invoke(make_app("audit"), "audit --json", env=site.to_environment())
+    log = CliRunner().invoke(app, "audit --json", env=site.to_environment())
     assert ["retry_run", "cancel_run"] == [each["action"] for each in json.loads(log.stdout)[:2]]
+
+
+def test_a_provisioning_without_a_run_is_cancelled_and_retried(sqlite_api, runs):
+    registry = sqlite_api.registry
+    queued = enrolled.accepted(registry, enrolled.add(registry)[1])
+
+    def state():
+        with registry.read() as session:
+            return provisionings.get(session, queued).state
+
+    assert "already queued" in str(runs("retry node-1").exception)
+    assert (0, "queued") == (runs("cancel node-1 --plan").exit_code, state())
+    assert "cancelled" == json.loads(runs("cancel node-1 --json").stdout)["state"] == state()
+    for wanted, succeeds, said in [("node-1", False, "It broke."), (queued, True, "is ready")]:
+        with ThreadPoolExecutor() as pool:
+            retried = pool.submit(runs, f"retry {wanted}")
+            wait_for("the retry", lambda retried=retried: retried.done() or state() == "queued")
+            run_and_end(registry, queued, succeeds=succeeds)
+        assert said in f"{retried.result().stdout} {retried.result().exception}"
+
+
+def run_and_end(registry, provisioning_id, *, succeeds):
+    """As a worker does, but in a run that Prefect does not know."""
+    now = datetime.now(UTC)
+    with registry.write() as session:
+        provisionings.started(session, provisioning_id, str(uuid4()), now=now)
+        if succeeds:
+            provisionings.succeeded(session, provisioning_id, now=now)
+        else:
+            failed = ProvisioningState.FAILED
+            provisionings.ended(session, provisioning_id, failed, now=now, reason="It broke.")
 
 
 def test_an_application_is_not_called_an_expert(prefect, runs):

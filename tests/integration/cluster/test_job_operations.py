@@ -109,12 +109,12 @@ def test_a_preview_says_what_happens_and_only_musters_own_job_is_a_loss(ask):
 def test_a_script_is_told_of_a_loss_and_reads_its_payload_from_a_file(agent, tmp_path):
     variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
     variables["MUSTER_PREFECT_PORT"] = str(free_port())
-    told = run_muster("cluster", "stop", "pipecatapp", **variables)
+    told = run_muster("job", "stop", "pipecatapp", **variables)
     assert translate("loss-own-job", "en", job="pipecatapp") in told.stdout, told
     assert (False, True) == ("Go ahead?" in told.stderr, "unreachable" in told.stderr), told
     (tmp_path / "payload").write_text("two\nlines")
     options = ("--meta", "word=hi", "--payload", str(tmp_path / "payload"), "--plan", "--json")
-    planned = run_muster("cluster", "dispatch", "report", *options, **variables)
+    planned = run_muster("job", "dispatch", "report", *options, **variables)
     assert '"payload": "two\\nlines"' in planned.stdout, planned
 
 
@@ -135,7 +135,7 @@ def test_only_a_deploy_that_ends_a_job_needs_consent(agent, prefect, tmp_path):
 
     (tmp_path / "shop.nomad").write_text(none)
     variables = {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": agent.url}
-    shown = run_muster("deploy", str(tmp_path / "shop.nomad"), "--plan", **variables)
+    shown = run_muster("job", "deploy", str(tmp_path / "shop.nomad"), "--plan", **variables)
     assert (0, True) == (shown.returncode, "shop has no instance" in shown.stderr), shown
 
     job_files.stage(prefect.settings.home, file := JobFile(text=none))

@@ -9,7 +9,7 @@ import pytest
 from typer.testing import CliRunner
 
 from agent_app.sandbox.compose import read_compose
-from cli.main import make_app
+from cli.main import app
 from fleet.applications import job_secrets, records
 from fleet.applications.compose.portable import ComposeChoices
 from fleet.applications.compose.release import release_of
@@ -72,7 +72,6 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def job(*words: str, text: str | None = None) -> str:
-    app = make_app("job", words[0])
     done = CliRunner().invoke(app, ["job", *words], input=text, catch_exceptions=False)
     assert done.exit_code == 0, done.output
     return done.stdout

@@ -204,7 +204,7 @@ def test_a_group_without_tasks_is_planned(jobs):
 def test_the_plan_fails_with_its_causes_in_json_too(agent, jobs, tmp_path):
     text = job("far", top='datacenters = ["home"]\ntype = "system"')
     (tmp_path / "far.nomad").write_text(text)
-    done = muster(agent, tmp_path, "deploy", str(tmp_path / "far.nomad"), "--plan", "--json")
+    done = muster(agent, tmp_path, "job", "deploy", str(tmp_path / "far.nomad"), "--plan", "--json")
     [cause] = json.loads(done.stdout)["causes"]
     assert (1, True) == (done.returncode, "nomad_datacenter: home" in cause["remedy"])
     deploy(jobs, text, detach=True)
@@ -361,9 +361,9 @@ def test_a_failure_and_its_log_outlive_nomads_garbage_collection(agent, watch, j
     for name in ("once", "nightly"):
         assert (
             "Exit Code: 3. Output: settings"
-            in muster(agent, tmp_path, "cluster", "jobs", name).stdout
+            in muster(agent, tmp_path, "job", "status", name).stdout
         )
-        assert "| settings are missing" in muster(agent, tmp_path, "cluster", "logs", name).stdout
+        assert "| settings are missing" in muster(agent, tmp_path, "job", "logs", name).stdout
     assert {"job_failed:once", "job_failed:nightly"} <= {each.id for each in watch.look()}
 
 
@@ -408,13 +408,13 @@ def test_open_prints_the_web_port_and_mistyped_names_start_no_run(agent, jobs, t
     ports = 'network {\nport "admin" {}\nport "http" {}\n}'
     deploy(jobs, job("site", top=QUICK, group=ports))
     [allocation] = jobs.allocations("site")
-    done = muster(agent, tmp_path, "cluster", "open", "site", "--json")
+    done = muster(agent, tmp_path, "job", "open", "site", "--json")
     assert f"http://{allocation.addresses['http']}/" == json.loads(done.stdout)["url"]
     assert (
         "It has: admin, http"
-        in muster(agent, tmp_path, "cluster", "open", "site", "--port", "x").stderr
+        in muster(agent, tmp_path, "job", "open", "site", "--port", "x").stderr
     )
-    assert "Did you mean site?" in muster(agent, tmp_path, "cluster", "stop", "siet").stderr
+    assert "Did you mean site?" in muster(agent, tmp_path, "job", "stop", "siet").stderr
 
 
 def test_no_field_of_a_plan_shows_an_old_or_new_secret(jobs, tmp_path):

@@ -74,7 +74,7 @@ def test_following_prints_each_line_once_across_rotation_and_replacement(
         f"echo ready; until [ -e {go} ]; do sleep 1; done; seq -f %050g {count}; exec sleep 3600"
     )
     nomad.run_job("counter", script)
-    command = [sys.executable, "-m", "cli", "cluster", "logs", "counter", "-f"]
+    command = [sys.executable, "-m", "cli", "job", "logs", "counter", "-f"]
     variables = os.environ | {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": nomad.url}
     with (
         output.open("w") as file,

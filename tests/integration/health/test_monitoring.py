@@ -320,9 +320,9 @@ def test_status_command(fleet, monkeypatch, serve_api):
 
 
 def test_notify_command(receiver):
-    assert "No notification URL" in run_muster("notify", "test").stderr
-    assert 0 == run_muster("notify", "test", MUSTER_NOTIFY_URLS=receiver.url).returncode
-    mixed = run_muster("notify", "test", MUSTER_NOTIFY_URLS=f"typo://{URL_SECRET},{receiver.url}")
+    assert "No notification URL" in run_muster("alert", "test").stderr
+    assert 0 == run_muster("alert", "test", MUSTER_NOTIFY_URLS=receiver.url).returncode
+    mixed = run_muster("alert", "test", MUSTER_NOTIFY_URLS=f"typo://{URL_SECRET},{receiver.url}")
     assert (1, 2) == (mixed.returncode, len(receiver.messages))
     assert "invalid URL" in mixed.stdout
     assert URL_SECRET not in mixed.stdout + mixed.stderr
@@ -414,12 +414,14 @@ def test_requests_are_dismissed_and_outages_are_muted(fleet, receiver, serve_api
     assert ["offline", "apt: No hop (also on pc-2)"] == attention()
     assert 'muster_needs_you{severity="critical"} 1.0' in api.http.get("/metrics").text
     assert (422, 422) == (post("dismissals", ids=["offline:pc-1"]), post("dismissals", ids=["0"]))
-    assert 0 == run_muster("todo", "dismiss", "0123abcd", **settings.to_environment()).returncode
+    assert 0 == run_muster("alert", "dismiss", "0123abcd", **settings.to_environment()).returncode
     assert (["offline"], [False, False, True]) == (attention(), fleet.open_entries())
     assert 422 == post("mutes", target="pc-9", until="2h")
     assert 200 == post("mutes", target="offline:pc-1", until="2h")
     assert [] == attention()
-    assert 0 == run_muster("unmute", "offline:pc-1", **settings.to_environment()).returncode
+    assert (
+        0 == run_muster("alert", "unmute", "offline:pc-1", **settings.to_environment()).returncode
+    )
     assert ["offline"] == attention()
     fleet.run(600, down=1, step=60)
     assert not any("Resolved" in message for message in receiver.messages)

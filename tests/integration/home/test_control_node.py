@@ -344,7 +344,7 @@ def test_the_local_repository_brings_the_registry_back(node: Node) -> None:
     # What a newer Muster would have added, which refers to what the copy has.
     newer = "CREATE TABLE newer (machine TEXT REFERENCES machines); TRUNCATE machines CASCADE"
     node.inside("runuser", "-u", "musterd", "--", "psql", "-qc", newer, "muster")
-    node.inside("muster", "restore", "/var/backups/muster", "--yes", timeout=_SECONDS)
+    node.inside("muster", "backup", "restore", "/var/backups/muster", "--yes", timeout=_SECONDS)
     wanted = (added["machine_id"], "node-7")
     assert wanted in [(each["id"], each["name"]) for each in node.machines()]
     wait_until(lambda: 200 == node.agent("GET", "/", None).status, what="the agent", timeout=120)
@@ -384,7 +384,7 @@ def test_root_previews_the_playbook_by_hand(node: Node) -> None:
         ("package remove postgresql --on", "Refused. This removes postgresql"),
         ("service stop muster-dnsmasq --on", "Refused. This stops muster-dnsmasq"),
         ("service restart muster-api --on", "which Muster itself needs"),
-        ("reboot", "is the control node"),
+        ("machine reboot", "is the control node"),
     ],
 )
 def test_the_guard_knows_the_control_node(node: Node, command: str, said: str) -> None:
@@ -405,12 +405,12 @@ def test_a_control_node_checks_health(node: Node) -> None:
     node.inside("systemctl", "stop", "ssh.socket", "ssh.service")
     node.inside("muster", "machine", "address", NAME, "10.214.3.250")  # unused in the laboratory
     try:
-        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo"), _SECONDS)
+        wait_for("the entry", lambda: "offline" in node.inside("muster", "todo", "list"), _SECONDS)
         assert 3 == node.attempt("muster", "status").returncode
     finally:
         node.inside("systemctl", "start", "ssh.service")
         node.inside("muster", "machine", "address", NAME, address)
-    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo"), _SECONDS)
+    wait_for("the tick", lambda: "offline" not in node.inside("muster", "todo", "list"), _SECONDS)
 
 
 def test_its_agent_moves_into_the_cluster_without_a_model(node: Node) -> None:
@@ -440,14 +440,14 @@ def test_its_model_moves_into_the_cluster_and_back(node: Node) -> None:
     wait_for("the job alone", lambda: ["nobody"] == node.model_servers(), _SECONDS)
     wait_for("the job's answer", lambda: _MODEL_JOB == node.answering_expert(), _SECONDS)
 
-    node.inside("muster", "cluster", "stop", _MODEL_JOB, timeout=_SECONDS)
+    node.inside("muster", "job", "stop", _MODEL_JOB, timeout=_SECONDS)
     assert "No model job runs." in node.inside("muster", "cluster", "agent", timeout=_SECONDS)
     wait_for("systemd's model alone", lambda: ["musterd"] == node.model_servers(), _SECONDS)
     wait_for("its answer", lambda: "local" == node.answering_expert(), _SECONDS)
 
 
 def test_systemds_agent_takes_over_when_the_job_ends(node: Node) -> None:
-    node.inside("muster", "cluster", "stop", "pipecatapp", "--force", timeout=_SECONDS)
+    node.inside("muster", "job", "stop", "pipecatapp", "--force", timeout=_SECONDS)
     wait_for("systemd's agent", lambda: "flock" != node.systemds_agent(), _SECONDS)
     wait_for("an answer", lambda: 0 == node.attempt("curl", "--fail", _HEALTH).returncode, _SECONDS)
     _check_that_it_answers(node)
@@ -459,7 +459,7 @@ def _itself(node: Node) -> dict:
 
 def _todo(node: Node) -> list[str]:
     """The open entries about the bootstrap; a busy host adds health alerts."""
-    entries = json.loads(node.inside("muster", "todo", "--json"))
+    entries = json.loads(node.inside("muster", "todo", "list", "--json"))
     return [entry["flow"] for entry in entries if entry["flow"].startswith("bootstrap-agent")]
 
 

@@ -272,9 +272,9 @@ def test_the_guard_protects_muster_and_its_data(node: Node) -> None:
     for command, is_refused, reason in (
         ("package remove nginx {on} --plan", True, "Muster itself needs"),
         ("service stop ssh {on} --plan", True, "Muster needs to manage it"),
-        ("reboot {on} --plan", False, "is the control node"),
-        ("run {on} --plan -- rm -r /var/lib/muster", False, "own keys and records"),
-        ("run {on} --yes -- rm -r /var/cache/muster/second-disk", True, "keeps Muster's backups"),
+        ("machine reboot {on} --plan", False, "is the control node"),
+        ("exec {on} --plan -- rm -r /var/lib/muster", False, "own keys and records"),
+        ("exec {on} --yes -- rm -r /var/cache/muster/second-disk", True, "keeps Muster's backups"),
         ("user remove media --delete-home {on} --yes --force", True, "/home/media/share"),
     ):
         done = node.attempt("muster", *command.format(on=f"--on {NAME}").split())

@@ -76,7 +76,7 @@ def check_everything(house: House) -> None:
 def test_files_in_roots_folder_can_be_named(house: House) -> None:
     node = house.node
     assert house.muster("backup", "list", _KIT, "--json")
-    house.muster("restore", _KIT, "--to", "unpacked")
+    house.muster("backup", "restore", _KIT, "--to", "unpacked")
     host_key = (node.root / _HOST_KEY).read_text()
     assert host_key == node.inside("cat", f"unpacked/identity/{_HOST_KEY}")
     house.muster("cluster", "backup", "c.backup")
@@ -92,7 +92,7 @@ def test_a_wrong_password_stops_nothing(house: House) -> None:
     (node.root / "root/wrong.json").write_text(json.dumps(kit | {"password": "wrong"}))
     show = ("systemctl", "show", "-P", "MainPID", "muster-api", "muster-worker")
     running = node.inside(*show)
-    refused = house.attempt("restore", "wrong.json", "--yes")
+    refused = house.attempt("backup", "restore", "wrong.json", "--yes")
     assert (1, running) == (refused.returncode, node.inside(*show))
     assert "The password does not open" in refused.stderr
 
@@ -100,7 +100,7 @@ def test_a_wrong_password_stops_nothing(house: House) -> None:
 def kill_restore_at(node: Node, marker: str) -> None:
     """Kill a restore as soon as this path exists in the home's work folder."""
     script = (
-        f"muster restore {_KIT} --yes & "
+        f"muster backup restore {_KIT} --yes & "
         f"until [ -e /var/lib/muster/backup-work/{marker} ] || ! kill -0 $!; do sleep 0.02; done; "
         "kill -KILL $!"
     )
@@ -112,19 +112,19 @@ def test_a_killed_restore_is_finished_while_the_agent_is_a_job(house: House) -> 
     node = house.node
     ask(node, house.laptop.key, "memory", text="said after the backup")
     kill_restore_at(node, "restoring")
-    assert "Finish it: muster restore" in house.attempt("machine", "list").stderr
+    assert "Finish it: muster backup restore" in house.attempt("machine", "list").stderr
     assert 0 != node.attempt("systemctl", "start", "muster-prepare").returncode
     kill_restore_at(node, "recovering/restored.json")
-    assert "Finish it: muster restore" in house.attempt("backup", "now").stderr
-    assert "monitoring: 3 online" in house.muster("restore", "--json")["restored"]
+    assert "Finish it: muster backup restore" in house.attempt("backup", "create").stderr
+    assert "monitoring: 3 online" in house.muster("backup", "restore", "--json")["restored"]
     check_everything(house)
 
 
 def test_the_local_repository_leads_to_the_backups_while_the_agent_is_a_job(house: House) -> None:
-    house.muster("backup", "now")
+    house.muster("backup", "create")
     ask(house.node, house.laptop.key, "memory", text="said after the backup")
     house.muster("machine", "add", "added-later")
-    house.muster("restore", "/var/backups/muster", "--yes")
+    house.muster("backup", "restore", "/var/backups/muster", "--yes")
     check_everything(house)
 
 

@@ -63,7 +63,7 @@ def template(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
             create_cheap_repository(folder / "repository")
             save(old)
             new = settings_below(folder, home=folder / "new", agent_public_url=PAGE)
-            muster_json(new, "restore", "--yes")
+            muster_json(new, "backup", "restore", "--yes")
             yield folder
 
 
@@ -149,7 +149,7 @@ def test_the_old_host_learns_from_the_repository_before_it_writes(old, new) -> N
         assert PAGE in failure_of(old, "backup", verb)
     assert before == restic.snapshots()
 
-    muster_json(old, "restore", "--yes")
+    muster_json(old, "backup", "restore", "--yes")
     save(old)
     with pytest.raises(NotActive):
         save(new)
@@ -175,12 +175,12 @@ def test_an_altered_term_and_one_of_another_machine_count_for_nothing(old, new) 
 
 
 def test_a_trial_shows_the_backup_and_changes_nothing(old, tmp_path: Path) -> None:
-    assert "A trial would replace" in failure_of(old, "restore", "--trial")
+    assert "A trial would replace" in failure_of(old, "backup", "restore", "--trial")
     (old.site / "playbook.yaml").write_text("saved")
     save(old)
     (old.site / "playbook.yaml").write_text("edited")
     trial = settings_below(tmp_path, home=tmp_path / "trial")
-    muster_json(trial, "restore", "--trial")
+    muster_json(trial, "backup", "restore", "--trial")
     assert "edited" == (old.site / "playbook.yaml").read_text()
     assert ["pc"] == [each["name"] for each in muster_json(trial, "machine", "list")]
     refuse_if_replaced(trial)

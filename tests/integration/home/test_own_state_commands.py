@@ -100,7 +100,7 @@ def test_boot_files_are_imported_rolled_back_and_pinned(settings, tmp_path, monk
     def run(line, answer=""):
         env = settings.to_environment()
         done = CliRunner().invoke(app, f"assets {line}", answer, env, catch_exceptions=False)
-        assert 0 == done.exit_code, done.output
+        assert int(answer == "n\n") == done.exit_code, done.output
         return assets.live_id(settings)
 
     def fake_unpinned(*_):

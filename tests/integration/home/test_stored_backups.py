@@ -22,7 +22,9 @@ from tests.support.stored_homes import unpack_backup
 def restored(tmp_path_factory: pytest.TempPathFactory) -> Settings:
     folder = tmp_path_factory.mktemp("restored")
     settings = settings_below(folder, backup_repository=None, backup_password=None)
-    muster_json(settings, "restore", unpack_backup("2e81fa88", folder / "backup"), "--yes")
+    muster_json(
+        settings, "backup", "restore", unpack_backup("2e81fa88", folder / "backup"), "--yes"
+    )
     return settings
 
 

@@ -214,7 +214,7 @@ def test_a_run_that_no_hook_sees_is_recorded_by_the_automation(stage: Stage) -> 
     assert 1 == len(stage.entries(run))
 
 
-def test_a_provisioning_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
+def test_a_job_that_changed_after_its_approval_is_not_deployed(stage: Stage) -> None:
     parameters = {
         "name": "prefect-worker",
         "variables": {"url": "http://127.0.0.1:1/api"},

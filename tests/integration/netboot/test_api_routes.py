@@ -290,7 +290,7 @@ def test_approve_where_the_state_allows(api) -> None:
     called = api.call_home(api.add("node-3")["token"], api.report("node-3")).json()
     path = "/api/v1/machines/node-3/approve"
     waits = problem(api.http.post(path, headers=api.as_operator), 409, "illegal-transition")
-    assert "has an unfinished configuration job" in waits["detail"]
+    assert "has an unfinished provisioning" in waits["detail"]
     api.http.post(f"/api/v1/jobs/{called['job_id']}/cancel", headers=api.as_operator)
     answer = api.http.post(path, headers=api.as_operator)
     assert (200, "approved") == (answer.status_code, answer.json()["state"])

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import update
 from typer.testing import CliRunner
 
-from cli.main import make_app
+from cli.main import app
 from fleet.cluster.jobs import names as job_names
 from fleet.home.settings import Settings
 from fleet.machines.hardware import read_hardware
@@ -138,7 +138,7 @@ def _pc(settings: Settings, tmp_path: Path) -> Iterator[None]:
 def bundle(*arguments: str) -> str:
     """The file that the command writes, checked for all planted values."""
     words = ["doctor", "--bundle", "--json", *arguments]
-    result = CliRunner().invoke(make_app("doctor"), words, catch_exceptions=False)
+    result = CliRunner().invoke(app, words, catch_exceptions=False)
     text = Path(json.loads(result.stdout)["file"]).read_text()
     forms = (r"\W?".join(re.findall(r"\w", each)) for each in re.findall("«(.*?)»", PLANTED))
     assert [] == re.findall("|".join(forms), text, re.IGNORECASE)

@@ -20,7 +20,7 @@ _ASIDE = "/root/advice"
 def shown(house: House) -> list[str]:
     status = json.loads(house.attempt("status", "--json").stdout)
     items = [f"{x['machine'] or ''}: {x['text']} {x['remedy']}" for x in status["attention"]]
-    return items + [each["title"] for each in house.muster("todo", "--json")]
+    return items + [each["title"] for each in house.muster("todo", "list", "--json")]
 
 
 @contextmanager

@@ -11,8 +11,8 @@ from catalogue.applications.deploy import deploy_expert
 from catalogue.applications.previews.first_application import offer
 from catalogue.operation import Cluster
 from catalogue.requests import examine, flow_parameters
-from cli.commands import deploy as command
-from cli.main import make_app
+from cli.commands import job_deploy as command
+from cli.main import app
 from clients.ssh.compose import Runner
 from fleet.applications import job_files
 from fleet.applications.fit import Host
@@ -113,7 +113,7 @@ def test_a_script_gets_backups_but_no_cluster_without_a_flag(
         "cli.existing_data.submit",
         lambda *given, **_: exact.update(examine(settings, FLEET, *given).exact),
     )
-    done = CliRunner().invoke(make_app(), ["job", "deploy", "compose.yaml", *options.split()])
+    done = CliRunner().invoke(app, ["job", "deploy", "compose.yaml", *options.split()])
     said = f"{done.output} {done.exception}"
     assert (expected or {}) == {key: exact[key] for key in ALL.keys() & exact.keys()}, said
     assert (expected is None) == ("needs a cluster" in said)

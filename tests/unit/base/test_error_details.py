@@ -80,7 +80,7 @@ def test_a_condition_and_its_notification_have_the_output_last():
     alert = alerts.Alert(*alerts.key_of(finding), condition.text, NOW, notified=True)
     news = alerts.news([alert], [alert], [condition], {finding.id: finding}, "en")
     [line] = outbox.updated(outbox.Outbox(), news, "en").waiting
-    assert [condition.line, "See: muster todo", f"Details: {RAW}"] == line.text.splitlines()
+    assert [condition.line, "See: muster todo list", f"Details: {RAW}"] == line.text.splitlines()
 
 
 def test_a_cluster_without_a_server_names_the_server_first():

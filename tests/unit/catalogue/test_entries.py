@@ -40,7 +40,7 @@ def site_with(folder, text, name="set-motd.yaml", encoding="utf-8"):
 
 
 def test_the_command_line_imports_nothing_slow():
-    script = "import sys, cli.main; cli.main.app; print(*sys.modules)"
+    script = "import sys, cli.main, cli.tree; [*cli.tree.Commands().values()]; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", script], text=True).split()
     assert set() == {"asyncio", "fluent", "httpx", "prefect", "pydantic", "yaml"} & set(loaded)
 

@@ -13,7 +13,6 @@ from agent_app.approvals.tool import tool
 from agent_app.web.app import create_app
 from catalogue.entries import all_operations, facts
 from catalogue.operation import Risk
-from cli.grammar import DECLARED_AS
 from cli.main import app as command_line
 from fleet.home.settings import CHECKOUT
 from tests.support import interfaces
@@ -24,14 +23,14 @@ ENTRIES = all_operations().values()
 # By reason. `muster machine add USER@HOST` needs the owner's login, and is only audited.
 EXCEPTIONS = {
     "They create, start or replace the registry, which entries need.": """
-        muster init, muster up, muster restore, muster control-node install""",
+        muster init, muster up, muster control-node install""",
     "Ansible by hand is the owner's way around Muster. Audited.": "muster ansible",
     "They stream the caller's terminal or files, which no flow can. Audited.": """
         muster job exec, muster job cp, muster machine ssh, PUT /api/application-file""",
     "For development, on machines of its own.": "muster lab *, muster test, muster bench",
     "They only write a cache, or the file or stick that the caller names.": """
         muster job search,
-        muster expert fetch, muster memory embeddings, muster assets export, muster stick""",
+        muster model fetch, muster memory embeddings, muster assets export, muster stick""",
     "The agent's own data, which no other process has. Audited.": """
         save_snapshot, load_snapshot, delete_snapshot, set_debug, remember, amend_memory, forget,
         * /api/state/*, * /api/memory*, PUT /api/debug,
@@ -59,12 +58,13 @@ LEAD_TO_ENTRIES = """
     POST /api/approvals/{}/approve, POST /api/approvals/{}/deny, POST /api/enrolment-lines/{},
     POST /api/chat, POST /v1/*chat/completions*, WS /ws, WS /ws/voice, POST /api/time-zone"""
 CHANGE_NOTHING = """
-    muster * list, muster * show, muster * log, muster * logs, muster look *, muster status,
-    muster audit, muster doctor, muster env, muster completion, muster settings, muster todo,
-    muster assets check, muster cluster jobs, muster cluster open, muster cluster status,
-    muster machine disks, muster machine preseed, muster plan experts, muster volume files,
+    muster * list, muster * show, muster machine install-log,
+    muster * logs, muster look *, muster status,
+    muster audit, muster doctor, muster env, muster completion,
+    muster assets check, muster job status, muster job open, muster cluster status,
+    muster machine disks, muster machine preseed, muster volume files,
     muster volume find,
-    muster notify test, test_notifications, POST */notifications/test,
+    muster alert test, test_notifications, POST */notifications/test,
     muster job validate, muster self status, POST /api/update/check, POST /api/model-servers/test,
     GET *, HEAD *, POST /v1/{},
     POST */preview, POST */settings/proposals, POST /api/backups/refresh,
@@ -78,10 +78,9 @@ PATTERNS = [
 
 
 def commands_outside(command, path=""):
-    inner, declared = getattr(command, "commands", {}), DECLARED_AS.get(path, path)
-    runs = not inner or (path and command.invoke_without_command)
-    if runs and declared not in {each.command for each in ENTRIES}:
-        yield f"muster {declared}"
+    inner = getattr(command, "commands", {})
+    if not inner and path not in {each.command for each in ENTRIES}:
+        yield f"muster {path}"
     for name, each in inner.items():
         yield from commands_outside(each, f"{path} {name}".strip())
 

@@ -1,4 +1,4 @@
-"""Nouns and verbs, their released aliases, shared options, help and completion."""
+"""Nouns and verbs, shared options, help and completion."""
 
 import re
 import shlex
@@ -9,10 +9,8 @@ import pytest
 import typer
 from typer.testing import CliRunner
 
-from cli.grammar import RENAMED
-from cli.main import app, make_app
+from cli.main import app
 from cli.output.help_text import EXAMPLES, OVERVIEW
-from cli.tree import arrange
 from tests.support.command_line import run_muster
 from tests.unit.catalogue.test_entries import MOTD, site_with
 
@@ -20,9 +18,9 @@ MUSTER = typer.main.get_command(app)
 
 
 def parsed(line):
-    """The context of the command that a line would run, loaded as at a real start."""
+    """The context of the command that a line would run."""
     words = shlex.split(line)
-    context = typer.Context(typer.main.get_command(make_app(*words[:2])))
+    context = typer.Context(MUSTER)
     while hasattr(context.command, "commands"):
         name = words.pop(0)
         parent, command = context, context.command.commands[name]
@@ -39,17 +37,10 @@ def walk(group=MUSTER, path=""):
 COMMANDS = dict(walk())
 
 
-def test_a_released_spelling_is_a_hidden_alias():
-    for old, new in RENAMED.items():
-        assert COMMANDS[old].callback.__wrapped__ is COMMANDS[new].callback.__wrapped__
-        assert COMMANDS[old].hidden or new == f"{old} list"
-        assert not COMMANDS[new].hidden
-
-
 def test_every_command_has_plain_help_and_the_shared_options():
     for path, command in COMMANDS.items():
         if path != "ansible":  # it passes -h on
-            shown = CliRunner().invoke(make_app(*path.split()[:2]), f"{path} -h")
+            shown = CliRunner().invoke(app, f"{path} -h")
             assert shown.stdout.startswith(f"Usage: muster {path} ")
             assert not re.search("<(bool|str|int|path)", shown.stdout)
         names = {name for each in command.params for name in each.opts}
@@ -61,32 +52,30 @@ def test_the_overview_fits_a_screen_and_matches_the_commands():
     assert OVERVIEW == run_muster("-h").stdout
     assert len(OVERVIEW.splitlines()) <= 42
     assert max(map(len, OVERVIEW.splitlines())) <= 80
-    visible = {name for name, each in MUSTER.commands.items() if not each.hidden}
-    assert {"test", "bench"} == visible - set(OVERVIEW.replace("| test |", "").split())
+    assert {"test", "bench"} == {*MUSTER.commands} - set(OVERVIEW.replace("| test |", "").split())
     for noun, rest in re.findall(r"^  ([a-z-]+)  +(.*(?:\n {12}.*)*)", OVERVIEW, re.M):
         for verb in re.findall(r"(?:^ *|[|,] )([a-z][a-z-]+)", rest, re.M):
-            assert not COMMANDS[f"{noun} {verb}"].hidden
+            assert f"{noun} {verb}" in COMMANDS
 
 
 def test_every_example_parses():
     for line in [*EXAMPLES, *re.findall(r"^  muster ([^(\n]*)", OVERVIEW, re.M)]:
-        assert not parsed(line).command.hidden
+        assert parsed(line).command.callback
 
 
 @pytest.mark.parametrize(
-    ("new", "released"),
+    ("with_on", "without"),
     [
-        ("machine update --on a --on=b -y", "update a b --yes"),
-        ("update --on all", "update all"),
-        ("model start tiny --on a", "expert start a tiny"),
+        ("machine update --on a --on=b -y", "machine update a b --yes"),
+        ("machine update --on all", "machine update all"),
+        ("model start tiny --on a", "model start a tiny"),
         ("volume add --on a photos", "volume add photos a"),
         ("machine label x=1 y --on a", "machine label a x=1 y"),
-        ("job logs web --on a", "cluster logs web --machine a"),
-        ("exec --on a -- df -h --on", "run --on a -- df -h --on"),
+        ("job logs web --on a", "job logs web --machine a"),
     ],
 )
-def test_on_selects_the_same_machines(new, released):
-    assert parsed(released).params == parsed(new).params
+def test_on_selects_the_same_machines(with_on, without):
+    assert parsed(without).params == parsed(with_on).params
 
 
 @pytest.mark.parametrize("line", ["reboot", "reboot a --on b", "retire --on a --on b", "show --on"])
@@ -94,32 +83,21 @@ def test_an_unclear_selection_is_a_usage_error(line):
     assert 2 == run_muster("machine", *line.split()).returncode
 
 
-@pytest.mark.parametrize(
-    ("line", "answer", "code"), [("deploy", "n\n", 0), ("deploy", "", 1), ("job deploy", "n\n", 1)]
-)
-def test_declining_exits_with_one_unless_released_otherwise(line, answer, code):
-    asking, short = typer.models.CommandInfo(), make_app("-h")
-    asking.callback = lambda: typer.confirm("Go ahead?", abort=True)
-    arrange(short, {"deploy": asking})
-    assert code == CliRunner().invoke(short, line, input=answer).exit_code
+def test_a_word_after_the_dashes_is_no_option():
+    assert ["df", "-h", "--on"] == [*parsed("exec --on a -- df -h --on").params["command"]]
 
 
-def test_an_owners_operation_keeps_a_name_that_muster_took_later(tmp_path):
-    site_with(tmp_path, MOTD, "alert.yaml")
-    assert "--width" in run_muster("alert", "-h", MUSTER_SITE=str(tmp_path)).stdout
-    assert "--until" in run_muster("alert", "mute", "-h", MUSTER_SITE=str(tmp_path)).stdout
+def test_an_owners_operation_is_a_command_unless_muster_has_its_name(tmp_path):
+    site_with(tmp_path, MOTD, "motd.yaml")
+    assert "--width" in run_muster("motd", "-h", MUSTER_SITE=str(tmp_path)).stdout
+    (tmp_path / "operations/motd.yaml").rename(tmp_path / "operations/alert.yaml")
+    assert "unmute" in run_muster("alert", "-h", MUSTER_SITE=str(tmp_path)).stdout
 
 
-def test_job_list_keeps_its_output_and_points_onward(tmp_path):
-    done = run_muster("job", "list", MUSTER_HOME=str(tmp_path))
-    assert "There are no such jobs.\n" == done.stdout
-    assert "muster job status" in done.stderr
-
-
-def test_volume_list_keeps_its_released_columns_first(tmp_path, monkeypatch):
+def test_volume_list_keeps_its_first_columns(tmp_path, monkeypatch):
     row = dict.fromkeys(["name", "machine", "path", "state", "size", "saved_at", "verified_at"])
     monkeypatch.setattr("cli.commands.volume._overview", lambda _: [row])
-    done = CliRunner().invoke(make_app("volume"), "volume list", env={"MUSTER_HOME": str(tmp_path)})
+    done = CliRunner().invoke(app, "volume list", env={"MUSTER_HOME": str(tmp_path)})
     assert " ".join(done.stdout.lower().split()).startswith("name machine path state last backup")
 
 
@@ -127,10 +105,10 @@ def test_completion_offers_commands_options_and_machines(tmp_path):
     home = {"MUSTER_HOME": str(tmp_path / "home")}
 
     def offered(line):
-        typed = {"COMP_WORDS": f"muster {line}", "COMP_CWORD": str(len(line.split(" ")))}
-        done = run_muster(_MUSTER_COMPLETE="complete_bash", **typed, **home)
+        typed = {"_TYPER_COMPLETE_ARGS": f"muster {line}"}
+        done = run_muster(_MUSTER_COMPLETE="complete_lines", **typed, **home)
         assert "" == done.stderr
-        return done.stdout.split()
+        return [each.partition("\t")[0] for each in done.stdout.splitlines() if each]
 
     assert [] == offered("machine show ")
     assert not (tmp_path / "home").exists()

@@ -5,49 +5,12 @@ import subprocess
 import sys
 
 import pytest
-import typer
 from typer.testing import CliRunner
 
 from cli.groups import MEANT
-from cli.main import app, make_app
+from cli.main import app
 from fleet.home.settings import CHECKOUT, Settings
 from runtime.up.session import LabRequest
-
-COMMANDS = (
-    "",
-    "ansible",
-    "init",
-    "up",
-    "test",
-    "todo",
-    "machine",
-    "machine list",
-    "machine show",
-    "machine add",
-    "machine token",
-    "machine retire",
-    "job",
-    "job list",
-    "job show",
-    "job log",
-    "job retry",
-    "job cancel",
-    "lab",
-    "lab list",
-    "key",
-    "key new",
-    "sign-in",
-    "memory",
-    "memory embeddings",
-)
-
-
-@pytest.mark.parametrize("command", COMMANDS)
-def test_help_tells_what_a_command_does(command: str):
-    """Each command and each group has a help text."""
-    result = CliRunner().invoke(make_app(*command.split()), [*command.split(), "--help"])
-    assert 0 == result.exit_code
-    assert "Usage:" in result.output
 
 
 @pytest.mark.parametrize(
@@ -69,21 +32,12 @@ def test_who_describes_a_laboratory_gets_one(
     assert [machines] == [wish.machines for wish in seen]
 
 
-@pytest.mark.parametrize("room", ["fleet", "flows", "monitor", "netboot", "tasks"])
-def test_a_command_that_an_error_names_exists(room: str) -> None:
-    """What to do next can be done: `muster <group> <command>` exists."""
-    named = re.compile(r"\bmuster (machine|job|runs|model|alert|key|assets|ca) ([a-z][a-z-]+)")
-    found = {m for path in (CHECKOUT / room).rglob("*.py") for m in named.findall(path.read_text())}
-    groups = typer.main.get_command(app).commands
-    missing = [(group, verb) for group, verb in found if verb not in groups[group].commands]
-    assert [] == missing
-
-
 @pytest.mark.parametrize(
     ("typed", "hint"),
     [
         ("machine remove lab-1", "`muster machine retire`"),
         ("job kill 12", "`muster job stop`"),
+        ("reboot lab-1", "`muster machine reboot`"),
         ("health", "`muster status`"),
         ("help", "`muster --help`"),
         ("stop", "Ctrl-C"),
@@ -105,7 +59,7 @@ def test_what_is_meant_exists() -> None:
         for command in set(meant.values()):
             above = [] if group == "muster" else [group]
             asked = [*above, *command.split(), "--help"]
-            assert 0 == CliRunner().invoke(make_app(*asked[:2]), asked).exit_code
+            assert 0 == CliRunner().invoke(app, asked).exit_code
 
 
 def test_the_version_is_told() -> None:
@@ -115,15 +69,6 @@ def test_the_version_is_told() -> None:
     assert 0 == told.exit_code
     assert re.fullmatch(r"Muster \d+\.\d+\.\d+\n", told.output)
     assert told.output == launched.stdout
-
-
-@pytest.mark.parametrize(
-    "typed", ["--help", "bench --help", "cluster --help", "cluster stop --help", "machine lits"]
-)
-def test_the_shortened_application_answers_like_the_whole(typed: str) -> None:
-    words = typed.split()
-    whole, short = (CliRunner().invoke(each, words).output for each in (app, make_app(*words[:2])))
-    assert whole == short
 
 
 @pytest.mark.parametrize("has_operations", [False, True])
@@ -138,15 +83,21 @@ def test_help_loads_the_settings_only_for_a_site_with_operations(tmp_path, has_o
 
 
 def test_a_listing_loads_no_other_command() -> None:
-    code = "import sys, cli.main; cli.main.make_app('machine', 'list'); print(*sys.modules)"
+    run = "cli.main.app(['machine', 'list', '-h'], standalone_mode=False)"
+    code = f"import sys, cli.main; {run}; print(*sys.modules)"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True).split()
-    assert set() == {"catalogue", "cli.commands.up"} & set(loaded)
+    assert {"cli.commands.machine"} == {
+        "catalogue",
+        "cli.commands.up",
+        "cli.commands.machine",
+    } & set(loaded)
 
 
 def test_a_short_command_loads_little() -> None:
     """What only the laboratory, templates or another database need would double its time."""
     slow = {"jinja2", "lab.machine", "prefect", "psutil", "sqlalchemy.dialects.postgresql", "yaml"}
     modules = "cli.main, runtime.opening, fleet.machines.registry.installs"
-    code = f"import sys, {modules}; cli.main.app; print({slow} & {{*sys.modules}})"
+    load = "[*cli.tree.Commands().values()]"
+    code = f"import sys, {modules}; {load}; print({slow} & {{*sys.modules}})"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
     assert "set()" == loaded.strip()

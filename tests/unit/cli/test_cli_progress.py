@@ -128,7 +128,7 @@ def test_a_line_tells_state_provisioning_and_log():
         provisioning(ProvisioningState.RUNNING),
         "ok:\x1b[31m lab-1",
     )
-    assert "configuring · job running · ok: [31m lab-1" == describe(look)
+    assert "configuring · provisioning running · ok: [31m lab-1" == describe(look)
 
 
 def test_a_problem_names_machine_and_reason():

@@ -6,7 +6,6 @@ import re
 
 import typer
 
-from cli.grammar import DECLINED_WITH_ZERO, RENAMED, SUPERSEDED
 from cli.main import app
 from cli.output.help_text import OVERVIEW
 from cli.output.usage import label, meaning
@@ -31,19 +30,7 @@ Generated from `--help`. To update it: `{UPDATE}`.
 | 1 | It failed or was refused, a check found a problem, or you answered no. |
 | 2 | The command or an option is wrong. Nothing was started. |
 | 3 | `muster status`: something needs you. |
-| 130 | Interrupted with Ctrl-C. A run that has started continues. |
-
-These older commands exit with 0 if you answer no: `{"`, `".join(sorted(DECLINED_WITH_ZERO))}`."""
-ALIASES = "\n".join(
-    [
-        "## Older spellings\n\nThey keep working, with the same standard output, except that "
-        "hints use the new spellings, questions go to standard error, and tables and JSON may "
-        "gain columns and fields.\n",
-        "| older | now |\n|---|---|",
-        *(f"| `{old}` | `{new}` |" for old, new in sorted(RENAMED.items())),
-        *(f"| `{old}` | {note} |" for old, note in SUPERSEDED.items()),
-    ]
-)
+| 130 | Interrupted with Ctrl-C. A run that has started continues. |"""
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 
 
@@ -63,12 +50,11 @@ def sections(command, path):
     if rows := [row(each) for each in command.params if not each.hidden]:
         yield "\n".join(["| argument | meaning |", "|---|---|", *rows])
     for name, inner in sorted(getattr(command, "commands", {}).items()):
-        if not inner.hidden:
-            yield from sections(inner, (*path, name))
+        yield from sections(inner, (*path, name))
 
 
 def test_the_reference_matches_the_help():
-    text = "\n\n".join([HEAD, *sections(typer.main.get_command(app), ("muster",)), ALIASES]) + "\n"
+    text = "\n\n".join([HEAD, *sections(typer.main.get_command(app), ("muster",))]) + "\n"
     if WANTS_UPDATE:
         PAGE.write_text(text, encoding="utf-8")
     assert text == PAGE.read_text(encoding="utf-8"), f"Run: {UPDATE}"

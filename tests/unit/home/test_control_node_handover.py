@@ -1,7 +1,6 @@
 """Which commands the clone that has installed a control node passes on to it."""
 
 import os
-import re
 import shlex
 
 import pytest
@@ -9,7 +8,6 @@ from jinja2 import Environment
 
 from catalogue.entries import operations
 from cli.control_node import handover
-from cli.grammar import RENAMED
 from fleet.home.settings import CHECKOUT
 from standalone.base.errors import SetupFailed
 
@@ -59,10 +57,3 @@ def test_each_operation_that_reads_a_file_starts_as_root() -> None:
     reading = [e.command for e in operations().values() if any(p.arg.read for p in e.public)]
     assert "ssh-key add" in reading
     assert [] == [command for command in reading if f'"{command} "*' not in WRAPPER.read_text()]
-
-
-def test_both_spellings_of_a_command_get_the_same_privileges() -> None:
-    for branch in WRAPPER.read_text().split(";;"):
-        starts = tuple(re.findall(r'"([a-z -]+ )"\*', branch))
-        for old, new in RENAMED.items():
-            assert f"{old} ".startswith(starts) == f"{new} ".startswith(starts), new

@@ -228,8 +228,8 @@ def test_the_command_uses_the_same_store(site) -> None:
     assert "never → after 30 min" in muster("set", "sleep_idle_minutes", "30")
     assert "json://127.0.0.1:9/…" in muster("add", "notify_urls", typed=f"{TARGET}\n")
     assert (30, [TARGET]) == (site.sleep_idle_minutes, listing.lines(site.notify_urls))
-    assert "1. json://" in muster()
-    assert [*EDITABLE] == [each["name"] for each in json.loads(muster("--json"))]
+    assert "1. json://" in muster("list")
+    assert [*EDITABLE] == [each["name"] for each in json.loads(muster("list", "--json"))]
     muster("remove", "notify_urls", "1")
     assert 1 == len(json.loads(muster("unset", "sleep_idle_minutes", "--json")))
     assert {} == editable_store.read(site.home)

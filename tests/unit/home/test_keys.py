@@ -94,14 +94,14 @@ def test_the_homes_own_key_is_the_owner_and_keeps_its_id(tmp_path):
 
 def test_a_new_viewer_reads_no_logs_and_an_old_one_keeps_them(tmp_path: Path) -> None:
     home, file = {"MUSTER_HOME": str(tmp_path)}, tmp_path / "agent" / "keys.json"
-    assert "It reads logs" in run_muster("key", "new", "anna", "--logs", **home).stdout
+    assert "It reads logs" in run_muster("key", "create", "anna", "--logs", **home).stdout
     stored = json.loads(file.read_text())
     stored["keys"] |= stored.pop("viewers", {})
     for key in stored["keys"].values():  # as 0.6.0 stored it
         del key["logs"]
     file.write_text(json.dumps(stored))
-    assert "cannot read logs" in run_muster("key", "new", "ben", **home).stdout
+    assert "cannot read logs" in run_muster("key", "create", "ben", **home).stdout
     keys = Keyring(Settings(home=tmp_path))
     assert [True, False] == [keys.reads_logs(f"viewer:{name}") for name in ("anna", "ben")]
-    refused = run_muster("key", "new", "carla", "--role", "operator", "--no-logs", **home)
+    refused = run_muster("key", "create", "carla", "--role", "operator", "--no-logs", **home)
     assert "always reads logs" in refused.stderr

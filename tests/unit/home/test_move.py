@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from catalogue.home.previews.moving import check_facts, preview
-from cli.commands import move as command
+from cli.commands import control_node_move as command
 from fleet.backups import control_node_move
 from fleet.base.host.network_cards import Card
 from fleet.home import active, lan, todo

@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from cli.commands import adopt
+from cli.commands import machine_add
 from standalone.base.errors import SetupFailed
 
 BY_THE_MACHINE = "muster@10.9.1.5: Permission denied (publickey,password)."
@@ -23,7 +23,7 @@ def test_only_the_machines_own_denial_proves_the_route(settings, monkeypatch, sa
     async def ssh(*_, **__):
         return SimpleNamespace(exit_code=255, stderr=said.encode())
 
-    monkeypatch.setattr(adopt, "ssh_command", lambda *_: ["ssh"])
-    monkeypatch.setattr(adopt, "run_child", ssh)
+    monkeypatch.setattr(machine_add, "ssh_command", lambda *_: ["ssh"])
+    monkeypatch.setattr(machine_add, "run_child", ssh)
     with outcome:
-        adopt._check_route(settings, SimpleNamespace(address="10.9.1.5", ssh_port=22))
+        machine_add._check_route(settings, SimpleNamespace(address="10.9.1.5", ssh_port=22))

@@ -5,7 +5,7 @@ import json
 from typer.testing import CliRunner
 
 from cli.commands.ansible import _playbook
-from cli.main import make_app
+from cli.main import app
 from standalone.base.product import PRODUCT
 from tests.support.command_line import run_muster
 
@@ -26,6 +26,6 @@ def test_a_run_by_hand_keeps_its_exit_code_and_is_audited_without_variables(sett
     env, words = settings.to_environment(), (str(playbook), "-e", "pin=4711", "-l", "localhost")
     assert 4 == run_muster("ansible", "playbook", *words, **env).returncode
     assert not (settings.home / "registry.db").exists()
-    [entry] = json.loads(CliRunner().invoke(make_app("audit"), "audit --json", env=env).stdout)
+    [entry] = json.loads(CliRunner().invoke(app, "audit --json", env=env).stdout)
     assert f"Run ansible-playbook {playbook} -l localhost" == entry["what"]
     assert ("failed", "Ansible ended with exit code 4.") == (entry["outcome"], entry["detail"])

@@ -9,9 +9,7 @@ import pytest
 import yaml
 from hypothesis import given
 from hypothesis import strategies as st
-from typer.testing import CliRunner
 
-from cli.main import app
 from fleet.home.settings import Settings
 from fleet.models.local_expert import (
     LocalExpertState,
@@ -261,14 +259,6 @@ def test_the_key_of_the_model_server_stays_in_its_file(tmp_path: Path):
 def test_a_status_reads_as_a_line(values: dict[str, object], words: str):
     """The status in a few words, for people."""
     assert words == str(status(**values))
-
-
-@pytest.mark.parametrize("command", ["expert", "expert list", "expert build", "expert fetch"])
-def test_help_tells_what_the_expert_commands_do(command: str):
-    """Each has a help text."""
-    result = CliRunner().invoke(app, [*command.split(), "--help"])
-    assert 0 == result.exit_code
-    assert "Usage:" in result.output
 
 
 def test_the_time_left_follows_the_pace():

@@ -14,7 +14,7 @@ from typer.testing import CliRunner
 
 from catalogue.operation import Operation
 from catalogue.requests import examine, flow_parameters
-from cli.commands import expert
+from cli.main import app
 from clients.cluster.job_queries import beyond_reserved
 from fleet.cluster import credentials
 from fleet.cluster.jobs.details import Usage
@@ -284,5 +284,5 @@ def test_the_commands_answer_reaches_the_flow(
         sent.append(flow_parameters(operation, request.exact, "").get("pool"))
 
     monkeypatch.setattr("cli.flow_commands.run_planned", run_planned)
-    CliRunner().invoke(expert.app, ["place", *flags], catch_exceptions=False)
+    CliRunner().invoke(app, ["model", "place", *flags], catch_exceptions=False)
     assert [pool] == sent

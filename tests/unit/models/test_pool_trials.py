@@ -4,7 +4,7 @@ import json
 
 from agent_app.llm.experts import Expert
 from agent_app.routing.adoption import adopted
-from cli.commands import expert as commands
+from cli.commands import model as commands
 from clients.cluster.model_jobs import ModelJob
 from clients.cluster.served_models import served
 from fleet.home.settings import Settings

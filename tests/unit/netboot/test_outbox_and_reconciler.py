@@ -90,7 +90,7 @@ def test_a_provisioning_whose_run_is_gone_says_how_to_go_on() -> None:
     end = provisioning_end(None)
     assert end is not None
     assert ProvisioningState.FAILED == end[0]
-    assert "muster job retry" in end[1]
+    assert "muster runs retry" in end[1]
 
 
 @pytest.mark.parametrize(

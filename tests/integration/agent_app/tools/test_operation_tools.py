@@ -358,7 +358,7 @@ def test_the_command_line_previews_asks_and_schedules(site, sqlite_api):
         "htop and vlc on lab-1 and lab-2, every day at 03:00" in muster(f"{nightly} --plan").stdout
     )
     assert 1 == muster(nightly, "n\n").exit_code
-    assert 2 == muster("reboot all --when '' --yes").exit_code
+    assert 2 == muster("machine reboot all --when '' --yes").exit_code
     made = json.loads(muster(f"{nightly} --yes --json").stdout)
     assert [made["id"]] == [
         each["id"] for each in json.loads(muster("schedule list --json").stdout)
@@ -367,4 +367,4 @@ def test_the_command_line_previews_asks_and_schedules(site, sqlite_api):
     assert 0 == muster(f"schedule cancel {made['id'][-8:]}").exit_code
     assert "Nothing is scheduled" in muster("schedule list").stdout
     enrol(sqlite_api, "node-1", **{LABEL: "server"})
-    assert "add --force" in str(muster("power-off node-1 --yes").exception)
+    assert "add --force" in str(muster("machine power-off node-1 --yes").exception)

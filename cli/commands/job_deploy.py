@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from cli.commands import app_store, backup_kit
+from cli.commands import backup_kit, job_store
 from cli.options import AsJson, Force, Plan, Yes
 from runtime.opening import known_machines, on_jobs, settings, settings_for_machines
 from runtime.terminal.render import print_json
@@ -123,7 +123,7 @@ def validate(given: Given, *, as_json: AsJson = False) -> None:
     else:
         warnings = (f"Warning: {each}" for each in file.warnings)
         typer.echo("\n".join([f"{summary.job} is valid.", summary.text("en"), *warnings]))
-        app_store.print_notes(loaded, file)
+        job_store.print_notes(loaded, file)
 
 
 @_takes_file
@@ -200,7 +200,7 @@ def deploy(
             file, planned = review(loaded, fleet, _answered(file, planned), set_up=set_up)
         drained = drained or drains.in_progress(loaded, fleet)
         _say_exposure(loaded, file, err=as_json)
-        app_store.print_notes(loaded, file, err=as_json)
+        job_store.print_notes(loaded, file, err=as_json)
         result.update(planned.model_dump(mode="json"))
         may_wait = not only_plans and (drained or sleepers(fleet))
         _show_plan(file, planned, drained, may_wait=bool(detach or may_wait), as_json=as_json)
@@ -314,8 +314,8 @@ def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile
     chosen = {key: value for key, value in chosen.items() if value}
     if given.memory is not None:
         chosen["memory"] = given.memory
-    if name.startswith(app_store.PREFIX) and not (files or os.path.isfile(name)):
-        return app_store.read_job(loaded, name, values, chosen, generate)
+    if name.startswith(job_store.PREFIX) and not (files or os.path.isfile(name)):
+        return job_store.read_job(loaded, name, values, chosen, generate)
     if name == _STDIN:
         job = job_files.from_stream(sys.stdin.buffer, (cwd, loaded.site / "nomad"))
     else:

@@ -17,9 +17,7 @@ if TYPE_CHECKING:
     from runtime.terminal.progress import Reporter
     from tasks.base.cache import Progress
 
-app = typer.Typer(help="Language models: on this host, and on the cluster.", no_args_is_help=True)
-
-plans = typer.Typer(help="Show what Muster would do, and change nothing.", no_args_is_help=True)
+app = typer.Typer(help="Language models: on this host, and on the cluster.")
 
 Member = Annotated[str, typer.Argument(help="A machine of the cluster.")]
 OnlyPlan = Annotated[bool, typer.Option("--plan", help="Show what would happen.")]
@@ -148,12 +146,6 @@ def _run_planned(
     found = run_planned(entry, given, plan=plan, yes=yes, as_json=as_json, question="Do this?")
     if as_json:
         print_json({"plan": found.get("plan")})
-
-
-@plans.command("experts")
-def plan_experts() -> None:
-    """Show which machine of the cluster would serve which model, and why."""
-    place(plan=True)
 
 
 @app.command("use")

@@ -7,10 +7,7 @@ import typer
 
 from runtime.opening import known_machines, settings_for_machines
 
-app = typer.Typer()
 
-
-@app.command("open")
 def open_in_browser(
     name: Annotated[
         str,

@@ -7,7 +7,7 @@ import socket
 import sys
 import uuid
 from collections.abc import Iterator
-from contextlib import contextmanager, redirect_stdout
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
@@ -16,7 +16,7 @@ import typer
 from sqlalchemy.orm import Session
 
 from cli.auditing import audited
-from cli.commands.job import follow_provisioning
+from cli.provisioning import follow
 from clients.ssh import client
 from clients.ssh.owner_login import OwnerLogin, owner_login
 from fleet.base.processes.children import run_child
@@ -94,15 +94,14 @@ def adopt(settings: Settings, request: Request, *, plan: bool, yes: bool, as_jso
                     )
                     _label(session, provisioning.machine_id, request)
         typer.echo(f"Configuring {machine.name}. This goes on if you press Ctrl-C.", err=True)
-        with redirect_stdout(sys.stderr):
-            provisioning = follow_provisioning(opened, prefect, provisioning)
+        provisioning = follow(opened, prefect, provisioning)
         with opened.read() as session:
             machine = machines.get(session, provisioning.machine_id)
     if machine.state is not MachineState.READY:
         reason = provisioning.error or machine.reason
         raise ConfigurationFailed(
             f"{machine.name} was added, but is {machine.state}: {reason}",
-            remedy=f"Correct the cause, then run: muster job retry {provisioning.id}",
+            remedy=f"Correct the cause, then run: muster runs retry {machine.name}",
         )
     result = {"machine_id": machine.id, "name": machine.name, "state": machine.state}
     outside = (

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from cli.commands.job import _find
+from cli.provisioning import find
 from clients.prefect.client import Prefect
 from fleet.home.settings import Settings
 from fleet.machines.registry import machines
@@ -12,7 +12,7 @@ from fleet.machines.registry.database import Registry
 from fleet.machines.registry.tables import ProvisioningRow
 from fleet.machines.states import ProvisioningState
 from netboot.dispatch import provisioning_control
-from standalone.base.errors import IllegalTransition, UnknownMachine, UnknownProvisioning
+from standalone.base.errors import IllegalTransition, UnknownMachine
 
 NOW = datetime(2026, 12, 1, tzinfo=UTC)
 
@@ -38,15 +38,12 @@ def newest(registry: Registry) -> str:
         return rows[1].id
 
 
-def test_a_machines_name_stands_for_its_newest_provisioning(registry: Registry, newest: str):
-    """`job log lab-1`, and the same however the name is written."""
-    for said in ("lab-1", "lab1", "LAB-01", newest, newest[:12]):
-        assert newest == _find(registry, said).id
-    with pytest.raises(UnknownProvisioning, match="lab-2 has no job yet"):
-        _find(registry, "lab-2")
-    with pytest.raises(UnknownProvisioning) as told:
-        _find(registry, "lob-1")
-    assert "Did you mean lab-1" in told.value.remedy
+def test_a_name_finds_a_provisioning_only_while_its_machine_needs_one(
+    registry: Registry, newest: str
+):
+    """Otherwise `runs retry NAME` means the machine's newest run."""
+    assert [newest] * 2 == [find(registry, said).id for said in (newest, newest[:8])]
+    assert {None} == {find(registry, said) for said in ("lab-1", "lab-2", "last", newest[:2])}
 
 
 def test_a_change_wants_the_exact_name(registry: Registry, newest: str):

@@ -8,9 +8,9 @@
 areas:
   # The subjects.
   applications: ["*/applications/", flows/steps/applications/, flows/deploy_job.py, flows/first_application.py,
-                 cli/commands/deploy.py, clients/ssh/, monitor/application_watch.py, playbooks/compose.yaml, roles/compose/]
+                 cli/commands/job_deploy.py, clients/ssh/, monitor/application_watch.py, playbooks/compose.yaml, roles/compose/]
   backups: ["*/backups/", fleet/home/state/, flows/*backup*.py, flows/place_volume.py, cli/commands/backup.py,
-            cli/commands/restore.py, clients/*backup*.py, clients/restic*.py]
+            cli/commands/backup_restore.py, clients/*backup*.py, clients/restic*.py]
   cluster: ["*/cluster/", flows/steps/cluster/, flows/*_cluster.py, playbooks/cluster*.yaml]
   health: ["*/health/", fleet/machines/readings/, monitor/]
   models: ["*/models/", flows/steps/models/, flows/*_model.py, flows/bootstrap_agent.py, flows/build_llama_cpp.py,
@@ -146,7 +146,7 @@ entries:
              catalogue/machines/disks.py, standalone/member/volume_backup/]
   e2e/machines/test_add_machine_in_use.py:
     shard: roles
-    covers: [cli/commands/adopt.py, clients/ssh/owner_login.py, fleet/machines/careful.py, netboot/first_boot/]
+    covers: [cli/commands/machine_add.py, clients/ssh/owner_login.py, fleet/machines/careful.py, netboot/first_boot/]
   e2e/machines/test_daily_operations.py:
     shard: daily
     covers: [operations, agent-actions, fleet/base/schedules.py, flows/run_plan.py]

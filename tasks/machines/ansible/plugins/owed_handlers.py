@@ -116,6 +116,8 @@ class CallbackModule(CallbackBase):
 
     def _name(self, handler: Handler) -> str:
         """Return the handler's original name, before Ansible expands its templates on notify."""
+        if not hasattr(handler, "_uuid"):  # Ansible turns other exceptions into warnings
+            raise SystemExit("This Ansible's handlers have no _uuid, so restarts could be missed.")
         return self._names.setdefault(str(handler._uuid), str(handler.get_name()))
 
     def _has_run(self, host: "Host", handler: Handler) -> None:

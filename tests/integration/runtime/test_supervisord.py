@@ -58,6 +58,8 @@ def test_a_program_shares_the_imports_is_restarted_and_ends_in_order():
             second = started(2)
             assert command == tuple(filter(None, second.cmdline()))
             assert (3, short) == (second.num_fds(), second.environ()["PREFECT_HOME"])
+            memory = second.memory_full_info()
+            shared_mebibytes = (memory.rss - memory.shared - memory.uss) / 2**20  # without files
             running.stop("api", timeout=60)
         finally:
             running.shut_down(timeout=30)
@@ -65,6 +67,7 @@ def test_a_program_shares_the_imports_is_restarted_and_ends_in_order():
         state = json.loads(report)
         modules = set(state.pop("modules"))
         assert set(SHARED) <= modules
+        assert shared_mebibytes > 50, "the imports have become small: delete the patch"
         # Each is large, and at most one program needs it.
         assert not modules & {"alembic", "ansible", "apprise", "docket", "numpy", "openai"}
         assert {"argv": ["two words"], "handlers": 0, "signals": [2]} == state

@@ -9,10 +9,10 @@ import grimp
 from fleet.home.settings import CHECKOUT
 
 _SCRIPT = """
-import sys, cli.main, runtime.up.session
+import sys, cli.main, cli.tree, runtime.up.session
 from runtime import lab_access
 from fleet.home.settings import Settings
-cli.main.app
+list(cli.tree.Commands().values())
 settings = Settings(home=sys.argv[1])
 for use in ("with_ssh_proxy", "fallback_notice", "clean_up", "pass_on"):
     getattr(lab_access, use)(settings)

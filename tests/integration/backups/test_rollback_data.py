@@ -165,7 +165,8 @@ def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version
         "volumes": ["notes on pc-1", "photos on pc-2"],
         "application": "notes",
         "secrets": {"A": "b"},
-        "keys": ["new-phone", "laptop", "tablet"],
+        # 0.7.0 would show a new viewer commands, so it does not get that key.
+        "keys": ["laptop", "tablet"] if version == "0.7.0" else ["new-phone", "laptop", "tablet"],
         "kit": "/srv/backups",
         "watts": 77,
         "audit": ["roll_back_muster ok", "revoke_key ok", "create_key ok"],
@@ -179,6 +180,7 @@ def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version
 
 
 def test_a_version_that_carries_nothing_over_is_no_target(settings: Settings) -> None:
+    record(settings, "pc-1", "add_machine", "ok")
     before_update.save(settings, "1")
     (settings.home / "before-update/1/carries-over").unlink()
     with pytest.raises(BackupFailed, match="too old for a rollback"):

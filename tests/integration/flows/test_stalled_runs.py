@@ -15,7 +15,7 @@ from tests.support.waiting import wait_for
 
 RUN = """
 import asyncio, logging, signal, subprocess, sys, time
-from fleet.host import progress
+from standalone.base import progress
 from fleet.base.processes.children import run_child
 from fleet.home.settings import Settings
 from flows.runtime.watchdog import watched

@@ -383,7 +383,7 @@ import sys
 from pathlib import Path
 from fleet.machines.records import Machine
 from fleet.home.settings import Settings
-from tasks import ssh
+from tasks.machines import ssh
 machine = Machine.model_validate_json(sys.argv[2])
 print(ssh.verify(Settings(home=Path(sys.argv[1])), machine).hostname)
 """

@@ -1,4 +1,4 @@
-"""Change the cluster's Nomad jobs. The `*-expert` names are released; they apply to every job."""
+"""Change the cluster's Nomad jobs. Policies use the `*-expert` names, which fit any job."""
 
 from pathlib import Path
 from typing import Annotated

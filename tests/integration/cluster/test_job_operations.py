@@ -173,18 +173,14 @@ def test_a_job_action_that_starts_hours_late_does_nothing(agent, prefect, flow):
 
 
 def test_each_flow_reports_what_it_verified(agent, prefect):
-    """By their released names, in one process and without a worker."""
+    """In one process and without a worker."""
     script = """
-from flows.dispatch_job import dispatch_job
-from flows.restart_job import restart_job
-from flows.roll_back_expert import roll_back_expert
-from flows.scale_expert import scale_expert
-from flows.stop_expert import stop_expert
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from fleet.applications.job_history import history_of
 from fleet.home.settings import load_settings
-from flows.operations import start_job
+from flows.operations import dispatch_job, restart_job, roll_back_expert, scale_expert
+from flows.operations import start_job, stop_expert
 nomad = Nomad(load_settings().nomad_url, machine="lab-1")
 api, jobs = nomad.api, Jobs(nomad, history_of(load_settings()))
 print(scale_expert("shop", 2, "back"))

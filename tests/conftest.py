@@ -21,11 +21,12 @@ import httpx._transports.default as _transports
 import pytest
 from hypothesis import HealthCheck, is_hypothesis_test
 from hypothesis import settings as hypothesis_settings
+from hypothesis.configuration import set_hypothesis_home_dir
 from sqlalchemy import create_engine, text
 from xdist.scheduler import LoadFileScheduling
 
 from fleet.base.telemetry import TELEMETRY_OFF
-from fleet.home.settings import Settings
+from fleet.home.settings import Settings, load_settings
 from fleet.machines.registry.database import Registry, open_registry
 from tests.runner import entries, times
 from tests.runner.cpu_time import Meter
@@ -43,6 +44,8 @@ for _name, _examples in (("quick", 20), ("deep", 300)):
         suppress_health_check=[HealthCheck.too_slow],
     )
 hypothesis_settings.load_profile("quick")
+# In a fresh clone, each process would spend seconds on Unicode's tables and our modules' constants.
+set_hypothesis_home_dir(load_settings().cache_dir / "hypothesis")
 
 
 # A shell starts what goes to the background with Ctrl-C ignored, and nohup ignores a closed
@@ -70,7 +73,21 @@ CORE = (
     "integration/netboot/test_boot_property.py",
     "integration/netboot/test_boot_routes.py",
     "integration/home/test_stored_homes.py",
+    "integration/standalone/test_debians_python.py",
 )
+# A journey through each subject. CI runs it, even if an entry of the shard `slow` runs it too.
+JOURNEYS = {
+    "home": "e2e/backups/test_backup_and_restore.py",
+    "machines": "e2e/test_journey.py",
+    "cluster": "integration/cluster/test_cluster.py",
+    "applications": "integration/applications/test_place_application.py",
+    "models": "integration/models/test_model_trials.py",
+    "rooms": "integration/agent_app/voice/test_room_calls.py",
+    "backups": "integration/backups/test_volume_backups.py",
+    "health": "integration/health/test_monitoring.py",
+    "agent": "integration/agent_app/conversation/test_agent_turns.py",
+    "page": "integration/agent_app/web/test_mission_control.py",
+}
 TESTS = Path(__file__).parent
 
 # Files that share a server run in one process, in this order.
@@ -91,6 +108,7 @@ SHARED = {
         "test_scheduler",
         "test_api_with_prefect",
         "test_runs_kept",
+        "test_secrets_in_failures",  # it fills the server's home
     ),
     "flows": (
         "test_flows",
@@ -174,8 +192,10 @@ def _is_core_file(path: Path) -> bool:
     return path.is_relative_to(TESTS / "unit") or any(path == TESTS / name for name in CORE)
 
 
-def _is_slow_file(path: Path) -> bool:
-    return not path.is_relative_to(TESTS / "unit") and path in slow_files()
+def _is_slow_file(path: Path, config: pytest.Config) -> bool:
+    if any(path == TESTS / name for name in JOURNEYS.values()):
+        return config.getoption("markexpr") == "long" and path in slow_files()
+    return not _is_core_file(path) and path in slow_files()
 
 
 @cache
@@ -196,7 +216,7 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     marks = config.getoption("markexpr")
     if marks == "core" and collection_path.is_file() and not _is_core_file(collection_path):
         return True
-    return True if marks.endswith("not long") and _is_slow_file(collection_path) else None
+    return True if marks.endswith("not long") and _is_slow_file(collection_path, config) else None
 
 
 @pytest.hookimpl(wrapper=True)
@@ -209,10 +229,11 @@ def pytest_make_collect_report(collector: pytest.Collector) -> Iterator[None]:
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Mark the core and the slow tests, and put the files in order; a file keeps its own."""
     paths = list(dict.fromkeys(item.path for item in items))
-    core_files, slow = set(filter(_is_core_file, paths)), set(filter(_is_slow_file, paths))
+    core_files = set(filter(_is_core_file, paths))
+    slow = {path for path in paths if _is_slow_file(path, config)}
     for item in items:
         if item.path in slow:
             item.add_marker("long")

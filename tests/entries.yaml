@@ -23,11 +23,12 @@ areas:
   boot: [fleet/machines/installation/, fleet/machines/registry/grant*.py, lab/pc*.py, lab/pxe.py, lab/qemu.py,
          netboot/boot/, netboot/boot_lookups.py, netboot/moved_machines.py, netboot/seed/]
   call-home: [flows/handle_call_home.py, flows/steps/machines/, netboot/dispatch/, netboot/first_boot/, netboot/writer.py,
-              tasks/inventory.py, tasks/machines/ssh.py]
+              standalone/member/muster_*.py, tasks/inventory.py, tasks/machines/ssh.py]
   cluster-roles: [roles/consul/, roles/hashicorp/, roles/nomad/]
   control-node: [inventory/control_nodes.yaml, roles/provisioning_api/, roles/pxe_server/, roles/skip_self/]
   control-node-install: [cli/control_node/, runtime/console/, standalone/first_boot/, tasks/home/]
   fencing: [clients/*fencing.py, clients/ssh/fencing.py, fleet/home/active.py, monitor/fence.py]
+  first-boot: [netboot/first_boot/, standalone/member/muster_*.py]
   generic-stick: [cli/commands/*stick.py, netboot/seed/, netboot/stick.py, tasks/home/public_source.py]
   local-model: [runtime/local_model/, standalone/member/llama_serve.py, tasks/models/]
   move: ["*/*/*move.py", flows/move_control_node.py, runtime/up/moving.py, tasks/home/move/]
@@ -55,7 +56,7 @@ areas:
   voice: [agent_app/speech/, agent_app/voice/]
 
 # A change to these voids every pass.
-pins: [tests/runner/programs.py, constraints.txt]
+pins: [tests/runner/programs.py, constraints.txt, standalone/launcher/python-x86_64.lock]
 
 # What `./muster test full` tests, so that no entry needs to. A new folder is in neither until you add it.
 ci: [agent_app/, catalogue/, cli/, clients/, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/, flows/,
@@ -146,7 +147,7 @@ entries:
              catalogue/machines/disks.py, standalone/member/volume_backup/]
   e2e/machines/test_add_machine_in_use.py:
     shard: roles
-    covers: [cli/commands/machine_add.py, clients/ssh/owner_login.py, fleet/machines/careful.py, netboot/first_boot/]
+    covers: [cli/commands/machine_add.py, clients/ssh/owner_login.py, fleet/machines/careful.py, first-boot]
   e2e/machines/test_daily_operations.py:
     shard: daily
     covers: [operations, agent-actions, fleet/base/schedules.py, flows/run_plan.py]
@@ -266,7 +267,7 @@ entries:
     covers: [tasks/machines/assets/, flows/build_netboot_assets.py]
   integration/machines/test_role_careful.py:
     shard: roles
-    covers: [fleet/machines/careful.py, roles/docker/, netboot/first_boot/]
+    covers: [fleet/machines/careful.py, roles/docker/, first-boot]
   integration/machines/test_role_common.py:
     shard: roles
     covers: [roles/common/, playbook.yaml]
@@ -309,7 +310,7 @@ entries:
     covers: [generic-stick, tasks/machines/assets/, standalone/first_boot/]
   metal/test_install.py:
     alone: true
-    covers: [boot, tasks/machines/assets/, netboot/first_boot/, roles/common/]
+    covers: [boot, tasks/machines/assets/, first-boot, roles/common/]
   metal/test_journey.py:
     alone: true
     covers: [boot, tasks/machines/assets/, call-home, control-node, cluster-roles, models, voice]

@@ -46,7 +46,7 @@ from monitor.notifier import Notifier
 from standalone.base.redaction import Redactor
 from tasks.cluster.deployment import deploy
 from tests.conftest import free_port
-from tests.support.agent_prefect import PrefectStage, prefect_stage
+from tests.support.agent_prefect import PrefectStage
 from tests.support.backups import PASSWORD, create_cheap_repository
 from tests.support.flows import engine_of
 from tests.support.health import Receiver, add_ready, receiving
@@ -192,10 +192,9 @@ def back_up_mailer(settings: Settings, top: Path) -> None:
 
 
 @pytest.fixture(scope="module")
-def house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
+def house(prefect: PrefectStage, tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
     top = tmp_path_factory.mktemp("house")
     with ExitStack() as stack:
-        prefect = stack.enter_context(prefect_stage(free_port()))
         nomad, receiver = stack.enter_context(dev_nomad(top)), stack.enter_context(receiving())
         fake = stack.enter_context(HTTPServer(("127.0.0.1", 0), FakeFailingNomad))
         threading.Thread(target=fake.serve_forever, daemon=True).start()

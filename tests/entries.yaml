@@ -23,7 +23,7 @@ areas:
   boot: [fleet/machines/installation/, fleet/machines/registry/grant*.py, lab/pc*.py, lab/pxe.py, lab/qemu.py,
          netboot/boot/, netboot/boot_lookups.py, netboot/moved_machines.py, netboot/seed/]
   call-home: [flows/handle_call_home.py, flows/steps/machines/, netboot/dispatch/, netboot/first_boot/, netboot/writer.py,
-              standalone/member/muster_*.py, tasks/inventory.py, tasks/machines/ssh.py]
+              standalone/member/muster_*.py, tasks/machines/ssh.py]
   cluster-roles: [roles/consul/, roles/hashicorp/, roles/nomad/]
   control-node: [inventory/control_nodes.yaml, roles/provisioning_api/, roles/pxe_server/, roles/skip_self/]
   control-node-install: [cli/control_node/, runtime/console/, standalone/first_boot/, tasks/home/]

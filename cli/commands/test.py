@@ -8,8 +8,9 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 def test(context: typer.Context) -> None:
     """Run the linters, the unit tests and the core tests: at most ten minutes on 2 cores.
 
-    `./muster test full` adds all other integration and e2e tests, as CI does; `rest` is only those.
-    The stages lint, unit, core, integration and e2e can be named too.
+    `./muster test full` adds the other quick integration and e2e tests, as CI does; `rest` is only
+    those. `times` runs `full`, and records each file's time in tests/times.json. The stages lint,
+    unit, core, integration and e2e can be named too.
 
     Other arguments go to pytest: ./muster test unit -k names. Tests that cannot run here are
     skipped and listed at the end; with CI=true such a skip is a failure.

@@ -1,5 +1,6 @@
 """The generated half of Ansible's inventory: the registry's machines as a YAML file."""
 
+import hashlib
 import shlex
 from collections.abc import Callable, Collection, Iterable, Sequence
 from pathlib import Path
@@ -71,12 +72,6 @@ def render(
     """
     managed = [machine for machine in machines if machine.can_be_managed]
     hosts = {machine.name: _variables(machine, settings, own) for machine in managed}
-    # Ansible shares connections by address, and a shared one checks no host key. After a new lease,
-    # a machine's tasks would run on the machine that now has its address.
-    holders = {m.address: m for m in sorted(managed, key=lambda m: (m.updated_at, m.id))}
-    for machine in managed:
-        if holders[machine.address] is not machine:
-            hosts[machine.name]["ansible_ssh_common_args"] += " -o ControlPath=none"
     for name, variables in (placement.variables(managed) if placement else {}).items():
         hosts[name]["muster_volumes"] = variables
     for machine in managed:
@@ -123,6 +118,15 @@ def _here(settings: Settings) -> dict[str, Any]:
     return {"folders": control_node.folders(settings), "agent_port": settings.agent_port}
 
 
+def _control_path(machine: Machine, settings: Settings) -> str:
+    """A shared connection checks no host key, and Ansible would share it by the address alone.
+
+    Tasks would then run on whoever had that address a minute ago, or has it in another laboratory.
+    """
+    identity = " ".join((str(settings.home), machine.id, *machine.ssh_host_keys))
+    return f"%(directory)s/{hashlib.sha256(identity.encode()).hexdigest()[:8]}-%%r"
+
+
 def _variables(machine: Machine, settings: Settings, own: Collection[str]) -> dict[str, Any]:
     return {
         "ansible_host": machine.address,
@@ -130,6 +134,7 @@ def _variables(machine: Machine, settings: Settings, own: Collection[str]) -> di
         "ansible_ssh_private_key_file": str(settings.ssh_key_file),
         "ansible_host_key_checking": True,
         "ansible_ssh_common_args": shlex.join(ssh_options(settings, machine)),
+        "ansible_control_path": _control_path(machine, settings),
         "muster_address": machine.address,
         "muster_machine_id": machine.id,
         **({"muster_labels": dict(machine.labels)} if machine.labels else {}),

@@ -36,8 +36,8 @@ _POLL_SECONDS = 0.5
 _ENDING_SECONDS = 5.0
 _STDERR_LENGTH = 2000
 _LOCK_SECONDS = 30
-# ssh makes sockets below it, whose paths may have 107 bytes at most.
-_LONGEST_PARENT = 64
+# ssh makes sockets below it, whose paths may have 107 bytes at most, with a user's name of 32.
+_LONGEST_PARENT = 33
 
 
 class PlaybookRun(Frozen):

@@ -75,7 +75,7 @@ def test_a_long_home_does_not_make_sockets_too_long(tmp_path: Path) -> None:
     assert Path("/var/lib/muster/runs") == private_parent(short)
     long = Settings(home=tmp_path / ("x" * 100))
     other = Settings(home=tmp_path / ("y" * 100))
-    assert len(str(private_parent(long))) < 65
+    assert len(str(private_parent(long))) < 34
     assert private_parent(long) != private_parent(other)
 
 

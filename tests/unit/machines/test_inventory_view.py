@@ -42,6 +42,7 @@ def test_a_machine_has_its_variables(tmp_path: Path) -> None:
     settings = Settings(home=tmp_path / "home", ssh_user="admin")
     hosts = yaml.safe_load(render([machine("node-1")], settings))["machines"]["hosts"]
     options = hosts["node-1"].pop("ansible_ssh_common_args")
+    del hosts["node-1"]["ansible_control_path"]
     assert {
         "ansible_host": "10.0.0.3",
         "ansible_user": "admin",
@@ -54,6 +55,18 @@ def test_a_machine_has_its_variables(tmp_path: Path) -> None:
     assert "StrictHostKeyChecking=yes" in options
     assert "HostKeyAlias=id-of-node-1" in options
     assert str(tmp_path / "home/known_hosts/id-of-node-1") in options
+
+
+def test_machines_at_one_address_share_no_connection(tmp_path: Path) -> None:
+    """Ansible would otherwise run one's tasks on the other, without checking its host key."""
+
+    def socket(home: str, one: Machine) -> str:
+        view = yaml.safe_load(render([one], Settings(home=tmp_path / home)))
+        return view["machines"]["hosts"][one.name]["ansible_control_path"]
+
+    first, reinstalled = machine("node-1"), machine("node-1", ssh_host_keys=("ssh-ed25519 new",))
+    others = {socket("b", first), socket("a", machine("node-2")), socket("a", reinstalled)}
+    assert 4 == len({socket("a", first), *others})
 
 
 def test_a_control_node_knows_itself(tmp_path: Path) -> None:

@@ -147,7 +147,8 @@ def _link_the_rest(clone: Path, new: Path, moved: Collection[str]) -> None:
     """Other untracked files may be in use, so they stay. Playbooks and backups follow a link."""
     if not _is_clone(clone):
         return
-    listed = _ask(clone / ".git", "ls-files", "-z", "--others", "--exclude-standard", "--directory")
+    untracked = ("--others", "--exclude-standard", "--directory", "--no-empty-directory")
+    listed = _ask(clone / ".git", "ls-files", "-z", *untracked)
     for name in map(Path, _names_in(listed)):
         if name.parts[0] not in {WORK, *_FOLDERS, *moved}:
             _make_folder((new / name).parent, clone)
@@ -198,6 +199,8 @@ def _put_back(clone: Path, name: str) -> None:
     if source.is_symlink() and source.resolve() == target.resolve():
         return
     shipped = _ask(clone / ".git", "show", f"HEAD:{name}")
+    if shipped and name not in _EDITABLE and Path(name).parts[0] not in _FOLDERS:
+        return  # such as the site's own README.md
     # The example of `muster init` adds to Muster's file, and cannot replace it.
     if name == _STATIC and b"common_authorized_keys" not in source.read_bytes():
         target, shipped = target.with_stem("static_site"), b""

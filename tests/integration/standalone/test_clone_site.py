@@ -19,7 +19,7 @@ from tests.support.updates import git, publish
 FLOWS = (CHECKOUT / "prefect.yaml").read_text()
 ENTRY = "  - name: mine\n    entrypoint: flows.mine.mine\n    work_pool: *provisioning\n"
 OLD = {
-    ".gitignore": "/.update/\n/muster.toml\n/inventory/installed-*.yaml\n",
+    ".gitignore": "/.update/\n/muster.toml\n/inventory/installed-*.yaml\n__pycache__/\n",
     "playbook.yaml": "Muster's",
     "prefect.yaml": FLOWS,
     "flows/check.py": "Muster's",
@@ -64,6 +64,7 @@ def clone(tmp_path: Path) -> Path:
 def edited(clone: Path) -> Path:
     write(clone, MOVES | STAYS | PATCHES | {"prefect.yaml": FLOWS + ENTRY})
     (clone / "muster.toml").chmod(0o600)
+    write(clone, {"flows/gone/__pycache__/left.pyc": ""})
     git(clone, "add", "playbook.yaml", "nomad")
     return clone
 
@@ -71,7 +72,7 @@ def edited(clone: Path) -> Path:
 def assert_moved(clone: Path) -> None:
     found = files_in(clone / "site")
     assert ["mine"] == [e["name"] for e in yaml.safe_load(found.pop("prefect.yaml"))["deployments"]]
-    assert MOVES | STAYS == found
+    assert (MOVES | STAYS, False) == (found, (clone / "site/flows/gone").exists())
     assert 0o600 == stat.S_IMODE((clone / "site/muster.toml").stat().st_mode)
     assert "roles/common/tasks/main.yml" == git(clone, "diff", "--name-only", "HEAD")
     assert (STAYS | PATCHES).items() <= files_in(clone).items()
@@ -134,7 +135,7 @@ def test_a_version_that_has_a_site_keeps_it(clone: Path) -> None:
 def test_a_rollback_overwrites_nothing_of_the_owners(clone: Path) -> None:
     clone_site.move_in(clone)
     write(clone, {"playbook.yaml": "here", "site/playbook.yaml": "there"})
-    write(clone, {"site/inventory/static.yaml": "own_keys:"})
+    write(clone, {"site/inventory/static.yaml": "own_keys:", "site/flows/check.py": "other"})
     clone_site.move_back(clone)
     assert ["here"] == [each.read_text() for each in clone.glob("playbook.yaml*.orig")]
     wanted = {"playbook.yaml": "there", "inventory/static_site.yaml": "own_keys:"}

@@ -42,6 +42,7 @@ def application() -> ASGIApp:
     from prefect.server.api.server import create_app
 
     patches.lock_sqlite_at_begin()
+    patches.poll_background_tasks_less_often()
     patches.use_bundled_collections()
     # Prefect's automations call the inner application in memory.
     app = LongPoll(create_app(final=True))

@@ -15,8 +15,8 @@ import gc
 gc.disable()
 import asyncio, json, sqlite3, sys
 from contextlib import closing
-import httpx
-from prefect.server.api import collections
+import docket, httpx
+from prefect.server.api import background_workers, collections
 from prefect.server.database import provide_database_interface
 from prefect.workers import base
 from prefect.workers.process import ProcessWorker
@@ -51,12 +51,24 @@ async def reads_packages():
     await worker._worker_metadata()
     return bool(reads)
 
+async def poll_seconds():
+    async def fake_start(worker):
+        raise LookupError(min(worker.minimum_check_interval, worker.scheduling_resolution))
+    docket.Worker.__aenter__ = fake_start
+    try:
+        async with background_workers.background_worker(docket.Docket(url="memory://")):
+            pass
+    except LookupError as stop:
+        return stop.args[0].total_seconds()
+
 async def observe():
-    return {f.__name__: await f() for f in (has_write_lock, hosts_asked, reads_packages)}
+    looks = (has_write_lock, hosts_asked, reads_packages, poll_seconds)
+    return {look.__name__: await look() for look in looks}
 
 async def main():
     stock = await observe()
     patches.lock_sqlite_at_begin()
+    patches.poll_background_tasks_less_often()
     patches.use_bundled_collections()
     patches.skip_worker_metadata()
     print(json.dumps([stock, await observe()]))
@@ -78,6 +90,12 @@ def test_a_transaction_holds_the_write_lock_from_its_beginning(observed):
     stock, patched = observed
     assert not stock["has_write_lock"]
     assert patched["has_write_lock"]
+
+
+def test_background_tasks_are_polled_less_often(observed):
+    stock, patched = observed
+    assert 0.25 == stock["poll_seconds"]
+    assert 0.75 == patched["poll_seconds"]
 
 
 def test_the_catalogue_of_workers_is_not_fetched(observed):

@@ -15,7 +15,7 @@ import psutil
 import pytest
 
 from fleet.home.settings import Settings
-from lab import machine, network, teardown
+from lab import image, machine, network, provision, teardown
 from lab.addresses import lab_names
 from lab.cgroups import CGROUP_ROOT
 from lab.image import ensure_base
@@ -64,6 +64,15 @@ def laboratory(home: Path) -> Iterator[Settings]:
         yield settings
     finally:
         teardown.cleanup_leftovers(settings)
+
+
+@contextmanager
+def debian(suite: str) -> Iterator[None]:
+    """Meanwhile, new machines get this release of Debian."""
+    with pytest.MonkeyPatch.context() as patch:
+        for module in (image, provision):
+            patch.setattr(module, "SUITE", suite)
+        yield
 
 
 def inside(settings: Settings, name: str, *command: str) -> str:

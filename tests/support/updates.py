@@ -8,8 +8,10 @@ import subprocess
 import zipfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
+from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from threading import Thread
 
 from packaging.requirements import Requirement
@@ -83,9 +85,10 @@ def publish_wheel(
     folder.mkdir(exist_ok=True)
     with zipfile.ZipFile(wheel := folder / f"{name}-{version}-py3-none-any.whl", "w") as packed:
         for path, text in content.items():
-            packed.writestr(path, text)
+            packed.writestr(zipfile.ZipInfo(path), text)  # without a date, so with one hash
         record = f"{info}/RECORD"
-        packed.writestr(record, "".join(f"{path},,\n" for path in (*content, record)))
+        listed = "".join(f"{path},,\n" for path in (*content, record))
+        packed.writestr(zipfile.ZipInfo(record), listed)
     return wheel
 
 
@@ -94,6 +97,16 @@ def publish_library(folder: Path) -> None:
     for version in "12":
         files = {"muster_test_library.py": f"print({version})"}
         publish_wheel(folder, "muster_test_library", version, files)
+
+
+def library_pin(version: int) -> str:
+    """That package's line for constraints.txt."""
+    with TemporaryDirectory() as folder:
+        publish_library(Path(folder))
+        (wheel,) = Path(folder).glob(f"*-{version}-*.whl")
+        return (
+            f"muster_test_library=={version} --hash=sha256:{sha256(wheel.read_bytes()).hexdigest()}"
+        )
 
 
 @contextmanager

@@ -30,9 +30,11 @@ from tests.support.control_node import NAME, Node, boot, laboratory
 from tests.support.laboratory import inside, require_laboratory, traces
 from tests.support.mission_control import approve, press, visit
 from tests.support.updates import (
+    bring_release,
     cut_power,
     git,
     git_server,
+    library_pin,
     publish,
     publish_checkout,
     publish_library,
@@ -43,8 +45,10 @@ from tests.support.waiting import wait_for
 pytestmark = [pytest.mark.long, pytest.mark.timeout(3600)]
 _SECONDS = 2400
 _PIP = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": WHEELS}
+_RELEASE = "d33fccc1"  # 0.7.0, the last one on Debian's Python
 _LIBRARY = "muster_test_library"
 _OWNERS_FILE = "inventory/group_vars/all.yml"
+_OWNERS_NOTE = "# The owner has edited this file.\n"
 _OWNERS = {
     "provisioning_api_compiler": False,
     "provisioning_api_embeddings": False,
@@ -69,7 +73,7 @@ def edited(source: Path, name: str, old: str, new: str) -> dict[str, str]:
 def publish_first(source: Path) -> str:
     """The code under test, with one more Python package."""
     publish_checkout(source)
-    files = edited(source, "constraints.txt", "\n\n", f"\n{_LIBRARY}==1\n\n")
+    files = edited(source, "constraints.txt", "\n\n", f"\n{library_pin(1)}\n\n")
     return publish(source, "Require a library", files)[:7]
 
 
@@ -78,7 +82,7 @@ def publish_good(source: Path) -> str:
     tasks = "roles/common/tasks/main.yml"
     added = "- {name: Greet, ansible.builtin.copy: {content: hello, dest: /etc/greeting}}\n"
     files = migration("9001", newest_revision(), "CREATE TABLE good (id INTEGER)")
-    files |= edited(source, "constraints.txt", f"{_LIBRARY}==1", f"{_LIBRARY}==2")
+    files |= edited(source, "constraints.txt", library_pin(1), library_pin(2))
     return publish(source, "Greet", files | {tasks: (source / tasks).read_text() + added})[:7]
 
 
@@ -128,6 +132,10 @@ def library(node: Node) -> int:
     return int(node.inside("/opt/muster/.venv/bin/python", "-m", _LIBRARY))
 
 
+def python_of(node: Node) -> str:
+    return node.inside("readlink", "-f", "/opt/muster/.venv/bin/python").strip()
+
+
 def power_cycle(node: Node, disk: Disk) -> Node:
     running = find_processes(node.settings, load_record(node.settings, NAME)).all()
     stop_proxy(node.settings)  # its log is on the disk
@@ -147,16 +155,19 @@ def disk(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Disk]:
 
 @pytest.fixture(scope="class")
 def installed(disk: Disk) -> Iterator[Node]:
-    """A control node of the release 2e81fa88, with a machine, a key and a conversation."""
+    """A control node of the release, with a machine, a key and a conversation."""
     with laboratory(disk.path, "10.214.55.0/24") as settings:
         made = boot(settings, disk.path.parent)
         publish_library(made.root / WHEELS.lstrip("/"))
-        publish_release(made.folder / "source", "2e81fa88")
+        bring_release(settings, made.machine, _RELEASE)
+        publish_release(made.folder / "source", _RELEASE)
         push(made)
         script = """apt-get -q update; apt-get -qy install --no-install-recommends git
             git clone -q /srv/muster.git /root/muster"""
         made.inside("sh", "-ec", script, timeout=_SECONDS)
         (made.root / "root/muster" / _OWNERS_FILE).write_text(yaml.safe_dump(_OWNERS))
+        with (made.root / "root/muster/inventory/static.yaml").open("a") as static:
+            static.write(_OWNERS_NOTE)
         done = install(made)
         assert 0 == done.returncode, done.stdout + done.stderr
         made.inside("muster", "machine", "add", "attic")
@@ -175,9 +186,28 @@ def node(installed: Node) -> Node:
 class TestControlNode:
     """Each test goes on from the one before."""
 
-    def test_the_release_is_brought_to_this_version(self, node: Node) -> None:
+    def test_the_release_updates_itself_to_this_version(self, node: Node) -> None:
         before, version = possessions(node), publish_first(node.folder / "source")
+        assert "/usr/bin/python3.13" == python_of(node)
         push(node)
+        node.inside("muster", "self", "update", "--yes", timeout=_SECONDS)
+        assert f"Version {version}" in node.inside("muster", "self", "status")
+        assert (False, "") == (status(node)["machines_behind"], status(node)["machines_error"])
+        assert python_of(node).startswith("/usr/local/lib/muster-python/")
+        assert _OWNERS_NOTE in (node.root / "opt/muster/site/inventory/static.yaml").read_text()
+        assert before == possessions(node)
+
+    def test_it_goes_back_to_the_release(self, node: Node) -> None:
+        before = possessions(node)
+        node.inside("muster", "self", "rollback", "--yes", timeout=_SECONDS)
+        assert (False, "") == (status(node)["machines_behind"], status(node)["machines_error"])
+        assert "/usr/bin/python3.13" == python_of(node)
+        assert _OWNERS_NOTE in (node.root / "opt/muster/inventory/static.yaml").read_text()
+        node.inside("systemctl", "is-active", "muster-backup.timer")
+        assert before == possessions(node)
+
+    def test_its_clone_brings_the_release_to_this_version(self, node: Node) -> None:
+        before, version = possessions(node), git(node.folder / "source", "rev-parse", "HEAD")[:7]
         node.inside("git", "-C", "/root/muster", "pull")
         done = install(node)
         assert 0 == done.returncode, done.stdout + done.stderr

@@ -7,7 +7,7 @@ returns it only after a complete response: no task can read the response to anot
 Ansible's own plugin makes the connection and reports why it cannot. It also does all that needs
 sudo, a password or a terminal.
 
-With it, `playbook.yaml` takes a configured machine 3 s of CPU time instead of 12.
+With it, `playbook.yaml` takes a configured machine 3 s of CPU time instead of 11.
 """
 
 import hashlib

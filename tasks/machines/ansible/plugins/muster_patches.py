@@ -100,7 +100,7 @@ def allow_local_plays(plays: list[Any]) -> None:
 
 
 def poll_less_often() -> None:
-    """Look for results every 4 ms instead of every 1 ms. On a busy host: 10.1 s, not 11.6.
+    """Look for results every 4 ms instead of every 1 ms. On a busy host: 9.6 s, not 11.1.
 
     The setting has no variable, so Muster's ansible.cfg could not pass it on to a site's own.
     """
@@ -111,7 +111,7 @@ def poll_less_often() -> None:
 
 
 def load_before_forking(loader: Any) -> None:
-    """Load the plugins that the worker of each task would load again. Takes 6.4 s, not 10.1."""
+    """Load the plugins that the worker of each task would load again. Takes 6.1 s, not 9.6."""
     from ansible.module_utils.common.json import Direction, get_module_decoder, get_module_encoder
     from ansible.plugins.loader import lookup_loader
     from ansible.template import Templar, trust_as_template
@@ -125,7 +125,7 @@ def load_before_forking(loader: Any) -> None:
 
 
 def restore_packed_modules() -> None:
-    """Reuse the built-in modules that earlier runs have packed. Takes 6.4 s, not 8.4.
+    """Reuse the built-in modules that earlier runs have packed. Takes 6.1 s, not 8.1.
 
     Ansible parses some 40 files to pack a module, and throws the result away after the run. A
     packed module holds no arguments and nothing about a machine. Modules of a site or a collection

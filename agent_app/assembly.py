@@ -30,7 +30,7 @@ from agent_app.conversation.understanding import Understanding
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site
 from agent_app.lists.store import Lists
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import Embedder, choose_embedder

@@ -12,8 +12,8 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.plain_text import storable
 from agent_app.records import Signal
+from fleet.base.plain_text import storable
 from standalone.base.redaction import Redactor
 
 KEPT = 2_000

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from catalogue.operation import Risk as Risk  # noqa: PLC0414 - tools import it from here
+from catalogue.operation import Risk
 from fleet.base.frozen import Frozen
 from fleet.base.messages import LANGUAGES
 from fleet.home.keys import KeyRole, is_operator, room_in

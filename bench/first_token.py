@@ -14,7 +14,8 @@ from datetime import UTC, datetime
 import httpx
 from loguru import logger
 
-from agent_app.conversation.talk import TALK, TALK_PREFIX
+from agent_app.conversation.talk import TALK_PREFIX
+from agent_app.intents.meaning.catalogue import TALK
 from bench.conversation.player import player
 from bench.figures import Figure, markdown
 from bench.planning import MODEL

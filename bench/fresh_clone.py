@@ -11,7 +11,7 @@ from pathlib import Path
 
 from bench.figures import Figure
 from bench.plane import free_port, running_up
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 TIMEOUT_SECONDS = 1800
 
@@ -55,7 +55,7 @@ class Clone:
 def cloned(commit: str) -> Iterator[Clone]:
     with tempfile.TemporaryDirectory(prefix="muster-clone-") as folder:
         clone = Path(folder, "muster")
-        subprocess.run(["git", "clone", "--quiet", CHECKOUT, clone], check=True)
+        subprocess.run(["git", "clone", "--quiet", PRODUCT, clone], check=True)
         subprocess.run(["git", "-C", clone, "reset", "--quiet", "--hard", commit], check=True)
         yield Clone(Path(folder), free_port())
 

@@ -18,7 +18,6 @@ from pathlib import Path
 from bench.figures import Figure
 from bench.plane import Plane, running_plane, settings_in
 from fleet.cluster import inventory
-from fleet.home.settings import CHECKOUT
 from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import open_registry
 from fleet.machines.registry.reports import CallHome
@@ -26,6 +25,7 @@ from lab import machine as laboratory
 from lab.addresses import ssh_proxy_entry
 from lab.provision import InjectedFile
 from lab.teardown import cleanup_leftovers
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 
 NAMES = [f"pc-{number}" for number in range(1, 21)]
@@ -55,8 +55,8 @@ def measure(*, with_many: bool = True) -> list[Figure]:
 
 def _compare(plane: Plane, names: list[str], size: str) -> list[Figure]:
     """Stop a unit in pairs. The first pair fills the caches and is not counted."""
-    selection, ansible = ",".join(names), str(CHECKOUT / ".venv/bin/ansible")
-    ours = [str(CHECKOUT / "muster"), "service", "stop", UNIT, "--on", selection, "--yes"]
+    selection, ansible = ",".join(names), str(PRODUCT / ".venv/bin/ansible")
+    ours = [str(PRODUCT / "muster"), "service", "stop", UNIT, "--on", selection, "--yes"]
     theirs = [ansible, selection, "-m", "systemd_service", "-a", f"name={UNIT} state=stopped"]
     pairs = [[_timed(plane, names, each) for each in (ours, theirs)] for _ in range(RUNS + 1)][1:]
     muster, peer = zip(*pairs, strict=True)
@@ -75,7 +75,7 @@ def _short_command(plane: Plane, words: str) -> Figure:
     environment, samples = os.environ | plane.settings.to_environment(), []
     for _ in range(RUNS):
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
-        subprocess.check_output([CHECKOUT / "muster", *words.split()], env=environment)
+        subprocess.check_output([PRODUCT / "muster", *words.split()], env=environment)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
         samples.append(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
     return Figure(f"`muster {words}`", tuple(samples), "s", "–", note="CPU time")
@@ -112,7 +112,7 @@ def _timed(plane: Plane, names: list[str], command: list[str]) -> float:
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(lambda name: _inside(plane, name, "sh", "-c", start), names))
     environment = os.environ | plane.settings.to_environment()
-    environment["ANSIBLE_CONFIG"] = str(CHECKOUT / "ansible.cfg")
+    environment["ANSIBLE_CONFIG"] = str(PRODUCT / "ansible.cfg")
     began = time.perf_counter()
     subprocess.run(command, check=True, env=environment, capture_output=True, input=b"")
     seconds = time.perf_counter() - began

@@ -16,9 +16,10 @@ from types import FrameType
 import httpx
 
 from clients.prefect.access import PrefectAuth
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 from fleet.machines.registry.database import Registry, open_registry
 from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 
 START_SECONDS = 240
 STOP_SECONDS = 120
@@ -61,7 +62,7 @@ def running_plane(
 ) -> Iterator["subprocess.Popen[bytes]"]:
     """Run `./muster up` until it works, and stop it at the end."""
     environment = os.environ | settings.to_environment() | variables
-    command = [str(CHECKOUT / "muster"), "up", *arguments]
+    command = [str(PRODUCT / "muster"), "up", *arguments]
     try:
         with running_up(command, environment, output) as up:
             wait_for("the control plane", lambda: _is_up(up, settings), START_SECONDS)

@@ -18,19 +18,19 @@ from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.responses import FINAL_STATES, FlowRun
 from fleet.base.processes import marked
-from fleet.home.settings import CHECKOUT
 from fleet.machines.registry import machines
 from fleet.machines.states import MachineState
+from standalone.base.product import PRODUCT
 
-PLAY = CHECKOUT / "bench" / "play.yaml"
-EMPTY_PLAY = CHECKOUT / "bench" / "empty.yaml"
+PLAY = PRODUCT / "bench" / "play.yaml"
+EMPTY_PLAY = PRODUCT / "bench" / "empty.yaml"
 MACHINE = "lab-1"
 TASKS = 30
 RUNS = 9
 LOOK_SECONDS = 2.0
 RUN_SECONDS = 300
 READY_SECONDS = 300
-_VENV = CHECKOUT / ".venv" / "bin"
+_VENV = PRODUCT / ".venv" / "bin"
 
 
 @dataclass(frozen=True)
@@ -109,10 +109,10 @@ def _is_ready(plane: Plane) -> bool:
 
 
 def _bare(plane: Plane, play: Path) -> Duration:
-    sources = ["-i", str(CHECKOUT / "inventory")]
+    sources = ["-i", str(PRODUCT / "inventory")]
     command = [str(_VENV / "ansible-playbook"), *sources, "--limit", MACHINE, str(play)]
     environment = os.environ | {
-        "ANSIBLE_CONFIG": str(CHECKOUT / "ansible.cfg"),
+        "ANSIBLE_CONFIG": str(PRODUCT / "ansible.cfg"),
         "MUSTER_HOME": str(plane.settings.home),
         # As in the flow, or its cache would hide what the flow adds.
         "MUSTER_MODULE_CACHE": str(plane.settings.cache_dir / "ansible-modules"),

@@ -14,10 +14,11 @@ import numpy as np
 import yaml
 
 from fleet.base.frozen import Frozen
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tasks.models import model_files
 
-SHAPES = CHECKOUT / "tests" / "data" / "model_shapes.yaml"
+SHAPES = PRODUCT / "tests" / "data" / "model_shapes.yaml"
 WHOLE_30B = {"layers": 48, "quant": "Q3_K"}
 _ALIGNMENT = 32
 _F32, _Q4_0, _Q8_0, _Q3_K, _Q4_K, _Q6_K = 0, 2, 8, 11, 12, 14

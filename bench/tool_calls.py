@@ -23,8 +23,9 @@ from agent_app.llm.experts import Expert
 from agent_app.llm.tool_json import read_arguments
 from bench.figures import Figure
 from fleet.base.frozen import Frozen
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, read_status
+from standalone.base.product import PRODUCT
 
 QUESTIONS = Path(__file__).with_name("tool_calls.yaml")
 TALK = "talk"
@@ -142,7 +143,7 @@ def local_expert() -> Iterator[tuple[Expert, str | None]]:
         settings = load_settings().model_copy(update={"home": Path(home)})
         process = subprocess.Popen(
             [sys.executable, "-m", "runtime.local_model.serve"],
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             env=os.environ | {"MUSTER_HOME": home, "MUSTER_LOCAL_EXPERT_PORT": "0"},

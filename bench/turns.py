@@ -13,7 +13,7 @@ import httpx
 
 from agent_app.app import freeze_heap
 from bench.figures import Figure, percentile
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent import Stage, agent_settings, ended_well, staged
 
 TURNS = 300
@@ -52,7 +52,7 @@ def _model() -> Iterator[str]:
     """Run a scripted model in a process of its own; yields its URL."""
     command = [
         sys.executable,
-        str(CHECKOUT / "tests/support/scripted_expert.py"),
+        str(PRODUCT / "tests/support/scripted_expert.py"),
         "--say",
         "Hello , world .",
     ]

@@ -29,12 +29,13 @@ from pydantic import Field
 from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.results import Match
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from bench.conversation import report
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import add_fake_flow_tools
 from bench.figures import Figure, markdown, percentile
 from bench.talk import read_talk
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from fleet.base.frozen import Frozen
 from fleet.base.schedules import parse_when

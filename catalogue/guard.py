@@ -12,8 +12,9 @@ from fnmatch import fnmatchcase
 from pathlib import PurePosixPath
 from urllib.parse import quote
 
+from catalogue.disturbance import Disturbance
 from catalogue.machines.previews.stored_data import StoredData
-from catalogue.operation import Disturbance, refusal
+from catalogue.operation import refusal
 from clients.cluster.workload import Snapshot
 from fleet.base.messages import Text
 from fleet.cluster.impact import Allocation

@@ -8,7 +8,7 @@ from functools import wraps
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
 
 from catalogue.actors import ClusterActor, MachineActor
-from catalogue.disturbance import Disturbance as Disturbance  # noqa: PLC0414 - for subjects
+from catalogue.disturbance import Disturbance
 from catalogue.parameters import FILLED_IN, Arg, Parameter, parameters_of
 from catalogue.state import Host, HostActor, Record, State, StateActor
 from fleet.base.messages import Text, localized

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from catalogue.operation import Disturbance
+from catalogue.disturbance import Disturbance
 from clients.cluster import workload
 from fleet.cluster import servers
 from fleet.home.settings import Settings

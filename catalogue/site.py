@@ -13,14 +13,15 @@ from typing import Annotated, Any, Literal, NoReturn
 
 from pydantic import BaseModel, Field, ValidationError
 
+from catalogue.disturbance import Disturbance
 from catalogue.machines.previews.stored_data import deletion
-from catalogue.operation import Change, Disturbance, Operation, Risk, Steps
+from catalogue.operation import Change, Operation, Risk, Steps
 from catalogue.parameters import REQUIRED, Arg, Parameter
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text
 from fleet.base.written import UndecodableText, read_written, read_yaml, yaml_value
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import MusterError, SetupFailed
+from standalone.base.product import PRODUCT
 
 _NAME = re.compile(r"[a-z][a-z0-9]*(-[a-z0-9]+)*")
 _TAKEN = re.compile(
@@ -65,7 +66,7 @@ def read_operations(
     # In the chat, "reboot lab-1" must mean Muster's own operation.
     on_machines = (each for each in built_in if not (each.on_cluster or each.in_process))
     taken |= {each.command.removeprefix("machine ") for each in on_machines}
-    taken |= {each["name"] for each in read_yaml(CHECKOUT / "prefect.yaml")["deployments"]}
+    taken |= {each["name"] for each in read_yaml(PRODUCT / "prefect.yaml")["deployments"]}
     found, errors = {}, {}
     for path in sorted((site / "operations").glob("[!.]*")):
         name = path.stem.lower().replace("_", "-")

@@ -9,7 +9,6 @@ from typing import Any, TypeVar
 
 import typer
 
-from agent_app.plain_text import plain
 from catalogue.confirmation import Need, Source, name_to_type
 from catalogue.operation import Operation
 from catalogue.requests import Request, flow_parameters, title
@@ -19,6 +18,7 @@ from clients.prefect.client import Prefect
 from clients.prefect.responses import FlowRun
 from fleet.base.error_details import details_last
 from fleet.base.messages import translate
+from fleet.base.plain_text import plain
 from fleet.home.settings import Settings
 from fleet.machines.operations.results import MachineResult, read_results
 from runtime.opening import registry, settings_for_machines

@@ -23,6 +23,6 @@ def change(
 
 def user() -> str:
     """Who runs this command, also through sudo."""
-    from cli.operation_run import requester
+    from cli.auditing import requester
 
     return requester().who

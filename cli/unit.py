@@ -16,12 +16,13 @@ from fleet.base.processes.marked import with_words
 from fleet.base.processes.stall_timeout import activity_of
 from fleet.home.pki.authority import authority_of, ensure, server_names
 from fleet.home.pki.page import ensure_page
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 from runtime.up import control_plane
 from runtime.up.migrate_registry import make_registry
 from runtime.up.preflight import make_folders
 from standalone.base.errors import MusterError, SetupFailed
 from standalone.base.polling import Activity, wait_until
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_operator_key
 
 _ANSWER_SECONDS = 30.0
@@ -83,7 +84,7 @@ def be(settings: Settings, name: str) -> None:
             f"The control plane has no program {name!r}.",
             remedy=f"Use one of {', '.join(programs)}, {', '.join(_WORK)}.",
         )
-    os.chdir(CHECKOUT)
+    os.chdir(PRODUCT)
     command = programs[name].command
     os.execve(command[0], command, control_plane.environment(settings, os.environ))  # noqa: S606
 

@@ -16,9 +16,6 @@ class ServiceUnreachable(MusterError):
     title = "A service is unreachable"
 
 
-Unreachable = ServiceUnreachable  # its released name
-
-
 class Refused(MusterError):
     slug = "neighbour-refused"
     title = "A service refused the request"

@@ -29,7 +29,6 @@ from clients.restic_errors import (
     is_permanent,
     retired,
 )
-from clients.restic_errors import NoRepository as NoRepository  # noqa: PLC0414 - released here
 from clients.restic_program import ensure_restic
 from fleet.backups import interruption, local
 from fleet.backups.choice import Dated, is_future

@@ -17,8 +17,8 @@ from urllib.parse import quote, unquote
 from clients.repository_files.files import Files, FolderFiles
 from clients.repository_files.opening import open_files
 from clients.repository_files.sftp import SftpFiles
-from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, NoRepository, Restic, answering
-from clients.restic_errors import RepositoryFull
+from clients.restic import VOLUME_ID_TAG, VOLUME_TAG, Restic, answering
+from clients.restic_errors import NoRepository, RepositoryFull
 from clients.restic_keys import quick_key
 from fleet.applications.compose.left_out import is_source
 from fleet.backups import status

@@ -2,6 +2,7 @@
 
 from prefect.logging import get_run_logger
 
+from fleet.backups import volume_status
 from fleet.cluster import volumes
 from flows.place_volume import VolumeName
 from flows.run_playbook import MachineName
@@ -27,7 +28,7 @@ def backup_volume(name: VolumeName, source: MachineName | None = None, as_is: bo
 
     def back_up() -> str:
         volume = volumes.read(settings).choose(name, source)
-        if not as_is and first_backup.is_due(settings, volume):
+        if not as_is and volume_status.lacks_first(settings, volume):
             # It may wait longer than a deployment does.
             return first_backup.make(settings, volume, get_run_logger(), settings.lock_timeout)
         outcome = save_volume(settings, name, source, as_is=as_is)

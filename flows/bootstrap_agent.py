@@ -13,7 +13,7 @@ from fleet.cluster import servers
 from fleet.cluster.jobs import templates
 from fleet.home import control_node
 from fleet.home.configuration.files import config_file
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_member
 from fleet.machines.records import Machine
 from flows.runtime.hooks import lifecycle_flow
@@ -24,6 +24,7 @@ from flows.steps.cluster.join import play
 from flows.steps.models.better_model import offer_better_model
 from flows.steps.models.bootstrap_model import serve_model
 from standalone.base.errors import InvalidRequest, MusterError
+from standalone.base.product import PRODUCT
 from tasks.base.retry import Log
 from tasks.cluster.deployment import deploy
 from tasks.models import speech_files
@@ -99,7 +100,7 @@ def agent_memory(*, voice: bool, total: int) -> int:
 
 def _version() -> str:
     """Return a fingerprint of Muster's code, settings and policy."""
-    files = (CHECKOUT / ".checkout.tar", config_file(control_node.SETTINGS))
+    files = (PRODUCT / ".checkout.tar", config_file(control_node.SETTINGS))
     files += (control_node.SITE / "policy.yaml",)
     seen = [str(file.stat().st_mtime_ns) for file in files if file.exists()]
     return hashlib.sha256(" ".join(seen).encode()).hexdigest()[:12]

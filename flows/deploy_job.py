@@ -6,7 +6,7 @@ from functools import partial
 from prefect.logging import get_run_logger
 
 from catalogue.applications.previews.deploying import review
-from catalogue.operation import Disturbance
+from catalogue.disturbance import Disturbance
 from fleet.applications import activity, job_files, job_secrets
 from fleet.applications.basis import admitted
 from fleet.applications.job_files import JobFile

@@ -6,10 +6,10 @@ from functools import partial
 from prefect.logging import get_run_logger
 
 from catalogue.home.previews.moving import check_move
+from fleet.applications.known_secrets import redactor
 from fleet.backups import control_node_move
 from fleet.machines.states import MachineState
 from flows.run_playbook import MachineName, resolve_limit
-from flows.runtime.failures import redactor
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from flows.runtime.step import run_step

@@ -13,7 +13,6 @@ from flows.steps.models.placing import at_work, models_lock, place_on
 from flows.steps.models.plan import (
     Wish,
 )
-from flows.steps.models.plan import stand_in as stand_in  # noqa: PLC0414 - a released name
 from standalone.base.errors import InvalidRequest
 
 

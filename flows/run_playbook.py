@@ -10,7 +10,7 @@ from prefect.runtime import flow_run
 from pydantic import Field
 
 from fleet.cluster import inventory
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.ansible.inventory_groups import with_inventory_groups
 from fleet.machines.groups import without_groups
 from fleet.machines.records import Machine
@@ -19,13 +19,13 @@ from flows.playbooks.report import Reporter, show_changes, show_recap
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import Run, current_run, label_run, machines_held
 from standalone.base.errors import InvalidRequest, UnknownMachine
-from standalone.base.product import playbook_path
+from standalone.base.product import PRODUCT, playbook_path
 from tasks.base.retry import TRANSIENT, Log, retry_transient
 from tasks.machines import ssh
 from tasks.machines.ansible import playbook_runs
 from tasks.machines.ansible.causes import cause_of
+from tasks.machines.ansible.events import End
 from tasks.machines.ansible.results import (
-    End,
     PlaybookResult,
     error_of,
     left_again,
@@ -135,7 +135,7 @@ def resolve_playbook(playbook: str | None, settings: Settings) -> Path:
     """
     if playbook is None:
         return settings.playbook
-    rooms = [each.resolve() for each in (settings.site, CHECKOUT, settings.playbook.parent)]
+    rooms = [each.resolve() for each in (settings.site, PRODUCT, settings.playbook.parent)]
     candidates = (playbook_path(room / playbook).resolve() for room in rooms)
     path = next((found for found in candidates if found.is_file()), None)
     if path is None or path.suffix.lower() not in {".yaml", ".yml"}:

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from pathlib import Path
 
-from lab.processes import wait_until
+from standalone.base.polling import wait_until
 from standalone.base.programs import captured
 
 CGROUP_ROOT = Path("/sys/fs/cgroup")

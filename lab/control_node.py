@@ -11,7 +11,7 @@ from typing import Any
 
 import yaml
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine
 from lab.addresses import lab_subnet, proxy_url, ssh_proxy_entry
 from lab.image import Progress
@@ -21,6 +21,7 @@ from lab.provision import InjectedFile
 from lab.store import machine_folder
 from lab.wheels import WHEELS
 from standalone.base.atomic_files import atomic_write
+from standalone.base.product import PRODUCT
 
 NAME = "control-1"
 MODEL = "smollm2-135m"
@@ -81,7 +82,7 @@ def playbook_command(
     view = {"machines": {"hosts": {node.name: values}}, "control_nodes": {"hosts": {node.name: {}}}}
     atomic_write(inventory, yaml.safe_dump(view))
     play = [str(Path(sys.executable).with_name("ansible-playbook")), "playbook.yaml"]
-    groups = [CHECKOUT / "inventory" / name for name in ("control_nodes.yaml", "static.yaml")]
+    groups = [PRODUCT / "inventory" / name for name in ("control_nodes.yaml", "static.yaml")]
     sources = [word for path in (*groups, inventory) for word in ("--inventory", str(path))]
     return [*play, *sources, "--limit", node.name]
 

@@ -18,15 +18,15 @@ from typing import Literal
 from pydantic import ValidationError
 
 from fleet.base.host.namespaces import connect, namespace_path
-from fleet.base.processes.stall_timeout import Activity, activity_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.base.processes.stall_timeout import activity_of
+from fleet.home.settings import Settings
 from lab import cgroups, network
 from lab.addresses import lab_names, lab_subnet
 from lab.image import Progress, ensure_base
 from lab.launch import FileSpec, LaunchSpec
 from lab.machine_processes import clear_remains, find_processes
 from lab.packages import MEMORY_PACKAGES, require_host
-from lab.processes import send_signal, start_failed, wait_until
+from lab.processes import send_signal, start_failed
 from lab.provision import InjectedFile, kernel_files, machine_files
 from lab.store import (
     MachineRecord,
@@ -40,6 +40,8 @@ from lab.store import (
     save_record,
 )
 from standalone.base.errors import DeadlineExceeded, InvalidRequest, SetupFailed
+from standalone.base.polling import Activity, wait_until
+from standalone.base.product import PRODUCT
 from standalone.base.programs import run_checked
 
 _LAUNCH_TIMEOUT = 600.0
@@ -220,7 +222,7 @@ def _launch(spec: LaunchSpec) -> None:
         f"The laboratory machine {spec.name} could not be started",
         remedy="Overlayfs needs MUSTER_HOME on a disk with ext4 or xfs, for example.",
         input=spec.model_dump_json(),
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         timeout=_LAUNCH_TIMEOUT,
     )
 

@@ -31,7 +31,6 @@ from lab.processes import (
     kill_and_wait,
     mark_process,
     start_failed,
-    wait_until,
 )
 from lab.pxe import leased_address, reserve
 from lab.qemu import (
@@ -46,6 +45,7 @@ from lab.qemu import (
 )
 from lab.store import lab_lock, machine_folder, machine_lock
 from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import wait_until
 
 MEMORY_MIB = 1024
 DEFAULT_DISK = "LABDISK1"

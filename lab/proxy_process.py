@@ -8,20 +8,15 @@ from pathlib import Path
 
 from fleet.base.frozen import Frozen
 from fleet.base.host.namespaces import connect
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import network
 from lab.addresses import PROXY_PORT, lab_names, lab_subnet
-from lab.processes import (
-    ProcessMark,
-    is_alive,
-    kill_and_wait,
-    mark_process,
-    start_failed,
-    wait_until,
-)
+from lab.processes import ProcessMark, is_alive, kill_and_wait, mark_process, start_failed
 from lab.store import lab_folder, lab_lock
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 
 _START_TIMEOUT = 30.0
 _STOP_TIMEOUT = 5.0
@@ -98,7 +93,7 @@ def _start_alone(settings: Settings, log: Path) -> None:
             stdin=subprocess.DEVNULL,
             stdout=stream,
             stderr=stream,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=os.environ | settings.to_environment(),
             check=True,
         )

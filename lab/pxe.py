@@ -16,22 +16,18 @@ import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from fleet.base.host.namespaces import connect, namespace_path
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 from lab import network
 from lab.addresses import Subnet, lab_names, lab_subnet
 from lab.pc_store import PcRecord
-from lab.processes import (
-    ProcessMark,
-    executable,
-    kill_and_wait,
-    start_failed,
-    wait_until,
-)
+from lab.processes import ProcessMark, executable, kill_and_wait, start_failed
 from lab.store import lab_lock
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 
-ROLE = CHECKOUT / "roles" / "pxe_server"
+ROLE = PRODUCT / "roles" / "pxe_server"
 Service = Literal["dnsmasq", "nginx"]
 SERVICES: tuple[Service, ...] = ("dnsmasq", "nginx")
 HTTP_PORT = 80

@@ -12,9 +12,10 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 
 from fleet.base.processes.async_tasks import run_blocking
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab.machine import LabMachine
 from standalone.base import locks
+from standalone.base.product import PRODUCT
 from standalone.base.programs import run_checked
 from standalone.launcher import locked_python
 
@@ -31,7 +32,7 @@ def bring_wheels(settings: Settings, machine: LabMachine, also: Sequence[str] = 
     lock = locked_python.LOCK.read_text()
     python = _cached(settings, lock, lambda folder: run_blocking(locked_python.fetch(folder)))
     _copy(python, machine, str(locked_python.CARRIED))
-    running, tools, _ = (CHECKOUT / "constraints.txt").read_text().split("\n\n")
+    running, tools, _ = (PRODUCT / "constraints.txt").read_text().split("\n\n")
     bring_packages(settings, machine, [running, tools])
     if also:  # apart, since pip wants a hash for all or for none
         bring_packages(settings, machine, also)

@@ -11,7 +11,8 @@ import psutil
 from fleet.backups import repository, status
 from fleet.base.finding import Finding
 from fleet.cluster import credentials
-from fleet.health.rules.muster import Certificate, Files, registry_failing
+from fleet.health.rules.own_files import registry_failing
+from fleet.health.rules.own_state import Certificate, Files
 from fleet.home import control_node
 from fleet.home.pki import authority, public
 from fleet.home.settings import Settings

@@ -15,7 +15,8 @@ from clients.prefect.client import Prefect
 from fleet.base.processes import marked
 from fleet.base.processes.worker_thread import WorkerThread
 from fleet.health.rule import apply
-from fleet.health.rules.muster import RULES, WATCH, Files, Own, Program
+from fleet.health.rules.muster import RULES, WATCH
+from fleet.health.rules.own_state import Files, Own, Program
 from fleet.health.stored import watches
 from fleet.home import live_runs
 from fleet.home.settings import Settings

@@ -13,7 +13,8 @@ from fleet.base.messages import translate
 from fleet.base.processes.worker_thread import WorkerThread
 from fleet.health import alerts, outbox
 from fleet.health.outbox import Line, Message, News, Outbox
-from fleet.health.rules.muster import Route, notification_failing
+from fleet.health.rules.own_notifications import notification_failing
+from fleet.health.rules.own_state import Route
 from fleet.health.stored import alerts as stored
 from fleet.machines.registry.database import Registry
 from monitor.delivery import Target

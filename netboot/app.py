@@ -9,6 +9,7 @@ from fastapi.openapi.utils import get_openapi
 
 from clients.prefect.client import Prefect
 from fleet.base.web.boundary import Boundary
+from fleet.base.web.problems import Problem
 from fleet.home import active
 from fleet.home.settings import Settings
 from fleet.machines.registry.database import Registry
@@ -163,7 +164,7 @@ def _document_schemas(app: FastAPI) -> None:
             )
             template = "#/components/schemas/{model}"
             schemas = schema.setdefault("components", {}).setdefault("schemas", {})
-            for name, model in (("Problem", problems.Problem), ("Report", report_route.Report)):
+            for name, model in (("Problem", Problem), ("Report", report_route.Report)):
                 found = model.model_json_schema(ref_template=template)
                 schemas |= found.pop("$defs", {}) | {name: found}
             app.openapi_schema = schema

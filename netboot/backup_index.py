@@ -8,7 +8,8 @@ from datetime import UTC, datetime
 from itertools import dropwhile
 
 from clients.backup_search import MOST_ENTRIES, BackupSearch, elsewhere
-from clients.restic import NoRepository, answering
+from clients.restic import answering
+from clients.restic_errors import NoRepository
 from clients.volume_backups import VolumeBackups
 from fleet.backups import contents, status, volume_status
 from fleet.backups.choice import best_first

@@ -7,20 +7,15 @@ from typing import Any
 from clients.errors import Refused, ServiceUnreachable
 from fleet.base.web.problems import (
     MEDIA_TYPE,
-    REQUEST_ID,
     Answer,
     AskedTooOften,
     BodyTooLarge,
     BodyTooSlow,
-    Problem,
     Problems,
-    respond,
 )
 from fleet.home.active import NotActive
 from fleet.home.keys import Forbidden
 from standalone.base import errors
-
-__all__ = ["REQUEST_ID", "BodyTooLarge", "BodyTooSlow", "Problem", "respond"]
 
 
 class KeyNeeded(errors.MusterError):

@@ -15,14 +15,15 @@ from uuid import uuid4
 from PIL import Image
 from playwright.sync_api import Page, expect
 
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from fleet.machines.registry.database import open_registry
 from fleet.machines.registry.machines import listing
+from standalone.base.product import PRODUCT
 from tests.support.browser import browser_page
 from tests.support.mission_control import needs_you, press, row, sign_in, visit
 from tests.support.sample_fleet import add_new_pc
 
-DOCS = CHECKOUT / "docs"
+DOCS = PRODUCT / "docs"
 WIDTH = 1100
 SAMPLE_PC = "pc-123456"
 

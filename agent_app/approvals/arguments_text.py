@@ -6,9 +6,9 @@ from typing import Any
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.tool import FILLED_IN, Arguments, Tool
 from agent_app.approvals.validation import truncated
-from agent_app.plain_text import written_out
 from catalogue.plans import is_plan
 from fleet.base.messages import has_message, join_and, translate
+from fleet.base.plain_text import written_out
 from fleet.machines.selection import ALL
 from standalone.base.remote_text import show_command
 

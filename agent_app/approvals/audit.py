@@ -9,9 +9,10 @@ from typing import Any, Literal
 
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.approvals.validation import truncated
-from agent_app.records import Caller, Risk
+from agent_app.records import Caller
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
+from catalogue.operation import Risk
 from fleet.base.frozen import Frozen
 
 Outcome = Literal["started", "ok", "failed", "refused", "asked"]

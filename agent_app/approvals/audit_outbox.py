@@ -11,8 +11,9 @@ from typing import Any
 
 from agent_app.approvals.titles import titles_of
 from agent_app.approvals.tool import Arguments, Tool
-from agent_app.records import Approval, ApprovalState, Caller, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, Caller, ToolResult
 from agent_app.storage.secrets import masked
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from fleet.home.audit import RUN_ID, AuditReport, Outcome, Requester, english
 from fleet.home.audit_spool import AuditSpool

@@ -8,9 +8,10 @@ from typing import Any
 from agent_app.approvals.audit import Audit, Outcome
 from agent_app.approvals.tool import Arguments, Tool
 from agent_app.events import Hub
-from agent_app.records import Approval, Caller, Origin, Risk, ToolResult
+from agent_app.records import Approval, Caller, Origin, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
+from catalogue.operation import Risk
 from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)

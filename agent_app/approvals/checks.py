@@ -7,7 +7,8 @@ from agent_app.approvals.canonical import canonical, digest_of
 from agent_app.approvals.policy import may_decide
 from agent_app.approvals.rows import approval_of
 from agent_app.errors import AlreadyDecided, ChallengeFailed, ToolRefused
-from agent_app.records import Approval, Origin, Risk
+from agent_app.records import Approval, Origin
+from catalogue.operation import Risk
 from fleet.base.messages import localized
 
 

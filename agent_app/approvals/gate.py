@@ -38,11 +38,12 @@ from agent_app.approvals.tool import Arguments, Tool
 from agent_app.approvals.validation import shown, truncated, validate_arguments
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool, translated
 from agent_app.events import Hub
-from agent_app.records import Caller, Origin, Risk, ToolResult
+from agent_app.records import Caller, Origin, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
 from catalogue.confirmation import Harm, Need, Source, needed
+from catalogue.operation import Risk
 from catalogue.plans import PLAN_TOOL
 from clients.muster_api import on_behalf_of
 from fleet.base.messages import localized, translate

@@ -25,9 +25,10 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict, Field, field_validator
 
 from agent_app.approvals.patterns import FLOW, fits, machine_patterns, tool_patterns
-from agent_app.records import Origin, Risk
+from agent_app.records import Origin
 from catalogue.confirmation import loses_data
 from catalogue.entries import is_like_ssh
+from catalogue.operation import Risk
 from fleet.base.frozen import Frozen
 
 EVERY_MACHINE = "machines"

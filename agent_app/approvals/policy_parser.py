@@ -16,7 +16,7 @@ from agent_app.approvals.patterns import (
 )
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.approvals.policy_text import Entry, Unreadable, decoded, entries
-from agent_app.records import Risk
+from catalogue.operation import Risk
 from standalone.base.errors import SetupFailed
 
 _SECTIONS = ("deny", "ask", "allow")

@@ -25,9 +25,10 @@ from agent_app.approvals.rows import KEPT_FOR, approval_of, changed, moment, sel
 from agent_app.approvals.titles import titles_of
 from agent_app.errors import AlreadyDecided, ToolRefused
 from agent_app.events import Hub
-from agent_app.records import Approval, ApprovalState, Caller, Origin, PreviewFormat, Risk
+from agent_app.records import Approval, ApprovalState, Caller, Origin, PreviewFormat
 from agent_app.storage.secrets import masked
 from agent_app.storage.store import Store
+from catalogue.operation import Risk
 from fleet.base.messages import localized
 from fleet.home.settings import Settings
 

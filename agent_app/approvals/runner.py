@@ -15,8 +15,9 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.tool import Tool
 from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import AlreadyDecided, ToolRefused, UnknownTool, translated
-from agent_app.records import Approval, ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, Caller, Origin, ToolResult
 from catalogue.guard import covers
+from catalogue.operation import Risk
 from catalogue.plans import is_plan
 from clients.errors import ServiceUnreachable
 from fleet.base.messages import localized, translate

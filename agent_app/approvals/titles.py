@@ -4,10 +4,10 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from agent_app.approvals.policy import scope_of
-from agent_app.plain_text import one_line
-from agent_app.records import LANGUAGES, Origin
+from agent_app.records import Origin
 from catalogue.plans import is_plan
-from fleet.base.messages import has_message, join_and, translate, translations
+from fleet.base.messages import LANGUAGES, has_message, join_and, translate, translations
+from fleet.base.plain_text import one_line
 
 _LONGEST = 200
 _LONGEST_NAMES = 80

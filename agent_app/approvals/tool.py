@@ -6,7 +6,8 @@ from functools import partial
 from typing import Any
 
 from agent_app.approvals.titles import titles_of
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
+from catalogue.operation import Risk
 from fleet.base.messages import has_message, translate, word_list
 
 Arguments = Mapping[str, Any]

@@ -9,7 +9,7 @@ from datetime import datetime
 
 from agent_app.approvals.validation import truncated
 from agent_app.conversation.turns import Turn
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site
 from agent_app.memory.conversation import ConversationLog
 from agent_app.records import ToolResult
 from agent_app.routing.router import Router

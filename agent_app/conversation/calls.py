@@ -16,15 +16,15 @@ from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
-from agent_app.conversation.dialogue.steps import edited
 from agent_app.conversation.dialogue.thread import Choice, Offer, Pending
 from agent_app.conversation.dialogue.words import has, pattern
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.sentence import Site
-from agent_app.intents.results import Ambiguity, Match, Plan
-from agent_app.records import Approval, Risk
+from agent_app.intents.results import Ambiguity, Match, Plan, edited
+from agent_app.intents.selections import Site
+from agent_app.records import Approval
+from catalogue.operation import Risk
 from fleet.base.messages import has_message, translate
 from standalone.base.errors import MusterError
 

@@ -20,8 +20,9 @@ from agent_app.conversation.guesses import ALIKE
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.vetting import Vetter
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.results import Ambiguity, Match, Plan
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, values
 from agent_app.tools.query.question import read_question
 from fleet.machines.selection import ALL
 

@@ -18,9 +18,9 @@ from agent_app.errors import translated
 from agent_app.events import Hub
 from agent_app.llm.experts import mention
 from agent_app.memory.conversation import ConversationLog
-from agent_app.plain_text import one_line
 from agent_app.records import Message, Origin, Reach, Role
 from agent_app.stop_words import is_stop
+from fleet.base.plain_text import one_line
 from fleet.home.keys import KeyRole
 from standalone.base.errors import InvalidRequest, MusterError
 

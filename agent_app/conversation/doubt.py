@@ -23,10 +23,10 @@ from agent_app.intents.meaning.interpreter import MOST_CHOICES, Interpretation, 
 from agent_app.intents.results import Match
 from agent_app.intents.subjects import takes_text
 from agent_app.memory.facts import Memory
-from agent_app.plain_text import one_line
 from agent_app.records import Recalled
 from agent_app.tools.memory import recalled_text
 from fleet.base.messages import has_message, translate
+from fleet.base.plain_text import one_line
 from fleet.health.conditions import Condition, Status
 from fleet.machines.operations.output import for_anybody, without_logs
 from standalone.base.errors import MusterError

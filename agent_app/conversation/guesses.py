@@ -9,7 +9,7 @@ from functools import cached_property
 from agent_app.approvals.gate import Gate
 from agent_app.conversation.dialogue.choices import call_of, command_of, label_of, subjects_of
 from agent_app.conversation.dialogue.clauses import MOST_CLAUSES, Clauses
-from agent_app.conversation.dialogue.steps import edited, joined, terms
+from agent_app.conversation.dialogue.steps import joined, terms
 from agent_app.conversation.dialogue.thread import Choice, Thread
 from agent_app.conversation.dialogue.words import form, has, without
 from agent_app.conversation.turns import Turn
@@ -17,9 +17,10 @@ from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import Interpretation, Interpreter, Verdict
-from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
 from agent_app.intents.normalize import phrase
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, Tokens, values
 from agent_app.records import Recalled
 from agent_app.tools.query.question import read_question
 from fleet.base.messages import translate

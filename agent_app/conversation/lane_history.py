@@ -11,7 +11,7 @@ from itertools import zip_longest
 from typing import Any, NamedTuple
 
 from agent_app.conversation.household import KEYWORDS
-from agent_app.conversation.talk import TALK
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.records import Message
 
 ACTION_LANE = "action"

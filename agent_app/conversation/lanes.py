@@ -24,15 +24,16 @@ from agent_app.conversation.lane_history import (
     shortened,
     talk_history,
 )
-from agent_app.conversation.talk import TALK, TALK_PREFIX, Talk
+from agent_app.conversation.talk import TALK_PREFIX, Talk
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.intents.normalize import phrase
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.facts import Memory
-from agent_app.plain_text import one_line
 from agent_app.records import Message, Recalled, Role
 from agent_app.tools.manual.search import concepts, manual
+from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 from standalone.base.errors import MusterError
 

@@ -15,7 +15,7 @@ from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.intents.meaning.interpreter import CONFIRMED, Interpretation, Interpreter
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.vector_cache import cached_vectors
 from fleet.base.frozen import Frozen

@@ -16,9 +16,10 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.binding import Binding
 from agent_app.intents.meaning.catalogue import NONE
 from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Interpreter, Verdict
-from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, values
 from agent_app.memory.amendments import asks_for_memory
 from agent_app.memory.facts import Memory
 from agent_app.memory.glossary import glossary

@@ -25,10 +25,11 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.meaning.catalogue import NONE, TALK
 from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation
-from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.selections import Site
 from agent_app.intents.subjects import has_text_templates
+from agent_app.intents.tokens import Kind, values
 from agent_app.memory.facts import Memory
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.arithmetic import expression_in

@@ -31,9 +31,9 @@ from agent_app.conversation.talk import OWN_COMPUTERS, Talk
 from agent_app.intents.formats import read_file
 from agent_app.intents.meaning.catalogue import NONE, TALK
 from agent_app.intents.meaning.interpreter import Verdict
-from agent_app.intents.meaning.sentence import Kind, values
 from agent_app.intents.results import Match
-from agent_app.plain_text import one_line
+from agent_app.intents.tokens import Kind, values
+from fleet.base.plain_text import one_line
 from fleet.machines.selection import ALL
 
 CHAT = "chat()"

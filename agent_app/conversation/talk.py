@@ -10,7 +10,6 @@ from agent_app.conversation.household import KEYWORDS
 from agent_app.conversation.prompts import FixedPrompt
 from agent_app.conversation.turns import Turn
 from agent_app.intents.formats import read_file
-from agent_app.intents.meaning.catalogue import TALK as TALK  # noqa: PLC0414 - a talk turn's intent
 
 OWN_COMPUTERS, ANY_ACTION = "SERVER", "ACTION"
 # The answers with which a model asks for the action lane. Each is one token. With a single keyword

@@ -39,10 +39,10 @@ from agent_app.events import Hub
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.catalogue import TALK
 from agent_app.intents.meaning.interpreter import SMALL_TALK, Interpretation, Verdict
-from agent_app.intents.meaning.sentence import Kind, Site, values
-from agent_app.llm.experts import Expert
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, values
+from agent_app.llm.experts import Expert, split_mark
 from agent_app.memory.facts import Memory
-from agent_app.routing.choose import split_mark
 from agent_app.routing.router import Router
 from agent_app.storage.debug import DebugRecord
 from fleet.base.messages import translate

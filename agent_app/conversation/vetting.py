@@ -14,9 +14,10 @@ from agent_app.conversation.dialogue.references import DESCRIPTION, REFERRING, T
 from agent_app.conversation.dialogue.steps import selection_of
 from agent_app.conversation.dialogue.thread import Exchange
 from agent_app.conversation.dialogue.words import has, without
-from agent_app.intents.meaning.sentence import Kind, values
-from agent_app.intents.normalize import fold, phrase
+from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Match
+from agent_app.intents.tokens import Kind, values
+from fleet.base.messages import fold
 
 _DESCRIBED = "<nouns>|<plurals>|<open_heads>|<places>"
 _REPORT = "^(?!<articles> )<declaratives>|^<personal>"

@@ -14,10 +14,10 @@ from agent_app.intents import selections
 from agent_app.intents.formats import TypedSlot
 from agent_app.intents.language import Language
 from agent_app.intents.names import Fit, MachineNames
-from agent_app.intents.normalize import Utterance, fold, phrase, tokenize, with_digits
+from agent_app.intents.normalize import Utterance, phrase, tokenize, with_digits
 from agent_app.intents.tokens import QUOTED
 from catalogue.parameters import Arg, Parameter
-from fleet.base.messages import word_list
+from fleet.base.messages import fold, word_list
 from standalone.base.errors import InvalidRequest
 
 _RUN = re.compile(r"(?<![\w-])[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?![\w-])", re.IGNORECASE)

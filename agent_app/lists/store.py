@@ -9,11 +9,11 @@ from typing import TypeVar
 
 from agent_app.events import Hub
 from agent_app.lists.words import SHOPPING, ListName, fitting, is_same
-from agent_app.plain_text import storable
 from agent_app.storage.store import Store
 from clients.errors import NotFound
 from fleet.base.frozen import Frozen
 from fleet.base.messages import localized
+from fleet.base.plain_text import storable
 from standalone.base.errors import InvalidRequest
 
 MOST_LISTS, MOST_ITEMS = 50, 200

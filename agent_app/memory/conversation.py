@@ -19,9 +19,9 @@ from agent_app.memory.windows import (
     question,
     to_summarise,
 )
-from agent_app.plain_text import storable
 from agent_app.records import Message, Role
 from agent_app.storage.store import Store
+from fleet.base.plain_text import storable
 from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)

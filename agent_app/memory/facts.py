@@ -17,9 +17,9 @@ from agent_app.memory.recall import fuse
 from agent_app.memory.relevance import Question
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Engine, Vectors
-from agent_app.plain_text import storable
 from agent_app.records import Recalled
 from agent_app.storage.store import Store
+from fleet.base.plain_text import storable
 from standalone.base.errors import InvalidRequest
 from standalone.base.redaction import Redactor
 

@@ -14,9 +14,9 @@ from pydantic import AwareDatetime, Field
 from agent_app.errors import BadSnapshot
 from agent_app.events import redacted
 from agent_app.memory import archive as archives
-from agent_app.plain_text import storable
 from agent_app.records import Role
 from fleet.base.frozen import Frozen
+from fleet.base.plain_text import storable
 
 _LARGEST_ID = 1 << 53
 _MOST_DIMENSIONS = 16_384

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from collections.abc import Mapping, Sequence
 
-from agent_app.plain_text import storable
+from fleet.base.plain_text import storable
 
 # Letters and digits, with combining accents.
 _WORD = re.compile(r"[^\W_](?:[^\W_]|[\u0300-\u036f])*")

@@ -15,9 +15,10 @@ from pipecat.turns.user_turn_strategies import ExternalUserTurnStrategies
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.prompts import SMALL_SYSTEM_PROMPT
-from agent_app.conversation.talk import TALK, TALK_PREFIX, TALK_PROMPT, talk_options
+from agent_app.conversation.talk import TALK_PREFIX, TALK_PROMPT, talk_options
 from agent_app.conversation.understanding import Understanding
 from agent_app.events import Hub
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.pipeline.claim_guard import ClaimGuard
 from agent_app.pipeline.llm_service import ExpertLLM
 from agent_app.pipeline.recorder import TurnRecorder
@@ -25,8 +26,8 @@ from agent_app.pipeline.session import PipelineSession
 from agent_app.pipeline.text_transport import TextTransport
 from agent_app.pipeline.tool_calls import ModelTools
 from agent_app.records import HOME_ONLY, Reach
+from agent_app.routing.llama_cache import Messages
 from agent_app.routing.pace import longest_pause
-from agent_app.routing.prefix_cache import Messages
 from agent_app.routing.records import RoutingRecord
 from agent_app.routing.router import Router
 from agent_app.runs.task_log import TaskLog

@@ -9,8 +9,9 @@ from collections.abc import Iterable, Sequence
 
 from agent_app.conversation.claims import ClaimFilter, Part, kind_of, topic_of
 from agent_app.conversation.dialogue.thread import Thread
-from agent_app.conversation.talk import TALK, is_hand_over
+from agent_app.conversation.talk import is_hand_over
 from agent_app.conversation.turns import Turn
+from agent_app.intents.meaning.catalogue import TALK
 from agent_app.llm.thoughts import split_thoughts
 from agent_app.runs.task_log import TaskLog
 from agent_app.runs.tasks import Task

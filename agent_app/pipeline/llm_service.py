@@ -21,7 +21,7 @@ from agent_app.llm.tool_json import as_typed, read_arguments
 from agent_app.llm.tool_list import listed_names
 from agent_app.pipeline.claim_guard import ClaimGuard
 from agent_app.records import Reach
-from agent_app.routing.prefix_cache import Messages
+from agent_app.routing.llama_cache import Messages
 from agent_app.routing.records import BrokenOff, NothingSaid, RoutingRecord
 from agent_app.routing.router import Router
 from standalone.base.errors import MusterError

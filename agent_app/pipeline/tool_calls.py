@@ -24,9 +24,10 @@ from agent_app.llm.messages import body_for
 from agent_app.llm.portable import portable
 from agent_app.llm.tool_list import FULL_LIST_CONTEXT, asked_for
 from agent_app.memory.conversation import ConversationLog
-from agent_app.records import HOME_ONLY, Approval, Risk, ToolResult
+from agent_app.records import HOME_ONLY, Approval, ToolResult
 from agent_app.routing.router import Router
 from agent_app.tools.toolbox import Call, Offer, Toolbox, as_offered, compact, next_calls
+from catalogue.operation import Risk
 from catalogue.plans import PLAN_TOOL
 from standalone.base.errors import InvalidRequest, MusterError
 

@@ -8,12 +8,12 @@ from typing import Any, Literal
 
 from agent_app.errors import UnknownReminder
 from agent_app.events import Hub
-from agent_app.plain_text import one_line
 from agent_app.reminders.phrases import read
 from agent_app.reminders.reminder import OPERATORS, Kind, Reminder, Ring
 from agent_app.reminders.times import TimeMissing, next_ring, read_time
 from agent_app.storage.store import Store
 from fleet.base.messages import localized
+from fleet.base.plain_text import one_line
 from fleet.home.keys import KeyRole, room_in
 from standalone.base.errors import InvalidRequest
 

@@ -7,8 +7,9 @@ from asyncio.subprocess import DEVNULL, PIPE
 from contextlib import suppress
 
 from fleet.home.keys import ROOM_TOKEN
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.rooms import records as rooms
+from standalone.base.product import PRODUCT
 
 log = logging.getLogger(__name__)
 
@@ -24,7 +25,7 @@ async def run_if_needed(settings: Settings) -> None:
         *(sys.executable, "-m", "agent_app.rooms.service"),
         stdin=PIPE,
         stdout=DEVNULL,  # its captions of what people say do not belong in a log
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         process_group=0,  # Ctrl-C goes to the agent, which then stops the child
     )
     assert child.stdin  # noqa: S101 - a pipe

@@ -41,10 +41,11 @@ from agent_app.routing.choose import (
 )
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
+from agent_app.routing.llama_cache import Messages
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
 from agent_app.routing.pace import Lane
-from agent_app.routing.prefix_cache import Messages, PrefixCache
+from agent_app.routing.prefix_cache import PrefixCache
 from agent_app.routing.probe import ServerTest, try_server
 from agent_app.routing.reach import needs_permission, reachable
 from agent_app.routing.records import BrokenOff, RoutingRecord

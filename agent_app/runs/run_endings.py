@@ -3,13 +3,13 @@
 import re
 from collections.abc import Sequence
 
-from agent_app.plain_text import one_line, plain
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
 from clients.prefect.responses import FlowRun
 from fleet.base.error_details import split_details, with_details
 from fleet.base.frozen import Frozen
 from fleet.base.messages import join_and, translate
+from fleet.base.plain_text import one_line, plain
 from fleet.home import todo
 from fleet.machines.operations.results import MachineResult
 

@@ -13,9 +13,10 @@ from agent_app.approvals.gate import EndedCall
 from agent_app.approvals.rows import KEPT_FOR, moment
 from agent_app.approvals.titles import titles_of
 from agent_app.events import redacted
-from agent_app.records import Caller, Origin, Risk
+from agent_app.records import Caller, Origin
 from agent_app.runs.tasks import UNFINISHED, Diagnosis, State, Task, diagnosis_for
 from agent_app.storage.store import Store
+from catalogue.operation import Risk
 
 DIAGNOSE = "troubleshoot"
 _RECENT = 20

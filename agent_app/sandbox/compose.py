@@ -10,27 +10,20 @@ from contextlib import suppress
 from functools import partial
 from pathlib import Path
 
-from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import PROGRAM, WORK, Execution, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from clients.conda_forge import from_conda_forge
 from fleet.applications import advice, environment, gate, job_secrets, records
 from fleet.applications.compose import addresses, dialect, placeholders, portable
 from fleet.applications.compose.application import Application
+from fleet.applications.compose.folders import is_inside
 from fleet.applications.compose.passwords import passwords
 from fleet.applications.compose.portable import PARENT, PROJECT, ComposeChoices, Config
 from fleet.applications.compose.release import release_of, web_port
-from fleet.applications.compose.source import (
-    ENV,
-    ENVIRONMENT,
-    PROVIDED,
-    Source,
-    is_inside,
-    refusal,
-    uploaded,
-)
+from fleet.applications.compose.source import ENV, ENVIRONMENT, PROVIDED, Source, refusal, uploaded
 from fleet.applications.job_files import JobFile
 from fleet.base.messages import Text, either
+from fleet.base.plain_text import one_line, plain
 from fleet.base.processes.children import Ended
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.secrets import Secrets

@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import plain
 from agent_app.sandbox.pictures import SUFFIXES
 from agent_app.sandbox.workspaces import Workspace
 from fleet.base.messages import localized
+from fleet.base.plain_text import plain
 from fleet.base.processes.children import run_child
 
 MOST_PAGES, MOST_CHARACTERS = 300, 1_000_000

@@ -18,8 +18,8 @@ from typing import IO
 import psutil
 
 from agent_app.errors import ToolFailed
-from agent_app.plain_text import one_line
 from agent_app.sandbox.seccomp import seccomp_program
+from fleet.base.plain_text import one_line
 from fleet.base.processes.children import Ended, PipeReader, Stop, run_child, wait_gone
 from fleet.base.processes.descriptors import memfd_create
 from standalone.base.errors import SetupFailed

@@ -4,9 +4,9 @@ import shutil
 from pathlib import Path
 
 from agent_app.errors import ToolFailed
-from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import Execution, Limits
 from agent_app.sandbox.service import run_in_service
+from fleet.base.plain_text import one_line, plain
 from fleet.base.processes.children import Ended, run_child
 from standalone.base.errors import SetupFailed
 

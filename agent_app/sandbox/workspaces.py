@@ -10,7 +10,7 @@ import unicodedata
 from pathlib import Path
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.plain_text import one_line
+from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 
 FILE_LIMIT = 32 * 1024 * 1024

@@ -11,7 +11,7 @@ from agent_app.intents.matcher import Matcher
 from agent_app.speech.errors import SpeechUnavailable
 from agent_app.speech.language import languages, speech_language
 from agent_app.speech.process import ModelProcess
-from agent_app.speech.results import OUTPUT_RATE, OnProgress, Progress, Transcript
+from agent_app.speech.results import OUTPUT_RATE, OnProgress, Transcript
 from agent_app.speech.vocabulary import correct_names, prefer_command, recognition_prompt
 from fleet.home.settings import Settings
 
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from agent_app.speech.local import Piper, Whisper
     from agent_app.speech.remote import SpeechServer
 
-__all__ = ["Progress", "SpeechEngines", "Transcript"]
 
 # A short sentence below this confidence that is no command is worth a second, slower pass.
 _CONFIDENT = 0.92

@@ -11,10 +11,11 @@ from agent_app.approvals.tool import THIS_MACHINE, Arguments, Tool, takes, title
 from agent_app.errors import UnknownSnapshot
 from agent_app.events import Hub
 from agent_app.memory.snapshots import Snapshots
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.tools.own_host import examine, submit
 from catalogue.home import own_host
+from catalogue.operation import Risk
 from catalogue.requests import title
 from clients.muster_api import MusterApi
 from fleet.base.messages import localized, translate

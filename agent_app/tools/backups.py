@@ -11,7 +11,8 @@ from agent_app.approvals.tool import (
     tool,
 )
 from agent_app.errors import ToolRefused
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from fleet.base.messages import Text, localized, translate
 

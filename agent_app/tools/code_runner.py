@@ -8,12 +8,12 @@ from collections.abc import Mapping
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import plain
 from agent_app.records import Caller, Origin, ToolResult
 from agent_app.sandbox.sandbox import PROGRAM, Done, Execution, Limits, run_in_sandbox
 from agent_app.sandbox.service import run_in_service
 from agent_app.sandbox.workspaces import Workspace, check_name
 from fleet.base.messages import translate
+from fleet.base.plain_text import plain
 from fleet.base.processes.children import Ended, Stop
 from fleet.home.settings import Settings
 

@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
-from agent_app.plain_text import one_line
 from agent_app.records import Caller, ToolResult
 from agent_app.tools.machines.query import TIMELINE_PAGE, of_each
 from agent_app.tools.query.arguments import Query
@@ -17,6 +16,7 @@ from clients.prefect.client import AsyncPrefect
 from clients.prefect.failures import PREVIEW
 from clients.prefect.responses import FlowRun
 from fleet.base.messages import translate
+from fleet.base.plain_text import one_line
 from fleet.home.flow_names import shown
 from fleet.home.settings import Settings
 from standalone.base.errors import MusterError

@@ -17,13 +17,13 @@ from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict, scope_of
 from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.errors import ToolRefused, translated
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.runs.run_endings import Ending
 from agent_app.runs.watched_runs import Watched
 from agent_app.tools.machines.operations import OperationTools, preview_of
 from agent_app.tools.plan_text import plan_report, plan_title, step_title
 from catalogue.entries import deployed, facts
-from catalogue.operation import Operation
+from catalogue.operation import Operation, Risk
 from catalogue.outdated import RENEWED
 from catalogue.parameters import values_in
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step, is_done, may_enable, results_of

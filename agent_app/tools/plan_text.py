@@ -4,8 +4,9 @@ from collections.abc import Mapping
 
 from agent_app.approvals.titles import machines_in
 from agent_app.approvals.tool import Arguments, Tool
-from agent_app.records import Risk, ToolResult
+from agent_app.records import ToolResult
 from agent_app.runs.run_endings import Ending, results_text
+from catalogue.operation import Risk
 from catalogue.plans import Step, in_sequence, is_done, results_of
 from fleet.base.messages import translate
 from fleet.base.schedules import describe_when, load_when

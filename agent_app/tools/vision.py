@@ -8,12 +8,12 @@ from typing import Any
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import NoExpert, ToolRefused
-from agent_app.plain_text import one_line, plain
 from agent_app.records import Caller, Reach, ToolResult
 from agent_app.sandbox.pictures import SUFFIXES, Picture, prepare_for_ocr, prepare_for_vision
 from agent_app.sandbox.tesseract import read_text
 from agent_app.sandbox.workspaces import Workspace
 from fleet.base.messages import localized, translate
+from fleet.base.plain_text import one_line, plain
 from fleet.home.keys import Forbidden, KeyRole
 from fleet.home.settings import Settings
 from fleet.models.local_expert import choose_model, read_choice, read_status

@@ -8,7 +8,7 @@ from pipecat.processors.frame_processor import FrameProcessor
 
 from agent_app.pipeline.builder import SpeechStages
 from agent_app.services import Services
-from agent_app.speech.engines import Progress
+from agent_app.speech.results import Progress
 from agent_app.voice import rtvi
 from agent_app.voice.aggregator import UtteranceAggregator
 from agent_app.voice.announcer import Announcer, PlaybackTracker

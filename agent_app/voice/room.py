@@ -4,13 +4,13 @@ import asyncio
 from functools import partial
 
 from agent_app.background import repeating
-from agent_app.plain_text import one_line
 from agent_app.records import room_conversation
 from agent_app.reminders.reminder import OPERATORS, announcement, for_chat
 from agent_app.reminders.ringing import rings_aloud
 from agent_app.services import Services
 from agent_app.voice.announcer import Announcer
 from fleet.base.messages import translate
+from fleet.base.plain_text import one_line
 from fleet.machines.operations.output import without_logs
 from fleet.rooms import records as rooms
 

@@ -10,14 +10,11 @@ from agent_app import errors
 from clients import errors as clients
 from fleet.base.web.problems import (
     MEDIA_TYPE,
-    REQUEST_ID,
     Answer,
     AskedTooOften,
     BodyTooLarge,
     BodyTooSlow,
     Problems,
-    document,
-    respond,
 )
 from fleet.home.keys import Forbidden, UnknownKey
 from standalone.base.errors import (
@@ -28,8 +25,6 @@ from standalone.base.errors import (
     UnknownMachine,
     UnknownProvisioning,
 )
-
-__all__ = ["REQUEST_ID", "Answer", "BodyTooLarge", "BodyTooSlow", "document", "respond"]
 
 
 class KeyNeeded(MusterError):

@@ -19,7 +19,6 @@ from pydantic import Field, TypeAdapter, ValidationError
 from starlette.websockets import WebSocketDisconnect
 
 from agent_app.events import Watcher
-from agent_app.plain_text import storable
 from agent_app.records import Origin, Signal
 from agent_app.voice import rtvi
 from agent_app.web import problems
@@ -30,7 +29,9 @@ from agent_app.web.auth.roles import as_seen_by, require, require_route, stored_
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, UseWeb, Web
 from agent_app.web.live import MAX_PATHS, Subscription, url_of
+from fleet.base.plain_text import storable
 from fleet.base.processes.async_tasks import cancel_all
+from fleet.base.web.problems import REQUEST_ID, document
 from fleet.home.keys import Key, KeyRole
 from standalone.base.errors import InvalidRequest, MusterError
 
@@ -237,8 +238,8 @@ class Connection:
         if is_rtvi:
             return rtvi.error_response(message_id, redact(str(error)))
         answer = problems.answer_to(error) or problems.UNEXPECTED
-        request_id = self._socket.scope.get(problems.REQUEST_ID, "")
-        problem = problems.document(answer, request_id, redact)
+        request_id = self._socket.scope.get(REQUEST_ID, "")
+        problem = document(answer, request_id, redact)
         return {"kind": "reply", "id": message_id, "ok": False, "problem": problem}
 
     async def _reply(self, message: Inbound | rtvi.Inbound) -> dict[str, Any]:

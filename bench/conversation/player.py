@@ -18,7 +18,7 @@ import httpx
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.tool import Tool, takes
 from agent_app.intents.meaning.catalogue import Catalogue
-from agent_app.records import Approval, ApprovalState, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.services import Services
 from bench.conversation.fake_services import FakePrefect, fake_nomad
@@ -27,7 +27,8 @@ from bench.conversation.labels import Dialogue, Step
 from bench.conversation.scoring import Reply, turn_verdict
 from bench.conversation.simulated_fleet import SimulatedFleet
 from catalogue.entries import all_operations, facts
-from catalogue.inverses import PLAN_TOOL
+from catalogue.operation import Risk
+from catalogue.plans import PLAN_TOOL
 from clients.muster_api import MusterApi
 from clients.prefect.client import Prefect
 from fleet.machines.registry.database import open_registry

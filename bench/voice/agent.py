@@ -9,9 +9,9 @@ from pathlib import Path
 from unittest.mock import AsyncMock
 
 from agent_app.app import freeze_heap
-from agent_app.records import Risk
 from agent_app.services import Services
 from agent_app.web_server import WebServer
+from catalogue.operation import Risk
 from tests.support.agent import agent_settings, staged
 from tests.support.agent_gate import Calls, tool
 from tests.support.agent_web import digest

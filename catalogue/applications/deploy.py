@@ -4,8 +4,9 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Any
 
+from catalogue.disturbance import Disturbance
 from catalogue.flow_entries import FromCommand, PinnedFlag, flow_entry
-from catalogue.operation import Change, Cluster, Disturbance, Risk, Values, refusal
+from catalogue.operation import Change, Cluster, Risk, Values, refusal
 from catalogue.parameters import FILLED_IN, Arg, Pinned
 from fleet.base.messages import Text, Worded, paragraphs
 from standalone.base.errors import MusterError

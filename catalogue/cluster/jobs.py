@@ -4,7 +4,8 @@ from pathlib import Path
 from typing import Annotated
 
 from catalogue.applications.lifecycle import going_back
-from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, Cluster, ClusterSteps, Risk, operation, refusal
 from catalogue.parameters import Arg, Pinned
 from fleet.base.messages import Text, paragraphs
 from standalone.base.errors import InvalidRequest

@@ -4,8 +4,9 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated
 
+from catalogue.disturbance import Disturbance
 from catalogue.flow_entries import PinnedNames, flow_entry
-from catalogue.operation import Change, Cluster, ClusterSteps, Disturbance, Risk, operation, refusal
+from catalogue.operation import Change, Cluster, ClusterSteps, Risk, operation, refusal
 from catalogue.parameters import Arg, Pinned
 from fleet.base.messages import Text
 from standalone.base.errors import MusterError

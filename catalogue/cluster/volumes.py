@@ -3,15 +3,8 @@
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.cluster.members import MachineName
-from catalogue.operation import (
-    Change,
-    Cluster,
-    ClusterSteps,
-    Disturbance,
-    Values,
-    operation,
-    refusal,
-)
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, Cluster, ClusterSteps, Values, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text

@@ -3,7 +3,8 @@
 
 from typing import Annotated, Any
 
-from catalogue.operation import Change, Disturbance, StateSteps, Values
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, StateSteps, Values
 from catalogue.own_state import LINES, adapted
 from catalogue.parameters import FILLED_IN, Arg
 from catalogue.state import State

@@ -7,8 +7,9 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import Annotated
 
+from catalogue.disturbance import Disturbance
 from catalogue.machines.previews.stored_data import deletion
-from catalogue.operation import Change, Disturbance, Risk, Steps, Values, operation, refusal
+from catalogue.operation import Change, Risk, Steps, Values, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text

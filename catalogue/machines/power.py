@@ -2,7 +2,8 @@
 
 from typing import Annotated
 
-from catalogue.operation import Change, Disturbance, Steps, operation
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, Steps, operation
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text

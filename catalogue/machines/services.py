@@ -2,7 +2,8 @@
 
 from typing import TYPE_CHECKING, Annotated
 
-from catalogue.operation import Change, Disturbance, Steps, Values, operation, refusal
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, Steps, Values, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text, translate

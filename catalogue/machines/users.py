@@ -3,9 +3,10 @@
 from dataclasses import dataclass, replace
 from typing import Annotated, Any
 
+from catalogue.disturbance import Disturbance
 from catalogue.machines.previews import logins
 from catalogue.machines.previews.stored_data import deletion
-from catalogue.operation import Change, Disturbance, Risk, Steps, operation, refusal
+from catalogue.operation import Change, Risk, Steps, operation, refusal
 from catalogue.parameters import Arg
 from clients.ssh.shell import Shell
 from fleet.base.messages import Text

@@ -319,9 +319,9 @@ def replace_machine(
     The preview says where each goes, what is lost, and whether other jobs are interrupted. The
     cluster is rebuilt if it needs that. At a terminal, you type the machine's name.
     """
-    from agent_app.plain_text import plain
     from catalogue.cluster import members
     from cli.flow_commands import run_flow
+    from fleet.base.plain_text import plain
 
     run_flow(
         members.replace_machine,

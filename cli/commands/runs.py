@@ -271,7 +271,7 @@ def _shown(facts: dict[str, Any]) -> dict[str, Any]:
 
 
 def _cell(value: Any) -> Any:
-    from agent_app.plain_text import plain
+    from fleet.base.plain_text import plain
 
     text = ", ".join(value) if isinstance(value, list) else value
     return plain(text) if isinstance(text, str) else text

@@ -7,9 +7,7 @@ from clients.cluster import pinned_jobs, workload
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from fleet.base.frozen import Frozen
-from fleet.cluster.jobs.model_names import PREFIX
-from fleet.cluster.jobs.model_names import is_split as is_split  # noqa: PLC0414 - public here
-from fleet.cluster.jobs.model_names import names_for as names_for  # noqa: PLC0414
+from fleet.cluster.jobs.model_names import PREFIX, names_for
 
 
 class ModelJob(Frozen):

@@ -12,9 +12,10 @@ from pathlib import Path
 from fleet.applications import bundle
 from fleet.cluster import credentials, servers, volumes
 from fleet.cluster.jobs import names as job_names
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from standalone.base.atomic_files import atomic_write
+from standalone.base.product import PRODUCT
 
 _MISSED = "missed"
 _DYNAMIC_VOLUMES = (1, 10)
@@ -30,7 +31,7 @@ _ANNOUNCER = {
 @cache
 def announcer() -> dict[str, str]:
     """The text of each of the announcer's files, by its path below a member's root."""
-    sources = {CHECKOUT / name: folder for name, folder in _ANNOUNCER.items()}
+    sources = {PRODUCT / name: folder for name, folder in _ANNOUNCER.items()}
     return {f"{folder}/{each.name}": each.read_text("utf-8") for each, folder in sources.items()}
 
 

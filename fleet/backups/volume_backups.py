@@ -12,7 +12,7 @@ from fleet.backups.choice import Dated, is_future
 from fleet.backups.schedule import periods
 from fleet.backups.volume_status import Latest, Suspicion
 from fleet.base.frozen import Frozen
-from fleet.base.sizes import size_text as size_text  # noqa: PLC0414 - released here
+from fleet.base.sizes import size_text
 from fleet.home.settings import Settings
 from standalone.base.errors import BackupFailed, InvalidRequest
 from standalone.base.remote_text import sanitize

@@ -40,16 +40,12 @@ from fleet.home.configuration.files import config_file, read_config, refuse_unkn
 from fleet.home.configuration.places import Places
 from fleet.home.configuration.sections.agent import AgentSettings
 from fleet.home.configuration.sections.backups import BackupSettings
-from fleet.home.configuration.sections.field_types import CommaSeparated
 from fleet.home.configuration.sections.health import HealthSettings
 from fleet.home.configuration.sections.https import HttpsSettings
 from fleet.home.configuration.sections.installation import InstallationSettings
 from fleet.home.configuration.sections.machines import MachineSettings
 from fleet.home.configuration.sections.servers import ServerSettings
 from standalone.base.errors import SetupFailed
-from standalone.base.product import PRODUCT as CHECKOUT
-
-__all__ = ["CHECKOUT", "EDITABLE", "CommaSeparated", "Settings", "load_settings", "validated"]
 
 # Passes the sources of the overrides to child processes, which get them all as variables.
 _SOURCES = "MUSTER_MARK_SOURCES"

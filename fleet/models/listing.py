@@ -13,9 +13,9 @@ from pydantic import AliasChoices, BaseModel, Field, ValidationError
 
 from fleet.base.loose_names import as_saved
 from fleet.base.written import read_yaml
-from fleet.home.settings import CHECKOUT
 from fleet.models.sizes import billions_in
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 
 class ListedModel(BaseModel, frozen=True):
@@ -56,7 +56,7 @@ def engine_architectures() -> frozenset[str]:
 
 @cache
 def _catalogue() -> tuple[list[ListedModel], frozenset[str]]:
-    found = yaml.safe_load((CHECKOUT / "tasks" / "models.yaml").read_text(encoding="utf-8"))
+    found = yaml.safe_load((PRODUCT / "tasks" / "models.yaml").read_text(encoding="utf-8"))
     prebuilt = frozenset(wheel["machine"] for wheel in found["engine"]["wheels"])
     return [ListedModel.model_validate(each) for each in found["models"]], prebuilt
 

@@ -9,7 +9,7 @@ from prefect.artifacts import create_markdown_artifact, create_progress_artifact
 from prefect.client.orchestration import SyncPrefectClient, get_client
 from prefect.client.schemas.actions import ArtifactUpdate
 
-from catalogue.operation import Disturbance
+from catalogue.disturbance import Disturbance
 from catalogue.requests import assess
 from fleet.base.messages import LANGUAGES
 from fleet.machines.ansible.run_effects import EFFECTS, Effects, in_words, total
@@ -18,8 +18,8 @@ from flows.runtime.runs import Run
 from standalone.base.progress import report as report_progress
 from tasks.base.retry import Log
 from tasks.machines.ansible.diffs import Change, changes_markdown, changes_summary
-from tasks.machines.ansible.events import Event, log_line, progress
-from tasks.machines.ansible.results import End, PlaybookResult, recap
+from tasks.machines.ansible.events import End, Event, log_line, progress
+from tasks.machines.ansible.results import PlaybookResult, recap
 
 CHANGES = "changes"
 _PROGRESS_SECONDS = 3.0

@@ -25,9 +25,10 @@ from clients.prefect.client import RetryingPrefect
 from clients.prefect.environment import engine_socket
 from fleet.backups.schedule import cron_of
 from fleet.backups.standing_schedules import have_work
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from flows.runtime import prefect_deploy, standing_schedules
 from flows.runtime.former_defaults import keep_former_defaults
+from standalone.base.product import PRODUCT
 
 POOL_TYPE = "process"
 AUTOMATION = "record failures"
@@ -66,7 +67,7 @@ def ensure_work_pool(settings: Settings) -> None:
 
 def engine_command(settings: Settings) -> str:
     """The command that starts a run: through the fork server, or directly if that is down."""
-    client = [sys.executable, "-I", "-S", str(CHECKOUT / "flows" / "runtime" / "fork_client.py")]
+    client = [sys.executable, "-I", "-S", str(PRODUCT / "flows" / "runtime" / "fork_client.py")]
     return shlex.join([*client, str(engine_socket(settings)), sys.executable, "-c", _ENGINE])
 
 
@@ -125,7 +126,7 @@ def _crons(listed: Sequence[dict[str, Any]]) -> dict[str, tuple[str, str]]:
 
 
 def _listed() -> list[dict[str, Any]]:
-    return yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
+    return yaml.safe_load((PRODUCT / "prefect.yaml").read_bytes())["deployments"]
 
 
 def ensure_automation(settings: Settings) -> None:

@@ -13,8 +13,9 @@ from prefect.client.schemas.actions import DeploymentUpdate
 from prefect.client.schemas.responses import DeploymentResponse
 
 from fleet.base.written import read_yaml
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.base.programs import captured
 
 
@@ -22,7 +23,7 @@ def project_of(site: Path) -> dict[str, Any]:
     """Empty if the site has no such file. Raises SetupFailed."""
     file = site / "prefect.yaml"
     # While 0.7.0's updater checks this version's health, the clone is still the site.
-    return (read_yaml(file) or {}) if site != CHECKOUT and file.exists() else {}
+    return (read_yaml(file) or {}) if site != PRODUCT and file.exists() else {}
 
 
 def names_in(project: dict[str, Any]) -> set[str]:
@@ -41,7 +42,7 @@ def run(settings: Settings, project: dict[str, Any]) -> None:
         try:
             done = captured(
                 [sys.executable, "-m", "prefect", *deploy],
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=os.environ | {"MUSTER_WORK_POOL": settings.work_pool},
             )
         finally:

@@ -13,12 +13,12 @@ from contextlib import ExitStack, contextmanager
 
 import psutil
 
+from fleet.applications.known_secrets import redactor
 from fleet.base.processes import marked
 from fleet.base.processes.stall_timeout import Traffic
 from fleet.home import live_runs
 from fleet.home.live_runs import LiveRun
 from fleet.home.settings import Settings
-from flows.runtime.failures import redactor
 from standalone.base import progress
 from standalone.base.errors import DeadlineExceeded
 from standalone.base.remote_text import sanitize

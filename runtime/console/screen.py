@@ -20,9 +20,10 @@ from fleet.home.control_node import SETTINGS, STANDBY
 from fleet.home.local_keys import read_key
 from fleet.home.pki.authority import authority_of, read_facts
 from fleet.home.pki.page import https_urls, trust_url
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 from runtime.console import pages
 from standalone.base.errors import MusterError, SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.first_boot.terminal import Terminal
 
 _REFRESH_SECONDS = 5.0
@@ -115,7 +116,7 @@ def _call(settings: Settings, method: str, route: str) -> dict[str, Any]:
 
 
 def _installed() -> list[int]:
-    files = (CHECKOUT / "source.json", CHECKOUT / ".checkout.tar", SETTINGS)
+    files = (PRODUCT / "source.json", PRODUCT / ".checkout.tar", SETTINGS)
     return [file.stat().st_mtime_ns for file in files if file.exists()]
 
 

@@ -5,12 +5,14 @@ import subprocess
 import time
 from collections.abc import Sequence
 
-from fleet.base.processes.stall_timeout import StallTimeout, activity_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.base.processes.stall_timeout import activity_of
+from fleet.home.settings import Settings
 from runtime.terminal.progress import Step
 from runtime.up.environment import environment
 from runtime.up.supervisor import tail
 from standalone.base.errors import SetupFailed
+from standalone.base.polling import StallTimeout
+from standalone.base.product import PRODUCT
 
 _POLL_SECONDS = 0.2
 _LINES = 500
@@ -29,7 +31,7 @@ class BackgroundCommand:
                 stdin=subprocess.DEVNULL,
                 stdout=output,
                 stderr=subprocess.STDOUT,
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=environment(settings, os.environ),
                 start_new_session=True,
             )

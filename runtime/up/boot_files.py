@@ -4,10 +4,11 @@ import os
 import subprocess
 import sys
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.installation.assets import live_id
 from runtime.up.environment import environment
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 
 def ensure_boot_files(settings: Settings, *, accept_unsigned: bool) -> None:
@@ -19,7 +20,7 @@ def ensure_boot_files(settings: Settings, *, accept_unsigned: bool) -> None:
         return
     command = [sys.executable, "-m", "cli", "assets", "build", "--here"]
     command += ["--accept-unsigned"] if accept_unsigned else []
-    done = subprocess.run(command, cwd=CHECKOUT, env=environment(settings, os.environ), check=False)
+    done = subprocess.run(command, cwd=PRODUCT, env=environment(settings, os.environ), check=False)
     if done.returncode != 0:
         raise SetupFailed(
             "The boot files were not built, so no PC can be installed.",

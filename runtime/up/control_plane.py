@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from clients.http_check import answers
 from clients.prefect.environment import engine_socket
 from fleet.base.processes import marked
-from fleet.base.processes.stall_timeout import StallTimeout, activity_of
+from fleet.base.processes.stall_timeout import activity_of
 from fleet.home.settings import Settings
 from runtime.claim import run_dir
 from runtime.terminal.progress import Reporter, Step
@@ -19,6 +19,7 @@ from runtime.up.environment import environment
 from runtime.up.preflight import serves_local_expert
 from runtime.up.supervisor import Program, Supervisor
 from standalone.base.errors import DeadlineExceeded, MusterError, SetupFailed
+from standalone.base.polling import StallTimeout
 
 _POLL_SECONDS = 0.2
 # A busy server needs this long at most for an answer.

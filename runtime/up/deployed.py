@@ -13,7 +13,8 @@ from clients.errors import Refused, ServiceUnreachable
 from clients.prefect.client import Prefect
 from clients.prefect.environment import engine_socket
 from fleet.backups.standing_schedules import have_work
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 
 _SOURCES = (
     "prefect.yaml",
@@ -51,7 +52,7 @@ def fingerprint(settings: Settings) -> str | None:
             return None
     ours = (
         sys.executable,
-        str(CHECKOUT),
+        str(PRODUCT),
         settings.work_pool,
         settings.max_runs,
         str(engine_socket(settings)),
@@ -59,7 +60,7 @@ def fingerprint(settings: Settings) -> str | None:
     )
     found = hashlib.sha256(json.dumps([ours, known], sort_keys=True).encode())
     for pattern in _SOURCES:
-        for path in sorted(CHECKOUT.glob(pattern)):
+        for path in sorted(PRODUCT.glob(pattern)):
             found.update(f"\0{path.name}\0".encode() + path.read_bytes())
     if (own := settings.site / "prefect.yaml").exists():
         found.update(own.read_bytes())

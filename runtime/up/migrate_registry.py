@@ -11,10 +11,12 @@ import subprocess
 import sys
 from pathlib import Path
 
-from fleet.base.processes.stall_timeout import StallTimeout, activity_of
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.base.processes.stall_timeout import activity_of
+from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import SetupFailed
 from standalone.base.failure_output import cause_in
+from standalone.base.polling import StallTimeout
+from standalone.base.product import PRODUCT
 
 _LOOK_SECONDS = 1.0
 
@@ -26,7 +28,7 @@ def make_registry(settings: Settings) -> Path | None:
     """
     with subprocess.Popen(
         [sys.executable, "-m", "runtime.up.migrate_registry"],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=os.environ | settings.to_environment(),
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,

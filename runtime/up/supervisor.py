@@ -25,9 +25,10 @@ from xml.parsers.expat import ExpatError
 from supervisor.xmlrpc import SupervisorTransport
 
 from fleet.base.processes.marked import end_child
-from fleet.base.processes.stall_timeout import StallTimeout, activity_of
-from fleet.home.settings import CHECKOUT
+from fleet.base.processes.stall_timeout import activity_of
 from standalone.base.errors import DeadlineExceeded, SetupFailed
+from standalone.base.polling import StallTimeout
+from standalone.base.product import PRODUCT
 
 _PR_SET_PDEATHSIG = 1
 _POLL_SECONDS = 0.1
@@ -104,7 +105,7 @@ class ProgramState:
 
 def render_config(programs: Sequence[Program], *, run_dir: Path, logs_dir: Path, root: bool) -> str:
     """supervisord's configuration for these programs. Pure."""
-    places = {"run": _literal(run_dir), "logs": _literal(logs_dir), "checkout": _literal(CHECKOUT)}
+    places = {"run": _literal(run_dir), "logs": _literal(logs_dir), "checkout": _literal(PRODUCT)}
     parts = [_HEAD.format(**places, user="user=root\n" if root else "")]
     for program in programs:
         values = vars(program) | {"command": _literal(shlex.join(program.command))}
@@ -208,7 +209,7 @@ def start(
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=dict(environment),
         # So that Ctrl-C reaches only `up`, which stops everything in order.
         start_new_session=True,

@@ -2,7 +2,6 @@
 
 from functools import partial
 
-from fleet.backups.volume_status import lacks_first as is_due
 from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings
 from standalone.base.errors import BackupFailed
@@ -10,8 +9,6 @@ from tasks.backups import second, work
 from tasks.backups.save import save
 from tasks.backups.save_volumes import save_volume
 from tasks.base.retry import Log
-
-__all__ = ["is_due", "make"]
 
 _LOCK_SECONDS = 120.0  # a scheduled backup may hold the lock for hours
 

@@ -11,7 +11,8 @@ from functools import partial
 from pathlib import Path
 
 from clients.cluster import backups as cluster_backups
-from clients.restic import NoRepository, Restic, Stored, answering
+from clients.restic import Restic, Stored, answering
+from clients.restic_errors import NoRepository
 from clients.restic_fencing import Fence
 from fleet.backups import contents, recovery, status
 from fleet.backups.keeper_address import has_data_disk, present_host

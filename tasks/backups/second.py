@@ -8,7 +8,8 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from functools import partial
 
-from clients.restic import NoRepository, Restic, answers
+from clients.restic import Restic, answers
+from clients.restic_errors import NoRepository
 from clients.restic_fencing import Fence
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.applications.records import kept_backups

@@ -4,8 +4,9 @@ import logging
 import secrets
 from collections.abc import Mapping
 
-from clients.restic import NoRepository, Restic
-from fleet.backups import defaults, status
+from clients.restic import Restic
+from clients.restic_errors import NoRepository
+from fleet.backups import status
 from fleet.backups.credentials import credentials_for
 from fleet.backups.repository import (
     Repository,
@@ -19,7 +20,6 @@ from fleet.machines.records import Machine
 from fleet.machines.ssh_logins import login
 from standalone.base.errors import BackupFailed, InvalidRequest
 from tasks.backups import work
-from tasks.backups.kit import forget_copies as forget_copies  # noqa: PLC0414 - released here
 from tasks.backups.kit import write_pair
 from tasks.backups.save import check_source
 from tasks.backups.second import hand_over
@@ -31,7 +31,6 @@ logger = logging.getLogger(__name__)
 PLAYBOOK = "backup_target.yaml"
 # As in the role backup_target.
 _USER, _FOLDER = "muster-backup", "/repositories"
-propose = defaults.propose  # a released name
 
 
 def at_address(

@@ -9,7 +9,7 @@ import psutil
 from fleet.base.frozen import Frozen
 from fleet.models.fit import SPARE_MEMORY, gigabytes
 from fleet.models.sizes import DECIDES_FROM, billions_in
-from tasks.models.model_files import Model
+from tasks.models.description import Model
 from tasks.models.speed import Host, call_seconds, fits_card
 from tasks.models.toolchain import cpu_level, read_cpu_flags
 

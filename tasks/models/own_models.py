@@ -22,19 +22,12 @@ from standalone.base.errors import SetupFailed
 from standalone.base.locks import exclusively
 from tasks.base.cache import Progress
 from tasks.base.file_download import beginning
+from tasks.models.description import Model
 from tasks.models.download_policy import why_not_automatic
 from tasks.models.gguf_header import Header, read_header
-from tasks.models.model_choice import Choice, Host, advise, choose, fits, read_host
-from tasks.models.model_files import (
-    Model,
-    fetch,
-    find_model,
-    is_fetched,
-    is_local,
-    locate,
-    read_catalogue,
-)
-from tasks.models.speed import call_seconds
+from tasks.models.model_choice import Choice, advise, choose, fits, read_host
+from tasks.models.model_files import fetch, find_model, is_fetched, is_local, locate, read_catalogue
+from tasks.models.speed import Host, call_seconds
 
 _NONE: Mapping[str, str] = MappingProxyType({})
 _LOCK_SECONDS = 6 * 3600.0

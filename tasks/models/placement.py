@@ -8,9 +8,9 @@ from fleet.machines.hardware import Hardware
 from fleet.machines.records import Machine
 from fleet.models.fit import free_memory, gigabytes, largest_file, misfit
 from fleet.models.trials import Trial, measured
+from tasks.models.description import Model
 from tasks.models.engines import Supply, level_of, needs_ssse3_build
 from tasks.models.model_choice import choose
-from tasks.models.model_files import Model
 from tasks.models.speed import Host, Speed, call_seconds
 from tasks.models.toolchain import Level
 

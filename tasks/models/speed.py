@@ -10,7 +10,7 @@ from pydantic import Field
 
 from fleet.base.frozen import Frozen
 from fleet.models.sizes import PLANNER_TURN, TOOL_TURN
-from tasks.models.model_files import Model
+from tasks.models.description import Model
 from tasks.models.toolchain import Kind, Level, cpu_kind
 
 # In bytes a second, for machines that did not measure it: DDR2, DDR3, DDR4.

@@ -12,8 +12,8 @@ from fleet.base.frozen import Frozen
 from fleet.machines.records import Machine
 from fleet.models.fit import free_memory, gigabytes
 from standalone.base.errors import InvalidRequest
+from tasks.models.description import Model
 from tasks.models.engines import Supply
-from tasks.models.model_files import Model
 
 # Each part needs memory of its own beside its layers.
 _PART_MEMORY = 150 << 20

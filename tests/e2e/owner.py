@@ -13,7 +13,8 @@ from mcp.client.client import Client
 from mcp.client.streamable_http import streamable_http_client
 from mcp_types import CallToolResult
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.muster_up import Stand, wait_until
 
@@ -98,7 +99,7 @@ def agent_beside(stand: Stand, **changes: Any) -> Iterator[Owner]:
     with (
         log,
         subprocess.Popen(
-            command, cwd=CHECKOUT, env=environment, stdout=log, stderr=subprocess.STDOUT
+            command, cwd=PRODUCT, env=environment, stdout=log, stderr=subprocess.STDOUT
         ) as process,
     ):
         owner = Owner(changed, "main")

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 PYTEST = Path(sys.executable).with_name("pytest")
 
@@ -29,7 +29,7 @@ def test_the_properties_hold_for_many_examples() -> None:
             "-n",
             "2",
         ],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         text=True,
         capture_output=True,
         timeout=1700,

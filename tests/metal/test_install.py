@@ -10,9 +10,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
 from fleet.machines.records import Event
 from lab import pc
+from standalone.base.product import PRODUCT
 from tests.metal.picture import draw
 from tests.metal.up_stand import UpStand, up_stand
 from tests.support.browser import SCREENSHOTS
@@ -121,4 +121,4 @@ def save_timelines(stand: UpStand) -> None:
     target.write_text(json.dumps(timelines, indent=2))
     tell(f"timelines: {target}")
     if SCREENSHOTS is not None:
-        (CHECKOUT / SCREENSHOTS / "install-timeline.svg").write_text(draw(timelines))
+        (PRODUCT / SCREENSHOTS / "install-timeline.svg").write_text(draw(timelines))

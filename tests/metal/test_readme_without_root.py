@@ -16,12 +16,12 @@ from pathlib import Path
 import pytest
 
 from fleet.base.host.namespaces import run_in_namespace
-from fleet.home.settings import CHECKOUT
 from lab import machine, pc
 from lab.addresses import lab_names
 from lab.proxy_process import ensure_proxy
 from lab.store import load_record
 from lab.wheels import WHEELS, bring_wheels
+from standalone.base.product import PRODUCT
 from tests.support.approving import approve_pcs
 from tests.support.browser import browser_page
 from tests.support.lan import LanStand, lan_stand
@@ -66,7 +66,7 @@ def laptop_with_a_clone(stand: LanStand) -> Laptop:
     laptop.run(f"useradd -m anna; ip route replace default via {stand.subnet.gateway}")
     laptop.run("apt-get update; apt-get -y purge 'python3*-venv'; touch ~anna/up.out")
     clone = stand.settings.home / "clone"
-    subprocess.run(["git", "clone", "-q", "--depth=1", CHECKOUT.as_uri(), clone], check=True)
+    subprocess.run(["git", "clone", "-q", "--depth=1", PRODUCT.as_uri(), clone], check=True)
     shutil.copytree(clone, laptop.home / "muster", symlinks=True)
     laptop.run("chown -R anna: ~anna; apt-get -y --no-install-recommends install git")
     return laptop

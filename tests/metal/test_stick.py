@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from fleet.base.host.namespaces import namespace_path, run_in_namespace
-from fleet.home.settings import CHECKOUT
 from lab import pc
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.metal.test_install import PHASES, reached, show
 from tests.metal.up_stand import UP_SECONDS, muster, running
@@ -27,7 +27,7 @@ def stand() -> Iterator[LanStand]:
         address = stand.subnet.address(20)
         stand.take_address(address)
         enter = ["nsenter", f"--net={namespace_path(stand.netns)}", "--"]
-        up = [str(CHECKOUT / "muster"), "up", "--lan", "--lan-interface", address]
+        up = [str(PRODUCT / "muster"), "up", "--lan", "--lan-interface", address]
         with running(stand.settings, [*enter, *up], UP_SECONDS):
             yield stand
 

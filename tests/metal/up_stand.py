@@ -10,7 +10,8 @@ from pathlib import Path
 from shutil import rmtree
 from typing import Any
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.pcs import PcStand, link_assets, require_pc_host, tell
 from tests.support.waiting import wait_for
@@ -43,7 +44,7 @@ class UpStand(PcStand):
 def muster(settings: Settings, *arguments: str, codes: tuple[int, ...] = (0,)) -> str:
     """Run `./muster` as an operator does beside `up`; fails unless it succeeds."""
     done = subprocess.run(
-        [str(CHECKOUT / "muster"), *arguments],
+        [str(PRODUCT / "muster"), *arguments],
         stdin=subprocess.DEVNULL,
         capture_output=True,
         text=True,
@@ -58,7 +59,7 @@ def muster(settings: Settings, *arguments: str, codes: tuple[int, ...] = (0,)) -
 def running_up(settings: Settings, kind: str, seconds: float) -> AbstractContextManager[None]:
     """Run `up` with one PC of this kind of laboratory."""
     return running(
-        settings, [str(CHECKOUT / "muster"), "up", "--lab", "1", "--lab-kind", kind], seconds
+        settings, [str(PRODUCT / "muster"), "up", "--lab", "1", "--lab-kind", kind], seconds
     )
 
 

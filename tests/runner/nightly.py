@@ -4,7 +4,7 @@ import json
 import sys
 from collections.abc import Sequence
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.runner import entries, long_run
 from tests.runner.selection import Standing
 from tests.runner.stages import LONG, METAL
@@ -30,5 +30,5 @@ def jobs(standings: Sequence[Standing]) -> dict[str, float]:
 
 
 if __name__ == "__main__":
-    standings = long_run.standings(CHECKOUT, entries.read(CHECKOUT).entries)
+    standings = long_run.standings(PRODUCT, entries.read(PRODUCT).entries)
     json.dump(["", *jobs(standings)], sys.stdout)

@@ -17,13 +17,14 @@ from unittest.mock import MagicMock
 import yaml
 from filelock import FileLock
 
-from fleet.home.settings import CHECKOUT, Settings, load_settings
+from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import MusterError
+from standalone.base.product import PRODUCT
 from tests.runner import presses
 from tests.runner.programs import node_folder
 
-PAGE = CHECKOUT / "agent_app/ui"
-TOOLS = CHECKOUT / ".venv/page-tools"
+PAGE = PRODUCT / "agent_app/ui"
+TOOLS = PRODUCT / ".venv/page-tools"
 _MANIFESTS = Path(__file__).with_name("page_tools")
 _PREACT = {"preact.js": "dist/preact.mjs", "hooks.js": "hooks/dist/hooks.mjs", "LICENSE": "LICENSE"}
 
@@ -74,7 +75,7 @@ def tool_names() -> list[str]:
     from agent_app.tools.runs.flows import FlowTools
     from clients.prefect.responses import Deployment
 
-    written = yaml.safe_load((CHECKOUT / "prefect.yaml").read_bytes())["deployments"]
+    written = yaml.safe_load((PRODUCT / "prefect.yaml").read_bytes())["deployments"]
     deployments = [Deployment(id=d["name"], name=d["name"], tags=d["tags"]) for d in written]
     with tempfile.TemporaryDirectory() as home:
         # The tools are only declared, so they need no services.

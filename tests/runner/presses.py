@@ -13,10 +13,10 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
-PAGE = CHECKOUT / "agent_app/ui"
-RECORDS = CHECKOUT / ".venv/test-reports/presses"
+PAGE = PRODUCT / "agent_app/ui"
+RECORDS = PRODUCT / ".venv/test-reports/presses"
 # Each match starts where V8's stack traces place the call.
 _CALL = re.compile(
     r"(?<![\w.])(?<!function )(?:(?P<button>button|iconButton|action)|(?P<form>formAction))\("

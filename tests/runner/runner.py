@@ -11,16 +11,17 @@ from pathlib import Path
 from rich.console import Console
 from rich.text import Text
 
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from runtime.terminal.render import print_table
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.runner import entries, long_options, long_run, prerequisites, presses, stages, times
 from tests.runner.junit import read_failures, read_passes, read_skips, read_unretried
 from tests.runner.long_options import LongOptions
 from tests.runner.long_queue import LongQueue, deferred_interrupt
 from tests.runner.stages import Outcome, Stage
 
-REPORTS = CHECKOUT / ".venv/test-reports"
+REPORTS = PRODUCT / ".venv/test-reports"
 _TESTS_FAILED = 1
 _NOTHING_COLLECTED = 5
 
@@ -31,7 +32,7 @@ def run(arguments: Sequence[str]) -> int:
     names, rest = stages.choose(arguments)
     if names in (stages.DEFAULT, stages.FULL) and load_settings().test_metal:
         names = (*names, stages.METAL)
-    declared = entries.read(CHECKOUT)
+    declared = entries.read(PRODUCT)
     options = long_options.parse(rest, declared, is_queued=bool({*names} & {*stages.QUEUED}))
     queued = _queued(names, options)
     direct = [name for name in names if name not in queued]
@@ -46,7 +47,7 @@ def run(arguments: Sequence[str]) -> int:
     files = [file for entry in options.entries for file in entry.files]
     outcomes = run_stages(stages.make_stages(direct, options.pytest, files), REPORTS)
     if stages.TIMES in names:
-        times.record(CHECKOUT, (REPORTS / f"{name}.xml" for name in (stages.CORE, stages.REST)))
+        times.record(PRODUCT, (REPORTS / f"{name}.xml" for name in (stages.CORE, stages.REST)))
     if whole and stages.has_all_presses(outcomes):
         outcomes += run_stages([stages.PRESSES], REPORTS)
     for mode in queued:
@@ -81,7 +82,7 @@ def _run_queue(mode: str, among: Sequence[entries.Entry], options: LongOptions) 
         among = [entry for entry in among if entry.is_metal == (mode == stages.METAL)]
         if not among:
             raise InvalidRequest(f"None of these entries belongs to {mode}.")
-    chosen = long_run.select(CHECKOUT, mode, among, options)
+    chosen = long_run.select(PRODUCT, mode, among, options)
     long_run.show(chosen, as_json=options.as_json)
     if not (chosen.run or chosen.deferred or options.as_json):
         sys.stdout.write("Nothing to run: no entry needs a new pass. --fresh runs them again.\n")
@@ -91,7 +92,7 @@ def _run_queue(mode: str, among: Sequence[entries.Entry], options: LongOptions) 
     reports = REPORTS / (stages.STALE if mode == stages.STALE else stages.LONG)
     sys.stdout.write(f"Logs: {reports}\n")
     python = Path(sys.executable)
-    in_place = LongQueue(CHECKOUT, python, reports, _environment(), CHECKOUT, options.pytest)
+    in_place = LongQueue(PRODUCT, python, reports, _environment(), PRODUCT, options.pytest)
     with long_run.queue_for(mode, in_place) as queue:
         return queue.run(chosen.run)
 
@@ -126,7 +127,7 @@ def _lint(stage: Stage) -> tuple[Outcome, str]:
     began = time.monotonic()
     done = subprocess.run(
         stage.command,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=_environment(),
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
@@ -166,7 +167,7 @@ def _run_pytest(stage: Stage, report: Path, *more: str) -> int:
     program, *options = stage.command
     command = [program, *stage.paths, *options, f"--junitxml={report}", *more]
     with deferred_interrupt():
-        return subprocess.call(command, cwd=CHECKOUT, env=_environment())
+        return subprocess.call(command, cwd=PRODUCT, env=_environment())
 
 
 def _environment() -> dict[str, str]:

@@ -12,7 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from agent_app.approvals.tool import Tool
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
+from catalogue.operation import Risk
 from tests.support.agent_gate import ME, open_room, tool
 
 

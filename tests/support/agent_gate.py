@@ -15,10 +15,11 @@ from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.runner import ApprovalRunner
 from agent_app.approvals.tool import Tool
 from agent_app.events import Hub
-from agent_app.records import Approval, ApprovalState, Caller, Risk, Signal, ToolResult
+from agent_app.records import Approval, ApprovalState, Caller, Signal, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
+from catalogue.operation import Risk
 from fleet.home.settings import Settings
 
 MACHINE_SCHEMA: dict[str, Any] = {

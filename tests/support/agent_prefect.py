@@ -18,7 +18,8 @@ import httpx
 
 from clients.prefect.access import PrefectAuth
 from clients.prefect.environment import prefect_environment
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.flows import stage_environment
 
 START_SECONDS = 180.0
@@ -49,7 +50,7 @@ class PrefectStage:
         with log:
             self.server = subprocess.Popen(
                 [sys.executable, "-m", "runtime.prefect.server"],
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=self.environment,
                 stdout=log,
                 stderr=subprocess.STDOUT,
@@ -77,7 +78,7 @@ class PrefectStage:
         subprocess.run(
             [sys.executable, "-m", "flows.runtime.register"],
             env=self.environment,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             check=True,
         )
         flow = self.api("POST", "/flows/", {"name": "wipe-machine"})

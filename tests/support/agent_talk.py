@@ -8,7 +8,8 @@ from typing import Any
 
 from agent_app.conversation.commands import Commands
 from agent_app.conversation.turns import Turn
-from agent_app.records import ApprovalState, Message, Origin, Risk, Role
+from agent_app.records import ApprovalState, Message, Origin, Role
+from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
 from tests.support.agent_matcher import MATCHER

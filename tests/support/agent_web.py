@@ -30,7 +30,7 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.reminders.book import Reminders
 from agent_app.routing.router import Router
 from agent_app.runs.watched_runs import RunWatcher
@@ -39,6 +39,7 @@ from agent_app.speech.engines import SpeechEngines
 from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
 from agent_app.web_server import WebServer
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.home.settings import Settings

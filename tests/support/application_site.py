@@ -21,7 +21,7 @@ from agent_app.web_server import WebServer
 from bench.conversation.player import Player, player
 from clients.cluster.job_details import JobDetails
 from clients.cluster.nomad_jobs import Jobs
-from clients.cluster.nomad_logs import LogReader, TaskLog
+from clients.cluster.nomad_logs import LogReader
 from clients.ssh.compose import Runner
 from clients.volume_backups import VolumeBackups
 from fleet.applications import changes, fit, job_files, job_secrets, records
@@ -32,7 +32,7 @@ from fleet.backups import status
 from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.jobs import details
-from fleet.cluster.jobs.deployments import JobReport, JobState
+from fleet.cluster.jobs.deployments import JobReport, JobState, TaskLog
 from fleet.health.stored.checks import record_checks
 from fleet.home.audit import Requester
 from fleet.home.keys import Keyring, KeyRole

@@ -12,8 +12,9 @@ from pathlib import Path
 import jinja2
 
 from fleet.backups.repository import Repository
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry.database import open_registry
+from standalone.base.product import PRODUCT
 from tasks.backups import setup
 from tasks.machines.ssh import ensure_key
 from tests.conftest import free_port
@@ -53,7 +54,7 @@ def keeper(
 
 @contextmanager
 def _sshd(folder: Path, address: str, port: int, host_key: Path) -> Iterator[None]:
-    role = jinja2.Template((CHECKOUT / "roles/backup_target/templates/sshd.conf.j2").read_text())
+    role = jinja2.Template((PRODUCT / "roles/backup_target/templates/sshd.conf.j2").read_text())
     limits = role.render(backup_target_folder=folder).replace("muster-backup", "nobody")
     own = f"ListenAddress {address}:{port}\nHostKey {host_key}\nPidFile none\n"
     config = host_key.with_suffix(".conf")

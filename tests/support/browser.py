@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect, sync_playwright
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.presses import record_presses
 
 # Chromium without its own user interface: a new page takes a third of the CPU time.
@@ -58,4 +58,4 @@ def browser_page(
 def take_screenshot(page: Page, name: str) -> None:
     """Keep a picture in the checkout's folder that MUSTER_TEST_SCREENSHOTS names, if it does."""
     if SCREENSHOTS is not None:
-        page.screenshot(path=CHECKOUT / SCREENSHOTS / f"{name}.png")
+        page.screenshot(path=PRODUCT / SCREENSHOTS / f"{name}.png")

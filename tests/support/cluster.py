@@ -28,7 +28,7 @@ from fleet.cluster import credentials, inventory, servers
 from fleet.cluster.jobs import templates
 from fleet.cluster.jobs.deployments import Deployment, JobReport, JobState, Plan
 from fleet.cluster.status import ClusterStatus
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.cluster_label import CLIENT, LABEL, SERVER
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
@@ -36,11 +36,13 @@ from lab import machine as laboratory
 from lab.addresses import lab_subnet, ssh_proxy_entry
 from lab.provision import InjectedFile
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
+from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.base.retry import retry_transient
 from tasks.cluster.deployment import follow
 from tasks.machines.ansible import playbook_runs
-from tasks.machines.ansible.results import Event, PlaybookResult
+from tasks.machines.ansible.events import Event
+from tasks.machines.ansible.results import PlaybookResult
 from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 from tests.support.laboratory import inside, require_laboratory
 from tests.support.laboratory import laboratory as laboratory_of
@@ -118,7 +120,7 @@ class Cluster:
     def _play(self, playbook: str, names: Sequence[str], tags: Sequence[str]) -> PlaybookResult:
         inventory.refresh(self.settings, lambda: list(self.machines.values()))
         request = playbook_runs.PlaybookRun(
-            playbook=CHECKOUT / "playbooks" / playbook,
+            playbook=PRODUCT / "playbooks" / playbook,
             limit=tuple(names),
             tags=tuple(tags),
             flow_run_id=f"test-{uuid.uuid4().hex}",
@@ -335,7 +337,7 @@ def clone_of_three(home: Path) -> Iterator[Cluster]:
 
 def make_site(folder: Path, variables: Mapping[str, str | bool]) -> None:
     """A site folder whose machines have these variables."""
-    shutil.copytree(CHECKOUT / "cli" / "site", folder)
+    shutil.copytree(PRODUCT / "cli" / "site", folder)
     file = folder / "inventory" / "group_vars" / "machines.yaml"
     file.parent.mkdir(exist_ok=True)
     (folder / "nomad").mkdir()

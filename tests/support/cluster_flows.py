@@ -19,7 +19,8 @@ from flows.runtime import standing_schedules, step
 from flows.runtime.runs import Run
 from flows.steps.cluster import join as join_cluster
 from flows.steps.cluster import leave as leave_cluster
-from tasks.machines.ansible.results import End, PlaybookResult
+from tasks.machines.ansible.events import End
+from tasks.machines.ansible.results import PlaybookResult
 
 _LOG = logging.getLogger(__name__)
 

@@ -6,7 +6,7 @@ from typing import Literal, get_args
 import yaml
 from pydantic import BaseModel
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 Event = Literal["deploy", "restart", "edit", "crash", "power-cut"]
 EVENTS: tuple[Event, ...] = get_args(Event)
@@ -69,7 +69,7 @@ class Case(BaseModel, frozen=True, extra="forbid"):
 
 def read_cases() -> list[Case]:
     cases = list[Case]()
-    for path in sorted(CHECKOUT.glob("tests/e2e/differential/cases/*.yaml")):
+    for path in sorted(PRODUCT.glob("tests/e2e/differential/cases/*.yaml")):
         _, compose, rest = path.read_text().split("---\n")
         cases.append(Case(name=path.stem, compose=compose, **yaml.safe_load(rest)))
     return cases

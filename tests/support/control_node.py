@@ -23,7 +23,7 @@ from cli.chat.websocket import WebSocket
 from clients import model_hub
 from fleet.base.checksums import sha256_of
 from fleet.base.host.namespaces import connect, run_in_namespace
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import control_node, teardown
 from lab.addresses import lab_names
 from lab.image import ensure_base
@@ -32,6 +32,7 @@ from lab.proxy_process import ensure_proxy
 from lab.wheels import bring_wheels
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from runtime.up.laboratory.control_agent import bring_models, expert_packages
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_operator_key
 from tests.support import sandbox_client, speech
 from tests.support.browser import browser_page
@@ -39,7 +40,7 @@ from tests.support.laboratory import require_laboratory
 
 NAME = control_node.NAME
 _PAGE_MS = 400_000
-_VARS = CHECKOUT / "roles" / "provisioning_api" / "vars" / "main.yml"
+_VARS = PRODUCT / "roles" / "provisioning_api" / "vars" / "main.yml"
 
 
 @dataclass(frozen=True)
@@ -104,7 +105,7 @@ class Node:
             capture_output=True,
             text=True,
             check=False,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             timeout=1800,
             env=kept
             | {
@@ -236,7 +237,7 @@ class Node:
             *("--output", answer),
         ]
         done = subprocess.run(
-            talk, capture_output=True, text=True, check=False, cwd=CHECKOUT, timeout=600
+            talk, capture_output=True, text=True, check=False, cwd=PRODUCT, timeout=600
         )
         assert done.returncode == 0, done.stdout + done.stderr
         with wave.open(str(answer)) as audio:
@@ -293,7 +294,7 @@ def boot(settings: Settings, folder: Path) -> Node:
 def _copy_checkout(to: Path) -> None:
     to.mkdir()
     for part in yaml.safe_load(_VARS.read_text())["__provisioning_api_parts"]:
-        source = CHECKOUT / part
+        source = PRODUCT / part
         if source.is_dir():
             shutil.copytree(source, to / part, ignore=shutil.ignore_patterns("__pycache__"))
         else:

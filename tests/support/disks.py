@@ -15,9 +15,9 @@ from collections.abc import Callable
 from itertools import count
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
-FILES = CHECKOUT / "roles" / "common" / "files"
+FILES = PRODUCT / "roles" / "common" / "files"
 HANGS = "exec sleep 60"
 # The exit status is the one that `--nocheck=standby,STATUS` asks for.
 SLEEPS = 'for each; do case $each in --nocheck=standby,*) exit "${each#*,}" ;; esac; done; exit 64'

@@ -11,7 +11,7 @@ from io import BufferedRWPair
 from pathlib import Path
 from typing import Any
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.browser import SCREENSHOTS
 from tests.support.waiting import wait_for
@@ -56,7 +56,7 @@ class Firefox:
 
     def take_screenshot(self, name: str) -> None:
         if SCREENSHOTS is not None:
-            (folder := CHECKOUT / SCREENSHOTS / "firefox").mkdir(parents=True, exist_ok=True)
+            (folder := PRODUCT / SCREENSHOTS / "firefox").mkdir(parents=True, exist_ok=True)
             picture = base64.b64decode(self.call("TakeScreenshot", full=False))
             (folder / f"{name}.png").write_bytes(picture)
 

@@ -24,7 +24,7 @@ from clients.prefect.environment import engine_socket, prefect_environment
 from clients.prefect.responses import FINAL_STATES, FlowRun
 from fleet.base.processes import marked as processes
 from fleet.home import todo
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.records import Machine, Provisioning
 from fleet.machines.registry import enrolment, machines, provisionings, tokens
 from fleet.machines.registry.database import Registry, open_registry
@@ -33,6 +33,7 @@ from lab import machine as laboratory
 from lab import teardown
 from lab.provision import InjectedFile
 from runtime.up.laboratory.machines import laboratory_settings
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_operator_key
 from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
@@ -264,7 +265,7 @@ def running(
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=subprocess.STDOUT,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             start_new_session=True,
         )
     try:
@@ -358,7 +359,7 @@ def set_stage(port: int) -> Iterator[Stage]:
             subprocess.run(
                 [sys.executable, "-m", "flows.runtime.register"],
                 env=environment,
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 check=True,
             )
             registry = open_registry(settings.registry_url)

@@ -5,7 +5,7 @@ import sys
 import sysconfig
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 _PIP = (sys.executable, "-m", "pip")
 
@@ -13,7 +13,7 @@ _PIP = (sys.executable, "-m", "pip")
 def build_wheel(folder: Path) -> Path:
     """Build a wheel of the checkout in `folder`."""
     build = ("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", str(folder))
-    _run(*_PIP, *build, str(CHECKOUT))
+    _run(*_PIP, *build, str(PRODUCT))
     (wheel,) = folder.glob("muster-*.whl")
     return wheel
 

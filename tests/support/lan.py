@@ -12,13 +12,14 @@ from typing import Any
 
 from fleet.base.host.namespaces import run_in_namespace
 from fleet.home import lan
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import network
 from lab.addresses import lab_names, lab_subnet
 from netboot.stick import PACKAGES
 from runtime.packages import ensure_packages
 from runtime.terminal.progress import Reporter
-from runtime.up.control_plane import environment
+from runtime.up.environment import environment
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.pcs import PcStand, link_assets, require_pc_host
 
@@ -70,7 +71,7 @@ class LanStand(PcStand):
                     stdin=subprocess.DEVNULL,
                     stdout=log,
                     stderr=log,
-                    cwd=CHECKOUT,
+                    cwd=PRODUCT,
                     **options,
                 ),
             )

@@ -15,12 +15,13 @@ from typing import Any
 from agent_app.sandbox.compose import _downloaded
 from fleet.base.checksums import sha256_of
 from fleet.base.processes import marked
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine, network, pc
 from lab.proxy_process import ensure_proxy
 from lab.wheels import WHEELS, bring_wheels
 from runtime.up.laboratory.cluster_programs import ensure_consul, ensure_nomad
 from runtime.up.laboratory.control_agent import expert_packages
+from standalone.base.product import PRODUCT
 from tests.support.backups import keep_kit
 from tests.support.cluster import make_site
 from tests.support.control_node import NAME, Node
@@ -75,7 +76,7 @@ class Laptop:
         self.settings = Settings(home=folder / "home", agent_port=8000)
         self.stick, self.key = folder / "muster.iso", ""
         self.schedules: list[str] = []
-        self.product, self.chosen_settings = CHECKOUT, tomllib.loads(_SETTINGS)
+        self.product, self.chosen_settings = PRODUCT, tomllib.loads(_SETTINGS)
         self.boot_machine()
 
     def boot_machine(self) -> None:

@@ -13,7 +13,8 @@ import httpx
 from playwright.sync_api import Locator, Page, expect
 
 from fleet.home.local_keys import ensure_local_keys, read_key
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.runner.page_checks import node_modules
 from tests.support.waiting import wait_for
 
@@ -49,7 +50,7 @@ def api_and_agent(settings: Settings) -> Iterator[None]:
             command = [sys.executable, "-m", module]
             process = stack.enter_context(
                 subprocess.Popen(
-                    command, cwd=CHECKOUT, env=environment, stdout=output, stderr=output
+                    command, cwd=PRODUCT, env=environment, stdout=output, stderr=output
                 )
             )
             stack.callback(process.kill)

@@ -16,7 +16,7 @@ import psutil
 from clients.prefect.client import Prefect
 from clients.prefect.responses import FlowRun, RunState
 from fleet.base.processes import marked as processes
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.records import Machine, Provisioning
 from fleet.machines.registry import machines, provisionings
 from fleet.machines.registry.database import Registry, open_registry
@@ -24,6 +24,7 @@ from lab import machine as lab_machine
 from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
 from runtime.up.laboratory.machines import laboratory_settings
+from standalone.base.product import PRODUCT
 
 PLAYBOOKS = Path(__file__).parent / "playbooks"
 TICKS = "var/log/muster-ticks"
@@ -55,7 +56,7 @@ class Stand:
     `up` gets all settings as variables, or `only` those named.
     """
 
-    launcher = CHECKOUT / "muster"
+    launcher = PRODUCT / "muster"
 
     def __init__(self, settings: Settings, count: int, only: Iterable[str] = ()) -> None:
         self.settings = laboratory_settings(settings)

@@ -10,7 +10,8 @@ from pathlib import Path
 
 from filelock import FileLock
 
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
+from standalone.base.product import PRODUCT
 from tests.support.updates import git
 
 # An older household would begin with overdue backups.
@@ -43,8 +44,8 @@ def _digest_of_code() -> str:
     """Of the product and the tests' support, committed or not."""
     digest = hashlib.sha256()
     for paths in (_PRODUCT, ("tests/support",)):
-        listed = git(CHECKOUT, "ls-files", "-coz", "--exclude-standard", *paths)
+        listed = git(PRODUCT, "ls-files", "-coz", "--exclude-standard", *paths)
         for name in sorted(listed.split("\0")):
-            if (file := CHECKOUT / name).is_file():
+            if (file := PRODUCT / name).is_file():
                 digest.update(name.encode() + file.read_bytes())
     return digest.hexdigest()[:16]

@@ -18,7 +18,7 @@ import pytest
 from filelock import FileLock
 
 from fleet.base.processes import marked
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines import qmp
 from fleet.machines.records import DiskSelector, Event, Machine
 from fleet.machines.registry import approval, events, installs, machines
@@ -31,11 +31,12 @@ from lab.store import machine_folder
 from lab.teardown import cleanup_leftovers
 from runtime.packages import ensure_packages
 from runtime.terminal.progress import Reporter
-from runtime.up.control_plane import environment
+from runtime.up.environment import environment
 from runtime.up.laboratory.machines import laboratory_settings
 from runtime.up.laboratory.pcs import find_by_mac
 from runtime.up.migrate_registry import make_registry
 from standalone.base.errors import MusterError
+from standalone.base.product import PRODUCT
 from tasks.machines.assets.asset_pins import accept
 from tasks.machines.assets.netboot_build import build_assets, find_unpinned
 from tasks.machines.assets.udebs import UnpinnedPackages
@@ -70,7 +71,7 @@ class PcStand:
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=environment(self.settings, os.environ),
             )
         pxe.ensure_running(self.settings)

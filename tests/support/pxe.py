@@ -21,9 +21,9 @@ import yaml
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
 from fleet.base.host.namespaces import run_in_namespace
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
-ROLE = CHECKOUT / "roles" / "pxe_server"
+ROLE = PRODUCT / "roles" / "pxe_server"
 SERVER, CLIENT, NETWORK = "10.214.2.1", "10.214.2.9", "10.214.2.0"
 URL = f"http://{SERVER}"
 SCRIPT = f"{URL}/boot/start.ipxe"

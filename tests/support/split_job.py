@@ -17,12 +17,13 @@ from pathlib import Path
 from typing import Any
 
 from fleet.cluster.jobs.templates import render_own
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from flows.steps.models.jobs import split_variables, variables_for
 from runtime.up.laboratory.cluster_programs import ensure_nomad
+from standalone.base.product import PRODUCT
+from tasks.models.description import Model
 from tasks.models.gguf_header import read_header
 from tasks.models.llama_cpp import build_cache
-from tasks.models.model_files import Model
 from tasks.models.splitting import Part, Team
 from tests.support.waiting import wait_for
 
@@ -53,7 +54,7 @@ class SplitJob:
         (experts / "models").mkdir(parents=True)
         (experts / "models" / f"{model.sha256}.gguf").symlink_to(file)
         (experts / "bin").symlink_to(engine)
-        (experts / "pool.py").symlink_to(CHECKOUT / "roles/expert/files/pool.py")
+        (experts / "pool.py").symlink_to(PRODUCT / "roles/expert/files/pool.py")
         (experts / "serve").write_text(f'exec {engine}/llama-server "$@"\n')
         (experts / "key").write_text(key := secrets.token_hex())
         (experts / "header").write_text(f"Authorization: Bearer {key}")
@@ -176,7 +177,7 @@ def _groups(model: Model, layers: Sequence[int]) -> list[Block]:
     )
     values = variables_for(model, [model]) | {"machines": ["pc-0"], "moves": False}
     values |= split_variables(Team(model=model, parts=parts), (), [p.machine for p in parts])
-    text = render_own(CHECKOUT / "no-site", "llamacpp-rpc" if parts[1:] else "expert", values)
+    text = render_own(PRODUCT / "no-site", "llamacpp-rpc" if parts[1:] else "expert", values)
     command = [ensure_nomad(Settings()), "job", "run", "-output", "-"]
     return json.loads(subprocess.check_output(command, input=text.encode()))["Job"]["TaskGroups"]
 

@@ -9,7 +9,7 @@ from itertools import cycle
 import yaml
 
 from agent_app.speech.results import INPUT_RATE, SAMPLE_BYTES
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support import speech
 from tests.support.fake_house import espeak
 
@@ -51,5 +51,5 @@ def unrelated_speech(seconds: float) -> bytes:
 
 def _requests() -> Iterator[str]:
     for name in _REQUESTS:
-        for text in re.findall(_SENTENCE, (CHECKOUT / "bench" / name).read_text(), re.M):
+        for text in re.findall(_SENTENCE, (PRODUCT / "bench" / name).read_text(), re.M):
             yield str(yaml.safe_load(text))

@@ -17,10 +17,11 @@ from threading import Thread
 from packaging.requirements import Requirement
 
 from bench.disk import Disk
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab.machine import LabMachine
 from lab.wheels import bring_packages
 from standalone.base.atomic_files import atomic_write
+from standalone.base.product import PRODUCT
 
 
 def git(folder: Path, *words: str) -> str:
@@ -45,7 +46,7 @@ def publish(folder: Path, subject: str, files: Mapping[str, str] | None = None) 
 def publish_release(folder: Path, commit: str) -> str:
     """Begin the repository with a commit of Muster's history."""
     folder.mkdir()
-    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", commit, ":!tests"])
+    packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", commit, ":!tests"])
     subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
     return publish(folder, f"Release {commit}")
 
@@ -55,7 +56,7 @@ def bring_release(settings: Settings, machine: LabMachine, commit: str) -> None:
     python = Path(f"/proc/{machine.leader_pid}/root/usr/bin/python3").readlink().name
     version = python.removeprefix("python")
     markers = {"python_version": version, "python_full_version": f"{version}.2"}
-    running, _, rest = git(CHECKOUT, "show", f"{commit}:constraints.txt").partition("\n\n")
+    running, _, rest = git(PRODUCT, "show", f"{commit}:constraints.txt").partition("\n\n")
     tools = re.findall(r"(?m)^(?:editables|hatchling|tomlkit|trove-classifiers|uv)==.*", rest)
     pins = [Requirement(pin) for pin in (*running.splitlines(), *tools) if not pin.startswith("#")]
     needed = [pin for pin in pins if not pin.marker or pin.marker.evaluate(markers)]
@@ -66,10 +67,10 @@ def publish_checkout(folder: Path) -> str:
     """Commit the code under test."""
     if folder.exists():
         git(folder, "rm", "-r", "--quiet", ".")
-    for name in git(CHECKOUT, "ls-files", "-co", "--exclude-standard", ":!tests").splitlines():
-        if (CHECKOUT / name).is_file():
+    for name in git(PRODUCT, "ls-files", "-co", "--exclude-standard", ":!tests").splitlines():
+        if (PRODUCT / name).is_file():
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(CHECKOUT / name, folder / name)
+            shutil.copy(PRODUCT / name, folder / name)
     return publish(folder, "This version")
 
 

@@ -5,10 +5,10 @@ import os
 from agent_app.intents.subjects import Entry, built_in, command_of
 from catalogue.operation import Operation
 from catalogue.parameters import Parameter
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_matcher import MATCHER
 
-PAGE = CHECKOUT / "docs/reference/catalogue.md"
+PAGE = PRODUCT / "docs/reference/catalogue.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k catalogue_reference"
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 HEAD = f"""\

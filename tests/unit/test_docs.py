@@ -14,13 +14,13 @@ from typer.core import TyperGroup
 
 from agent_app.tools.manual.search import manual
 from cli.main import app
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.manual_site import build_manual
 
 PAGES = [
-    *CHECKOUT.glob("*.md"),
-    *CHECKOUT.glob("docs/**/*.md"),
-    *CHECKOUT.glob("roles/*/README.md"),
+    *PRODUCT.glob("*.md"),
+    *PRODUCT.glob("docs/**/*.md"),
+    *PRODUCT.glob("roles/*/README.md"),
 ]
 FILE = re.compile(
     r"`((?:agent_app|cli|clients|fleet|flows|lab|netboot|runtime|standalone|tasks|tests)/[\w./-]+\.\w+)`"
@@ -43,7 +43,7 @@ def test_links_and_anchors_resolve_and_the_index_lists_every_page(tmp_path: Path
 
 def test_pages_have_unique_names() -> None:
     """Mission Control addresses a page by its name alone."""
-    names = Counter(page.stem for page in CHECKOUT.glob("docs/**/*.md"))
+    names = Counter(page.stem for page in PRODUCT.glob("docs/**/*.md"))
     assert [] == [name for name, count in names.items() if count > 1]
 
 
@@ -52,14 +52,14 @@ def test_code_and_messages_name_pages_that_exist() -> None:
     search = ["git", "grep", "-IhoE", r"\bdocs/[a-z/-]+\.md(#[a-z0-9-]+)?", "--", ":!tests"]
     search += [":!fleet/applications/compose/known_images.yaml"]  # it cites other projects' manuals
     search += [":!inventory/static.yaml", ":!*.md"]
-    for reference in set(subprocess.check_output(search, cwd=CHECKOUT, text=True).split()):
+    for reference in set(subprocess.check_output(search, cwd=PRODUCT, text=True).split()):
         path, _, anchor = reference.partition("#")
-        assert (CHECKOUT / path).exists()
+        assert (PRODUCT / path).exists()
         assert not anchor or f"{Path(path).stem}#{anchor}" in addresses()
 
 
 def test_the_search_is_measured_on_sections_that_exist() -> None:
-    questions = yaml.safe_load((CHECKOUT / "tests/data/manual-questions.yaml").read_text("utf-8"))
+    questions = yaml.safe_load((PRODUCT / "tests/data/manual-questions.yaml").read_text("utf-8"))
     assert set() == {each for labels in questions.values() for each in labels} - addresses()
 
 
@@ -67,7 +67,7 @@ def test_every_file_that_a_page_names_exists() -> None:
     """A file that moves takes its name in the pages along."""
     named = {name for page in PAGES for name in FILE.findall(page.read_text(encoding="utf-8"))}
     assert len(named) > 20
-    assert [] == sorted(name for name in named if not (CHECKOUT / name).exists())
+    assert [] == sorted(name for name in named if not (PRODUCT / name).exists())
 
 
 def test_every_command_that_a_page_shows_exists() -> None:
@@ -92,8 +92,8 @@ def test_every_command_that_a_message_names_exists() -> None:
 def messages() -> Iterator[str]:
     """Python's strings, and the whole of the product's other files."""
     search = ["git", "grep", "-Ilw", "muster", "--", ":!tests", ":!*.md"]
-    for name in subprocess.check_output(search, cwd=CHECKOUT, text=True).splitlines():
-        text = (CHECKOUT / name).read_text(encoding="utf-8")
+    for name in subprocess.check_output(search, cwd=PRODUCT, text=True).splitlines():
+        text = (PRODUCT / name).read_text(encoding="utf-8")
         if not name.endswith(".py"):
             yield text
             continue

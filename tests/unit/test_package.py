@@ -11,14 +11,14 @@ from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
 from fleet.cluster.jobs.templates import render_file
-from fleet.home.settings import CHECKOUT
 from hatch_build import name_installed_command
 from standalone.base import product
+from standalone.base.product import PRODUCT
 
-ROOMS = [path.parent for path in CHECKOUT.glob("*/__init__.py")]
+ROOMS = [path.parent for path in PRODUCT.glob("*/__init__.py")]
 NOT_IN_THE_WHEEL = {"bench", "tests"}
-PARTS = (CHECKOUT / "constraints.txt").read_text().split("\n\n")
-PROJECT = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["project"]
+PARTS = (PRODUCT / "constraints.txt").read_text().split("\n\n")
+PROJECT = tomllib.loads((PRODUCT / "pyproject.toml").read_text())["project"]
 
 
 def pins_of(part: int) -> dict[str, Requirement]:
@@ -59,7 +59,7 @@ def test_every_pin_has_one_version_and_its_hashes():
 
 
 def test_the_workers_of_the_cluster_install_the_servers_prefect():
-    job = render_file(CHECKOUT / "nomad/prefect-worker.nomad.j2", {"url": "http://127.0.0.1/api"})
+    job = render_file(PRODUCT / "nomad/prefect-worker.nomad.j2", {"url": "http://127.0.0.1/api"})
     assert f"'{pins_of(0)['prefect']}'" in job
 
 
@@ -100,7 +100,7 @@ def test_the_texts_of_a_package_name_its_command():
 def test_the_build_hook_in_a_package_still_works():
     """A control node that a package installs builds its copy with it."""
     packaged = {}
-    exec(name_installed_command((CHECKOUT / "hatch_build.py").read_bytes()), packaged)
+    exec(name_installed_command((PRODUCT / "hatch_build.py").read_bytes()), packaged)
     assert b"muster up" == packaged["name_installed_command"](b"./muster up")
 
 

@@ -8,9 +8,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from agent_app.conversation.dialogue.steps import QUERY, Abilities, on, selection_of, terms
-from agent_app.conversation.dialogue.words import form, has, languages, pattern, unquoted, without
-from agent_app.intents.meaning.sentence import Kind, Tokens, values
+from agent_app.conversation.dialogue.words import form, has, languages, pattern, without
 from agent_app.intents.results import Match, edited
+from agent_app.intents.tokens import Kind, Tokens, unquoted, values
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.question import parse_question
 from fleet.machines.selection import ALL

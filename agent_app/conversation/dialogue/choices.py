@@ -14,9 +14,10 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.formats import slot_of
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binding
-from agent_app.intents.meaning.sentence import Kind, Site, values
 from agent_app.intents.normalize import phrase, tokenize, with_digits
 from agent_app.intents.results import Match
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, values
 from agent_app.tools.query.question import read_question
 from agent_app.tools.troubleshooting.question import SYMPTOMS, parse_complaint
 from fleet.base.messages import fold, join_and, translate, word_list

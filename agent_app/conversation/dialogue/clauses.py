@@ -3,9 +3,9 @@
 import re
 from dataclasses import dataclass
 
-from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, unquoted, without
+from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, without
 from agent_app.intents.selections import Site, tag
-from agent_app.intents.tokens import Kind, split
+from agent_app.intents.tokens import Kind, split, unquoted
 
 ORDERING = "<before>|<after>|<conditionals>|<repairs>"
 """Words that join two clauses in another way than one after the other."""

@@ -15,12 +15,12 @@ from agent_app.conversation.dialogue.words import (
     is_only,
     languages,
     pattern,
-    unquoted,
     vocabulary,
     without,
 )
 from agent_app.intents.meaning.interpreter import Interpreter
-from agent_app.intents.meaning.sentence import Kind, Site, Tokens, values
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, Tokens, unquoted, values
 from agent_app.tools.query.question import read_question
 
 _MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s|\s\(")

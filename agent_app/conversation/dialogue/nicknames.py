@@ -5,7 +5,8 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from agent_app.conversation.dialogue.references import THOSE, Reference
-from agent_app.conversation.dialogue.words import has, pattern, unquoted, without
+from agent_app.conversation.dialogue.words import has, pattern, without
+from agent_app.intents.tokens import unquoted
 from fleet.base.messages import fold
 from fleet.machines.records import Machine
 

@@ -21,12 +21,13 @@ from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import Turn
 from agent_app.intents.matcher import Matcher
-from agent_app.intents.meaning.sentence import Site
 from agent_app.intents.results import Ambiguity, Match
+from agent_app.intents.selections import Site
 from agent_app.intents.subjects import takes_text
 from agent_app.intents.tokens import clean
 from agent_app.memory.facts import Memory
-from agent_app.records import Approval, Risk
+from agent_app.records import Approval
+from catalogue.operation import Risk
 from fleet.machines.records import Machine
 
 _LIFETIME = timedelta(minutes=30)

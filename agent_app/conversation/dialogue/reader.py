@@ -14,29 +14,15 @@ from agent_app.conversation.dialogue.amendments import (
     phrase_of,
 )
 from agent_app.conversation.dialogue.references import HERE, THOSE, Reference, rewritings
-from agent_app.conversation.dialogue.steps import (
-    QUERY,
-    Abilities,
-    Subject,
-    edited,
-    on,
-    selection_of,
-)
-from agent_app.conversation.dialogue.words import (
-    form,
-    has,
-    languages,
-    pattern,
-    unquoted,
-    without,
-)
+from agent_app.conversation.dialogue.steps import QUERY, Abilities, Subject, on, selection_of
+from agent_app.conversation.dialogue.words import form, has, languages, pattern, without
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.interpreter import Interpreter
-from agent_app.intents.meaning.sentence import Kind, Site, values
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
+from agent_app.intents.selections import Site
 from agent_app.intents.subjects import takes_text
-from agent_app.intents.tokens import QUOTED
+from agent_app.intents.tokens import QUOTED, Kind, unquoted, values
 from agent_app.tools.query.question import parse_question
 from agent_app.tools.troubleshooting.question import parse_complaint
 from fleet.base.messages import fold

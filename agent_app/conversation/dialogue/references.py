@@ -15,11 +15,10 @@ from agent_app.conversation.dialogue.words import (
     is_only,
     languages,
     pattern,
-    unquoted,
     without,
 )
 from agent_app.intents.selections import Site, tag
-from agent_app.intents.tokens import Kind, split
+from agent_app.intents.tokens import Kind, split, unquoted
 from agent_app.tools.query.question import parse_question
 
 THOSE = "zqa-9901"

@@ -7,18 +7,10 @@ from typing import Any
 from agent_app.conversation.dialogue.context import Choices, Context
 from agent_app.conversation.dialogue.reader import Draft
 from agent_app.conversation.dialogue.references import HERE, THOSE, Reference
-from agent_app.conversation.dialogue.steps import (
-    QUERY,
-    Abilities,
-    edited,
-    joined,
-    on,
-    selection_of,
-    terms,
-)
+from agent_app.conversation.dialogue.steps import QUERY, Abilities, joined, on, selection_of, terms
 from agent_app.conversation.dialogue.thread import Exchange, found_in, holds
 from agent_app.conversation.dialogue.words import has
-from agent_app.intents.results import Match
+from agent_app.intents.results import Match, edited
 from agent_app.records import ToolResult
 from agent_app.tools.query.arguments import NEEDS
 from agent_app.tools.query.question import parse_question

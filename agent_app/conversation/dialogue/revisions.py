@@ -14,8 +14,8 @@ from agent_app.conversation.dialogue.thread import Pending
 from agent_app.conversation.dialogue.words import form, has, without
 from agent_app.conversation.meaning_model import Act
 from agent_app.intents.meaning.interpreter import SMALL_TALK
-from agent_app.intents.meaning.sentence import Kind, Token, Tokens, values
 from agent_app.intents.results import Match
+from agent_app.intents.tokens import Kind, Token, Tokens, values
 from agent_app.tools.query.question import parse_question
 from fleet.machines.selection import ALL
 

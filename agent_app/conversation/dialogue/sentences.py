@@ -10,8 +10,8 @@ from agent_app.conversation.dialogue.references import HERE, THOSE, condition_on
 from agent_app.conversation.dialogue.resolver import remedy
 from agent_app.conversation.dialogue.steps import QUERY, on, selection_of
 from agent_app.conversation.dialogue.words import has, is_only, without
-from agent_app.intents.meaning.sentence import Kind
 from agent_app.intents.results import Match
+from agent_app.intents.tokens import Kind
 
 _SHORT = 6
 _PROGRAMS = frozenset({"package", "service"})

@@ -4,7 +4,8 @@ from collections.abc import Awaitable, Callable, Mapping
 from typing import Any
 
 from agent_app.conversation.dialogue.thread import Exchange
-from catalogue.inverses import Step, inverse_steps
+from catalogue.inverses import inverse_steps
+from catalogue.plans import Step
 from clients.errors import ServiceUnreachable
 
 Undoer = Callable[..., Awaitable[list[Step]]]

@@ -10,9 +10,10 @@ from typing import Any
 from agent_app.intents.formats import Action, TypedSlot
 from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.meaning.catalogue import NONE, Catalogue, Intent
-from agent_app.intents.meaning.sentence import PLACEHOLDERS, Kind, Token, Tokens, mask, values
+from agent_app.intents.meaning.sentence import PLACEHOLDERS, mask
 from agent_app.intents.meaning.typed_values import named_value, retagged, typed_value
 from agent_app.intents.slots import as_argument, text_for
+from agent_app.intents.tokens import Kind, Token, Tokens, values
 from agent_app.intents.typos import Speller
 from catalogue.operation import Risk
 from fleet.base.messages import fold

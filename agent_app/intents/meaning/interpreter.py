@@ -9,10 +9,11 @@ from itertools import pairwise
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.binding import Binder, Binding
 from agent_app.intents.meaning.catalogue import NONE, TALK, Catalogue, Intent
-from agent_app.intents.meaning.sentence import Kind, Site, Token, Tokenizer, Tokens, mask, values
+from agent_app.intents.meaning.sentence import Tokenizer, mask
 from agent_app.intents.meaning.typed_values import retagged
 from agent_app.intents.normalize import phrase
-from agent_app.intents.selections import is_class_word
+from agent_app.intents.selections import Site, is_class_word
+from agent_app.intents.tokens import Kind, Token, Tokens, values
 from catalogue.operation import Risk
 from fleet.base.messages import fold
 from fleet.machines.selection import ALL

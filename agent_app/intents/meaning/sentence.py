@@ -10,10 +10,8 @@ from dataclasses import replace
 from agent_app.intents.language import Language
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.selections import Site, is_class_word, tag
-from agent_app.intents.tokens import QUOTED, Kind, Token, Tokens, clean, split, values, with_spans
+from agent_app.intents.tokens import QUOTED, Kind, Token, Tokens, clean, split, with_spans
 from fleet.machines.selection import ALL
-
-__all__ = ["PLACEHOLDERS", "Kind", "Site", "Token", "Tokenizer", "Tokens", "mask", "values"]
 
 _SPELT = re.compile(r"(?<![\w'’-])[a-z](?: [a-z])+(?![\w-])", re.IGNORECASE)
 PLACEHOLDERS = {

@@ -11,7 +11,6 @@ from dataclasses import dataclass, field
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.events import Hub
-from agent_app.plain_text import plain
 from agent_app.records import Caller, ToolResult
 from agent_app.routing.router import Router
 from agent_app.sandbox.documents import Document, is_document, read_document
@@ -28,6 +27,7 @@ from agent_app.tools.attachments.passages import (
 )
 from agent_app.tools.code_runner import verbatim
 from fleet.base.messages import join_and, localized, translate
+from fleet.base.plain_text import plain
 
 # Sizes in bytes, for a model on a CPU: it reads about 100 a second, and its context has 4,096
 # tokens. A table of numbers takes one token for two bytes.

@@ -8,7 +8,6 @@ from urllib.parse import urlencode
 
 from agent_app.approvals.tool import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import one_line
 from agent_app.records import Caller, ToolResult
 from agent_app.tools.query.history import time_of
 from catalogue.backups.previews.volume_placing import history
@@ -18,6 +17,7 @@ from fleet.backups.choice import cautions
 from fleet.backups.overview import StoredBackup
 from fleet.backups.volume_backups import BackupEntry, inner_path
 from fleet.base.messages import localized, translate
+from fleet.base.plain_text import one_line
 from fleet.base.sizes import size_text
 from fleet.cluster.volumes import Volume
 from fleet.home.settings import Settings

@@ -4,11 +4,11 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from agent_app.plain_text import one_line
 from agent_app.records import Caller, ToolResult
 from fleet.base.durations import ago
 from fleet.base.finding import Finding
 from fleet.base.messages import translate
+from fleet.base.plain_text import one_line
 from fleet.health.conditions import Condition, Mute, Status
 from fleet.home.keys import KeyRole
 

@@ -8,11 +8,12 @@ from typing import Any
 
 from agent_app.approvals.titles import machines_in
 from agent_app.approvals.tool import Arguments, Tool, takes
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.machines.ssh import check_pinned
 from catalogue.entries import facts
 from catalogue.fact import Fact
 from catalogue.look import Answer, Redact, contents, failed, look, plain_rows, table
+from catalogue.operation import Risk
 from catalogue.parameters import as_arguments, values_in
 from catalogue.requests import selected
 from catalogue.schemas import SELECTION

@@ -3,9 +3,10 @@
 from dataclasses import dataclass
 
 from agent_app.approvals.tool import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.tools.machines.operations import submitted
 from catalogue.health import alerts
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from fleet.base.messages import translate, word_list
 from fleet.home.settings import Settings

@@ -10,7 +10,7 @@ from functools import cache, partial
 from agent_app.approvals.canonical import canonical
 from agent_app.approvals.tool import Arguments, Tool
 from agent_app.errors import translated
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.runs.run_endings import results_text
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines import ssh
@@ -19,7 +19,7 @@ from catalogue.confirmation import harm_of, loses_data, name_to_type
 from catalogue.deployments import deployment_of
 from catalogue.entries import all_operations
 from catalogue.guard import Loss
-from catalogue.operation import Operation, refusal
+from catalogue.operation import Operation, Risk, refusal
 from catalogue.requests import Request, examine, flow_parameters, launch, selected, title
 from catalogue.schemas import tool_schema
 from clients.errors import NotAllowed

@@ -5,11 +5,11 @@ from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES
 from agent_app.tools.query.wording import describe, moment
 from clients.cluster.consul import HealthCheck
 from fleet.base.messages import join_and, translate
+from fleet.base.plain_text import one_line
 from fleet.home.todo import Listed
 from fleet.machines.records import Event, Machine, Provisioning
 from fleet.machines.states import MachineState, ProvisioningState

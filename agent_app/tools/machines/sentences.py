@@ -3,7 +3,6 @@
 from collections.abc import Collection, Sequence
 from datetime import UTC, datetime
 
-from agent_app.plain_text import one_line
 from agent_app.runs.run_endings import full_stop, subject
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from agent_app.tools.query.predicates import Predicates
@@ -11,6 +10,7 @@ from agent_app.tools.query.wording import FRESH
 from clients.prefect.responses import FINAL_STATES, FlowRun
 from fleet.base.durations import ago
 from fleet.base.messages import Text, translate
+from fleet.base.plain_text import one_line
 from fleet.machines.readings.table import READINGS
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState

@@ -10,14 +10,15 @@ from typing import Any
 from agent_app.approvals.tool import FILLED_IN, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.control_node import failed_requests_by_id
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import one_line
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.machines.conditions import covers
 from agent_app.tools.machines.operations import submitted
 from catalogue.health import alerts
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from fleet.base.finding import id_of
 from fleet.base.messages import LANGUAGES, localized, translate, word_list
+from fleet.base.plain_text import one_line
 from fleet.base.schedules import parse_until
 from fleet.health.conditions import Condition
 from fleet.home.settings import Settings

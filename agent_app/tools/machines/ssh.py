@@ -5,11 +5,11 @@ from collections.abc import Callable
 
 from agent_app.control_node import pinned_host_keys
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.plain_text import one_line, plain
 from agent_app.records import ToolResult
 from agent_app.runs.run_endings import code_block
 from clients.ssh.client import CommandInterrupted, run_bounded
 from fleet.base.messages import Text, localized
+from fleet.base.plain_text import one_line, plain
 from fleet.base.processes.children import Ended
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine

@@ -12,7 +12,7 @@ from functools import cache
 from agent_app.intents.lexicon import lexicons, tokenize
 from agent_app.tools.manual.pages import passages_of, read_page, route
 from fleet.base.frozen import Frozen
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 _LONGEST_QUESTION = 2000
 # The share of a question, weighted by the rarity of its words, that a passage must contain.
@@ -141,7 +141,7 @@ class Manual:
 def manual() -> Manual:
     """The manual that was shipped with this code. The first call reads and indexes it."""
     patterns = ("README.md", "CHANGELOG.md", "docs/**/*.md")
-    paths = [path for pattern in patterns for path in sorted(CHECKOUT.glob(pattern))]
+    paths = [path for pattern in patterns for path in sorted(PRODUCT.glob(pattern))]
     return Manual({path.stem.lower(): path.read_text("utf-8") for path in paths})
 
 
@@ -149,7 +149,7 @@ def manual() -> Manual:
 def page_weight(page: str) -> float:
     if page in _BACKGROUND:
         return _BACKGROUND_WEIGHT
-    path = next(CHECKOUT.glob(f"docs/*/{page}.md"), None)
+    path = next(PRODUCT.glob(f"docs/*/{page}.md"), None)
     return _PART_WEIGHTS.get(path.parent.name, 1) if path else 1
 
 

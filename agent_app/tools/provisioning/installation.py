@@ -9,8 +9,7 @@ from pydantic import ValidationError
 
 from agent_app.approvals.tool import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.plain_text import one_line
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.provisioning.installation_text import (
     diagnosis_text,
@@ -18,11 +17,13 @@ from agent_app.tools.provisioning.installation_text import (
     waiting_text,
 )
 from catalogue.machines import installations
+from catalogue.operation import Risk
 from catalogue.requests import title
 from catalogue.schemas import ACCEPTANCE
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.base.messages import either, localized, translate
 from fleet.base.names import check_name
+from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 from fleet.machines.hardware import Disk, Hardware
 from fleet.machines.installation.disk_choice import fingerprint

@@ -5,9 +5,9 @@ Values reported by a PC are untrusted, and are reduced to plain lines.
 
 from collections.abc import Sequence
 
-from agent_app.plain_text import one_line
 from clients.muster_api import Diagnosis, Inspection
 from fleet.base.messages import Text, translate
+from fleet.base.plain_text import one_line
 from fleet.machines.hardware import Hardware
 from fleet.machines.install_plans import disk_line, pc_line
 from fleet.machines.installation.disk_choice import NewPc

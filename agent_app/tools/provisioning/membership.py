@@ -4,11 +4,12 @@ from collections.abc import Sequence
 
 from agent_app.approvals.tool import MACHINE, THIS_MACHINE, Arguments, ToolSet, takes, titled, tool
 from agent_app.errors import ToolFailed
-from agent_app.records import Caller, Origin, Preview, Risk, ToolResult
+from agent_app.records import Caller, Origin, Preview, ToolResult
 from agent_app.tools.machines.operations import OperationTools, preview_of, submitted
 from agent_app.tools.provisioning.installation import resolve_machine, waiting_among
 from catalogue.cluster.members import retire_machine
 from catalogue.machines.records import remove_machine
+from catalogue.operation import Risk
 from catalogue.requests import Request
 from catalogue.schemas import ACCEPTANCE
 from clients.muster_api import MusterApi

@@ -5,16 +5,17 @@ from functools import partial
 
 from agent_app.approvals.tool import FILLED_IN, THIS_MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import one_line
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.tools.machines.operations import examined, preview_of, submitted
 from agent_app.tools.provisioning.installation import DISKS_SEEN, resolve_machine, same_disks
 from catalogue.machines.installations import approve_installs
+from catalogue.operation import Risk
 from catalogue.requests import title
 from catalogue.schemas import ACCEPTANCE
 from clients.muster_api import MusterApi
 from fleet.base.messages import LANGUAGES, localized
 from fleet.base.names import check_name
+from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 from fleet.machines.install_plans import installs_plan
 from fleet.machines.installation.disk_choice import DiskChoice, InstallRequest, NewPc

@@ -8,11 +8,11 @@ from statistics import fmean
 from pydantic import ValidationError
 
 from agent_app.errors import ToolRefused
-from agent_app.plain_text import one_line
 from agent_app.records import ToolResult
 from agent_app.tools.query.arguments import Query
 from agent_app.tools.query.wording import SHOWN, moment
 from fleet.base.messages import localized, translate
+from fleet.base.plain_text import one_line
 from fleet.machines.operations.results import MachineResult
 from fleet.machines.readings.records import Sample
 from fleet.machines.records import Event

@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
 
-from agent_app.plain_text import one_line
 from agent_app.tools.query.attributes import ATTRIBUTES, Row
 from fleet.base.durations import duration
 from fleet.base.messages import join_and, translate
+from fleet.base.plain_text import one_line
 from fleet.machines.readings.table import Value
 from fleet.machines.records import Machine
 

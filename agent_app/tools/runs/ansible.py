@@ -7,7 +7,7 @@ from typing import Any
 
 from agent_app.approvals.tool import MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.errors import ToolRefused
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.runs.playbooks import (
     LONGEST_LIMIT,
@@ -17,6 +17,7 @@ from agent_app.tools.runs.playbooks import (
     still_reached,
 )
 from catalogue.machines.previews.playbooks import check_playbook, settled_limit
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi, chosen_machine
 from fleet.base.messages import Text, translate, translations
 from fleet.home.settings import Settings

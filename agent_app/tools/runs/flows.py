@@ -15,10 +15,11 @@ from typing import Any
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import MACHINE_ARGUMENTS
 from agent_app.approvals.tool import Arguments, Tool, takes
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.schemas import inlined
 from catalogue.entries import all_operations
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from clients.prefect.responses import Deployment

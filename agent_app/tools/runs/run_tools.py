@@ -10,7 +10,7 @@ from typing import Any
 from agent_app.approvals.tool import Arguments, ToolSet, takes, tool
 from agent_app.control_node import todo_entries
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.records import Caller, Preview, Risk, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.runs.run_endings import results_text, subject
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.storage.secrets import cleaned
@@ -24,7 +24,7 @@ from catalogue.confirmation import harm_of
 from catalogue.entries import all_operations, deployed
 from catalogue.home import own_host
 from catalogue.machines.previews.playbooks import EVERY_MACHINE
-from catalogue.operation import Operation
+from catalogue.operation import Operation, Risk
 from catalogue.outdated import RENEWED, arguments_again, parameters_again
 from catalogue.plans import PLAN_FLOW, PLAN_TOOL, Step
 from catalogue.requests import Request, title

@@ -5,9 +5,9 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any
 
-from agent_app.plain_text import one_line
 from agent_app.records import ToolResult
 from fleet.base.messages import Text, translate
+from fleet.base.plain_text import one_line
 
 # The kinds of finding that can explain a symptom, the likeliest first. A condition's kind is its
 # severity, unless it is heat or a measurement confirms it.

@@ -17,10 +17,11 @@ from starlette.requests import ClientDisconnect
 
 from agent_app.approvals.policy import PLAIN_REASONS, Verdict
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.records import Caller, Risk
+from agent_app.records import Caller
 from agent_app.tools.machines.ssh import check_pinned
 from agent_app.web.api.audit import audited
 from agent_app.web.context import Requester, Use
+from catalogue.operation import Risk
 from clients.ssh.application_files import FileListing, RemotePath, deployed, sudo_on, volume_of
 from fleet.applications.commands import exec_command, main_service
 from fleet.base.file_names import readable, unescaped

@@ -8,7 +8,7 @@ from fastapi.responses import FileResponse
 from agent_app.tools.manual.pages import Page, PageTitle
 from agent_app.tools.manual.search import Passage, manual
 from clients.errors import NotFound
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 # The diagrams have their own style sheets.
 _IMAGE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'"
@@ -32,7 +32,7 @@ def manual_page(name: str) -> Page:
 
 @router.get("/manual-images/{name}", summary="An image of the manual", response_class=FileResponse)
 def manual_image(name: str) -> FileResponse:
-    for path in CHECKOUT.glob("docs/images/*.*"):
+    for path in PRODUCT.glob("docs/images/*.*"):
         if path.name == name:
             return FileResponse(path, headers={"Content-Security-Policy": _IMAGE_POLICY})
     raise NotFound(f"The manual has no image {name[:80]!r}.", remedy="Reload the page.")

@@ -4,10 +4,11 @@ from fastapi import APIRouter, Request
 from starlette.responses import Response
 
 from agent_app.errors import ToolRefused
-from agent_app.records import Caller, Risk
+from agent_app.records import Caller
 from agent_app.tools.backups import KIT_TOOL
 from agent_app.web.api import kit_restore
 from agent_app.web.context import UseKey, UseWeb
+from catalogue.operation import Risk
 from fleet.backups.repository import kit_text
 from fleet.base.messages import localized
 

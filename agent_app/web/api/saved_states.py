@@ -15,7 +15,7 @@ from agent_app.memory.snapshots import Snapshot
 from agent_app.web.api.audit import audited
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Requester, Use
-from agent_app.web.problems import BodyTooLarge, BodyTooSlow
+from fleet.base.web.problems import BodyTooLarge, BodyTooSlow
 
 LARGEST_ARCHIVE = 1 << 30
 PIECE_SECONDS = 30.0

@@ -9,11 +9,11 @@ from typing import Any
 from pydantic import ValidationError
 
 from agent_app.intents.matcher import Matcher
-from agent_app.plain_text import one_line
 from agent_app.web.api.operations import form_of
 from catalogue.entries import operations
 from catalogue.requests import arguments_of, title
 from fleet.base.messages import LANGUAGES, has_message, translate
+from fleet.base.plain_text import one_line
 from fleet.machines.operations.results import MachineResult
 from fleet.machines.records import Event
 

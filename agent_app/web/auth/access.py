@@ -24,6 +24,7 @@ from agent_app.web.auth.tickets import Holder, Tickets
 from agent_app.web.problems import Closed, KeyNeeded, TooManyFailures, WrongPlace
 from fleet.base.host.followed_addresses import present_url
 from fleet.base.host.listening import is_loopback
+from fleet.base.web.problems import Answer, respond
 from fleet.home.keys import Key, Keyring, digest_of
 from fleet.home.settings import Settings
 from standalone.base.errors import InvalidRequest, MusterError
@@ -314,13 +315,13 @@ class _RevocableSocket:
         return True
 
 
-async def refuse(answer: problems.Answer, scope: Scope, receive: Receive, send: Send) -> None:
+async def refuse(answer: Answer, scope: Scope, receive: Receive, send: Send) -> None:
     """Reject an HTTP request or WebSocket handshake with a problem document."""
     denial = "websocket.http.response" in scope.get("extensions", {})
     if scope["type"] == "websocket" and not denial:
         await send({"type": "websocket.close", "code": 1008, "reason": answer.title})
         return
-    await problems.respond(answer, scope)(scope, receive, send)
+    await respond(answer, scope)(scope, receive, send)
 
 
 def headers_of(scope: Scope) -> dict[str, list[str]]:

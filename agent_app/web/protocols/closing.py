@@ -8,8 +8,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from agent_app.approvals.policy import may_decide
-from agent_app.records import Origin, Risk
+from agent_app.records import Origin
 from agent_app.web.turns import TurnResult
+from catalogue.operation import Risk
 from fleet.base.messages import translate
 
 _SHOWN_LINES, _SPOKEN_LINES = 60, 5

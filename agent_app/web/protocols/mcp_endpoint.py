@@ -23,7 +23,7 @@ from starlette.types import Receive, Scope, Send
 from agent_app.approvals.tool import Tool as OurTool
 from agent_app.approvals.tool import takes
 from agent_app.errors import UnknownApproval
-from agent_app.records import ApprovalState, Caller, Origin, Reach, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, Reach, ToolResult
 from agent_app.runs.task_log import TaskLog
 from agent_app.tools.machines.conditions import listed_once
 from agent_app.tools.schemas import inlined, portable
@@ -33,6 +33,7 @@ from agent_app.web.auth.access import key_of
 from agent_app.web.auth.roles import require, stored_name
 from agent_app.web.context import Web
 from agent_app.web.turns import StartedTurn
+from catalogue.operation import Risk
 from fleet.home.keys import Key, KeyRole
 from standalone.base.errors import InvalidRequest, MusterError
 

@@ -4,7 +4,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from catalogue.operation import Disturbance, refusal
+from catalogue.disturbance import Disturbance
+from catalogue.operation import refusal
 from fleet.applications import sharing
 from fleet.applications.compose import backup_choices, left_out
 from fleet.applications.compose.application import Application

@@ -4,10 +4,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from clients.muster_api import chosen_machine
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.groups import without_groups
 from fleet.machines.records import Machine
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from standalone.base.remote_text import sanitize
 
 EVERY_MACHINE = "machines"
@@ -39,7 +40,7 @@ def check_playbook(given: Mapping[str, Any], settings: Settings) -> None:
     task can override it and make real changes. Accesses the filesystem.
     """
     named, home = given.get("playbook"), settings.home.resolve()
-    rooms = (settings.site, CHECKOUT, settings.playbook.parent)
+    rooms = (settings.site, PRODUCT, settings.playbook.parent)
     if isinstance(named, str) and any(
         (room / named).resolve().is_relative_to(home) for room in rooms
     ):

@@ -12,9 +12,9 @@ from pydantic import Field
 from fleet.applications.compose import backup_choices, data_paths, known_images, left_out
 from fleet.applications.compose.addresses import remapped_ports
 from fleet.applications.compose.application import Application, Entry, is_loopback
-from fleet.applications.compose.folders import OnDisk
+from fleet.applications.compose.folders import MAX_BYTES, OnDisk, is_inside
 from fleet.applications.compose.release import LIKELY_WEB_PORT, labelled, web_port
-from fleet.applications.compose.source import MAX_BYTES, MAX_FILES, Source, is_inside, refusal
+from fleet.applications.compose.source import MAX_FILES, Source, refusal
 from fleet.base.frozen import Frozen
 from fleet.base.messages import Text, fold
 from fleet.cluster.jobs.deployments import is_musters

@@ -12,8 +12,6 @@ from typing import Any
 import psutil
 
 from standalone.base.polling import Activity
-from standalone.base.polling import StallTimeout as StallTimeout  # noqa: PLC0414 - released here
-from standalone.base.polling import wait_until as wait_until  # noqa: PLC0414 - released here
 
 _TRAFFIC_SECONDS = 5.0
 # Keep-alives, and the status lines of a program that hangs, stay below this.

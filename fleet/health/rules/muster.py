@@ -25,20 +25,7 @@ from fleet.health.rules.own_programs import (
     thread_stopped,
     worker_stopped,
 )
-from fleet.health.rules.own_state import Certificate, Files, Own, Program, Route
 from fleet.health.rules.rooms import room_deaf, room_silent, room_without_machine
-
-__all__ = [
-    "RULES",
-    "WATCH",
-    "Certificate",
-    "Files",
-    "Own",
-    "Program",
-    "Route",
-    "explained",
-    "is_blind",
-]
 
 WATCH = "muster"
 # Each kind explains the failure of these units on the control node.

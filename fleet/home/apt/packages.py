@@ -11,8 +11,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.base.programs import captured, run_checked
 
 # Debian enables a service for each of these, but we only need their programs.
@@ -64,7 +64,7 @@ def run_to_its_end(command: Sequence[str]) -> tuple[int, str]:
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
         text=True,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         # `up` ends all processes that have its mark in their environment.
         env={name: value for name, value in os.environ.items() if not name.startswith("MUSTER_")},
         start_new_session=True,

@@ -11,9 +11,10 @@ from functools import partial
 
 from catalogue.actors import ClusterActor
 from catalogue.applications.previews import placing
+from catalogue.disturbance import Disturbance
 from catalogue.guard import Disturbances
 from catalogue.machines.previews.stored_data import refuse_mounts_in
-from catalogue.operation import Cluster, Disturbance, refusal
+from catalogue.operation import Cluster, refusal
 from catalogue.restores import shown_time
 from clients.cluster import connection, new_volumes, runner_updates
 from clients.errors import NotFound
@@ -233,7 +234,7 @@ class Lifecycle:
     def _back_up_first(self, volume: volumes.Volume) -> None:
         """Not a step, because no failure here may fail the deployment."""
         try:
-            if not first_backup.is_due(self.run.settings, volume):
+            if not volume_status.lacks_first(self.run.settings, volume):
                 return
             self.log.info("Making the first backup of %s.", self.name)
             first_backup.make(self.run.settings, volume, self.log)

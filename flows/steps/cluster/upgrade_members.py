@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Sequence
 from functools import partial
 
-from catalogue.operation import Disturbance
+from catalogue.disturbance import Disturbance
 from clients.cluster import programs, workload
 from fleet.cluster import credentials, servers, upgrades
 from fleet.cluster.impact import healthy_instances

@@ -11,7 +11,7 @@ from fleet.machines.records import Machine
 from fleet.models import offer as model_offer
 from fleet.models.offer import Told
 from flows.runtime.runs import Run
-from flows.steps.cluster.maintenance import ask_nomad
+from flows.steps.cluster.jobs import ask_nomad
 from flows.steps.models import plan as expert_plan
 from flows.steps.models.bootstrap_model import why_not
 from flows.steps.models.jobs import Plan

@@ -14,7 +14,7 @@ from clients.muster_api import chosen_machine
 from fleet.base.frozen import Frozen
 from fleet.base.messages import translate
 from fleet.cluster import servers
-from fleet.cluster.jobs.model_names import pool_words
+from fleet.cluster.jobs.model_names import names_for, pool_words
 from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT, digest_of, require_approved
 from fleet.machines.records import Machine
 from fleet.models import choices, pool_pauses
@@ -23,7 +23,7 @@ from fleet.models.choices import AUTO, PARTIAL, ModelChoice, last_order, order_p
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run, label_run
 from flows.runtime.step import run_step
-from flows.steps.cluster.maintenance import ask_nomad
+from flows.steps.cluster.jobs import ask_nomad
 from flows.steps.cluster.pool_pauses import pause_on
 from flows.steps.models.engines import read_supply
 from flows.steps.models.jobs import Plan, serve
@@ -35,7 +35,7 @@ from standalone.base.errors import InvalidRequest, MusterError
 from tasks.base.retry import Log
 from tasks.machines.waiting import wait_until
 from tasks.models import model_files, own_models
-from tasks.models.model_files import Model
+from tasks.models.description import Model
 from tasks.models.placement import Place, chosen_place, place
 
 _STOP_SECONDS = 120.0
@@ -72,7 +72,7 @@ class Change(Frozen):
             away = ", ".join(self.dropped)
             said.append(f"Off or drained, and so left out of the model's job: {away}.")
         if self.pools:
-            jobs = [*self.untouched, *(model_jobs.names_for(m.name)[0] for m in self.plan.models)]
+            jobs = [*self.untouched, *(names_for(m.name)[0] for m in self.plan.models)]
             said.append(
                 translate("pool-leaves", "en", machine=name, **pool_words(self.pools, jobs))
             )
@@ -148,7 +148,7 @@ def change_of(
     pools = [job for job in jobs if job.is_split and name in job.machines]
     jobs = [job for job in jobs if job not in pools]
     before = job_on(jobs, name)
-    joined = model_jobs.names_for(own.model.name)[0] if own.model else None
+    joined = names_for(own.model.name)[0] if own.model else None
     touched = [job for job in jobs if name in job.machines or job.name == joined]
     sharing = {other: job.model for job in touched for other in sorted(job.machines - {name})}
     return Change(
@@ -235,14 +235,14 @@ def _prepare(run: Run, machine: Machine, change: Change, log: Log) -> None:
 
 def _deploy(run: Run, change: Change, log: Log) -> None:
     known = own_models.known_models(run.settings)
-    beside = [m for m in known if set(model_jobs.names_for(m.name)) & set(change.untouched)]
+    beside = [m for m in known if set(names_for(m.name)) & set(change.untouched)]
     serve(run, change.plan, log, keep=change.untouched, beside=beside)
 
 
 def _await_end(run: Run, machine: str, model: str) -> None:
     def has_ended() -> bool:
         live = {(each.job, each.machine) for each in ask_nomad(run, workload.allocations)}
-        return (model_jobs.names_for(model)[0], machine) not in live
+        return (names_for(model)[0], machine) not in live
 
-    remedy = f"See why: muster job status {model_jobs.names_for(model)[0]}"
+    remedy = f"See why: muster job status {names_for(model)[0]}"
     wait_until(has_ended, _STOP_SECONDS, f"{model} still runs on {machine}", remedy)

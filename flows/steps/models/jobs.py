@@ -6,20 +6,20 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from clients.cluster import pinned_jobs
-from clients.cluster.model_jobs import is_split, names_for, own_jobs
+from clients.cluster.model_jobs import own_jobs
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.pinned_jobs import Coverage
 from fleet.base.frozen import Frozen
 from fleet.cluster.jobs import templates
+from fleet.cluster.jobs.model_names import is_split, names_for
 from fleet.machines.records import Machine
 from fleet.models.fit import memory_limit
 from flows.runtime.runs import Run
-from flows.steps.cluster.jobs import on_jobs
-from flows.steps.cluster.maintenance import ask_nomad
+from flows.steps.cluster.jobs import ask_nomad, on_jobs
 from flows.steps.models.trial import Candidate, candidate, switch
 from standalone.base.errors import DeploymentFailed
 from tasks.base.retry import Log
-from tasks.models.model_files import Model
+from tasks.models.description import Model
 from tasks.models.placement import Place, domains_of
 from tasks.models.splitting import Team
 

@@ -33,7 +33,6 @@ from flows.steps.models.plan import (
     publish_offer,
     remember_answer,
 )
-from flows.steps.models.plan import stand_in as stand_in  # noqa: PLC0414 - a released name
 from flows.steps.models.trial import undone_unless_adopted
 from standalone.base import locks
 from standalone.base.atomic_files import atomic_write

@@ -24,16 +24,14 @@ from fleet.models.local_expert import LocalExpertState, read_status
 from fleet.models.offer import Offer
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run
-from flows.steps.cluster.jobs import on_jobs
-from flows.steps.cluster.maintenance import ask_nomad
+from flows.steps.cluster.jobs import ask_nomad, on_jobs
 from flows.steps.models.engines import read_supply
 from flows.steps.models.jobs import Plan, models_of
 from standalone.base.errors import InvalidRequest, MusterError
 from tasks.base.retry import Log
 from tasks.models import model_files, own_models, pool_offer, toolchain
-from tasks.models.description import Shape
+from tasks.models.description import Model, Shape
 from tasks.models.llama_cpp import build_cache
-from tasks.models.model_files import Model
 from tasks.models.placement import Place, chosen_place, place, without
 from tasks.models.pooling import Pool, Site, arrange, filling_model, reserved_by
 from tasks.models.splitting import Team, split_model, team_for

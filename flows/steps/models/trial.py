@@ -11,12 +11,12 @@ from typing import Any, NamedTuple
 
 from clients.cluster.connection import reached
 from clients.cluster.consul import Service
-from clients.cluster.model_jobs import is_split
 from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.pinned_jobs import machines_of
 from clients.ssh.tunnel import tunnel
 from fleet.base.host.listening import http_url
 from fleet.cluster import credentials, servers
+from fleet.cluster.jobs.model_names import is_split
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.models import choices as model_choices
@@ -29,7 +29,7 @@ from standalone.base.polling import attempts
 from tasks.base.retry import Log
 from tasks.cluster.deployment import bring_back, start_beside
 from tasks.models import model_files, own_models
-from tasks.models.model_files import Model
+from tasks.models.description import Model
 from tasks.models.splitting import Part
 from tasks.models.trial import Outcome, try_model
 

@@ -5,8 +5,9 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, cast
 
+from catalogue.disturbance import Disturbance
 from catalogue.machines.packages import install_packages
-from catalogue.operation import Disturbance, Steps, finish
+from catalogue.operation import Steps, finish
 from clients.cluster import runner_updates, workload
 from clients.cluster.nomad_jobs import Jobs
 from fleet.backups.repository import keepers
@@ -21,10 +22,9 @@ from flows.runtime.step import run_step
 from flows.steps.applications import differences
 from flows.steps.applications.deploy import Lifecycle
 from flows.steps.applications.new_volume import await_offer
-from flows.steps.cluster.jobs import on_jobs, redactor, waiting_step
+from flows.steps.cluster.jobs import ask_nomad, on_jobs, redactor, waiting_step
 from flows.steps.cluster.join import PLAYBOOK, play_again
 from flows.steps.cluster.leave import leave_cluster
-from flows.steps.cluster.maintenance import ask_nomad
 from flows.steps.guarding import check
 from flows.steps.models import moves as expert_moves
 from flows.steps.operations.actors import MachineActor

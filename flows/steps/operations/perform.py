@@ -11,16 +11,8 @@ from prefect.logging import get_run_logger
 
 from catalogue import guard
 from catalogue.deployments import flow_signature
-from catalogue.operation import (
-    Change,
-    Cluster,
-    ClusterSteps,
-    Disturbance,
-    Operation,
-    Steps,
-    Values,
-    finish,
-)
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Change, Cluster, ClusterSteps, Operation, Steps, Values, finish
 from catalogue.parameters import Parameter, values_in
 from catalogue.state import State, StateActor
 from clients.cluster.connection import answering

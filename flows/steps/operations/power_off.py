@@ -5,7 +5,8 @@ from fleet.cluster.impact import busy_machines
 from fleet.machines.operations.power import may_sleep
 from fleet.machines.operations.results import MachineResult
 from fleet.rooms.overview import names_on
-from flows.steps.cluster.maintenance import ask_nomad, drained
+from flows.steps.cluster.jobs import ask_nomad
+from flows.steps.cluster.maintenance import drained
 from flows.steps.operations.rolling import begin_shutdown
 from flows.steps.target import Target
 from standalone.base.errors import MusterError

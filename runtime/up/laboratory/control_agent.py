@@ -8,10 +8,10 @@ from clients import model_hub
 from clients.http_check import answers
 from fleet.home.settings import Settings
 from lab import control_node, machine
-from lab.processes import wait_until
 from runtime.terminal.progress import Reporter
 from runtime.up.preflight import Port, check_ports
 from runtime.up.supervisor import Program
+from standalone.base.polling import wait_until
 from standalone.base.programs import run_checked
 from tasks.models import model_files
 from tasks.models.export_embedder import SOURCES

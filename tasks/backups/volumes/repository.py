@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import PurePosixPath
 
 from clients.repository_files.files import Files
-from clients.restic import NoRepository
+from clients.restic_errors import NoRepository
 from clients.volume_backups import VolumeBackups, VolumeRestic
 from fleet.applications import pauses, records
 from fleet.applications.compose.left_out import folder_of

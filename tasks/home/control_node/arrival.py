@@ -19,7 +19,7 @@ from tasks.backups import restore, work
 from tasks.backups.fetch import InFolder
 from tasks.home.control_node import cards, computer, membership, predecessor, recovery, units
 from tasks.home.control_node.install import Frontend, take_over
-from tasks.home.control_node.install_plan import CHECKOUT, HOME
+from tasks.home.control_node.install_plan import HOME, PRODUCT
 from tasks.home.control_node.network_choice import Wish
 from tasks.home.move.contents import REQUEST, Request
 
@@ -42,7 +42,7 @@ StartLimitBurst=4
 Type=oneshot
 User=root
 Environment=MUSTER_CONFIG={control_node.SETTINGS} PYTHONUNBUFFERED=1 LC_ALL=C.UTF-8
-ExecStart={CHECKOUT}/.venv/bin/python -P -m cli.control_node.arrival finish
+ExecStart={PRODUCT}/.venv/bin/python -P -m cli.control_node.arrival finish
 StandardOutput=append:{_LOG}
 Restart=on-failure
 RestartSec=20

@@ -8,11 +8,11 @@ from ipaddress import IPv4Interface
 from pathlib import Path
 
 from fleet.base.names import check_name
-from fleet.base.processes.stall_timeout import wait_until
 from fleet.home.control_node import OWNER_SETTINGS, SITE, STANDBY
 from fleet.home.settings import Settings, load_settings
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import InvalidName, SetupFailed
+from standalone.base.polling import wait_until
 from standalone.base.product import COMMAND, OWN_SITE
 from tasks.backups.work import Steps
 from tasks.home.control_node import (

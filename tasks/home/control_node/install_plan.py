@@ -12,7 +12,7 @@ from standalone.base.product import INSTALLER
 from tasks.home.control_node.network_choice import Network, variables
 from tasks.home.control_node.predecessor import MOVED
 
-CHECKOUT, HOME = Path("/opt/muster"), Path("/var/lib/muster")
+PRODUCT, HOME = Path("/opt/muster"), Path("/var/lib/muster")
 _RANGE = ("pxe_server_range_start", "pxe_server_range_end")
 _OPTIONAL = (*_RANGE, "provisioning_api_card", "provisioning_api_card_address")
 # The owner is logged in here, perhaps by password and without any SSH key.
@@ -101,9 +101,9 @@ def check_computer(computer: Computer) -> None:
             remedy=f"Stop it with Ctrl-C, then try again. {_MOVE}",
         )
     for source in computer.sources:
-        if source.is_relative_to(CHECKOUT):
+        if source.is_relative_to(PRODUCT):
             raise SetupFailed(
-                f"The installation replaces {CHECKOUT}, so it cannot run from {source}.",
+                f"The installation replaces {PRODUCT}, so it cannot run from {source}.",
                 remedy="Run it from a clone or a package in another folder.",
             )
     if computer.in_the_way:
@@ -227,7 +227,7 @@ def describe(plan: Plan) -> list[str]:
         f"  address     {network.address} ({source})",
         f"  inventory   {plan.inventory_file}",
         *(f"              {change}" for change in plan.changes),
-        f"  installs    Muster's services in {CHECKOUT}, PostgreSQL, nginx, dnsmasq, an SSH server",
+        f"  installs    Muster's services in {PRODUCT}, PostgreSQL, nginx, dnsmasq, an SSH server",
         "  manages     its clock, DNS resolver, journal, swap and security updates",
         "  adds        service accounts, the admin account muster, and its own SSH key for root",
         *([] if plan.is_first_pc else [_KEEPS]),

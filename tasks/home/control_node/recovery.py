@@ -20,7 +20,6 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_responses import ALIVE
 from clients.cluster.workload import on_jobs
 from fleet.backups import contents, recovery, repository, status
-from fleet.base.processes.stall_timeout import wait_until
 from fleet.cluster import credentials, servers
 from fleet.health.stored import watches
 from fleet.home import control_node
@@ -35,9 +34,11 @@ from fleet.machines.ssh_logins import login
 from fleet.machines.states import MachineState
 from standalone.base.errors import BackupFailed, MusterError
 from standalone.base.failure_output import cause_in
+from standalone.base.polling import wait_until
 from standalone.base.programs import captured
 from tasks.backups import identity, second, setup, work
 from tasks.backups.fetch import InRepository
+from tasks.backups.kit import forget_copies
 from tasks.backups.plan import check_fit
 from tasks.backups.restore import Restored, Source
 from tasks.backups.restore_volumes import restore_missing
@@ -127,7 +128,7 @@ def _renew_second_repository(settings: Settings, frontend: Frontend) -> None:
         lost = repository.repository_of(settings).second
         if not (own and lost and lost.sftp and repository.is_on(lost, own)):
             return
-        setup.forget_copies(settings)
+        forget_copies(settings)
         with frontend.step("create the second backup repository again"):
             frontend.run("run-playbook", {"limit": own.name, "playbook": setup.PLAYBOOK})
             setup.adopt_second(settings, lost)

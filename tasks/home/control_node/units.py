@@ -7,7 +7,6 @@ from contextlib import ExitStack, contextmanager, suppress
 from clients.http_check import answers
 from fleet.backups import contents
 from fleet.base.processes.marked import end_leftovers
-from fleet.base.processes.stall_timeout import wait_until
 from fleet.home import control_node
 from fleet.home.privileges import as_root
 from fleet.home.settings import Settings
@@ -15,6 +14,7 @@ from fleet.machines.operations.units import FAILED_UNIT, last_log_lines
 from standalone.base import locks
 from standalone.base.errors import DeadlineExceeded, SetupFailed
 from standalone.base.failure_output import cause_in
+from standalone.base.polling import wait_until
 from standalone.base.programs import captured, output_or_nothing
 
 _TARGET = "muster.target"

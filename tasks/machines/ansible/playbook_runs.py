@@ -22,14 +22,15 @@ from fleet.base.frozen import Frozen
 from fleet.base.processes import marked
 from fleet.home.ansible_secrets import forms_of, read_secrets
 from fleet.home.configuration import ansible_config, site
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.ansible import inventory_files
 from standalone.base import locks
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.machines.ansible.child import Ended, Order
-from tasks.machines.ansible.events import Event
-from tasks.machines.ansible.results import End, PlaybookResult, result_of
+from tasks.machines.ansible.events import End, Event
+from tasks.machines.ansible.results import PlaybookResult, result_of
 
 _KEPT_VARIABLES = ("HOME", "USER", "LOGNAME", "TZ")
 _POLL_SECONDS = 0.5
@@ -75,7 +76,7 @@ def run(
     with _private_dir(settings) as private_dir:
         order = Order(
             private_dir=private_dir,
-            project_dir=settings.site if settings.site.is_dir() else CHECKOUT,
+            project_dir=settings.site if settings.site.is_dir() else PRODUCT,
             playbook=request.playbook,
             inventory=tuple(map(str, inventories)),
             limit=request.limit,
@@ -98,7 +99,7 @@ def environment(
     """Build the child process's environment: only what Ansible needs, no secrets. Pure."""
     kept = {name: outer[name] for name in _KEPT_VARIABLES if name in outer}
     path = os.pathsep.join([str(Path(sys.executable).parent), outer.get("PATH", os.defpath)])
-    if request.playbook.parent == CHECKOUT / "playbooks":
+    if request.playbook.parent == PRODUCT / "playbooks":
         # A cluster need not have clients, and then their group does not exist.
         kept["ANSIBLE_HOST_PATTERN_MISMATCH"] = "ignore"
     return (
@@ -210,7 +211,7 @@ def _child(
     with (order.private_dir / "stderr").open("w", encoding="utf-8") as stderr:
         child = subprocess.Popen(
             [sys.executable, "-m", "tasks.machines.ansible.child"],
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=environment(settings, request, order.private_dir, dict(os.environ)),
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,

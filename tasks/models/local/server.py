@@ -21,9 +21,9 @@ import psutil
 from fleet.base.processes.marked import end_child
 from standalone.base.failure_output import cause_in
 from tasks.base.commands import environment
+from tasks.models.description import Model
 from tasks.models.gguf_header import CHECKPOINTS, SLOTS
 from tasks.models.llama_cpp import build_cache
-from tasks.models.model_files import Model
 
 # The agent names each request's slot. llama.cpp then uses its cache in memory only if the slot is
 # neither empty nor dissimilar.

@@ -18,9 +18,9 @@ from fleet.models.local_expert import (
 from standalone.base.errors import MusterError, SetupFailed
 from tasks.base.pip_download import DownloadFailed
 from tasks.models import model_files
+from tasks.models.description import Model
 from tasks.models.local.server import ModelServer
 from tasks.models.model_choice import Choice
-from tasks.models.model_files import Model
 
 _FIRST_RETRY, _LAST_RETRY = 60.0, 3600.0
 

@@ -5,9 +5,9 @@ from collections.abc import Callable
 from fleet.home.settings import Settings
 from fleet.models.local_expert import LocalExpertState, status_path
 from standalone.base.errors import SetupFailed
+from tasks.models.description import Model
 from tasks.models.local.server import ModelServer
 from tasks.models.local.status import ModelDownload, StatusWriter
-from tasks.models.model_files import Model
 
 
 class VisionServer:

@@ -13,7 +13,8 @@ import pytest
 from agent_app.speech import formats
 from agent_app.speech.results import INPUT_RATE
 from fleet.home.keys import KeyRole
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.real_clients import home_assistant_python, new_key, only_loopback, served_agent
 from tests.support.speech import silence, synthesize, transcribe
 
@@ -74,7 +75,7 @@ def _answer(result: dict[str, Any], **more: Any) -> Answer:
 
 @pytest.fixture(scope="module")
 def home(tmp_path_factory: pytest.TempPathFactory) -> Iterator[HomeAssistant]:
-    command = [home_assistant_python(), "-I", CHECKOUT / "tests/support/home_assistant.py"]
+    command = [home_assistant_python(), "-I", PRODUCT / "tests/support/home_assistant.py"]
     folder, pipe = tmp_path_factory.mktemp("home-assistant"), subprocess.PIPE
     with (
         only_loopback(),

@@ -14,8 +14,9 @@ import pytest
 from fleet.cluster import credentials
 from fleet.home import todo
 from fleet.home.pki.authority import SERVER_LIFE, Authority, Pair, ensure, read_facts
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine as laboratory
+from standalone.base.product import PRODUCT
 from tasks.models.llama_cpp import build_cache
 from tests.conftest import free_port
 from tests.support.cluster_up import Muster, muster_up, settings_of
@@ -262,7 +263,7 @@ def test_certificates_that_have_ended_are_renewed(muster: Muster, settings: Sett
         own.unlink()
         pair = Pair(own, own.with_suffix(".key"), subject=names[0], as_client=True)
         assert ensure(Authority(keys), names, long_ago, pair)
-    copied = muster("ansible", "playbook", str(CHECKOUT / "cluster_certificates.yaml"))
+    copied = muster("ansible", "playbook", str(PRODUCT / "cluster_certificates.yaml"))
     assert 0 == copied.returncode, copied
     assert "has no leader" in muster("cluster", "status").stdout
     checked = muster("cluster", "repair")

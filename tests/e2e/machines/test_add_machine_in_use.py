@@ -7,11 +7,11 @@ from fnmatch import fnmatchcase
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
 from fleet.machines import careful
 from fleet.machines.states import MachineState
 from lab import machine as lab_machine
 from lab.proxy_process import ensure_proxy
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_key
 from tests.e2e.conftest import StartStand
 from tests.support.muster_up import Stand
@@ -69,7 +69,7 @@ def add(
         "StrictHostKeyChecking=accept-new",
     )
     target = f"anna@{lab_machine.get_machine(stand.settings, PC).address}"
-    command = [str(CHECKOUT / "muster"), "machine", "add", target, "--port", PORT, "--name", NAME]
+    command = [str(PRODUCT / "muster"), "machine", "add", target, "--port", PORT, "--name", NAME]
     done = subprocess.run(
         [*command, *(part for option in options for part in ("-o", option)), *arguments],
         input=typed,

@@ -15,9 +15,9 @@ import pytest
 
 from fleet.base.checksums import sha256_of
 from fleet.home.apt.sources import find_mirrors
-from fleet.home.settings import CHECKOUT
 from lab import pc
 from lab.pc_store import NewDisk
+from standalone.base.product import PRODUCT
 from tests.e2e.boot_disks import bootable_disk
 from tests.support.generic_stick import CHOICE, MEMORY_MIB, QUESTION, GenericStand, generic_stand
 
@@ -41,7 +41,7 @@ def test_the_image_holds_no_private_key_and_nothing_of_this_computer(
     # With its port, even Debian's own mirror has an address that only this computer uses.
     url = urlsplit(mirror)
     own = url._replace(netloc=f"{url.hostname}:{url.port or socket.getservbyname(url.scheme)}")
-    command = [CHECKOUT / "muster", "stick", image, "--generic", "--accept-unsigned", "--json"]
+    command = [PRODUCT / "muster", "stick", image, "--generic", "--accept-unsigned", "--json"]
     variables = (f"MUSTER_HOME={tmp_path}/home", f"MUSTER_DEBIAN_MIRROR={own.geturl()}")
     made = json.loads(
         subprocess.check_output(
@@ -54,7 +54,7 @@ def test_the_image_holds_no_private_key_and_nothing_of_this_computer(
 
     unpack = ["xorriso", "-osirrox", "on", "-indev", image, "-extract", "/", tmp_path / "files"]
     subprocess.run(unpack, check=True, capture_output=True)
-    private = [own.netloc, str(CHECKOUT), str(stand.settings.cache_dir), "string Asia/Thimphu"]
+    private = [own.netloc, str(PRODUCT), str(stand.settings.cache_dir), "string Asia/Thimphu"]
     seen, found = [], []
     for name, content in contents(tmp_path / "files"):
         seen.append(name)

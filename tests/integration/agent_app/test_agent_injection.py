@@ -14,9 +14,10 @@ import pytest
 
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.errors import ChallengeFailed
-from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, ToolResult
 from agent_app.tools.machines.registry_text import events_text, machine_text, todo_text, why_failing
 from agent_app.tools.machines.sentences import machine_sentence
+from catalogue.operation import Risk
 from clients.muster_api import chosen_machine
 from fleet.machines.records import Event, Machine
 from fleet.machines.states import MachineState

@@ -8,7 +8,8 @@ import sys
 import pytest
 
 from clients.voice.wav import read_wav
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support import quiet_journey, speech
 from tests.support.sealed_network import destinations_of
 
@@ -16,7 +17,7 @@ pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
 
 
 def test_up_a_memory_search_and_a_spoken_turn_contact_nobody(tmp_path_factory):
-    folder, muster = tmp_path_factory.mktemp("quiet"), CHECKOUT / "muster"
+    folder, muster = tmp_path_factory.mktemp("quiet"), PRODUCT / "muster"
     variables = {
         "MUSTER_HOME": str(folder / "home"),
         "MUSTER_CACHE_DIR": str(Settings().cache_dir),

@@ -30,7 +30,8 @@ from fleet.applications.compose import addresses
 from fleet.base.host.namespaces import connect, run_in_namespace
 from fleet.home.pki import public
 from fleet.home.pki.authority import authority_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tasks.applications import names
 from tests.support import pxe
 from tests.support.browser import CHROMIUM, chromium
@@ -164,7 +165,7 @@ def test_a_running_application_gets_a_public_name_that_needs_no_ca(wire, pc, mon
 
     home, record = wire.folder / "home", f"{HOST},{SERVER}"
     released = ["git", "show", "cce39396:roles/compose/files/muster-compose/front.py"]
-    text = subprocess.check_output(released, cwd=CHECKOUT, text=True)
+    text = subprocess.check_output(released, cwd=PRODUCT, text=True)
     (pc.root / "runner/released.py").write_text(relocated(text, pc.root))
     with application(wire), pebble(wire.server, wire.folder / "pebble") as acme:
         assert "" == check()

@@ -26,7 +26,7 @@ from fleet.backups import replacement
 from fleet.cluster import volumes
 from fleet.cluster.jobs.deployments import Plan
 from fleet.home import todo
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.cluster_label import LABEL, SERVER
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import open_registry
@@ -34,6 +34,7 @@ from flows.runtime.runs import Run
 from flows.steps.applications import deploy as applications
 from flows.steps.applications import differences, reconcile
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.support.loopback_member import loopback_member
 from tests.support.sample_fleet import add_machine
 
@@ -143,7 +144,7 @@ def test_a_restore_reports_other_images_at_once_but_not_the_same_version(house, 
 @pytest.fixture
 def deploy(house, monkeypatch):
     """The flow's deployment. The registry, Docker, the backup and the start are fakes."""
-    runner = (sys.executable, "-Bu", str(CHECKOUT / "roles/compose/files/muster-compose"))
+    runner = (sys.executable, "-Bu", str(PRODUCT / "roles/compose/files/muster-compose"))
     monkeypatch.setattr("clients.ssh.compose.RUNNER", runner)
     monkeypatch.setattr(Runner, "compare", lambda *_: Comparison())
     monkeypatch.setattr(Runner, "pull", lambda _, __, pins: dict.fromkeys(pins.values(), ()))

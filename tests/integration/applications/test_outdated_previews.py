@@ -29,7 +29,7 @@ from fleet.applications.description import Description
 from fleet.applications.fit import Host
 from fleet.base.messages import Text
 from fleet.cluster import credentials, volumes
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.operations.results import MachineResult
 from flows import deploy_job
 from flows.steps import many_machines as batches
@@ -38,6 +38,7 @@ from flows.steps.applications import new_volume
 from flows.steps.operations import cluster_actor, perform
 from standalone.base import locks
 from standalone.base.errors import ConfigurationFailed, InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.support.applications import file_of, online, record
 
 MEMBER = online("a", "192.0.2.1").model_copy(update={"labels": {"cluster": "server"}})
@@ -241,7 +242,7 @@ def test_every_change_of_a_job_is_bound_to_its_preview(house, fake_lifecycle, mo
 
 
 def test_every_existing_flow_that_changes_a_job_gets_its_basis(house, monkeypatch):
-    deployments = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
+    deployments = yaml.safe_load((PRODUCT / "prefect.yaml").read_text())["deployments"]
     entrypoints = {each["name"]: each["entrypoint"] for each in deployments}
     entries = [each for each in ON_JOBS if each.flow is not None]
     assert ["backup-volume"] == [each.name for each in entries if each.only_reads_job]

@@ -16,16 +16,17 @@ from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from clients.ssh import client, compose
 from fleet.applications import job_secrets, records
+from fleet.applications.basis import lock_path
 from fleet.applications.compose.application import Application
 from fleet.applications.job import job_of
 from fleet.applications.job_files import JobFile
 from fleet.cluster import credentials, volumes
 from fleet.home import todo
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from flows.runtime.runs import Run
 from flows.steps.applications import reconcile
-from flows.steps.applications.deploy import lock_path
 from standalone.base import locks
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.cluster import ready_machine
 from tests.support.nomad import dev_nomad
@@ -75,7 +76,7 @@ def run(agent, folder, tmp_path, monkeypatch):
     monkeypatch.setattr(client, "login", lambda *_: Fake(user="root"))
     for module in (client, compose):
         monkeypatch.setattr(module, "ssh_command", lambda *_: ["/bin/sh", "-c"])
-    runner = (sys.executable, "-Bu", str(CHECKOUT / "roles/compose/files/muster-compose"))
+    runner = (sys.executable, "-Bu", str(PRODUCT / "roles/compose/files/muster-compose"))
     monkeypatch.setattr(compose, "RUNNER", runner)
     monkeypatch.setattr(volumes, "_SYSTEM", ("/etc",))  # temporary folders may be in /var or /home
     return fake

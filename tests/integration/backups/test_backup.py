@@ -33,7 +33,7 @@ from fleet.backups.repository import kit_text, own_kit, repository_of, write_kit
 from fleet.base.host.namespaces import run_in_namespace
 from fleet.cluster import credentials
 from fleet.cluster.volumes import Volume
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.home.state.survey import damaged_files
 from fleet.machines.cluster_label import LABEL, SERVER
 from fleet.machines.registry import machines
@@ -41,6 +41,7 @@ from fleet.machines.registry.database import open_registry
 from fleet.machines.registry.tables import Base, GrantRow
 from runtime.claim import claim
 from standalone.base.errors import BackupFailed
+from standalone.base.product import PRODUCT
 from tasks.backups import restore, setup, work
 from tasks.backups import second as copies
 from tasks.backups.fetch import InRepository, opened
@@ -522,7 +523,7 @@ def test_the_files_of_the_timer_are_restored(postgresql_server: str, tmp_path: P
         folder.mkdir(parents=True)
     use(home, "old")
     add_grant(home)
-    script = jinja2.Template((CHECKOUT / "tests/data/nightly-backup-d33fccc1.sh.j2").read_text())
+    script = jinja2.Template((PRODUCT / "tests/data/nightly-backup-d33fccc1.sh.j2").read_text())
     places = {"provisioning_api_home": home.home, "provisioning_api_backup_dir": files}
     command = script.render(**places, provisioning_api_backup_keep=1)
     libpq = url.set(drivername="postgresql")._replace(password=None)
@@ -558,7 +559,7 @@ def sftp_folder() -> Iterator[Path]:
 
 
 def start_sshd(request, sftp_folder: Path, port: int, host_key: Path) -> None:
-    role = jinja2.Template((CHECKOUT / "roles/backup_target/templates/sshd.conf.j2").read_text())
+    role = jinja2.Template((PRODUCT / "roles/backup_target/templates/sshd.conf.j2").read_text())
     limits = role.render(backup_target_folder=sftp_folder).replace("muster-backup", "nobody")
     config = host_key.with_name("sshd_config")
     own = f"ListenAddress 127.0.0.1:{port}\nHostKey {host_key}\nPidFile none\n"

@@ -24,7 +24,7 @@ from flows import backup_home, backup_volume, setup_backup
 from flows.steps.applications.deploy import Lifecycle
 from monitor import missed_backup
 from standalone.base.errors import Unreachable
-from tasks.backups import first_backup, setup
+from tasks.backups import setup
 from tasks.backups.volumes.repository import VolumeRepository
 from tests.support.backups import (
     PASSWORD,
@@ -94,7 +94,7 @@ def test_by_default_each_backup_of_a_volume_has_a_copy(home, tmp_path):
     assert (1, True) == (home.backup_interval_hours, home.backup_adaptive)
     volume = new_volume(home, tmp_path / "data")
     Lifecycle(Fake(settings=home), Mock(), Fake(), "notes")._back_up_first(volume)
-    assert not first_backup.is_due(home, volume)
+    assert not volume_status.lacks_first(home, volume)
     status.record(home.home, "copy", "Another volume is damaged.")
     assert muster_json(home, "volume", "backup", "notes", "--yes")["second"]["succeeded"]
     assert "copy" in status.read(home.home).failures
@@ -117,7 +117,7 @@ def test_a_failed_first_backup_is_a_warning(home, tmp_path):
     volume, log = new_volume(home, tmp_path / "data"), Mock()
     Lifecycle(Fake(settings=home), log, Fake(), "notes")._back_up_first(volume)
     assert "was not backed up" in str(log.warning.call_args)
-    assert first_backup.is_due(home, volume)
+    assert volume_status.lacks_first(home, volume)
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 from clients import restic
-from clients.restic import NoRepository, Restic
+from clients.restic import Restic
+from clients.restic_errors import NoRepository
 from fleet.backups.repository import Repository
 from fleet.base.host.namespaces import run_in_namespace
 from standalone.base.errors import BackupFailed

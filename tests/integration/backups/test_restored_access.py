@@ -19,11 +19,12 @@ from fleet.backups.repository import repository_of
 from fleet.home import active
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.local_keys import ensure_local_keys
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines import owner_keys
 from fleet.machines.registry.database import open_registry
 from fleet.rooms import records as rooms
 from fleet.rooms.records import Room
+from standalone.base.product import PRODUCT
 from tasks.backups import before_update, restore, sqlite, work
 from tasks.backups.fetch import InRepository
 from tasks.backups.save import save
@@ -153,7 +154,7 @@ def test_a_rollback_signs_nobody_in_again_and_mutes_what_it_cannot_read(home, wi
 
 
 def test_a_version_that_would_show_a_viewer_more_does_not_know_its_key(home, tmp_path):
-    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", "d33fccc1", "fleet"])
+    packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", "d33fccc1", "fleet"])
     subprocess.run(["tar", "-x", "-C", tmp_path], input=packed, check=True)
     script = (
         "import sys; from fleet.home.keys import Keyring, Settings; "

@@ -23,10 +23,11 @@ from fleet.cluster.jobs.secrets import Secrets
 from fleet.home.audit import Requester
 from fleet.home.configuration import editable_store
 from fleet.home.keys import Keyring, KeyRole
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines import owner_keys
 from fleet.machines.registry.database import open_registry
 from standalone.base.errors import BackupFailed
+from standalone.base.product import PRODUCT
 from standalone.updater.state import Attempt, now
 from tasks.backups import before_update, postgresql, sqlite
 from tasks.backups.databases import databases_of
@@ -85,7 +86,7 @@ IMPORTS_OF_RELEASE = {
 @pytest.fixture(scope="module")
 def released(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("released")
-    packed = subprocess.check_output(["git", "-C", CHECKOUT, "archive", "d33fccc1", ":!tests"])
+    packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", "d33fccc1", ":!tests"])
     subprocess.run(["tar", "-x", "-C", folder], input=packed, check=True)
     return folder
 
@@ -113,7 +114,7 @@ def record(settings: Settings, machine: str, action: str, outcome: str) -> None:
 )
 def test_a_rollback_keeps_all_but_a_migrated_database(tmp_path, request, version, engine, migrated):
     def run(script: str) -> bytes:
-        code = CHECKOUT
+        code = PRODUCT
         if version != "this":
             code = request.getfixturevalue("released")
             for present, former in IMPORTS_OF_RELEASE.items():

@@ -14,7 +14,7 @@ import pytest
 from bench import __main__ as bench_main
 from bench.figures import Figure
 from fleet.base.processes.marked import HOME_MARK, end, marked
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.waiting import wait_for
 
 START_SECONDS = 120
@@ -36,7 +36,7 @@ def begin(folder: Path) -> tuple["subprocess.Popen[bytes]", str]:
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("MUSTER_", "PREFECT_"))}
     bench = subprocess.Popen(
         [sys.executable, "-P", "-m", "cli", "bench", "memory"],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=kept | {"TMPDIR": str(folder)},
         stdout=subprocess.DEVNULL,
         stdin=subprocess.DEVNULL,

@@ -14,9 +14,10 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from agent_app.errors import ChallengeFailed, ToolRefused
-from agent_app.records import Origin, Risk
+from agent_app.records import Origin
 from catalogue import restores
 from catalogue.entries import all_operations, operation_of_tool
+from catalogue.operation import Risk
 from clients.errors import ServiceUnreachable
 from clients.prefect.failures import PREVIEW
 from fleet.backups.repository import Repository, own_kit, write_kit

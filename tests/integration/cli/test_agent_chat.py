@@ -15,7 +15,7 @@ from unittest.mock import AsyncMock, Mock, patch
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.agent_web import WebStage, web_stage
 from tests.support.waiting import wait_for
@@ -53,7 +53,7 @@ def chat(
         capture_output=True,
         timeout=60,
         check=False,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=environment(stage, **more),
     )
 
@@ -74,7 +74,7 @@ def test_a_closed_output_ends_the_command(stage: WebStage) -> None:
             stderr=subprocess.PIPE,
             timeout=60,
             check=False,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=environment(stage),
         )
     assert (1, b"") == (done.returncode, done.stderr)
@@ -191,7 +191,7 @@ class Terminal:
             stdin=theirs,
             stdout=theirs,
             stderr=theirs,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=environment(stage),
         )
         os.close(theirs)

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 ASCII = {"LC_ALL": "C", "PYTHONUTF8": "0"}
 LATIN = {"PYTHONIOENCODING": "latin-1"}
@@ -20,7 +20,7 @@ def test_text_and_json_are_printed(tmp_path: Path, start: list[str], locale: dic
     def muster(*arguments: str) -> bytes:
         variables = os.environ | locale | {"MUSTER_HOME": str(tmp_path / "Büro")}
         command = [sys.executable, *start, *arguments]
-        return subprocess.check_output(command, env=variables, cwd=CHECKOUT)
+        return subprocess.check_output(command, env=variables, cwd=PRODUCT)
 
     assert "ö" in str(json.loads(muster("settings", "list", "--json")))
     assert b"ro " in muster("init", str(tmp_path / "Büro ✓"))

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
 from standalone.base import locks
+from standalone.base.product import PRODUCT
 from tests.support.command_line import run_muster
 
 
@@ -200,6 +200,6 @@ def test_the_launcher_is_quick_once_set_up(home: Path):
 
 
 def _launcher_of_this_venv() -> str:
-    if not (CHECKOUT / ".venv" / "base.stamp").exists():
+    if not (PRODUCT / ".venv" / "base.stamp").exists():
         pytest.skip("this checkout was not set up by ./muster")
-    return str(CHECKOUT / "muster")
+    return str(PRODUCT / "muster")

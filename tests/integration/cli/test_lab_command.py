@@ -10,9 +10,10 @@ import pytest
 from typer.testing import CliRunner
 
 from cli.commands.lab import app
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import teardown
 from standalone.base.errors import InvalidRequest, SetupFailed, UnknownMachine
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import require_laboratory
 
 
@@ -88,7 +89,7 @@ def test_an_ordinary_user_is_told_to_be_root(lab_home: Path) -> None:
     )
     result = subprocess.run(
         [sys.executable, "-c", f"import fleet.home.settings, lab.packages\n{script}"],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         capture_output=True,
         text=True,
         check=True,

@@ -34,7 +34,7 @@ from standalone.base.errors import DeploymentFailed, InvalidRequest, SetupFailed
 from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.cluster.deployment import deploy, replace
-from tasks.machines.ansible.results import End
+from tasks.machines.ansible.events import End
 from tests.support.cluster import Cluster, three_machines
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for

@@ -10,7 +10,7 @@ import yaml
 from fleet.cluster import credentials
 from fleet.cluster.jobs import templates
 from lab.proxy_process import ensure_proxy
-from tasks.machines.ansible.results import End
+from tasks.machines.ansible.events import End
 from tests.support.cluster import Cluster, cluster_of
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for

@@ -18,8 +18,9 @@ from fleet.applications import job_files
 from fleet.applications.job_files import JobFile
 from fleet.base.messages import translate
 from fleet.base.schedules import load_when
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from standalone.base.errors import MusterError
+from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.cluster.deployment import deploy
 from tests.conftest import free_port
@@ -123,7 +124,7 @@ def work_on(run_id, agent, prefect):
     prefect.set_state(run_id, "PENDING")
     variables = {"MUSTER_NOMAD_URL": agent.url, "PREFECT__FLOW_RUN_ID": run_id}
     command = [sys.executable, "-m", "prefect.engine"]
-    subprocess.run(command, env=prefect.environment | variables, cwd=CHECKOUT, check=False)
+    subprocess.run(command, env=prefect.environment | variables, cwd=PRODUCT, check=False)
     return prefect.run(run_id)["state"]
 
 
@@ -197,7 +198,7 @@ print(start_job("shop"))
     done = subprocess.run(
         [sys.executable, "-c", script],
         env=prefect.environment | {"MUSTER_NOMAD_URL": agent.url},
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         capture_output=True,
         text=True,
         check=False,

@@ -19,7 +19,8 @@ from clients.cluster.nomad_jobs import Jobs
 from clients.cluster.nomad_logs import LogReader
 from clients.cluster.shared_connection import SharedConnection
 from clients.errors import NotFound, ServiceUnreachable
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.integration.conftest import OPERATOR_KEY, Api
 from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.agent_web import web_stage
@@ -78,7 +79,7 @@ def test_following_prints_each_line_once_across_rotation_and_replacement(
     variables = os.environ | {"MUSTER_HOME": str(tmp_path), "MUSTER_NOMAD_URL": nomad.url}
     with (
         output.open("w") as file,
-        subprocess.Popen(command, stdout=file, env=variables, cwd=CHECKOUT) as process,
+        subprocess.Popen(command, stdout=file, env=variables, cwd=PRODUCT) as process,
     ):
         try:
             wait_for("the first line", lambda: "ready" in output.read_text())

@@ -5,11 +5,12 @@ import shutil
 from datetime import UTC, datetime
 
 from fleet.cluster import credentials
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.cluster import ready_machine
 from tests.support.consul import Consul
 
-is_replaced = runpy.run_path(str(CHECKOUT / "roles/consul/files/check_replaced.py"))["is_replaced"]
+is_replaced = runpy.run_path(str(PRODUCT / "roles/consul/files/check_replaced.py"))["is_replaced"]
 
 
 def test_only_a_later_rebuild_keeps_a_server_from_starting(consul_binary, tmp_path):

@@ -12,16 +12,16 @@ from catalogue.cluster.previews import replacing
 from catalogue.operation import Cluster
 from clients.cluster import connection, voters
 from fleet.cluster import credentials, servers
-from fleet.home.settings import CHECKOUT
 from flows import check_cluster, recover_cluster, replace_machine
 from flows.steps.cluster import join as join_cluster
 from flows.steps.cluster import leave as leave_cluster
 from flows.steps.cluster import stray_voters
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.support.quorum import Quorum
 from tests.support.waiting import wait_for
 
-is_replaced = runpy.run_path(str(CHECKOUT / "roles/consul/files/check_replaced.py"))["is_replaced"]
+is_replaced = runpy.run_path(str(PRODUCT / "roles/consul/files/check_replaced.py"))["is_replaced"]
 SECONDS = 180
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(900)]

@@ -6,9 +6,10 @@ from contextlib import ExitStack
 
 import pytest
 
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from runtime.lab_access import VERSIONS
 from runtime.up.laboratory.cluster_programs import ensure_nomad
+from standalone.base.product import PRODUCT
 from tests.support.backups import small_disk
 from tests.support.nomad import DevNomad
 from tests.support.waiting import wait_for
@@ -23,7 +24,7 @@ def test_nomad_starts_although_space_was_freed_after_the_measurement(tmp_path, v
     with small_disk(tmp_path / "data", "100m") as data, ExitStack() as running:
         (data / "old").write_bytes(bytes(10 << 20))
         subprocess.run(
-            ["sh", CHECKOUT / "roles/nomad/files/nomad-disk-settings", data, config],
+            ["sh", PRODUCT / "roles/nomad/files/nomad-disk-settings", data, config],
             env={"PATH": f"{tmp_path}:{os.defpath}"},
             check=True,
         )

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 BESIDE_FAKE_TASK = """mkfifo ready
 NOMAD_ALLOC_ID=fake unshare --mount sh -c 'mount --bind mounted target; echo >ready; sleep 120' &
@@ -50,7 +50,7 @@ def test_unknown_and_mounted_volumes_stay(tmp_path: Path) -> None:
     subprocess.run(
         [*alone, "sh", "-ec", BESIDE_FAKE_TASK, program],
         cwd=tmp_path,
-        env=os.environ | {"ANSIBLE_ROLES_PATH": str(CHECKOUT / "roles"), "LC_ALL": "C.UTF-8"},
+        env=os.environ | {"ANSIBLE_ROLES_PATH": str(PRODUCT / "roles"), "LC_ALL": "C.UTF-8"},
         stdin=subprocess.DEVNULL,
         check=True,
         timeout=120,

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 
 def volume(given: object, name: str = "data") -> dict[str, object]:
@@ -50,7 +50,7 @@ def errors(tmp_path_factory: pytest.TempPathFactory) -> dict[str, str]:
     play = {"hosts": "all", "connection": "local", "gather_facts": False, "tasks": [check]}
     (folder / "play.yaml").write_text(yaml.safe_dump([play]))
     settings = {
-        "ANSIBLE_ROLES_PATH": str(CHECKOUT / "roles"),
+        "ANSIBLE_ROLES_PATH": str(PRODUCT / "roles"),
         "ANSIBLE_CALLBACK_RESULT_FORMAT": "json",
         "LC_ALL": "C.UTF-8",
     }

@@ -14,10 +14,10 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.waiting import wait_for
 
-CLIENT = CHECKOUT / "flows" / "runtime" / "fork_client.py"
+CLIENT = PRODUCT / "flows" / "runtime" / "fork_client.py"
 NOT_FOUND = (
     b"HTTP/1.1 404 Not Found\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{}"
 )
@@ -82,7 +82,7 @@ class Engine:
         with (self.folder / "server.log").open("ab") as log:
             self.server = subprocess.Popen(
                 [sys.executable, "-m", "flows.runtime.fork_server", str(self.socket)],
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=self.environment(),
                 stdout=log,
                 stderr=log,

@@ -36,13 +36,14 @@ from fleet.cluster import volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.jobs import names as job_names
 from fleet.home import todo
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.cluster_label import LABEL
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import Registry, open_registry
 from fleet.machines.registry.tables import MachineRow
 from fleet.machines.ssh_options import write_known_hosts
 from monitor.notifier import Notifier
+from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.cluster.deployment import deploy
 from tests.conftest import free_port
@@ -104,7 +105,7 @@ class House:
         subprocess.run(
             [*fork, sys.executable, "-m", "prefect.engine"],
             env=self.prefect.environment | variables,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             check=False,
         )
         wait_for("the end of the log", lambda: "Finished in state" in self.stored(run, "logs"))

@@ -8,9 +8,9 @@ import sys
 import pytest
 
 from fleet.base.processes.stall_timeout import killed_when_stalled
-from fleet.home.settings import CHECKOUT
 from flows.runtime.watchdog import watched
 from standalone.base import progress
+from standalone.base.product import PRODUCT
 from tests.support.waiting import wait_for
 
 RUN = """
@@ -53,7 +53,7 @@ STEPS = {
 @pytest.mark.parametrize(("step", "code", "error"), STEPS.values(), ids=STEPS)
 def test_only_a_step_without_progress_times_out(tmp_path, step, code, error):
     command = [sys.executable, "-c", RUN, tmp_path, step]
-    done = subprocess.run(command, cwd=CHECKOUT, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, cwd=PRODUCT, capture_output=True, text=True, check=False)
     assert (code, True) == (done.returncode, error in done.stderr), done.stderr
 
 

@@ -15,7 +15,7 @@ from websockets.exceptions import InvalidStatus
 from agent_app.memory.reference import compare
 from fleet.base.checksums import sha256_of
 from lab.control_node import MODEL, MODELS_FOLDER
-from lab.processes import wait_until
+from standalone.base.polling import wait_until
 from tasks.models.export_embedder import export_embedder
 from tests.support import sandbox_client
 from tests.support.control_node import NAME, Node, Run, boot, laboratory

@@ -5,7 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import require_laboratory
 
 # In namespaces of its own: enp2s0 is switched off, has no address, and leads to a router.
@@ -30,7 +30,7 @@ def test_a_router_is_found_on_an_unused_card_which_stays_off(tmp_path: Path) -> 
     require_laboratory()
     alone = ["unshare", "--net", "--pid", "--fork", "--kill-child"]
     command = [*alone, "sh", "-ec", _NETWORK, sys.executable, str(tmp_path), _PROBE]
-    done = subprocess.run(command, capture_output=True, text=True, check=False, cwd=CHECKOUT)
+    done = subprocess.run(command, capture_output=True, text=True, check=False, cwd=PRODUCT)
     assert 0 == done.returncode, done.stderr
     assert [True, ["192.168.77.1"], False] == json.loads(done.stdout)
     assert "" == (tmp_path / "leases").read_text()

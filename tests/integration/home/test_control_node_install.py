@@ -18,11 +18,11 @@ import yaml
 from PIL import Image, ImageDraw, ImageFont
 from playwright.sync_api import Page, expect
 
-from fleet.home.settings import CHECKOUT
 from lab import machine as lab_machine
 from lab.addresses import lab_names
 from lab.control_node import MODELS_FOLDER
 from lab.wheels import WHEELS
+from standalone.base.product import PRODUCT
 from tests.support.control_node import NAME, Node, boot, laboratory
 from tests.support.first_steps_page import BRING_BACK, expect_done, step
 from tests.support.installed import build_wheel
@@ -299,7 +299,7 @@ def test_a_machine_without_a_route_to_the_pcs_stays_out_of_the_cluster(node: Nod
 
 def test_the_manuals_commands_uninstall_it(installed: Installed, node: Node) -> None:
     """It must be the last test."""
-    guide = (CHECKOUT / "docs/guides/uninstall.md").read_text()
+    guide = (PRODUCT / "docs/guides/uninstall.md").read_text()
     *_, machine, control_node = re.findall(r"```sh\n(.*?)```", guide, re.DOTALL)
     node.inside("bash", "-ec", machine + control_node, timeout=300)
     assert "" == node.inside("systemctl", "list-units", "--state=active", "--quiet", "muster*")

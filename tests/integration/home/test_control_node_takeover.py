@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from standalone.updater.control_node import as_extra_vars
 from tasks.home.control_node import local_play, owner_settings
 
@@ -43,13 +43,13 @@ def test_an_update_moves_the_settings_into_the_site(tmp_path: Path) -> None:
         "provisioning_api_user": "nogroup",
         "__provisioning_api_own_site": str(site),
     }
-    tasks = [{"import_tasks": str(CHECKOUT / "roles/provisioning_api/tasks/site.yml")}] * 2
+    tasks = [{"import_tasks": str(PRODUCT / "roles/provisioning_api/tasks/site.yml")}] * 2
     play = {"hosts": "localhost", "gather_facts": False, "tasks": tasks}
     (file := tmp_path / "play.yaml").write_text(yaml.safe_dump([play]))
     (extra := tmp_path / "extra.yaml").write_text(as_extra_vars(variables))
     command = [sys.executable, "-m", "ansible", "playbook", f"--extra-vars=@{extra}", file]
     done = subprocess.run(
-        command, cwd=CHECKOUT, input="", capture_output=True, text=True, check=False
+        command, cwd=PRODUCT, input="", capture_output=True, text=True, check=False
     )
     assert (0, True) == (done.returncode, "changed=2" in done.stdout), done
     assert (moved, False) == (tomllib.loads((site / "muster.toml").read_text()), legacy.exists())
@@ -72,7 +72,7 @@ def test_a_playbook_run_by_hand_keeps_the_sites_settings(tmp_path: Path, chosen:
     command += ["-i", "inventory/control_nodes.yaml", "-i", tmp_path / "inventory"]
     command += ["-e", f"__provisioning_api_own_site={tmp_path}"]
     done = subprocess.run(
-        command, cwd=CHECKOUT, input="", capture_output=True, text=True, check=False
+        command, cwd=PRODUCT, input="", capture_output=True, text=True, check=False
     )
     assert (0, False) == (done.returncode, "hush-" in done.stdout), done
     assert [chosen, chosen.get("domain", "")] == json.loads(result.read_text())
@@ -87,7 +87,7 @@ def test_a_site_may_have_only_variables_beside_the_entry(tmp_path: Path) -> None
 
 
 def test_a_running_nginx_gets_musters_configuration_by_a_reload(tmp_path: Path) -> None:
-    tasks = yaml.safe_load((CHECKOUT / "roles/pxe_server/tasks/nginx.yml").read_bytes())
+    tasks = yaml.safe_load((PRODUCT / "roles/pxe_server/tasks/nginx.yml").read_bytes())
     (task,) = (each for each in tasks if each.get("register") == "pxe_server_adopted")
     script = task["ansible.builtin.shell"]["cmd"]
     files = {

@@ -8,10 +8,11 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab.image import ensure_base
-from lab.processes import wait_until
 from standalone.base.errors import SetupFailed
+from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import require_laboratory
 
 pytestmark = pytest.mark.root
@@ -57,7 +58,7 @@ def test_a_killed_build_ends_whole_and_the_next_begins_anew(empty_cache: Setting
     )
     with subprocess.Popen(
         [sys.executable, "-c", script],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=os.environ | empty_cache.to_environment(),
         stdout=subprocess.PIPE,
         text=True,

@@ -12,7 +12,7 @@ import psutil
 import pytest
 
 from fleet.base.host.namespaces import connect, open_listening_socket
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine, teardown
 from lab.addresses import lab_names, lab_subnet
 from lab.image import ensure_base
@@ -21,6 +21,7 @@ from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
 from lab.store import find_record, load_record, machine_folder
 from standalone.base.errors import SetupFailed, UnknownMachine
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import host_network, inside, laboratory, traces
 
 pytestmark = pytest.mark.root
@@ -249,7 +250,7 @@ def test_a_host_with_version_2_groups_alone_carries_machines(lab: Settings) -> N
     )
     result = subprocess.run(
         ["unshare", "--mount", "sh", "-ec", version_2, "sh", sys.executable, "-c", script],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=os.environ | lab.to_environment(),
         capture_output=True,
         text=True,

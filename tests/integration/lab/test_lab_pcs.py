@@ -16,10 +16,11 @@ from lab import accelerator, network, pc, pxe, teardown
 from lab.addresses import lab_names
 from lab.packages import HOST_PACKAGES, PC_PACKAGES
 from lab.pc_store import NewDisk, load_pc
-from lab.processes import ProcessMark, executable, is_alive, wait_until
+from lab.processes import ProcessMark, executable, is_alive
 from runtime.packages import ensure_packages
 from runtime.terminal.progress import Reporter
 from standalone.base.errors import InvalidRequest, SetupFailed, UnknownMachine
+from standalone.base.polling import wait_until
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
 

@@ -11,15 +11,17 @@ from pathlib import Path
 import pytest
 
 from fleet.base.host.namespaces import namespace_path
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine, teardown
 from lab.addresses import lab_names
 from lab.machine_processes import find_processes
-from lab.processes import is_alive, mark_process, wait_until
+from lab.processes import is_alive, mark_process
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy, find_proxy, stop_proxy
 from lab.store import lab_folder, load_record, machine_folder
 from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
+from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import inside, laboratory, traces
 
 pytestmark = pytest.mark.root
@@ -122,7 +124,7 @@ def test_what_a_killed_command_left_is_cleaned_up(lab: Settings) -> None:
         "machine.boot(load_settings(), 'node-2')\n"
     )
     environment = os.environ | lab.to_environment()
-    with subprocess.Popen([sys.executable, "-c", script], cwd=CHECKOUT, env=environment) as command:
+    with subprocess.Popen([sys.executable, "-c", script], cwd=PRODUCT, env=environment) as command:
         second = machine_folder(lab, "node-2") / "process.json"
         wait_until(second.exists, what="the second machine's start", timeout=90)
         command.kill()

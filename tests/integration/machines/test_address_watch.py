@@ -21,7 +21,7 @@ from clients.prefect.client import Prefect
 from fleet.backups.repository import Repository, SftpLogin
 from fleet.base.host.namespaces import run_in_namespace
 from fleet.cluster import inventory
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import Registry, open_registry
 from lab import machine, network
@@ -31,6 +31,7 @@ from lab.proxy_process import ensure_proxy
 from lab.store import load_record
 from monitor import address_search
 from monitor.address_watch import AddressWatch
+from standalone.base.product import PRODUCT
 from tasks.backups.locate import locate
 from tasks.machines.ssh import pin_host_keys
 from tests.integration.machines import test_role_common as role
@@ -202,7 +203,7 @@ def test_a_swap_is_followed_and_no_task_runs_on_the_wrong_machine(lan: Lan) -> N
     command = [role.PROGRAMS / "ansible", "machines", "--forks=1", "-m", "raw", "-a", "true"]
     with tempfile.TemporaryDirectory() as short:
         variables = role.ansible_environment(lan.settings.home, Path(short))
-        options = {"cwd": CHECKOUT, "env": variables, "stdin": subprocess.DEVNULL, "text": True}
+        options = {"cwd": PRODUCT, "env": variables, "stdin": subprocess.DEVNULL, "text": True}
         done = lan.here(
             lambda: subprocess.run(command, capture_output=True, check=False, **options)
         )

@@ -14,7 +14,6 @@ from catalogue.requests import examine
 from clients.ssh.shell import Shell
 from fleet.base.sizes import size_text
 from fleet.home.configuration.site import ansible_environment
-from fleet.home.settings import CHECKOUT
 from fleet.machines import owner_keys
 from fleet.machines.operations import units
 from fleet.machines.readings.records import Health
@@ -23,6 +22,7 @@ from fleet.machines.ssh_options import ssh_options
 from lab import machine as laboratory
 from lab.provision import InjectedFile
 from standalone.base.errors import ConfigurationFailed, InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.support.flows import Stage
 from tests.support.laboratory import inside
 from tests.support.operations import Operations, enrolled
@@ -92,7 +92,7 @@ def run_role(fleet: Operations) -> str:
     """Run the playbook by hand, and return its output."""
     done = subprocess.run(
         [Path(sys.executable).with_name("ansible-playbook"), "playbook.yaml", "--limit", PC],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=ansible_environment(fleet.settings.site, fleet.settings.home, os.environ),
         stdin=subprocess.DEVNULL,
         capture_output=True,

@@ -11,9 +11,10 @@ import pytest
 
 from fleet.base.names import RESERVED_NAMES
 from fleet.cluster.inventory import render
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry import machines
 from runtime.opening import registry
+from standalone.base.product import PRODUCT
 from tests.support.sample_fleet import add_machine
 from tests.unit.machines.test_inventory_view import machine
 
@@ -36,7 +37,7 @@ def run_by_hand(
         capture_output=True,
         text=True,
         check=False,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         timeout=280,
         env=kept | environment | more,
     )

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 PLAYBOOK = """
 - hosts: localhost
@@ -53,7 +53,7 @@ def play(site: Path, *arguments: str, is_patched: bool = True, status: int = 0) 
         "MUSTER_MODULE_CACHE": str(site / "cache"),
     }
     if is_patched:
-        environment["ANSIBLE_CALLBACK_PLUGINS"] = str(CHECKOUT / "tasks/machines/ansible/plugins")
+        environment["ANSIBLE_CALLBACK_PLUGINS"] = str(PRODUCT / "tasks/machines/ansible/plugins")
     done = subprocess.run(
         [Path(sys.executable).parent / "ansible-playbook", "site.yaml", *arguments],
         cwd=site,

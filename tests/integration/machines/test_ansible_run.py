@@ -22,7 +22,7 @@ from ansible.parsing.vault import VaultLib, VaultSecret
 from cli.commands.init import make_site
 from fleet.base.processes import marked
 from fleet.cluster import inventory
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from lab import machine as laboratory
 from lab import teardown
@@ -37,11 +37,12 @@ from standalone.base.errors import (
     Unreachable,
     VerificationFailed,
 )
+from standalone.base.product import PRODUCT
 from tasks.machines import ssh
-from tasks.machines.ansible.events import Event
+from tasks.machines.ansible.events import End, Event
 from tasks.machines.ansible.playbook_runs import PlaybookRun, environment, private_parent, run
 from tasks.machines.ansible.plugins.own_roles import ROLES
-from tasks.machines.ansible.results import End, PlaybookResult, error_of
+from tasks.machines.ansible.results import PlaybookResult, error_of
 from tests.support.flows import CANARY, NAME, playbook
 from tests.support.laboratory import require_laboratory
 from tests.support.waiting import wait_for
@@ -257,7 +258,7 @@ def test_a_play_for_localhost_runs_despite_the_limit(bench, tmp_path, local, is_
 
 def test_only_musters_roles_use_the_module_server(bench: Bench) -> None:
     """A fake dpkg-query prints how its module was started: with `-c` in a fork of the server."""
-    assert set(ROLES) == {role.name for role in (CHECKOUT / "roles").iterdir()}
+    assert set(ROLES) == {role.name for role in (PRODUCT / "roles").iterdir()}
     result, _ = bench.play("""
 - hosts: machines
   gather_facts: false
@@ -399,7 +400,7 @@ def test_the_look_at_a_machine_goes_the_way_of_ansible(bench: Bench, tmp_path: P
     look = [sys.executable, "-c", LOOK, str(bench.settings.home), bench.machine.model_dump_json()]
     done = subprocess.run(
         ["unshare", "--mount", "--net", "sh", "-c", mounted, str(tmp_path), *look],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         capture_output=True,
         text=True,
         check=False,
@@ -557,7 +558,7 @@ def test_ansible_does_not_outlive_its_parent(bench: Bench) -> None:
     ssh.pin_host_keys(bench.settings, bench.machine)
     inventory.refresh(bench.settings, lambda: [bench.machine])
     command = [sys.executable, "-c", ORPHAN, str(bench.settings.home), str(bench.settings.playbook)]
-    parent = subprocess.Popen(command, cwd=CHECKOUT, stdout=subprocess.PIPE, text=True)
+    parent = subprocess.Popen(command, cwd=PRODUCT, stdout=subprocess.PIPE, text=True)
     assert parent.stdout is not None
     while parent.stdout.readline().strip() != "playbook_on_task_start":
         assert parent.poll() is None

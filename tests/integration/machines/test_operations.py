@@ -16,7 +16,7 @@ from clients.ssh.client import CommandInterrupted
 from clients.ssh.shell import Shell
 from fleet.health.stored.checks import record_checks
 from fleet.home import todo
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.operations.power import magic_packet
 from fleet.machines.readings.check import Check
 from fleet.machines.readings.table import Readings
@@ -24,6 +24,7 @@ from lab import machine as laboratory
 from monitor.power_manager import PowerManager
 from runtime.terminal.flow_run import Progress
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tasks.machines import systemd, wake
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import run_agent
@@ -233,7 +234,7 @@ def test_an_owners_operation_reboots(fleet: Operations, stage: Stage, tmp_path: 
     script = f"from flows.operations import cycle; print(cycle([{ONE!r}]))"
     environment = stage.environment | {"MUSTER_SITE": str(tmp_path)}
     command = [sys.executable, "-c", script]
-    said = subprocess.check_output(command, env=environment, cwd=CHECKOUT, text=True, timeout=300)
+    said = subprocess.check_output(command, env=environment, cwd=PRODUCT, text=True, timeout=300)
     assert ONE in said
     assert before != systemd.boot_id(Shell(fleet.settings, fleet.machine(ONE)))
 
@@ -383,7 +384,7 @@ def test_a_schedule_survives_a_redeployment(stage: Stage) -> None:
     yearly = {"schedule": {"cron": "0 3 29 2 *"}, "parameters": {"machines": [ONE]}}
     (made,) = stage.api("POST", path, [{**yearly, "slug": "muster-test"}])
     register = [sys.executable, "-m", "flows.runtime.register"]
-    subprocess.run(register, env=stage.environment, cwd=CHECKOUT, check=True)
+    subprocess.run(register, env=stage.environment, cwd=PRODUCT, check=True)
     kept = [(each["id"], each["active"], each["parameters"]) for each in stage.api("GET", path)]
     assert [(made["id"], True, yearly["parameters"])] == kept
     stage.api("DELETE", f"{path}/{made['id']}")

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 PLAYBOOK = """
 - name: A service and its tools
@@ -56,7 +56,7 @@ class Room:
                 "HOME": str(self.path),
                 "LC_ALL": "C.UTF-8",
                 "ANSIBLE_PYTHON_INTERPRETER": "/usr/bin/python3",
-                "ANSIBLE_CALLBACK_PLUGINS": str(CHECKOUT / "tasks/machines/ansible/plugins"),
+                "ANSIBLE_CALLBACK_PLUGINS": str(PRODUCT / "tasks/machines/ansible/plugins"),
                 "MUSTER_HOME": str(self.path),
             },
         )

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support import pxe
 from tests.support.pxe import SERVER
 from tests.support.waiting import wait_for
@@ -36,7 +36,7 @@ def test_names_and_silent_hosts(tmp_path):
         probe = [
             sys.executable,
             "-IS",
-            CHECKOUT / "standalone/member/probes/reach.py",
+            PRODUCT / "standalone/member/probes/reach.py",
             host,
             str(port),
         ]

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 import pytest
 
 from clients.ssh.owner_login import owner_login
-from fleet.home.settings import CHECKOUT
 from lab import machine
 from lab.proxy_process import ensure_proxy
 from netboot.first_boot import adoption, installer
+from standalone.base.product import PRODUCT
 from tests.integration.machines.test_role_common import (
     NAME,
     PROGRAMS,
@@ -99,7 +99,7 @@ def docker(site: Site, **variables: object) -> str:
         capture_output=True,
         text=True,
         check=False,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=ansible_environment(site.settings.home, site.folder),
     )
     assert 0 == done.returncode, done.stdout + done.stderr

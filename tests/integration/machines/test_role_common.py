@@ -11,12 +11,13 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab import machine, teardown
 from lab.addresses import lab_names
 from lab.image import ensure_base
 from lab.provision import InjectedFile
 from lab.proxy_process import ensure_proxy
+from standalone.base.product import PRODUCT
 from tests.support.laboratory import require_laboratory
 
 pytestmark = [pytest.mark.long, pytest.mark.root, pytest.mark.timeout(1800)]
@@ -98,7 +99,7 @@ class Site:
             capture_output=True,
             text=True,
             check=False,
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             timeout=600,
             env=ansible_environment(self.settings.home, self.folder),
         )

@@ -14,8 +14,9 @@ import yaml
 
 from clients.cluster.programs import CHANGED_KEY
 from fleet.cluster.signing_keys import fingerprints
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab.image import ensure_base
+from standalone.base.product import PRODUCT
 from tests.support.cluster import digest
 from tests.support.hashicorp import fake_binary, fake_repository, repository
 from tests.support.laboratory import require_laboratory
@@ -106,7 +107,7 @@ class Debian:
                 "PATH": os.environ["PATH"],
                 "HOME": str(self.room),
                 "LC_ALL": "C.UTF-8",
-                "ANSIBLE_ROLES_PATH": str(CHECKOUT / "roles"),
+                "ANSIBLE_ROLES_PATH": str(PRODUCT / "roles"),
                 "ANSIBLE_PIPELINING": "1",
                 "ANSIBLE_REMOTE_TMP": str(self.room / "sent"),
                 "ANSIBLE_BECOME_EXE": str(self.room / "enter"),
@@ -194,7 +195,7 @@ def test_package_lists_heal(debian: Debian, damage: str) -> None:
 
 INSTALL_CONSUL = next(
     task["vars"]
-    for task in yaml.safe_load((CHECKOUT / "roles/consul/tasks/main.yml").read_text())
+    for task in yaml.safe_load((PRODUCT / "roles/consul/tasks/main.yml").read_text())
     if "hashicorp_supported" in task.get("vars", {})
 )
 PACKAGES_FACT = "/etc/ansible/facts.d/packages.fact"

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from fleet.home.apt.sources import debian_sources, find_mirrors
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.integration.machines.test_role_common_faults import CONSUL, Debian, debian, digest
 from tests.support.fake_hardware import fake_pc, put
 from tests.unit.models.test_graphics import NVIDIA
@@ -56,7 +57,7 @@ def prepared(debian: Debian, components: str, *cards: str) -> str:
     """Give the Debian these cards and a fake mirror; return the command that the role runs."""
     sent = debian.room / "sent"
     fake_pc(sent, *cards)
-    shutil.copy(CHECKOUT / "roles/common/files/muster_drivers.py", sent)
+    shutil.copy(PRODUCT / "roles/common/files/muster_drivers.py", sent)
     mirror = put(sent, "mirror.sh", FAKE_MIRROR)
     assert "made" == debian.run(f"sh {mirror} {components} && echo made")
     return f"python3 {sent}/muster_drivers.py --root {sent}"

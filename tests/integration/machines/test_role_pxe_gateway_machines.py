@@ -13,9 +13,9 @@ import pytest
 import yaml
 from jinja2 import Template
 
-from fleet.home.settings import CHECKOUT
 from lab import machine
 from lab.proxy_process import ensure_proxy
+from standalone.base.product import PRODUCT
 from tests.integration.machines.test_role_common import Run, Site, boot, close_connections
 from tests.support.laboratory import laboratory
 from tests.support.pxe import wait_until
@@ -68,7 +68,7 @@ class Network:
 
     def choose_sources(self) -> None:
         """Run the role common's step for apt's sources on the PC."""
-        tasks = (CHECKOUT / "roles/common/tasks/sources.yml").read_text()
+        tasks = (PRODUCT / "roles/common/tasks/sources.yml").read_text()
         script = yaml.safe_load(tasks)[0]["ansible.builtin.shell"]["cmd"]
         self.on_pc("set +e\n" + Template(script).render(ansible_check_mode=False))
 

@@ -13,8 +13,9 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from tasks.base.commands import follow, output_of
 from tasks.base.pip_download import Distribution, DownloadFailed, HashMismatch
 from tasks.models.llama_cpp import llama_build
@@ -289,7 +290,7 @@ class Builder:
         self.settings, self.gate = settings, gate
         self.process = subprocess.Popen(
             [sys.executable, "-c", BUILD, str(settings.cache_dir), engine.model_dump_json()],
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=os.environ | {"TEST_GATE": str(gate)},
         )
         self._wait(gate.with_name(f"{gate.name}.reached").exists, "the build to reach the gate")

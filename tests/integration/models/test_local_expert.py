@@ -21,7 +21,7 @@ import yaml
 
 from agent_app.routing.router import Router
 from fleet.base.processes import marked as processes
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.models.listing import own_path
 from fleet.models.local_expert import (
     LocalExpertState,
@@ -30,6 +30,7 @@ from fleet.models.local_expert import (
     choose_model,
     read_status,
 )
+from standalone.base.product import PRODUCT
 from tasks.models.llama_cpp import llama_engine
 from tasks.models.model_files import find_model, model_path
 from tests.conftest import free_port
@@ -78,7 +79,7 @@ class Program:
         with self.log.open("wb") as output:
             self.process = subprocess.Popen(
                 [sys.executable, "-m", "runtime.local_model.serve"],
-                cwd=CHECKOUT,
+                cwd=PRODUCT,
                 env=os.environ | settings.to_environment() | mark | environment,
                 stdin=subprocess.DEVNULL,
                 stdout=output,

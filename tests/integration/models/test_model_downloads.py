@@ -14,7 +14,8 @@ from standalone.base.errors import InvalidRequest, SetupFailed
 from tasks.base.file_download import download_file
 from tasks.base.pip_download import DownloadFailed, HashMismatch
 from tasks.models import add_model, own_models
-from tasks.models.model_files import Model, fetch, is_fetched, model_path
+from tasks.models.description import Model
+from tasks.models.model_files import fetch, is_fetched, model_path
 from tests.support.file_server import FileServer, serving
 from tests.unit.models.test_gguf_header import USUAL, gguf
 

@@ -11,7 +11,7 @@ from fleet.cluster.jobs import templates
 from lab.proxy_process import ensure_proxy
 from standalone.base.redaction import Redactor
 from tasks.cluster.deployment import deploy
-from tasks.machines.ansible.results import End
+from tasks.machines.ansible.events import End
 from tests.support.cluster import Cluster, clone_of_three
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for

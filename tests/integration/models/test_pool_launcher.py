@@ -13,7 +13,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.waiting import wait_for
 
@@ -60,7 +60,7 @@ class Pool:
         self, role: str, timeout: int, port: int, *own: str, path: str = os.defpath
     ) -> subprocess.Popen[bytes]:
         python = (sys.executable, "-I", "-S")
-        command = [*python, CHECKOUT / "roles/expert/files/pool.py", "--store", self.folder / role]
+        command = [*python, PRODUCT / "roles/expert/files/pool.py", "--store", self.folder / role]
         command += ["--key", "key", "--timeout", str(timeout), role, *own]
         command += ["--", *python, "-c", FAKE_LLAMA, str(port)]
         with (self.folder / f"{role}.log").open("ab") as log:

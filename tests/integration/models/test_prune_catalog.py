@@ -12,11 +12,12 @@ from pydantic import SecretStr
 
 from clients.cluster.agent_tokens import POLICIES, tokens_of
 from clients.cluster.consul import Consul
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.consul import Consul as Server
 from tests.support.waiting import wait_for
 
-prune = runpy.run_path(str(CHECKOUT / "roles/consul/files/prune_catalog.py"))["prune"]
+prune = runpy.run_path(str(PRODUCT / "roles/consul/files/prune_catalog.py"))["prune"]
 
 MANAGEMENT = str(uuid.uuid4())
 MEMBER, NAMES, _ = TOKENS = tokens_of("test", str(uuid.uuid4()))

@@ -12,7 +12,7 @@ import yaml
 from fleet.cluster import credentials
 from fleet.models.choices import order_path
 from lab.proxy_process import ensure_proxy
-from tasks.machines.ansible.results import End
+from tasks.machines.ansible.events import End
 from tasks.models.llama_cpp.llama_recipe import PROGRAMS
 from tests.support.cluster import Cluster, cluster_of
 from tests.support.laboratory import inside

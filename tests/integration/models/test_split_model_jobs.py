@@ -21,7 +21,7 @@ from clients.cluster.job_addresses import move_jobs
 from clients.cluster.nomad import Nomad
 from clients.cluster.nomad_jobs import Jobs
 from fleet.cluster.jobs.templates import render_own
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.nomad import dev_nomad
 
 MODEL = bytes(range(256)) * 400
@@ -49,7 +49,7 @@ def jobs(nomad: Nomad) -> Jobs:
 
 def groups(jobs: Jobs, name: str, variables: Block) -> list[Block]:
     """A template's groups, after Nomad has validated and planned the job."""
-    job = jobs.parse(render_own(CHECKOUT / "no-site", name, variables))
+    job = jobs.parse(render_own(PRODUCT / "no-site", name, variables))
     assert (f"+ {job.name}",) == jobs.plan(job).changes
     return job.body["TaskGroups"]
 
@@ -86,7 +86,7 @@ def test_only_the_first_rank_of_prima_cpp_is_a_server(jobs: Jobs) -> None:
 def test_the_firewall_covers_every_rank_of_prima_cpp(jobs: Jobs) -> None:
     """It supports 32, and adds the rank to both ports."""
     arguments = arguments_of(groups(jobs, "primacpp", GIVEN | {"machines": "a,b"})[0])
-    rules = (CHECKOUT / "roles/expert/files/peers.nft").read_text()
+    rules = (PRODUCT / "roles/expert/files/peers.nft").read_text()
     for name in ("--data-port", "--signal-port"):
         port = int(option(arguments, name))
         assert f"{port}-{port + 31}" in rules
@@ -229,14 +229,14 @@ def test_other_addresses_are_left_to_nomad(jobs: Jobs) -> None:
     assert [source] == [each["GetterSource"] for each in group["Tasks"][0]["Artifacts"]]
 
 
-@pytest.mark.parametrize("name", sorted(each.name for each in CHECKOUT.glob("nomad/*.nomad.j2")))
+@pytest.mark.parametrize("name", sorted(each.name for each in PRODUCT.glob("nomad/*.nomad.j2")))
 def test_a_group_with_services_has_a_shutdown_delay(jobs: Jobs, name: str) -> None:
     """Nomad 2 warns about a job without one."""
     folders = dict.fromkeys(("home", "product", "settings"), "/srv")
     given = GIVEN | {"name": "job", "sha256": SHA256, "context": 512, "tools": False, "domains": []}
     given |= {"machine": "a", "machines": "a,b", "moves": False, "port": 5585, "folders": folders}
     given |= {"parts": [{"machine": "a", "layers": 1, "memory": 64}], "url": "", "user": "nobody"}
-    text = render_own(CHECKOUT / "no-site", name.partition(".")[0], given | {"version": "1"})
+    text = render_own(PRODUCT / "no-site", name.partition(".")[0], given | {"version": "1"})
     found = jobs.parse(text).body["TaskGroups"]
     assert [10**9] == [group["ShutdownDelay"] for group in found if group["Services"]]
 

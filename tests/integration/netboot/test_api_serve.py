@@ -16,9 +16,10 @@ import httpx
 import pytest
 
 from fleet.base.host.namespaces import connect
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from netboot import serve
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 
 
@@ -30,7 +31,7 @@ def start(settings: Settings) -> Iterator[Callable[..., Popen[str]]]:
     def begin(**changes: str) -> Popen[str]:
         process = subprocess.Popen(
             [sys.executable, "-m", "netboot.serve"],
-            cwd=CHECKOUT,
+            cwd=PRODUCT,
             env=os.environ | settings.to_environment() | changes,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,
@@ -82,7 +83,7 @@ def test_the_process_serves_and_ends_in_peace(
 def test_the_process_does_not_load_prefect(settings: Settings) -> None:
     """The API stays small: Prefect is spoken to over HTTP and never imported."""
     code = "import sys, netboot.serve; sys.exit('prefect' in sys.modules)"
-    done = subprocess.run([sys.executable, "-c", code], cwd=CHECKOUT, check=False)
+    done = subprocess.run([sys.executable, "-c", code], cwd=PRODUCT, check=False)
     assert 0 == done.returncode
 
 

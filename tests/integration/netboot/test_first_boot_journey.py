@@ -15,14 +15,15 @@ from typing import Any
 
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry import machines, provisionings, tokens
 from fleet.machines.registry.database import Registry
 from fleet.machines.states import MachineState, ProvisioningState
 from netboot.first_boot import installer as first_boot
+from standalone.base.product import PRODUCT
 
 HOST_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s"
-SCRIPT = CHECKOUT / "standalone/member/muster_first_boot.py"
+SCRIPT = PRODUCT / "standalone/member/muster_first_boot.py"
 SYSTEMCTL = """\
 #!/bin/sh
 echo "$@" >> "$SYSTEMCTL_LOG"

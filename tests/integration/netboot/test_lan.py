@@ -13,7 +13,8 @@ import pytest
 
 from fleet.home import lan
 from fleet.home.pki.authority import authority_of, read_facts
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 
 ADDRESS = "127.0.0.1"
@@ -38,7 +39,7 @@ def served(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Settings]:
     )
     with subprocess.Popen(
         [sys.executable, "-m", "netboot.serve"],
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         env=os.environ | settings.to_environment(),
         stderr=subprocess.PIPE,
         text=True,

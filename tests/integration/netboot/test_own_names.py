@@ -18,10 +18,11 @@ from zeroconf import DNSNsec, DNSOutgoing
 from fleet.base.host.namespaces import run_in_namespace
 from fleet.home.own_names import own_names
 from fleet.home.pki.authority import authority_of, read_facts
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.readings.table import parse_readings
 from netboot.lan.presence import Presence
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.member import mdns_names
 from standalone.member.mdns_names import Announcer
 from tests.support import pxe
@@ -162,7 +163,7 @@ def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binar
     services = [proxy, *({"name": name, "tags": each} for name, each in tags.items())]
     (config := wire.folder / "consul.json").write_text(json.dumps({"services": services}))
     for source in ("standalone/member/mdns_names.py", "roles/nomad/files/job_names.py"):
-        (wire.folder / Path(source).name).write_bytes((CHECKOUT / source).read_bytes())
+        (wire.folder / Path(source).name).write_bytes((PRODUCT / source).read_bytes())
     consul = [str(consul_binary), "agent", "-dev", "-node=pc-a", f"-config-file={config}"]
     log = wire.folder / "names.out"
     with (
@@ -184,7 +185,7 @@ def test_services_have_names_while_the_proxy_is_healthy(wire: Wire, consul_binar
 
 def test_an_application_reports_its_lost_name_and_takes_it_back(wire: Wire) -> None:
     for source in ("standalone/member/mdns_names.py", "roles/nomad/files/job_names.py"):
-        text = (CHECKOUT / source).read_text().replace("/run/muster-compose", str(wire.folder))
+        text = (PRODUCT / source).read_text().replace("/run/muster-compose", str(wire.folder))
         (wire.folder / Path(source).name).write_text(text.replace("= 20.0", "= 0.0"))
     (wire.folder / "notes.address").write_text(SERVER)
     (metrics := wire.folder / "conflicts.prom").touch()

@@ -92,7 +92,7 @@ def project(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Project:
     monkeypatch.setenv("MUSTER_CACHE_DIR", str(tmp_path / "cache"))
     monkeypatch.setattr(prerequisites, "prepare", lambda _: None)
     monkeypatch.setattr(runner, "REPORTS", tmp_path / "reports")
-    monkeypatch.setattr(runner, "CHECKOUT", made.root)
+    monkeypatch.setattr(runner, "PRODUCT", made.root)
     return made
 
 
@@ -176,7 +176,7 @@ def test_an_interrupt_waits_for_teardowns_and_the_next_run_resumes(project, send
     script = (
         "import os, pathlib, sys; os.sched_getaffinity = lambda _: {0, 1};"
         "from tests.runner import runner; runner.prerequisites.prepare = lambda _: None;"
-        "runner.CHECKOUT, runner.REPORTS = map(pathlib.Path, sys.argv[1:]); runner.run(['stale'])"
+        "runner.PRODUCT, runner.REPORTS = map(pathlib.Path, sys.argv[1:]); runner.run(['stale'])"
     )
     command = [sys.executable, "-c", script, project.root, runner.REPORTS]
     with subprocess.Popen(command, start_new_session=True) as process:

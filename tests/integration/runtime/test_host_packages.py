@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 
 from fleet.home.apt import packages
-from fleet.home.settings import CHECKOUT
-from lab.processes import wait_until
 from standalone.base.errors import SetupFailed
+from standalone.base.polling import wait_until
+from standalone.base.product import PRODUCT
 
 
 @pytest.fixture
@@ -62,7 +62,7 @@ def test_an_installation_that_was_begun_comes_to_its_end(tmp_path: Path, number:
     script = f"touch '{begun}'; read line < '{wait}'; touch '{ended}'"
     code = "import sys, fleet.home.apt.packages as p; p.run_to_its_end(['sh', '-c', sys.argv[1]])"
     with subprocess.Popen(
-        [sys.executable, "-c", code, script], cwd=CHECKOUT, stderr=subprocess.DEVNULL
+        [sys.executable, "-c", code, script], cwd=PRODUCT, stderr=subprocess.DEVNULL
     ) as waiting:
         wait_until(begun.exists, what="its beginning", timeout=30)
         waiting.send_signal(number)

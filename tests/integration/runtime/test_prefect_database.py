@@ -8,7 +8,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 OURS = """
 import os
@@ -35,7 +35,7 @@ def made_by(script: str, home: Path) -> dict[str, object]:
         "DO_NOT_TRACK": "1",
         "MUSTER_CACHE_DIR": str(home / "cache"),
     }
-    subprocess.run([sys.executable, "-c", script], env=environment, cwd=CHECKOUT, check=True)
+    subprocess.run([sys.executable, "-c", script], env=environment, cwd=PRODUCT, check=True)
     found: dict[str, object] = {}
     with closing(sqlite3.connect(home / "prefect.db")) as database:
         for kind, name, sql in database.execute("SELECT type, name, sql FROM sqlite_master"):

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 # One new process observes Prefect before and after the patches, which cannot be undone.
 OBSERVE = """
@@ -83,7 +83,7 @@ def observed(tmp_path_factory: pytest.TempPathFactory) -> list[dict[str, object]
     environment = {k: v for k, v in os.environ.items() if not k.startswith("PREFECT_")}
     environment |= {"PREFECT_HOME": str(home), "DO_NOT_TRACK": "1"}
     command = [sys.executable, "-c", OBSERVE, str(home / "prefect.db")]
-    return json.loads(subprocess.check_output(command, env=environment, cwd=CHECKOUT))
+    return json.loads(subprocess.check_output(command, env=environment, cwd=PRODUCT))
 
 
 def test_a_transaction_holds_the_write_lock_from_its_beginning(observed):

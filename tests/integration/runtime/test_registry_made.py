@@ -9,11 +9,12 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import open_registry
 from runtime.up.migrate_registry import make_registry
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 
 def contents(home: Path) -> dict[str, list[str]]:
@@ -71,6 +72,6 @@ def test_up_does_without_the_databases_library() -> None:
     """Its memory would stay with a process that only watches."""
     code = "import sys, cli.main, runtime.up.session; print('sqlalchemy' in sys.modules)"
     done = subprocess.run(
-        [sys.executable, "-c", code], cwd=CHECKOUT, capture_output=True, text=True, check=True
+        [sys.executable, "-c", code], cwd=PRODUCT, capture_output=True, text=True, check=True
     )
     assert "False\n" == done.stdout

@@ -4,8 +4,8 @@ import os
 import tempfile
 from pathlib import Path
 
-from lab.processes import wait_until
 from runtime.up import supervisor
+from standalone.base.polling import wait_until
 
 
 def test_programs_keep_running_when_no_log_can_be_written():

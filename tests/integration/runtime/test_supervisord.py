@@ -8,9 +8,9 @@ from pathlib import Path
 
 import psutil
 
-from lab.processes import wait_until
 from runtime.up import supervisor
 from runtime.up.supervisord import SHARED
+from standalone.base.polling import wait_until
 
 PROGRAM = """
 import atexit, json, logging, os, signal, sys, time

@@ -19,7 +19,8 @@ from websockets.exceptions import InvalidStatus
 from websockets.sync.client import connect
 
 from fleet.base.processes.marked import HOME_MARK, end, marked
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.homes import reused_home
 
 # Whoever waits here ends as soon as the condition holds: these bound a failure on a busy host.
@@ -264,12 +265,12 @@ def nobody() -> Iterator[tuple[list[str], Path]]:
     if prepared.is_dir():
         shutil.copytree(prepared, cache / "prefect")
     base = Path(sys.base_prefix).resolve()
-    ancestors = {*base.parents, *CHECKOUT.parents} - {Path("/")}
+    ancestors = {*base.parents, *PRODUCT.parents} - {Path("/")}
     closed = sorted(str(path) for path in ancestors if not path.stat().st_mode & 0o001)
     yield (
         [
             *("unshare", "--mount", "sh", "-c", BECOME_NOBODY, "sh", str(folder / "stash")),
-            *(" ".join(closed), str(base), str(CHECKOUT)),
+            *(" ".join(closed), str(base), str(PRODUCT)),
             *("MUSTER_CONFIG=/dev/null", f"MUSTER_CACHE_DIR={cache}", sys.executable, "-P"),
         ],
         folder,

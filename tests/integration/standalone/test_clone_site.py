@@ -10,13 +10,13 @@ from pathlib import Path
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from standalone.updater import clone_site
 from standalone.updater.git import export
 from standalone.updater.source import RECORD
 from tests.support.updates import git, publish
 
-FLOWS = (CHECKOUT / "prefect.yaml").read_text()
+FLOWS = (PRODUCT / "prefect.yaml").read_text()
 ENTRY = "  - name: mine\n    entrypoint: flows.mine.mine\n    work_pool: *provisioning\n"
 OLD = {
     ".gitignore": "/.update/\n/muster.toml\n/inventory/installed-*.yaml\n__pycache__/\n",

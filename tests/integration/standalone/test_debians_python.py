@@ -10,12 +10,12 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 _PYTHON = Path("/usr/bin/python3.11")
-_RUFF = tomllib.loads((CHECKOUT / "pyproject.toml").read_text())["tool"]["ruff"]
+_RUFF = tomllib.loads((PRODUCT / "pyproject.toml").read_text())["tool"]["ruff"]
 _FOUND = {
-    pattern: [path for path in CHECKOUT.glob(pattern) if path.is_file()]
+    pattern: [path for path in PRODUCT.glob(pattern) if path.is_file()]
     for pattern in _RUFF["per-file-target-version"]
 }
 _FILES = {path for paths in _FOUND.values() for path in paths}
@@ -62,7 +62,7 @@ def test_each_pattern_names_a_file():
 def test_they_are_imported_and_import_no_other_file_of_muster():
     """One process for each folder, since programs import their neighbours by plain names."""
     for _, files in groupby(sorted(_FILES, key=lambda path: path.parent), lambda path: path.parent):
-        command = [_PYTHON, "-IBS", "-c", _IMPORT, CHECKOUT, *files]
+        command = [_PYTHON, "-IBS", "-c", _IMPORT, PRODUCT, *files]
         done = subprocess.run(command, capture_output=True, text=True, check=False, input="")
         assert 0 == done.returncode, done.stderr
         assert set() == set(map(Path, done.stdout.splitlines())) - _FILES

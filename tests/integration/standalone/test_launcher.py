@@ -15,9 +15,9 @@ from threading import Thread
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
 from runtime.packages import FOR_REAL_PCS
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.launcher import locked_python
 from tests.support.updates import publish_library
 
@@ -40,13 +40,11 @@ def checkout() -> Iterator[Path]:
     """The launcher with a fake Muster, in a folder that every user may enter."""
     with tempfile.TemporaryDirectory(prefix="muster-test-") as folder:
         Path(folder).chmod(0o755)
-        shutil.copytree(
-            CHECKOUT / "standalone", (made := Path(folder, "a checkout")) / "standalone"
-        )
-        shutil.copy(CHECKOUT / "muster", made)
+        shutil.copytree(PRODUCT / "standalone", (made := Path(folder, "a checkout")) / "standalone")
+        shutil.copy(PRODUCT / "muster", made)
         (made / "cli.py").write_text(_FAKE_CLI)
         (made / "pyproject.toml").write_text(_FAKE_PROJECT)
-        running, tools, _ = (CHECKOUT / "constraints.txt").read_text().split("\n\n")
+        running, tools, _ = (PRODUCT / "constraints.txt").read_text().split("\n\n")
         few = "\n".join(pin for pin in running.splitlines() if pin.startswith(_FOR_THE_LAUNCHER))
         (made / "constraints.txt").write_text(f"{few}\n\n{tools}\n\n# For tests.\n")
         yield made

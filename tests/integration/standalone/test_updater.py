@@ -15,8 +15,8 @@ import pytest
 
 from bench.disk import Disk, disk_in
 from fleet.base.processes import marked
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import MusterError
+from standalone.base.product import PRODUCT
 from standalone.updater import clone_site, launch, offers
 from standalone.updater.git import remove_stale_locks
 from standalone.updater.state import Plan, Workplace, short
@@ -193,7 +193,7 @@ def main():
         pids.write_text(f"{os.getppid()} {os.getpid()}")
         signal.pause()
 """
-    code = {"__init__": (CHECKOUT / "muster_product/__init__.py").read_text(), "cli/main": main}
+    code = {"__init__": (PRODUCT / "muster_product/__init__.py").read_text(), "cli/main": main}
     code |= {"cli/encoding": "def tolerate_locale(): pass", "cli/self_update": ""}
     files = {f"muster_product/{name}.py": text for name, text in code.items()}
     files["/entry_points.txt"] = "[console_scripts]\nmuster = muster_product:main"

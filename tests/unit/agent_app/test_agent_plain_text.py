@@ -9,9 +9,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.plain_text import one_line, plain
 from agent_app.sandbox.sandbox import Limits, Usage, judge, parse_files
 from agent_app.sandbox.workspaces import COUNT_LIMIT, FILE_LIMIT, Workspace, check_name
+from fleet.base.plain_text import one_line, plain
 from fleet.base.processes.children import Stop
 from fleet.home.settings import Settings
 

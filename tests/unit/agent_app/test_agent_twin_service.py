@@ -28,7 +28,7 @@ from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import ToolFailed
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site
 from agent_app.memory.conversation import ConversationLog
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory

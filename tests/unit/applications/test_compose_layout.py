@@ -17,7 +17,7 @@ from fleet.applications.compose import portable
 from fleet.applications.compose.release import release_of
 from fleet.applications.compose.source import Source, on_disk
 from fleet.applications.job import RUNNER
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 
 class App:
@@ -53,7 +53,7 @@ class App:
 
     def compare(self):
         request = json.dumps({"folder": str(self.volume), "release": self.release()})
-        command = [*RUNNER[:-1], CHECKOUT / "roles/compose/files/muster-compose", "compare"]
+        command = [*RUNNER[:-1], PRODUCT / "roles/compose/files/muster-compose", "compare"]
         return json.loads(subprocess.check_output(command, input=request, text=True))["result"]
 
 

@@ -6,7 +6,7 @@ import new_volume
 import pytest
 
 from clients.cluster import new_volumes
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 CHECK = "ExecStartPre=/usr/local/sbin/nomad-check-volumes"
 
@@ -53,7 +53,7 @@ def test_a_member_without_the_check_or_the_driver_is_left_to_the_role(member, fi
 
 
 def test_the_role_the_runner_and_muster_agree():
-    unit = (CHECKOUT / "roles/nomad/templates/nomad.service.j2").read_text()
+    unit = (PRODUCT / "roles/nomad/templates/nomad.service.j2").read_text()
     assert new_volume._CHECK.search(unit)
     assert str(new_volume.LOADED) in unit
     assert "/srv/shop" == new_volumes.folder_of(f"{new_volume.LINKS}/srv/shop")

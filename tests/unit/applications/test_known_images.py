@@ -11,7 +11,7 @@ from fleet.applications.compose import image_names, known_images
 from fleet.applications.compose.application import Application
 from fleet.applications.compose.source import PROVIDED
 from fleet.base.messages import LANGUAGES, translate
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 DIGEST = f"@sha256:{'a' * 64}"
 
@@ -34,7 +34,7 @@ def test_an_entry_is_complete_and_found_under_any_registry(entry):
 
 
 def test_the_manual_has_each_entry():
-    page = (CHECKOUT / "docs/reference/known-images.md").read_text()
+    page = (PRODUCT / "docs/reference/known-images.md").read_text()
     words = (x for e in known_images.entries() for x in (e.name, *e.environment, *e.no_backup))
     assert [] == [each for each in words if each not in page]
 

@@ -8,7 +8,7 @@ from sqlalchemy import make_url
 
 from clients import restic
 from fleet.backups import contents
-from fleet.backups.defaults import propose_second
+from fleet.backups.defaults import propose, propose_second
 from fleet.backups.repository import Repository, own_kit, read_kit, repository_of, write_kit
 from fleet.base.host.disks import is_on_another_disk, whole_disks
 from fleet.home import todo
@@ -24,7 +24,6 @@ from tasks.backups import convert, identity, postgresql, work
 from tasks.backups.fetch import choose
 from tasks.backups.moves import Move
 from tasks.backups.plan import check_fit, make_plan
-from tasks.backups.setup import propose
 
 NOW = datetime(2026, 1, 10, tzinfo=UTC)
 BACKUP = restic.Snapshot(id="aaaaaaaa", time=NOW, host="laptop", home_id="a")

@@ -9,8 +9,8 @@ from hypothesis import strategies as st
 
 from agent_app.web.page_texts import read_texts
 from catalogue import guard
+from catalogue.disturbance import Disturbance
 from catalogue.entries import all_operations
-from catalogue.operation import Disturbance
 from catalogue.requests import title
 from fleet.base.file_names import escaped, readable, unescaped
 from fleet.base.messages import LANGUAGES

@@ -16,10 +16,10 @@ from fluent.syntax.visitor import Visitor
 from agent_app.approvals.tool import titled
 from agent_app.errors import ToolRefused, translated
 from fleet.base.messages import LANGUAGES, LOCALES, Text, join_and, localized, translate, word_list
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 PACKAGES = "agent_app catalogue cli clients fleet flows lab monitor netboot tasks".split()  # noqa: SIM905
-SOURCES = sorted(path for name in PACKAGES for path in (CHECKOUT / name).rglob("*.py"))
+SOURCES = sorted(path for name in PACKAGES for path in (PRODUCT / name).rglob("*.py"))
 KEY_POSITION = {"localized": 1} | dict.fromkeys(
     (
         "translate",
@@ -165,7 +165,7 @@ def test_no_german_in_python() -> None:
         nodes = list(ast.walk(ast.parse(path.read_text())))
         docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
         found += [
-            f"{path.relative_to(CHECKOUT)}:{node.lineno}"
+            f"{path.relative_to(PRODUCT)}:{node.lineno}"
             for node in nodes
             if isinstance(node, ast.Constant) and node not in docstrings
             if any(map(german.search, literals(node)))

@@ -6,8 +6,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.base.names import RESERVED_NAMES, check_name
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import InvalidName
+from standalone.base.product import PRODUCT
 
 
 @pytest.mark.parametrize("name", ["a", "node-3", "x" * 63, "0a", "a--b"])
@@ -74,5 +74,5 @@ def test_every_group_of_the_inventory_is_reserved() -> None:
             found |= groups(children) if isinstance(children, dict) else set()
         return found
 
-    static = yaml.safe_load((CHECKOUT / "inventory" / "static.yaml").read_text())
+    static = yaml.safe_load((PRODUCT / "inventory" / "static.yaml").read_text())
     assert set() == groups(static) - RESERVED_NAMES

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from fleet.base.processes.stall_timeout import Activity, StallTimeout, activity_of
+from fleet.base.processes.stall_timeout import activity_of
+from standalone.base.polling import Activity, StallTimeout
 
 
 class Work:

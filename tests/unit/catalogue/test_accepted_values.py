@@ -7,8 +7,8 @@ import pytest
 
 from catalogue.entries import facts, operations
 from catalogue.machines import journal, users
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 
 
 def checked(entry, name, value):
@@ -59,7 +59,7 @@ def test_a_refusal_states_the_rule(entry, name, values, rule):
 
 
 def test_the_role_takes_the_same_user_names():
-    assert rf"'{users.NAME}\Z'" in (CHECKOUT / "roles/common/tasks/accounts.yml").read_text()
+    assert rf"'{users.NAME}\Z'" in (PRODUCT / "roles/common/tasks/accounts.yml").read_text()
 
 
 @pytest.mark.parametrize(

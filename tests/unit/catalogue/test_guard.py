@@ -10,23 +10,23 @@ import yaml
 
 from catalogue import guard, requests, restores
 from catalogue.applications.previews.shared_folders import Placing
+from catalogue.disturbance import Disturbance
 from catalogue.entries import deployed, operations
 from catalogue.guard import Situation
 from catalogue.machines.commands import disturbance_of
 from catalogue.machines.previews import leaving
-from catalogue.operation import Disturbance
 from catalogue.parameters import values_in
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import CommandResult
 from fleet.base.messages import LANGUAGES
 from fleet.cluster.impact import Allocation
 from fleet.cluster.status import ClusterStatus, Member
-from fleet.home.settings import CHECKOUT
 from fleet.machines.ansible.run_effects import Effects, in_words
 from fleet.models import choices as model_choices
 from fleet.models.choices import PARTIAL, ModelChoice
 from flows.playbooks.report import Reporter
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tasks.machines.ansible.events import EventReader
 
 OFF, REBOOT = Disturbance("off"), Disturbance("reboot")
@@ -282,9 +282,9 @@ def test_what_a_flow_outside_the_catalogue_would_cost(name, disturbances, expect
 
 
 def test_every_deployment_is_guarded_or_listed_with_its_reason():
-    listed = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
+    listed = yaml.safe_load((PRODUCT / "prefect.yaml").read_text())["deployments"]
     section = (
-        (CHECKOUT / "docs/reference/guard.md").read_text().partition("| not checked | why |")[2]
+        (PRODUCT / "docs/reference/guard.md").read_text().partition("| not checked | why |")[2]
     )
     rows = re.findall(r"^\| (`.+`) \| \w.{20,} \|$", section.partition("\n\n")[0], re.MULTILINE)
     exempt = re.findall(r"`([a-z-]+)`", " ".join(rows))
@@ -358,9 +358,9 @@ def test_a_reinstallation_counts_the_servers_that_wait_for_theirs(name, approved
 
 def test_every_unit_of_a_control_node_is_guarded():
     """The names come from the roles that install them."""
-    role = yaml.safe_load((CHECKOUT / "roles/provisioning_api/vars/main.yml").read_text())
+    role = yaml.safe_load((PRODUCT / "roles/provisioning_api/vars/main.yml").read_text())
     units = {f"muster-{each['name']}" for each in role["__provisioning_api_units"]}
-    for path in CHECKOUT.glob("roles/p[rx]*/tasks/*.yml"):
+    for path in PRODUCT.glob("roles/p[rx]*/tasks/*.yml"):
         units |= {*re.findall(r"(?:name: |')([\w-]+\.(?:service|timer|target))", path.read_text())}
     assert {"nginx.service", "muster-dnsmasq.service", "muster-certificate.timer"} < units
     seen = Situation(control_node="a")

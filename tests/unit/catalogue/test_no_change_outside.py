@@ -14,7 +14,7 @@ from agent_app.web.app import create_app
 from catalogue.entries import all_operations, facts
 from catalogue.operation import Risk
 from cli.main import app as command_line
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support import interfaces
 from tests.unit.netboot.test_api_docs import app  # noqa: F401
 
@@ -121,7 +121,7 @@ def test_every_change_is_an_entry_or_explained(app, settings):  # noqa: F811
     found = [
         *commands_outside(typer.main.get_command(command_line)),
         *tools_outside(interfaces.unconnected_tools(settings)),
-        *tools_outside(interfaces.flow_tools(CHECKOUT / "prefect.yaml", settings)),
+        *tools_outside(interfaces.flow_tools(PRODUCT / "prefect.yaml", settings)),
         *routes_outside([*app.routes, *create_app(MagicMock(settings=settings)).routes]),
     ]
     stale = [p for p in PATTERNS if not any(fnmatchcase(name, p) for name in found)]

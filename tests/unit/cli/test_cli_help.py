@@ -9,8 +9,9 @@ from typer.testing import CliRunner
 
 from cli.groups import MEANT
 from cli.main import app
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from runtime.up.session import LabRequest
+from standalone.base.product import PRODUCT
 
 
 @pytest.mark.parametrize(
@@ -64,7 +65,7 @@ def test_what_is_meant_exists() -> None:
 
 def test_the_version_is_told() -> None:
     """By the launcher too, which sets nothing up for it."""
-    launched = subprocess.run([CHECKOUT / "muster", "--version"], capture_output=True, text=True)  # noqa: PLW1510
+    launched = subprocess.run([PRODUCT / "muster", "--version"], capture_output=True, text=True)  # noqa: PLW1510
     told = CliRunner().invoke(app, ["--version"])
     assert 0 == told.exit_code
     assert re.fullmatch(r"Muster \d+\.\d+\.\d+\n", told.output)
@@ -85,7 +86,7 @@ def test_help_loads_the_settings_only_for_a_site_with_operations(tmp_path, has_o
 def test_a_listing_loads_no_other_command() -> None:
     run = "cli.main.app(['machine', 'list', '-h'], standalone_mode=False)"
     code = f"import sys, cli.main; {run}; print(*sys.modules)"
-    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True).split()
+    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=PRODUCT, text=True).split()
     assert {"cli.commands.machine"} == {
         "catalogue",
         "cli.commands.up",
@@ -99,5 +100,5 @@ def test_a_short_command_loads_little() -> None:
     modules = "cli.main, runtime.opening, fleet.machines.registry.installs"
     load = "[*cli.tree.Commands().values()]"
     code = f"import sys, {modules}; {load}; print({slow} & {{*sys.modules}})"
-    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=CHECKOUT, text=True)
+    loaded = subprocess.check_output([sys.executable, "-c", code], cwd=PRODUCT, text=True)
     assert "set()" == loaded.strip()

@@ -9,9 +9,9 @@ import typer
 from cli.main import app
 from cli.output.help_text import OVERVIEW
 from cli.output.usage import label, meaning
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
-PAGE = CHECKOUT / "docs/reference/cli.md"
+PAGE = PRODUCT / "docs/reference/cli.md"
 UPDATE = "MUSTER_TEST_UPDATE=1 ./muster test unit -k cli_reference"
 HEAD = f"""# Command line
 

@@ -7,10 +7,10 @@ import runpy
 import pytest
 
 from fleet.cluster.volumes import MOVED_KEY
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 
-SCRIPT = CHECKOUT / "roles" / "nomad" / "files" / "check_volumes.py"
+SCRIPT = PRODUCT / "roles" / "nomad" / "files" / "check_volumes.py"
 
 
 def test_nomad_does_not_start_without_consuls_answer(monkeypatch):

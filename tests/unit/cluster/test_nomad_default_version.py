@@ -7,10 +7,10 @@ import pytest
 import yaml
 from jinja2 import StrictUndefined, Template
 
-from fleet.home.settings import CHECKOUT
 from runtime.lab_access import VERSIONS
+from standalone.base.product import PRODUCT
 
-ROLES = CHECKOUT / "roles"
+ROLES = PRODUCT / "roles"
 SERIES = yaml.safe_load((ROLES / "nomad/vars/main.yml").read_text())["__nomad_tested_series"]
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
-SCRIPT = CHECKOUT / "roles/nomad/files/unlink_etc.py"
+SCRIPT = PRODUCT / "roles/nomad/files/unlink_etc.py"
 CRONTAB = "cron.d/backup"
 
 

@@ -22,7 +22,8 @@ from clients.prefect.failures import (
     work_name,
 )
 from clients.prefect.responses import FlowRun, RunState, machine_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.applications.known_secrets import redactor
+from fleet.home.settings import Settings
 from flows.handle_call_home import give_up_on_reboots, handle_call_home
 from flows.playbooks.report import Reporter
 from flows.provision_machine import provision_machine
@@ -35,11 +36,14 @@ from flows.run_playbook import (
     still_there,
 )
 from flows.runtime.deployments import recorded
-from flows.runtime.failures import Work, redactor, work_of
+from flows.runtime.failures import Work, work_of
 from flows.steps.machines.configure import unless_lost
 from standalone.base.errors import InvalidRequest, MusterError, PlaybookFailed, UnknownMachine
+from standalone.base.product import PRODUCT
 from tasks.machines.ansible import playbook_runs
-from tasks.machines.ansible.results import End, HostCounts, PlaybookResult, TaskFailure, error_of
+from tasks.machines.ansible.causes import TaskFailure
+from tasks.machines.ansible.events import End
+from tasks.machines.ansible.results import HostCounts, PlaybookResult, error_of
 from tests.unit.machines.test_inventory_view import machine
 
 NOW = datetime(2026, 1, 2, tzinfo=UTC)
@@ -101,7 +105,7 @@ def test_a_playbook_lies_in_the_checkout(tmp_path: Path) -> None:
         path.write_text("[]")
     settings = Settings(home=tmp_path / "home", playbook=own)
     assert own == resolve_playbook(None, settings)
-    assert CHECKOUT / "playbook.yaml" == resolve_playbook("playbook.yaml", settings)
+    assert PRODUCT / "playbook.yaml" == resolve_playbook("playbook.yaml", settings)
     assert tmp_path / "other.yml" == resolve_playbook("other.yml", settings)
     for name in ("missing.yaml", "note.txt", "/etc/hostname", "../etc/passwd", "", "."):
         with pytest.raises(InvalidRequest):
@@ -261,7 +265,7 @@ def test_a_runs_work_is_among_its_parameters(parameters: dict[str, str], expecte
 
 def test_who_may_start_what_is_said_by_tags() -> None:
     """The agent starts what is no other part's; every deployment but the recorder is recorded."""
-    listed = yaml.safe_load((CHECKOUT / "prefect.yaml").read_text())["deployments"]
+    listed = yaml.safe_load((PRODUCT / "prefect.yaml").read_text())["deployments"]
     tags = {deployment["name"]: deployment["tags"] for deployment in listed}
     expected = {
         "handle-call-home": ["internal"],

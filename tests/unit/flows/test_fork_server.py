@@ -10,11 +10,12 @@ import pytest
 
 from clients.prefect.environment import engine_socket
 from fleet.base.processes.preload import status_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from flows.runtime import fork_client, fork_server
 from flows.runtime.deployments import engine_command
+from standalone.base.product import PRODUCT
 
-CLIENT = CHECKOUT / "flows" / "runtime" / "fork_client.py"
+CLIENT = PRODUCT / "flows" / "runtime" / "fork_client.py"
 
 
 @pytest.mark.parametrize(
@@ -46,7 +47,7 @@ def test_a_client_ends_with_its_childs_status(lines: list[bytes], expected: int)
 def test_a_client_ends_by_its_childs_signal(lines: list[bytes], expected: int) -> None:
     """A child of whose end nobody can tell was killed."""
     code = f"from flows.runtime.fork_client import end_as; end_as({lines!r})"
-    done = subprocess.run([sys.executable, "-c", code], cwd=CHECKOUT, check=False)
+    done = subprocess.run([sys.executable, "-c", code], cwd=PRODUCT, check=False)
     assert -expected == done.returncode
 
 

@@ -14,12 +14,12 @@ from fleet.health.conditions import Mute, conditions
 from fleet.health.machine_status import after_check
 from fleet.health.rule import apply, known, rule
 from fleet.health.rules import cluster, muster
-from fleet.home.settings import CHECKOUT
 from fleet.machines.readings.check import Check
 from fleet.machines.readings.exporter import Filesystem
 from fleet.machines.readings.records import Health
 from fleet.machines.readings.table import Readings
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tests.unit.cli.test_cli_reference import WANTS_UPDATE
 
 NOW = datetime(2026, 12, 1, 12, tzinfo=UTC)
@@ -133,9 +133,9 @@ def test_every_rule_has_a_text_and_a_remedy(language):
 
 
 def test_every_fix_is_an_operation_or_a_flow():
-    source = "".join(each.read_text() for each in (CHECKOUT / "fleet/health").rglob("*.py"))
+    source = "".join(each.read_text() for each in (PRODUCT / "fleet/health").rglob("*.py"))
     fixes = set(re.findall(r'(?:tool=|fix\()"(\w+)"', source))
-    flows = {f"flow_{each.stem}" for each in (CHECKOUT / "flows").glob("*.py")}
+    flows = {f"flow_{each.stem}" for each in (PRODUCT / "flows").glob("*.py")}
     assert "wake_machine" in fixes
     assert fixes - {"cancel_run"} <= flows | {each.tool for each in operations().values()}
 
@@ -143,7 +143,7 @@ def test_every_fix_is_an_operation_or_a_flow():
 def test_the_manual_lists_the_rules():
     rows = ["| kind | severity | when, and until when |", "|---|---|---|"]
     rows += [f"| `{r.kind}` | {r.severity} | {r.find.__doc__.splitlines()[0]} |" for r in RULES]
-    page = CHECKOUT / "docs/reference/conditions.md"
+    page = PRODUCT / "docs/reference/conditions.md"
     text = page.read_text("utf-8")
     generated = re.sub(r"(?m)^\| kind \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
     if WANTS_UPDATE:

@@ -8,7 +8,8 @@ import pytest
 from fleet.base.finding import Finding
 from fleet.health.conditions import conditions
 from fleet.health.rule import apply
-from fleet.health.rules.muster import RULES, Certificate, Files, Own, Program, explained
+from fleet.health.rules.muster import RULES, explained
+from fleet.health.rules.own_state import Certificate, Files, Own, Program
 from fleet.home.live_runs import LiveRun
 from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import SetupFailed

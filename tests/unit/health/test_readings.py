@@ -16,11 +16,12 @@ from agent_app.tools.troubleshooting.evidence import Evidence
 from agent_app.tools.troubleshooting.machine_rules import ProbeRules
 from cli.output import health_text
 from fleet.base.messages import LANGUAGES, translate
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.readings.records import Health, History, Sample
 from fleet.machines.readings.table import READINGS, Readings, parse_readings
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
+from standalone.base.product import PRODUCT
 from tests.unit.health.test_health import METRICS
 from tests.unit.machines.test_inventory_view import machine
 
@@ -86,7 +87,7 @@ def test_held_packages_are_not_pending(held: int, pending: int):
 
 
 def test_package_lists_are_refreshed_without_unattended_upgrades():
-    template = (CHECKOUT / "roles/common/templates/auto-upgrades.conf.j2").read_text("utf-8")
+    template = (PRODUCT / "roles/common/templates/auto-upgrades.conf.j2").read_text("utf-8")
     config = jinja2.Template(template).render(common_upgrades_enabled=False)
     assert 'Update-Package-Lists "1";' in config
     assert 'Unattended-Upgrade "0";' in config
@@ -132,7 +133,7 @@ def test_the_manual_lists_the_readings(settings: Settings):
         label = translate("query-label", "en", attribute=reading.name)
         cells = (label, f"`{field}`", f"`{reading.metric}`", limit, "yes" * reading.history)
         rows.append(f"| {' | '.join(cells)} |")
-    page = CHECKOUT / "docs/reference/monitoring.md"
+    page = PRODUCT / "docs/reference/monitoring.md"
     text = page.read_text("utf-8")
     generated, count = re.subn(r"(?m)^\| reading \|.*\n(\|.*\n)*", "\n".join([*rows, ""]), text)
     if WANTS_UPDATE:

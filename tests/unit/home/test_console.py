@@ -15,10 +15,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from fleet.home.settings import CHECKOUT
 from runtime.console import pages
 from runtime.terminal.sign_in import qr_lines
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.first_boot import clock, progress, setup
 from standalone.first_boot.progress import Progress, Step, Stuck
 from standalone.first_boot.terminal import COLUMNS, ROWS, plain
@@ -116,7 +116,7 @@ def test_attempts_slow_down_but_never_end() -> None:
 
 
 def test_the_set_up_needs_no_python_package() -> None:
-    run([executable, "-S", "-c", "import standalone.first_boot.setup"], cwd=CHECKOUT, check=True)
+    run([executable, "-S", "-c", "import standalone.first_boot.setup"], cwd=PRODUCT, check=True)
 
 
 @pytest.mark.parametrize(
@@ -176,7 +176,7 @@ def test_a_wrong_clock_follows_the_archive(status: int, offset: float | None, is
 def test_the_keyboard_signs_nobody_in_unless_the_owner_asks() -> None:
     assert {} == install_plan.use_entry(Use(), DEBIAN, {})
     assert {CONSOLE: True} == install_plan.use_entry(Use(console=True), DEBIAN, {})
-    defaults = (CHECKOUT / "roles/provisioning_api/defaults/main.yml").read_text()
+    defaults = (PRODUCT / "roles/provisioning_api/defaults/main.yml").read_text()
     assert f"\n{CONSOLE}: false\n" in defaults
     with pytest.raises(SetupFailed, match="Your inventory sets"):
         install_plan.use_entry(Use(console=False), DEBIAN, {CONSOLE: True})

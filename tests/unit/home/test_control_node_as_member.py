@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from standalone.updater.control_node import OF_MEMBERS
 
 OWN_ROLES = {"provisioning_api", "pxe_server", "bootstrap_agent"}
@@ -23,13 +23,13 @@ def test_the_playbook_does_not_read_its_own_moved_settings(tmp_path: Path, is_se
     (file := tmp_path / "play.yaml").write_text(yaml.safe_dump([play | {"vars": variables}]))
     command = [sys.executable, "-m", "ansible", "playbook", "--check", "--tags=always", file]
     done = subprocess.run(
-        command, cwd=CHECKOUT, input="", capture_output=True, text=True, check=False
+        command, cwd=PRODUCT, input="", capture_output=True, text=True, check=False
     )
     assert (is_self, is_self) == (done.returncode == 0, "of-root" not in done.stdout), done
 
 
 def test_a_rollback_keeps_the_units_of_the_members_roles() -> None:
-    roles = [each for each in CHECKOUT.glob("roles/*") if each.name not in OWN_ROLES]
+    roles = [each for each in PRODUCT.glob("roles/*") if each.name not in OWN_ROLES]
     text = "".join(file.read_text() for role in roles for file in role.rglob("*.yml"))
     units = set(re.findall(r"muster-[a-z-]+\.(?:service|timer|socket|path)", text))
     assert "muster-job-names.service" in units

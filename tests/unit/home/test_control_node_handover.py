@@ -8,10 +8,10 @@ from jinja2 import Environment
 
 from catalogue.entries import operations
 from cli.control_node import handover
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
-WRAPPER = CHECKOUT / "roles/provisioning_api/templates/muster.sh.j2"
+WRAPPER = PRODUCT / "roles/provisioning_api/templates/muster.sh.j2"
 
 
 @pytest.mark.parametrize(

@@ -16,10 +16,11 @@ from jinja2 import StrictUndefined, Template
 
 from cli.unit import wait_for_prefect
 from fleet.home import control_node
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from lab.pxe import render
+from standalone.base.product import PRODUCT
 
-ROLE = CHECKOUT / "roles" / "provisioning_api"
+ROLE = PRODUCT / "roles" / "provisioning_api"
 VARIABLES: dict[str, Any] = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())
 UNITS = {unit["name"]: unit for unit in VARIABLES["__provisioning_api_units"]}
 
@@ -55,7 +56,7 @@ def test_the_agents_job_sees_the_sandboxs_socket() -> None:
 def test_a_control_node_gets_every_part_of_the_product() -> None:
     """All that is no test, document or tool for developers."""
     listed = subprocess.run(
-        ["git", "ls-files"], cwd=CHECKOUT, capture_output=True, text=True, check=True
+        ["git", "ls-files"], cwd=PRODUCT, capture_output=True, text=True, check=True
     ).stdout
     parts = {path.partition("/")[0] for path in listed.splitlines()}
     left_out = {"CONTRIBUTING.md", "bench", "muster_product", "tests"}

@@ -11,11 +11,11 @@ import yaml
 
 from fleet.home import active
 from fleet.home.active import Standing, Term
-from fleet.home.settings import CHECKOUT
 from lab.pxe import render
 from monitor import fence
+from standalone.base.product import PRODUCT
 
-ROLE = CHECKOUT / "roles" / "provisioning_api"
+ROLE = PRODUCT / "roles" / "provisioning_api"
 UNITS = [f"{name}.service" for name in ("muster-job-names", "muster-dnsmasq", "nomad", "consul")]
 FAKES = """
 systemctl() { case $1 in stop | --no-block) echo "$*" ;; esac; }
@@ -28,7 +28,7 @@ def run_fence(home: Path, standing: Standing, fakes: str = "") -> list[str]:
     """What the script does, without its closing message."""
     active.write(home, standing)
     variables = yaml.safe_load((ROLE / "vars" / "main.yml").read_text())
-    variables |= {"provisioning_api_home": str(home), "provisioning_api_checkout": str(CHECKOUT)}
+    variables |= {"provisioning_api_home": str(home), "provisioning_api_checkout": str(PRODUCT)}
     script = render("fence.sh.j2", variables, ROLE).replace("/etc/muster", str(home))
     script = (
         FAKES

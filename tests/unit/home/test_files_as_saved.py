@@ -20,10 +20,11 @@ from fleet.cluster.jobs import templates
 from fleet.home.ansible_secrets import read_secrets
 from fleet.home.configuration import ansible_config
 from fleet.home.configuration.site import ansible_variables, inventories
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from fleet.machines.ansible import inventory_files
 from fleet.machines.ansible.inventory_files import check_file, check_inventories
 from standalone.base.errors import InvalidRequest, SetupFailed
+from standalone.base.product import PRODUCT
 from tasks.models.own_models import known_models
 
 SAVED: dict[str, Callable[[str], bytes]] = {
@@ -258,7 +259,7 @@ def test_a_folder_of_variables_has_its_right_name(saved: Save, tmp_path: Path) -
 
 def test_no_variable_of_a_role_is_a_list_by_accident() -> None:
     """A text in place of a list is refused for each of them: a role would take its letters."""
-    for specs in CHECKOUT.glob("roles/*/meta/argument_specs.yml"):
+    for specs in PRODUCT.glob("roles/*/meta/argument_specs.yml"):
         options = yaml.safe_load(specs.read_text())["argument_specs"]["main"]["options"]
         lists = {name for name, option in options.items() if option.get("type") == "list"}
         if specs.parts[-3] in {"common", "pxe_server"}:
@@ -267,8 +268,8 @@ def test_no_variable_of_a_role_is_a_list_by_accident() -> None:
 
 def test_the_products_own_files_pass() -> None:
     """Also a copy with `.txt` beside the file that it was made of."""
-    check_inventories([CHECKOUT / "inventory", CHECKOUT / "cli/site/inventory"])
-    for path in (*CHECKOUT.glob("*.yaml"), *CHECKOUT.glob("roles/*/*/*.yml")):
+    check_inventories([PRODUCT / "inventory", PRODUCT / "cli/site/inventory"])
+    for path in (*PRODUCT.glob("*.yaml"), *PRODUCT.glob("roles/*/*/*.yml")):
         check_file(path)
 
 

@@ -4,12 +4,13 @@ import re
 
 import pytest
 
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 
 ROW = re.compile(
     r"^\| `(?P<name>\w+)` \| (?P<default>.+?) \| (?P<meaning>.+) \| (?P<example>.+) \|$"
 )
-DOCUMENT = (CHECKOUT / "docs/reference/settings.md").read_text(encoding="utf-8")
+DOCUMENT = (PRODUCT / "docs/reference/settings.md").read_text(encoding="utf-8")
 ROWS = {row["name"]: row for row in map(ROW.match, DOCUMENT.splitlines()) if row}
 
 

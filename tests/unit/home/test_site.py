@@ -17,10 +17,11 @@ from fleet.home.configuration.site import (
     find_site,
     inventories,
 )
-from fleet.home.settings import CHECKOUT, load_settings
+from fleet.home.settings import load_settings
 from fleet.machines.ansible.inventory_files import check_inventories
 from runtime import own_site
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 
 @pytest.fixture
@@ -55,7 +56,7 @@ def test_init_writes_only_what_is_missing(tmp_path: Path, capsys: pytest.Capture
 
 def test_init_in_a_clone_fills_its_site(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr("cli.commands.init.OWN_SITE", tmp_path)
-    init(CHECKOUT)
+    init(PRODUCT)
     assert (tmp_path / "policy.yaml").exists()
 
 
@@ -75,15 +76,15 @@ def test_a_site_has_playbook_policy_and_settings(site: Path):
 def test_a_site_without_a_playbook_gets_the_products(site: Path):
     """Also where the folder is named, and another is the current one."""
     (site / "playbook.yaml").unlink()
-    assert CHECKOUT / "playbook.yaml" == load_settings(site=site).playbook
+    assert PRODUCT / "playbook.yaml" == load_settings(site=site).playbook
 
 
 def test_a_clone_has_a_site_of_its_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     """A control node that 0.7.0 installed names the clone itself."""
     monkeypatch.chdir(tmp_path)
-    assert CHECKOUT / "site" == find_site(None)
+    assert PRODUCT / "site" == find_site(None)
     monkeypatch.setattr("fleet.home.configuration.site.OWN_SITE", tmp_path)
-    assert (tmp_path, tmp_path) == (find_site(CHECKOUT), load_settings(site=CHECKOUT).site)
+    assert (tmp_path, tmp_path) == (find_site(PRODUCT), load_settings(site=PRODUCT).site)
 
 
 @pytest.mark.parametrize("name", ["muster.toml", "policy.yaml"])
@@ -120,8 +121,8 @@ def test_the_site_of_another_user_is_taken_only_by_name(
 def test_the_sites_roles_and_inventory_come_before_the_products(site: Path):
     """A role of the same name takes the product's place; an inventory's last source wins."""
     roles = ansible_variables(site)["ANSIBLE_ROLES_PATH"].split(os.pathsep)
-    assert [str(site / "roles"), str(CHECKOUT / "roles")] == roles[:2]
-    assert (CHECKOUT / "inventory", site / "inventory") == inventories(site)
+    assert [str(site / "roles"), str(PRODUCT / "roles")] == roles[:2]
+    assert (PRODUCT / "inventory", site / "inventory") == inventories(site)
 
 
 def test_variables_without_an_inventory_are_refused(site: Path):
@@ -154,7 +155,7 @@ def test_the_sites_own_ansible_cfg_counts(site: Path):
         found["INVENTORY_ANY_UNPARSED_IS_FAILED"],
     )
     roles = [str(site / "roles"), str(site / "galaxy"), str(Path.home() / "roles")]
-    assert [*roles, str(CHECKOUT / "roles")] == found["DEFAULT_ROLES_PATH"][:4]
+    assert [*roles, str(PRODUCT / "roles")] == found["DEFAULT_ROLES_PATH"][:4]
     assert ["-F", str(site / "ssh.cfg"), "-o", "ProxyJump=gate"] == ansible_config.ssh_arguments(
         site
     )
@@ -163,14 +164,14 @@ def test_the_sites_own_ansible_cfg_counts(site: Path):
 def test_every_setting_of_the_products_ansible_cfg_reaches_such_a_site():
     """As a variable, or among the paths and plugins, which Muster names itself."""
     paths = {"enable_plugins", "inventory", "inventory_plugins", "callback_plugins", "roles_path"}
-    names = ansible_config._settings(CHECKOUT / "ansible.cfg").keys()
+    names = ansible_config._settings(PRODUCT / "ansible.cfg").keys()
     assert names == ansible_config.VARIABLES.keys() | paths
 
 
 @pytest.mark.parametrize("has_site", [True, False])
 def test_ansible_by_hand_reads_the_clones_site(tmp_path: Path, has_site: bool):
-    shutil.copy(CHECKOUT / "ansible.cfg", tmp_path)
-    shutil.copytree(CHECKOUT / "inventory", tmp_path / "inventory")
+    shutil.copy(PRODUCT / "ansible.cfg", tmp_path)
+    shutil.copytree(PRODUCT / "inventory", tmp_path / "inventory")
     if has_site:
         (own := tmp_path / "site/inventory/host_vars").mkdir(parents=True)
         (own / "../static.yaml").resolve().write_text("machines: {hosts: {nas: }}")

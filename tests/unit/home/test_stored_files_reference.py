@@ -2,10 +2,10 @@
 
 import os
 
-from fleet.home.settings import CHECKOUT
 from fleet.home.state.files import FILES, Kind
+from standalone.base.product import PRODUCT
 
-PAGE = CHECKOUT / "docs/reference/stored-files.md"
+PAGE = PRODUCT / "docs/reference/stored-files.md"
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
 
 

@@ -12,13 +12,11 @@ from standalone.base.errors import (
     PlaybookFailed,
     Unreachable,
 )
-from tasks.machines.ansible.causes import cause_of
-from tasks.machines.ansible.events import Event
+from tasks.machines.ansible.causes import TaskFailure, cause_of
+from tasks.machines.ansible.events import End, Event
 from tasks.machines.ansible.results import (
-    End,
     HostCounts,
     PlaybookResult,
-    TaskFailure,
     error_of,
     merged,
     recap,

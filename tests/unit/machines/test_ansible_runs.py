@@ -15,8 +15,9 @@ from hypothesis import strategies as st
 
 from fleet.base.processes import marked
 from fleet.home.ansible_secrets import forms_of, read_secrets
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from standalone.base.redaction import Redactor
 from tasks.machines.ansible import playbook_runs
 from tasks.machines.ansible.playbook_runs import PlaybookRun, environment, private_parent, run
@@ -57,7 +58,7 @@ def test_only_the_users_playbooks_warn_of_a_missing_group(tmp_path: Path) -> Non
         made = environment(Settings(home=tmp_path), request, tmp_path, {})
         return made.get("ANSIBLE_HOST_PATTERN_MISMATCH")
 
-    assert "ignore" == mismatch(CHECKOUT / "playbooks" / "cluster.yaml")
+    assert "ignore" == mismatch(PRODUCT / "playbooks" / "cluster.yaml")
     assert mismatch(tmp_path / "playbooks" / "cluster.yaml") is None
 
 

@@ -7,10 +7,10 @@ from typing import Any
 
 import yaml
 
-from fleet.home.settings import CHECKOUT
 from fleet.machines import careful
+from standalone.base.product import PRODUCT
 
-ROLE = CHECKOUT / "roles" / "common"
+ROLE = PRODUCT / "roles" / "common"
 VARIABLES = yaml.safe_load((ROLE / "vars/main.yml").read_text())
 # Conditions that are false in the careful mode, or unless the owner's inventory asks for something.
 OFF = re.compile(
@@ -56,7 +56,7 @@ def test_the_preview_names_every_package() -> None:
 
 def test_every_setting_is_known_to_the_roles_and_guards_something() -> None:
     assert list(careful.Setting) == re.findall(r"'(\w+)'", VARIABLES["__common_kept"].split("|")[0])
-    text = "".join(path.read_text() for path in CHECKOUT.glob("roles/*/*/*.yml"))
+    text = "".join(path.read_text() for path in PRODUCT.glob("roles/*/*/*.yml"))
     guards = re.findall(r"'(\w+)' not in (?:__common_kept|muster_allowed)", text)
     assert set(careful.Setting) == set(guards)
 

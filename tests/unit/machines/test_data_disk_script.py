@@ -11,10 +11,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from fleet.home.settings import CHECKOUT
 from fleet.machines import data_disk
+from standalone.base.product import PRODUCT
 
-SCRIPT = runpy.run_path(str(CHECKOUT / "roles/common/files/muster_data_disk.py"))
+SCRIPT = runpy.run_path(str(PRODUCT / "roles/common/files/muster_data_disk.py"))
 move, with_entry = SCRIPT["move"], SCRIPT["with_entry"]
 LINES = [b"UUID=1 / ext4 rw 0 1", b"#UUID=2 /srv/muster-disk", b"x\t/srv/muster-disk2", b"# \xfc\r"]
 

@@ -10,11 +10,11 @@ from hypothesis import strategies as st
 
 from agent_app.approvals.gate import VIEWER_TOOLS
 from agent_app.approvals.policy import Policy, Verdict, judge
-from agent_app.records import Risk
 from catalogue.entries import facts
 from catalogue.fact import Rows
 from catalogue.look import MOST_ROWS, answer_from, table
 from catalogue.machines import journal, software, system
+from catalogue.operation import Risk
 from catalogue.parameters import values_in
 from fleet.base.messages import LANGUAGES, Text, has_message
 from standalone.base.errors import InvalidRequest

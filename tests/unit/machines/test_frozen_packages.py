@@ -4,10 +4,10 @@ import re
 
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tasks.machines.assets.apt_index import CLUSTER, HEALTH, MDNS, SYSTEM
 
-ROLE = CHECKOUT / "roles" / "common"
+ROLE = PRODUCT / "roles" / "common"
 
 
 def test_the_frozen_mirror_has_what_every_machine_gets() -> None:
@@ -25,7 +25,7 @@ def test_the_frozen_mirror_has_the_packages_for_health() -> None:
 
 
 def test_the_frozen_mirror_has_what_every_member_gets() -> None:
-    files = [CHECKOUT / "roles/consul/tasks/dns.yml", CHECKOUT / "roles/nomad/tasks/bridge.yml"]
+    files = [PRODUCT / "roles/consul/tasks/dns.yml", PRODUCT / "roles/nomad/tasks/bridge.yml"]
     lists = [re.findall(r"common_install: (.*)", file.read_text())[0] for file in files]
     lists.append("[restic]")  # a volume's first backup installs it
     assert set(CLUSTER) == {name for each in lists for name in yaml.safe_load(each)}

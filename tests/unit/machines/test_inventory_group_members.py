@@ -6,11 +6,12 @@ from pathlib import Path
 import pytest
 
 from fleet.cluster import inventory
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.ansible.inventory_groups import with_inventory_groups
 from fleet.machines.records import Machine
 from fleet.machines.selection import select
 from standalone.base.errors import UnknownMachine
+from standalone.base.product import PRODUCT
 from tests.unit.machines.test_inventory_view import machine
 
 FLEET = [machine("pc-1"), machine("pc-2"), machine("nas", labels={"rack": "attic"})]
@@ -29,7 +30,7 @@ rack_attic
 def settings(tmp_path: Path) -> Settings:
     (tmp_path / "home").mkdir()
     (tmp_path / "site/inventory").mkdir(parents=True)
-    example = (CHECKOUT / "cli/site/inventory/static.yaml").read_text()
+    example = (PRODUCT / "cli/site/inventory/static.yaml").read_text()
     (tmp_path / "site/inventory/static.yaml").write_text(example)
     return Settings(home=tmp_path / "home", site=tmp_path / "site")
 

@@ -7,10 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.waiting import wait_for
 
-SCRIPT = runpy.run_path(str(CHECKOUT / "roles/consul/files/muster-dns"))
+SCRIPT = runpy.run_path(str(PRODUCT / "roles/consul/files/muster-dns"))
 OWN, ROUTER = b"nameserver 169.254.0.53\n", b"nameserver 192.0.2.1\n"
 first = partial(SCRIPT["with_first"], OWN.strip())
 

@@ -11,11 +11,12 @@ import pytest
 
 from cli.commands.init import make_site
 from fleet.cluster.inventory import refresh
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines import ssh_logins
 from fleet.machines.ssh_logins import Login, login
 from fleet.machines.ssh_options import proxy_command, ssh_command, ssh_options
 from standalone.base.errors import InvalidRequest, SetupFailed, VerificationFailed
+from standalone.base.product import PRODUCT
 from tasks.machines.ssh import ensure_operator_key, judge, pin_fleet, pin_host_keys
 from tests.unit.machines.test_inventory_view import KEY, machine
 
@@ -117,7 +118,7 @@ def test_an_inventory_without_logins_costs_nothing(
     """Ansible is not started for the inventory that everybody begins with."""
     monkeypatch.setattr(sys, "executable", "/nowhere/python")
     make_site(tmp_path)
-    for site in (tmp_path, CHECKOUT):
+    for site in (tmp_path, PRODUCT):
         settings = Settings(home=tmp_path, site=site, playbook=site / "playbook.yaml")
         assert [] == list(ssh_logins._files_with_logins(settings))
 

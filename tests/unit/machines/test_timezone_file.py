@@ -5,11 +5,11 @@ import subprocess
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 
 def write(etc):
-    (task,) = yaml.safe_load((CHECKOUT / "roles/common/tasks/timezone_file.yml").read_text())
+    (task,) = yaml.safe_load((PRODUCT / "roles/common/tasks/timezone_file.yml").read_text())
     script = task["ansible.builtin.shell"]["cmd"].replace("/etc/", f"{etc}/")
     return subprocess.check_output(["sh", "-c", script], text=True)
 

@@ -8,16 +8,16 @@ import pytest
 
 from cli.commands.machine import _print_machine
 from fleet.base.messages import LANGUAGES
-from fleet.home.settings import CHECKOUT
 from fleet.machines.readings.records import Health
 from fleet.machines.readings.table import parse_readings
 from fleet.machines.records import Machine
 from fleet.models.graphics import NVIDIA_DEVICES, cards_of
 from monitor.probe import SCRIPT
+from standalone.base.product import PRODUCT
 from tests.support.fake_hardware import fake_pc, put
 from tests.unit.models.test_model_placement import machine
 
-DRIVERS = runpy.run_path(str(CHECKOUT / "roles/common/files/muster_drivers.py"))
+DRIVERS = runpy.run_path(str(PRODUCT / "roles/common/files/muster_drivers.py"))
 FIRMWARE, ALL = "non-free-firmware", "non-free-firmware contrib non-free"
 NVIDIA = "linux-headers-amd64 nvidia-kernel-dkms nvidia-driver-libs nvidia-vulkan-icd nvidia-smi"
 RX_580, GTX_1060 = f"1002:67df amdgpu {8 << 30}", "10de:1c03"

@@ -2,8 +2,9 @@
 
 import pytest
 
-from tasks.models.model_choice import Host, advise, choose
+from tasks.models.model_choice import advise, choose
 from tasks.models.model_files import find_model, read_catalogue
+from tasks.models.speed import Host
 from tasks.models.toolchain import Level
 
 G = 10**9

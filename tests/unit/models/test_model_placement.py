@@ -25,8 +25,9 @@ from flows.steps.models.jobs import Plan
 from flows.steps.models.plan import available, downloads, fetched
 from standalone.base.errors import SetupFailed
 from tasks.models import model_files
+from tasks.models.description import Model
 from tasks.models.llama_cpp import llama_engine
-from tasks.models.model_files import Model, find_model, read_catalogue
+from tasks.models.model_files import find_model, read_catalogue
 from tasks.models.placement import (
     HARD,
     Place,

@@ -29,10 +29,11 @@ from flows.steps.models import plan as expert_plan
 from flows.steps.models.plan import Proposal, Wish, available, propose, remember_answer
 from standalone.base.errors import SetupFailed
 from tasks.models import model_files, own_models, toolchain
+from tasks.models.description import Model
 from tasks.models.engines import Supply
 from tasks.models.gguf_header import Header
 from tasks.models.llama_cpp import build_cache
-from tasks.models.model_files import Model, find_model
+from tasks.models.model_files import find_model
 from tasks.models.placement import domains_of
 from tasks.models.pooling import Pool, Site, arrange, reserved_by
 from tasks.models.splitting import split_model

@@ -2,7 +2,7 @@
 
 import re
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tasks.models.export_embedder import SOURCES
 from tasks.models.model_files import read_catalogue
 from tasks.models.placement import place
@@ -25,13 +25,13 @@ def test_trust_page_names_every_source() -> None:
     names |= {each.weights.repo.split("/")[0] for each in MODELS if each.weights}
     names |= {each.url.split("/")[3] for each in MODELS if each.url}
     names |= {each.parts[0].package for each in MODELS if each.parts}
-    page = (CHECKOUT / "docs/design/trust.md").read_text()
+    page = (PRODUCT / "docs/design/trust.md").read_text()
     assert [] == [name for name in names if f"`{name}`" not in page]
 
 
 def test_the_table_is_what_muster_chooses() -> None:
     """With published specifications of PCs from 2005 on."""
-    rows = list(_ROW.finditer((CHECKOUT / "docs/reference/models.md").read_text()))
+    rows = list(_ROW.finditer((PRODUCT / "docs/reference/models.md").read_text()))
     assert 6 == len(rows)
     for row in rows:
         size = int(int(row["memory"]) * _USABLE * 2**30)

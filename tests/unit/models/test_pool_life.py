@@ -8,7 +8,8 @@ import pytest
 
 from catalogue import guard
 from catalogue.applications.previews import placing
-from catalogue.operation import Cluster, Disturbance
+from catalogue.disturbance import Disturbance
+from catalogue.operation import Cluster
 from clients.cluster.job_status import Observed
 from clients.cluster.job_views import Context, view_of
 from clients.cluster.nomad_responses import deployment_of

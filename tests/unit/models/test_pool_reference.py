@@ -3,14 +3,14 @@
 import os
 import re
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tasks.models.pool_offer import minutes, offer_of
 from tasks.models.pooling import CODER, Pool, Site, arrange
 from tasks.models.splitting import split_model
 from tests.unit.models.test_model_placement import MODELS, SMALL, machine
 
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))
-PAGE = CHECKOUT / "docs/guides/split-models.md"
+PAGE = PRODUCT / "docs/guides/split-models.md"
 HEAD = """\
 | PCs | best model | on PCs | short answer | action | download | start | the other PCs serve |
 |---|---|---|---|---|---|---|---|

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 from starlette.types import Message, Receive, Scope, Send
 
+from fleet.base.web.problems import BodyTooLarge, BodyTooSlow
 from netboot.api.limits import BodyLimit
-from netboot.problems import BodyTooLarge, BodyTooSlow
 
 
 def _send_through(

@@ -6,6 +6,7 @@ import pytest
 from starlette.exceptions import HTTPException
 
 from clients.errors import Refused, ServiceUnreachable
+from fleet.base.web.problems import REQUEST_ID, BodyTooLarge, respond
 from netboot import problems
 from standalone.base import errors
 
@@ -23,7 +24,7 @@ from standalone.base import errors
         (errors.NameTaken("x"), 409, "name-taken"),
         (errors.IllegalTransition("x"), 409, "illegal-transition"),
         (errors.HostKeysChanged("x"), 409, "host-keys-changed"),
-        (problems.BodyTooLarge("x"), 413, "body-too-large"),
+        (BodyTooLarge("x"), 413, "body-too-large"),
         (errors.InvalidName("x"), 422, "invalid-name"),
         (errors.InvalidRequest("x"), 422, "invalid-request"),
         (Refused("x"), 502, "prefect-refused"),
@@ -64,7 +65,7 @@ def test_a_problem_document_tells_what_and_what_next() -> None:
     """The document holds RFC 9457's members, the request's id and the remedy, secrets masked."""
     answer = problems.answer_to(errors.NameTaken("password=hunter2 at node-3", remedy="Wait."))
     assert answer is not None
-    response = problems.respond(answer, {"type": "http", problems.REQUEST_ID: "abc"})
+    response = respond(answer, {"type": "http", REQUEST_ID: "abc"})
     assert {
         "type": "/problems/name-taken",
         "title": "A machine of this name exists",

@@ -7,7 +7,7 @@ import pytest
 from jinja2 import Environment
 
 from fleet.home.settings import Settings
-from fleet.machines.registry.discovery import NO_UUID
+from fleet.machines.registry.identity import NO_UUID
 from netboot.boot.asking import LONGEST_QUERY, facts_of
 from netboot.boot.rendering import LOCAL_BOOT, boot_base, render
 from netboot.boot.script_route import NEEDS_64_BITS

@@ -7,15 +7,16 @@ from pathlib import Path
 import pytest
 
 from fleet.home.pki.authority import authority_of
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from netboot.first_boot import installer
 from netboot.first_boot.installer import RenderedFile
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 
 URL = "http://10.213.0.1:8100"
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIJ0FQvY6dCkVrGhPn3lVKf3dP1Vv0Yk5nJ2Q5rQ4yq1s me@here"
 TEMPLATES = Path(installer.__file__).parent / "templates"
-SCRIPT = CHECKOUT / "standalone/member/muster_first_boot.py"
+SCRIPT = PRODUCT / "standalone/member/muster_first_boot.py"
 GOLDEN = Path(__file__).parent / "golden" / "install.sh"
 
 

@@ -12,11 +12,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.base.names import RESERVED_NAMES
-from fleet.home.settings import CHECKOUT
 from fleet.machines.hardware import read_hardware, x86_64_level
 from fleet.machines.registry.reports import HOST_KEY_TYPES
+from standalone.base.product import PRODUCT
 
-SCRIPT = CHECKOUT / "standalone/member/muster_first_boot.py"
+SCRIPT = PRODUCT / "standalone/member/muster_first_boot.py"
 
 
 def _load() -> ModuleType:

@@ -4,7 +4,7 @@ import ast
 
 import pytest
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests import conftest
 from tests.runner import times
 
@@ -14,7 +14,7 @@ JOURNEYS = {conftest.TESTS / file for file in conftest.JOURNEYS.values()}
 
 
 def test_each_subject_has_a_journey():
-    folders = {each.parent.name for each in CHECKOUT.glob("fleet/*/__init__.py")}
+    folders = {each.parent.name for each in PRODUCT.glob("fleet/*/__init__.py")}
     assert (folders - {"base"}) | {"agent", "page"} == conftest.JOURNEYS.keys()
 
 
@@ -34,5 +34,5 @@ def test_no_core_file_is_in_the_shard_slow():
 def test_the_recorded_times_fit():
     """After `./muster test times`, make files cheaper, or add them to the shard `slow`."""
     left_out = conftest.slow_files() - JOURNEYS
-    recorded = {conftest.TESTS / file: each.cpu for file, each in times.read(CHECKOUT).items()}
+    recorded = {conftest.TESTS / file: each.cpu for file, each in times.read(PRODUCT).items()}
     assert sum(cpu for path, cpu in recorded.items() if path not in left_out) <= CPU_MINUTES * 60

@@ -5,27 +5,27 @@ from datetime import UTC, datetime
 import pytest
 import yaml
 
-from fleet.home.settings import CHECKOUT
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tests import conftest
 from tests.runner import checkout, entries, long_options, long_run, nightly, passes
 from tests.runner.entries import Entry, Paths
 from tests.runner.passes import Pass
 from tests.runner.selection import Standing, admit, for_change, stale
 
-DECLARED = entries.read(CHECKOUT)
+DECLARED = entries.read(PRODUCT)
 NOT_THE_PRODUCT = Paths(("tests/", "bench/", "docs/", ".*", ".ci/", ".github/", "LICENSE"))
 
 
 @pytest.fixture(scope="module")
 def files() -> list[str]:
-    return checkout.files(CHECKOUT)
+    return checkout.files(PRODUCT)
 
 
 @pytest.fixture(scope="module")
 def real() -> list[Standing]:
     """The real entries, as if none had passed."""
-    return [Standing(x.entry, x.inputs) for x in long_run.standings(CHECKOUT, DECLARED.entries)]
+    return [Standing(x.entry, x.inputs) for x in long_run.standings(PRODUCT, DECLARED.entries)]
 
 
 def standing(name, covers="", minutes=1.0, *, day=0, cpu=None, holds=False, **fields) -> Standing:
@@ -41,20 +41,20 @@ def names(standings) -> list[str]:
 
 def test_every_long_or_metal_test_is_in_exactly_one_entry(files):
     tests = [file for file in files if "/test_" in file and file.endswith(".py")]
-    slow = [x for x in tests if "/metal/" in x or "mark." + "long" in (CHECKOUT / x).read_text()]
-    slow = {*slow, *(str(path.relative_to(CHECKOUT)) for path in conftest.slow_files())}
+    slow = [x for x in tests if "/metal/" in x or "mark." + "long" in (PRODUCT / x).read_text()]
+    slow = {*slow, *(str(path.relative_to(PRODUCT)) for path in conftest.slow_files())}
     listed = [file for entry in DECLARED.entries for file in entry.files]
     assert sorted(slow) == sorted(file for file in listed if file in slow)
     assert [] == [x.name for x in DECLARED.entries if {*x.files}.isdisjoint(slow)]
     assert [] == [x.name for x in DECLARED.entries if x.is_metal == bool(x.shard)]
-    assert passes.read(CHECKOUT).keys() <= {entry.name for entry in DECLARED.entries}
+    assert passes.read(PRODUCT).keys() <= {entry.name for entry in DECLARED.entries}
 
 
 def test_the_nightly_jobs_run_all_entries_within_their_limit():
-    jobs = nightly.jobs(long_run.standings(CHECKOUT, DECLARED.entries))
+    jobs = nightly.jobs(long_run.standings(PRODUCT, DECLARED.entries))
     run = [x.name for job in jobs for x in long_options.parse(job.split()[1:], DECLARED).entries]
     assert sorted(x.name for x in DECLARED.entries if x.shard != nightly.LEFT_OUT) == sorted(run)
-    workflow = yaml.safe_load((CHECKOUT / ".github/workflows/ci.yml").read_bytes())
+    workflow = yaml.safe_load((PRODUCT / ".github/workflows/ci.yml").read_bytes())
     assert 2 * max(jobs.values()) <= workflow["jobs"]["test"]["timeout-minutes"]
 
 

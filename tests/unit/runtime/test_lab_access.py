@@ -6,7 +6,7 @@ from pathlib import Path
 
 import grimp
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 _SCRIPT = """
 import sys, cli.main, cli.tree, runtime.up.session
@@ -24,7 +24,7 @@ print("lab" in sys.modules)
 
 
 def test_only_a_home_with_a_laboratory_loads_it(tmp_path: Path) -> None:
-    said = subprocess.check_output([sys.executable, "-c", _SCRIPT, tmp_path], cwd=CHECKOUT)
+    said = subprocess.check_output([sys.executable, "-c", _SCRIPT, tmp_path], cwd=PRODUCT)
     assert [b"False", b"True"] == said.split()
 
 

@@ -13,7 +13,8 @@ import pytest
 from fleet.base.processes.marked import HOME_MARK
 from fleet.home.settings import Settings
 from runtime.prefect.database import database_note, is_noted, prepare
-from runtime.up.control_plane import PROXY, environment, programs
+from runtime.up.control_plane import PROXY, programs
+from runtime.up.environment import environment
 from runtime.up.session import changes
 from runtime.up.supervisor import Program, ProgramState, Supervisor, render_config, tail
 from standalone.base.errors import SetupFailed

@@ -18,9 +18,10 @@ from hypothesis import strategies as st
 
 from agent_app.tools.self_update import make_tools
 from cli.self_update import __main__ as steps
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from runtime.update_plans import restarted_up
 from standalone.base.errors import MusterError, Unreachable
+from standalone.base.product import PRODUCT
 from standalone.updater import control_node, offers, service
 from standalone.updater.files import mirror
 from standalone.updater.source import RECORD, Source, plain_url, source_of, upstream_of
@@ -91,7 +92,7 @@ def test_a_rollback_brings_back_no_dead_source(tmp_path, old, kept) -> None:
 
 def test_the_guides_url_names_a_host_and_leads_to_the_clone() -> None:
     """Debian 12's pipx refuses a git URL without a host."""
-    guide = (CHECKOUT / "docs/guides/update.md").read_text().replace("$PWD", "/clone")
+    guide = (PRODUCT / "docs/guides/update.md").read_text().replace("$PWD", "/clone")
     [url] = re.findall(r'pipx install "git\+(.*)"', guide)
     assert ("localhost", "/clone") == (urlsplit(url).hostname, plain_url(url))
 

@@ -7,11 +7,11 @@ from pydantic import BaseModel, Field, field_validator
 
 from fleet.base import values
 from fleet.home.configuration.sections.field_types import CommaSeparated, absolute
-from standalone.base.product import PRODUCT as CHECKOUT
+from standalone.base.product import PRODUCT
 
 
 class MachineSettings(BaseModel, defer_build=True):
-    playbook: Path = CHECKOUT / "playbook.yaml"
+    playbook: Path = PRODUCT / "playbook.yaml"
     stalled_after: float = Field(default=600.0, gt=0)
     step_timeout: float | None = Field(default=None, gt=0)
     run_timeout: float = Field(default=3600.0, gt=0)

@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 
 from agent_app.records import Approval, ApprovalState
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_crash import effects, write_tool
 from tests.support.agent_gate import open_room, until
 
@@ -26,10 +26,10 @@ def agent(home: Path, how: str, kind: str = "plain") -> Iterator["subprocess.Pop
     command = [sys.executable, "-m", "tests.support.agent_crash", str(home), how, kind]
     child = subprocess.Popen(
         command,
-        cwd=CHECKOUT,
+        cwd=PRODUCT,
         stdout=subprocess.PIPE,
         text=True,
-        env={**os.environ, "PYTHONPATH": str(CHECKOUT)},
+        env={**os.environ, "PYTHONPATH": str(PRODUCT)},
     )
     try:
         yield child

@@ -15,7 +15,8 @@ import pytest
 
 from agent_app.approvals.tool import Arguments, Tool
 from agent_app.conversation import conversations
-from agent_app.records import Approval, ApprovalState, Caller, Risk, Role, ToolResult
+from agent_app.records import Approval, ApprovalState, Caller, Role, ToolResult
+from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from fleet.home.settings import Settings
 from tests.integration.conftest import OPERATOR_KEY, Api

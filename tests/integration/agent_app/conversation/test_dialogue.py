@@ -10,10 +10,11 @@ from contextlib import AsyncExitStack
 import pytest
 
 from agent_app.conversation.turns import UNEXPECTED_ERROR
+from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
-from bench.conversation.scoring import Dialogue, Reply, unasked, verdict
+from bench.conversation.scoring import Reply, unasked, verdict
 from bench.understanding import read_dialogues
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 Play = Callable[[Dialogue], list[Reply]]
 
@@ -319,7 +320,7 @@ def test_a_question_reaches_its_own_tool(play: Play, script: str, tool: str) -> 
 @pytest.mark.timeout(1200)
 @pytest.mark.parametrize("name", ["dialogues", "follow-ups"])
 def test_the_development_dialogues_keep_their_score(play: Play, name: str) -> None:
-    dialogues = read_dialogues(CHECKOUT / f"tests/data/meaning/development-{name}.yaml")
+    dialogues = read_dialogues(PRODUCT / f"tests/data/meaning/development-{name}.yaml")
     played = [(each, play(each)) for each in dialogues]
     assert [] == [each.turns for each, replies in played if unasked(each, replies)]
     assert sum(verdict(*each) == "right" for each in played) >= 0.85 * len(played)

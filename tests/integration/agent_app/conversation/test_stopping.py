@@ -7,7 +7,8 @@ import pytest
 
 from agent_app.approvals.tool import Tool, takes
 from agent_app.conversation.turns import Turn
-from agent_app.records import ApprovalState, Risk, Role
+from agent_app.records import ApprovalState, Role
+from catalogue.operation import Risk
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.scripted_expert import Script, ScriptedExpert
 from tests.support.waiting import until

@@ -14,8 +14,9 @@ from unittest.mock import Mock, patch
 import pytest
 
 from agent_app.pipeline.session import MAX_TOOL_ROUNDS
+from bench.conversation.labels import Dialogue
 from bench.conversation.player import Player, player
-from bench.conversation.scoring import Dialogue, Reply
+from bench.conversation.scoring import Reply
 from fleet.models.local_expert import LocalExpertState, LocalExpertStatus, lock_path, write_status
 from standalone.base import locks
 from tests.support.agent import Stage, agent_settings, run_agent

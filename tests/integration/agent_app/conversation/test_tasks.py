@@ -15,9 +15,10 @@ import pytest
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.approvals.tool import MACHINE, Tool, takes
 from agent_app.conversation import follow_ups
-from agent_app.records import Caller, Message, Origin, Risk, ToolResult
+from agent_app.records import Caller, Message, Origin, ToolResult
 from agent_app.runs.task_log import TaskLog
 from bench.conversation.player import Player, _until, player
+from catalogue.operation import Risk
 from fleet.home.keys import Keyring, KeyRole
 from tests.support.agent import Stage, agent_settings, run_agent
 from tests.support.scripted_expert import Script, ScriptedExpert

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import yaml
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 CHAT = """
 import json, sys
@@ -38,7 +38,7 @@ def add_french(product: Path) -> None:
 def test_the_agent_answers_in_a_language_added_by_files(tmp_path: Path) -> None:
     # `python -c` imports these copies, because its working directory comes first on the path.
     for package in ("agent_app", "fleet"):
-        shutil.copytree(CHECKOUT / package, tmp_path / package)
+        shutil.copytree(PRODUCT / package, tmp_path / package)
     add_french(tmp_path)
     said = ["Bonjour", "retiens que la clé est ici", "les détails", "ouvre une porte", "hallo"]
 

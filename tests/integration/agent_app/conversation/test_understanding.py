@@ -15,7 +15,8 @@ from agent_app.records import ApprovalState
 from bench.understanding import RecordingAgent, read_sentences, recording_agent
 from clients.muster_api import MusterApi
 from fleet.home.keys import Keyring, KeyRole
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support.agent import Stage, agent_settings, meta_of, run_agent
 from tests.support.agent_matcher import MATCHER
 from tests.support.meaning import FLEET, embedding_cache
@@ -156,13 +157,13 @@ def talk() -> Iterator[Recorded]:
 class TestRecordedCalls:
     @pytest.mark.timeout(1200)
     def test_the_development_set_keeps_its_score(self, talk: Recorded) -> None:
-        sentences = read_sentences(CHECKOUT / "tests/data/meaning/development.yaml")
+        sentences = read_sentences(PRODUCT / "tests/data/meaning/development.yaml")
         scores = {each.text: talk.run(talk.agent.score(each)) for each in sentences}
         assert [] == [text for text, score in scores.items() if score.unasked_change]
         assert sum(score.right for score in scores.values()) >= 0.85 * len(scores)
 
     def test_everything_on_the_page_can_be_said(self, talk: Recorded) -> None:
-        page = "".join(path.read_text() for path in (CHECKOUT / "agent_app/ui").rglob("*.js"))
+        page = "".join(path.read_text() for path in (PRODUCT / "agent_app/ui").rglob("*.js"))
         tools = re.findall(r'(?:\b(?:act|action|formAction)\(\s*"|"(?=flow_))(\w+)"', page)
         requests = re.findall(r'"(POST|PUT|DELETE)", (?:path)?["`](api(?:/[\w-]+)+)', page)
         intents = {None, *MATCHER.actions, *Catalogue(MATCHER.actions).intents}

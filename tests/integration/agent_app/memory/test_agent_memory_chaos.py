@@ -20,7 +20,7 @@ import pytest
 from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.storage.store import Store
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_memory import DIMENSION, WordVectors, vectors
 
 # CHAOS_KILLS=200 is the full run.
@@ -100,7 +100,7 @@ class Truth:
 def nursery(folder: Path) -> Iterator[subprocess.Popen[str]]:
     """The program that forks writers and kills them."""
     program = Path(__file__).with_name("agent_memory_writer.py")
-    alone = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1", "PYTHONPATH": str(CHECKOUT)}
+    alone = {"OPENBLAS_NUM_THREADS": "1", "OMP_NUM_THREADS": "1", "PYTHONPATH": str(PRODUCT)}
     with subprocess.Popen(
         [sys.executable, str(program), str(folder)],
         stdin=subprocess.PIPE,

@@ -15,11 +15,13 @@ import psutil
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.records import Caller, Risk, ToolResult
+from agent_app.records import Caller, ToolResult
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.code_runner import make_tools
-from fleet.home.settings import CHECKOUT, Settings
+from catalogue.operation import Risk
+from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
+from standalone.base.product import PRODUCT
 from tests.support.waiting import wait_for
 
 needs_bwrap = pytest.mark.skipif(shutil.which("bwrap") is None, reason="there is no bubblewrap")
@@ -178,7 +180,7 @@ def test_killing_the_agent_ends_the_code(tmp_path: Path) -> None:
             {{"language": "shell", "code": "setsid sleep 827364 & sleep 827364", "seconds": 100}},
             Caller(conversation="c", turn="t", requester="local")))
     """)
-    agent = subprocess.Popen([sys.executable, "-c", program], cwd=CHECKOUT)
+    agent = subprocess.Popen([sys.executable, "-c", program], cwd=PRODUCT)
     try:
         wait_for("the code starts", lambda: len(sleepers("827364")) == 2)
         os.kill(agent.pid, signal.SIGKILL)

@@ -11,12 +11,13 @@ import httpx
 import pytest
 
 from agent_app.errors import ToolFailed, ToolRefused
-from agent_app.records import ApprovalState, Caller, Risk
+from agent_app.records import ApprovalState, Caller
 from agent_app.runs.watched_runs import RunWatcher
 from agent_app.tools.machines.operations import OperationTools
 from agent_app.tools.runs.flows import FlowTools
 from agent_app.tools.runs.run_tools import RunTools
 from catalogue.entries import all_operations
+from catalogue.operation import Risk
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from standalone.base.errors import InvalidRequest

@@ -8,10 +8,10 @@ import yaml
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.tools.manual.meaning import ManualSearch
 from agent_app.tools.manual.search import Passage, manual
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.meaning import embedding_cache
 
-QUESTIONS = yaml.safe_load((CHECKOUT / "tests/data/manual-questions.yaml").read_text("utf-8"))
+QUESTIONS = yaml.safe_load((PRODUCT / "tests/data/manual-questions.yaml").read_text("utf-8"))
 PASTED, FOREIGN = "PXE-E53: No boot filename received", "how do I bake sourdough bread"
 
 

@@ -12,9 +12,10 @@ from typer.testing import CliRunner
 
 from agent_app.background import cancel_denied_schedules
 from agent_app.errors import ToolRefused
-from agent_app.records import ApprovalState, Risk
+from agent_app.records import ApprovalState
+from catalogue.disturbance import Disturbance
 from catalogue.entries import operations
-from catalogue.operation import Disturbance
+from catalogue.operation import Risk
 from cli.main import app
 from clients.errors import ServiceUnreachable
 from clients.prefect.client import Prefect

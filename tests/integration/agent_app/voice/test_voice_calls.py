@@ -29,9 +29,10 @@ from pipecat.frames.protobufs import frames_pb2
 from websockets.exceptions import ConnectionClosed, InvalidStatus
 
 from agent_app.approvals.tool import Arguments, Tool
-from agent_app.records import ApprovalState, Caller, Risk, Role, ToolResult
+from agent_app.records import ApprovalState, Caller, Role, ToolResult
 from agent_app.speech.errors import SpeechUnavailable
 from agent_app.web_server import WebServer
+from catalogue.operation import Risk
 from clients.prefect.client import Prefect
 from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import Settings

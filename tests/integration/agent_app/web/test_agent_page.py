@@ -13,7 +13,8 @@ from unittest.mock import AsyncMock, Mock, patch
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, WebSocketRoute, expect
 
-from agent_app.records import Caller, Risk, Role
+from agent_app.records import Caller, Role
+from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.conftest import free_port
 from tests.runner.page_checks import vendored_files

@@ -25,10 +25,11 @@ from fleet.backups import contents, page_restore, status
 from fleet.backups.page_restore import Request
 from fleet.backups.repository import Repository, SftpLogin, kit_text, own_kit, write_kit
 from fleet.home.pki.authority import authority_of, ensure
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import open_registry
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 from tasks.backups.save import save
 from tasks.home.control_node.backup_disk import Filesystem
 from tests.conftest import forget_settings
@@ -120,7 +121,7 @@ def pc(tmp_path: Path) -> Iterator[NewPc]:
         tmp_path / "home", site=tmp_path / "site", restore_socket=tmp_path / "restore.sock"
     )
     variables = [f"{name}={value}" for name, value in settings.to_environment().items()]
-    command = ["env", "-C", str(CHECKOUT), *variables, sys.executable, "-m", "cli"]
+    command = ["env", "-C", str(PRODUCT), *variables, sys.executable, "-m", "cli"]
     started = threading.Event()
     made = NewPc(
         Node(settings, tmp_path / "run", tmp_path / "lib", command, (), list, started.set), started

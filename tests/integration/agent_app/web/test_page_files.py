@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from clients.prefect.client import Prefect
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.browser import take_screenshot
 from tests.support.loopback_member import loopback_member
 from tests.support.mission_control import approve, post, press, row, serious_violations, visit
@@ -124,7 +124,7 @@ def test_a_file_is_renamed_and_deleted_after_a_plain_approval(
         variables = site.prefect.environment | site.settings.to_environment()
         variables["PREFECT__FLOW_RUN_ID"] = run.id
         engine = [sys.executable, "-m", "prefect.engine"]
-        subprocess.run(engine, env=variables, cwd=CHECKOUT, check=True)
+        subprocess.run(engine, env=variables, cwd=PRODUCT, check=True)
 
     (films / os.fsdecode(b"M\xfcller.txt")).write_text("Dear")
     (films / "2024").mkdir()

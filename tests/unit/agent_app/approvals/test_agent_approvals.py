@@ -15,7 +15,8 @@ from agent_app.errors import (
     ToolRefused,
     UnknownApproval,
 )
-from agent_app.records import ApprovalState, Origin, Risk
+from agent_app.records import ApprovalState, Origin
+from catalogue.operation import Risk
 from tests.support.agent_gate import (
     LAB,
     ME,

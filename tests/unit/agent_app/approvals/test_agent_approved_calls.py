@@ -12,7 +12,8 @@ from agent_app.errors import (
     ToolFailed,
     ToolRefused,
 )
-from agent_app.records import Approval, ApprovalState, Risk, ToolResult
+from agent_app.records import Approval, ApprovalState, ToolResult
+from catalogue.operation import Risk
 from clients.errors import ServiceUnreachable
 from standalone.base.errors import MusterError, UnknownMachine
 from tests.support.agent_gate import (

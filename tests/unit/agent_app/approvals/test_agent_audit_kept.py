@@ -5,9 +5,9 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from agent_app.approvals.audit import Audit
-from agent_app.records import Risk
 from agent_app.storage.secrets import AgentRedactor
 from agent_app.storage.store import Store
+from catalogue.operation import Risk
 from fleet.home.settings import Settings
 from tests.support.agent_gate import ME
 

@@ -12,7 +12,8 @@ import pytest
 from agent_app.approvals.policy import Policy, Rule
 from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolFailed, ToolRefused, UnknownTool
-from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, ToolResult
+from catalogue.operation import Risk
 from fleet.home.keys import Forbidden, KeyRole
 from standalone.base.errors import MusterError
 from tests.support.agent_gate import (

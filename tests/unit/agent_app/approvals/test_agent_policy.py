@@ -17,7 +17,8 @@ from agent_app.approvals.policy import (
     scope_of,
 )
 from agent_app.approvals.policy_parser import read
-from agent_app.records import Origin, Risk
+from agent_app.records import Origin
+from catalogue.operation import Risk
 from standalone.base.errors import SetupFailed
 
 DENY_DB = Policy(deny=(Rule(tool="*", machine="db-*", risk=Risk.WRITE),))

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from agent_app.approvals.policy import Verdict, judge
 from agent_app.approvals.policy_parser import PolicyBroken, read, unmatched_rules
-from agent_app.records import Risk
+from catalogue.operation import Risk
 
 TOOLS = ("ansible", "approve_install", "provision", "retry_run", "ssh")
 ENCODINGS = ("utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be")

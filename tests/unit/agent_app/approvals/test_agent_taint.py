@@ -12,8 +12,9 @@ from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolFailed
 from agent_app.memory.conversation import ConversationLog
 from agent_app.pipeline.tool_calls import ModelTools, result_for_model
-from agent_app.records import Risk, Role, ToolResult
+from agent_app.records import Role, ToolResult
 from agent_app.tools.memory import make_tools
+from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
 from tests.support.agent_matcher import MATCHER

@@ -10,7 +10,8 @@ import pytest
 from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
-from agent_app.records import ApprovalState, Caller, Origin, Risk, ToolResult
+from agent_app.records import ApprovalState, Caller, Origin, ToolResult
+from catalogue.operation import Risk
 from clients.errors import ServiceUnreachable
 from fleet.home.keys import KeyRole
 from standalone.base.errors import Unreachable as MachineUnreachable

@@ -7,10 +7,10 @@ import yaml
 
 from agent_app.conversation.claims import TOPICS, ClaimFilter, Part, Request, is_claim, kind_of
 from fleet.base.messages import LANGUAGES, translate
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_matcher import MATCHER
 
-SETS = yaml.safe_load((CHECKOUT / "tests/data/claims.yaml").read_bytes())
+SETS = yaml.safe_load((PRODUCT / "tests/data/claims.yaml").read_bytes())
 
 
 def streamed(line: str, size: int) -> tuple[Request, str, list[Part]]:

@@ -7,13 +7,13 @@ from agent_app.conversation.dialogue import nicknames
 from agent_app.conversation.dialogue.clauses import Clauses, in_order
 from agent_app.conversation.dialogue.words import languages, pattern
 from agent_app.intents.selections import Site
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 
 SITE = Site(machines=("lab-1", "lab-2"))
 
 
 def test_each_language_has_the_same_classes_and_forms() -> None:
-    folder = CHECKOUT / "agent_app/conversation/dialogue/words"
+    folder = PRODUCT / "agent_app/conversation/dialogue/words"
     files = {code: yaml.safe_load((folder / f"{code}.yaml").read_bytes()) for code in languages()}
     for code, file in files.items():
         assert {part: file[part].keys() for part in file} == {

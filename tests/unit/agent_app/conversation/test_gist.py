@@ -7,7 +7,7 @@ from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.meaning.interpreter import Interpreter
-from agent_app.intents.meaning.sentence import Site
+from agent_app.intents.selections import Site
 
 SITE = Site(machines=("lab-1", "lab-2"), groups=("classroom",))
 

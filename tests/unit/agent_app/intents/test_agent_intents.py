@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from agent_app.intents.matcher import LONGEST_TEXT
 from agent_app.intents.results import Ambiguity, Match
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_matcher import MATCHER
 
 TABLE = yaml.safe_load(
@@ -238,7 +238,7 @@ def test_the_help_lists_every_intent(language: str) -> None:
 
 def test_the_document_is_true() -> None:
     """Every sentence in docs/reference/chat.md's table of commands is one."""
-    document = (CHECKOUT / "docs/reference/chat.md").read_text(encoding="utf-8")
+    document = (PRODUCT / "docs/reference/chat.md").read_text(encoding="utf-8")
     rows = document.partition("| you say |")[2].partition("\n\n")[0].splitlines()[2:]
     sentences = [sentence for row in rows for sentence in row.split("|")[1].split(" · ")]
 

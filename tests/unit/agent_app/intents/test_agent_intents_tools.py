@@ -5,7 +5,7 @@ import pytest
 from agent_app.approvals.tool import Tool
 from agent_app.approvals.validation import validate_arguments
 from agent_app.intents.results import Match
-from agent_app.records import Risk
+from catalogue.operation import Risk
 from fleet.home.settings import Settings
 from tests.support.agent_matcher import ACTION_TABLE, MATCHER
 from tests.support.interfaces import unconnected_tools

@@ -9,7 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from agent_app.intents.meaning.catalogue import FOLDER, Catalogue
-from agent_app.intents.meaning.sentence import Kind, Site, Tokenizer, values
+from agent_app.intents.meaning.sentence import Tokenizer
+from agent_app.intents.selections import Site
+from agent_app.intents.tokens import Kind, values
 from standalone.base.errors import SetupFailed
 from tests.support.agent_matcher import MATCHER
 

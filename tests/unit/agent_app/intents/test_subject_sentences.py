@@ -9,8 +9,9 @@ from agent_app.intents import subjects
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.meaning.binding import Binder
 from agent_app.intents.meaning.catalogue import Catalogue
-from agent_app.intents.meaning.sentence import Site, Tokenizer
+from agent_app.intents.meaning.sentence import Tokenizer
 from agent_app.intents.results import Match
+from agent_app.intents.selections import Site
 from catalogue.entries import operations
 from catalogue.operation import operation
 from catalogue.parameters import Arg

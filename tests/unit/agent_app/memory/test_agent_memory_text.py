@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from agent_app.memory.frequencies import Frequencies
 from agent_app.memory.text import all_of, any_of, significant_words, words
-from agent_app.plain_text import storable
+from fleet.base.plain_text import storable
 
 HOSTILE = st.one_of(
     st.text(),

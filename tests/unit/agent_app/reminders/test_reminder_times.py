@@ -10,8 +10,8 @@ import pytest
 from agent_app.intents.normalize import number_words
 from agent_app.reminders.phrases import vocabulary
 from agent_app.reminders.reminder import moment
-from fleet.base.durations import exact_duration
 from agent_app.reminders.times import TimeMissing, next_ring, read_day, read_time
+from fleet.base.durations import exact_duration
 from fleet.base.schedules import When, parse_when
 from standalone.base.errors import InvalidRequest
 
@@ -151,7 +151,10 @@ def test_what_is_read_back_or_spoken_reads_as_the_same_time(language: str) -> No
     spoken = {digits: " ".join(words) for words, digits in number_words(language).items()}
     for _ in range(200):
         now, length = random_now(chance), timedelta(seconds=chance.randrange(1, 86_400))
-        said = " ".join(spoken.get(word, word) for word in exact_duration(length.total_seconds(), language).split())
+        said = " ".join(
+            spoken.get(word, word)
+            for word in exact_duration(length.total_seconds(), language).split()
+        )
         assert now.astimezone(UTC) + length == next_ring(read_time(said, now), now), said
         at = now.astimezone(UTC) + timedelta(minutes=chance.randrange(200, 500_000))
         said = moment(at, now, language)

@@ -6,7 +6,6 @@ from typing import Any
 import pytest
 
 from agent_app.errors import ToolFailed
-from agent_app.records import Risk
 from agent_app.runs.run_endings import Ending, ending_text
 from agent_app.tools.runs.ansible import playbook_parameters, settled_playbook, tags_of
 from agent_app.tools.runs.flows import machine_in, parameters_of, risk_of, tool_names
@@ -15,6 +14,7 @@ from agent_app.tools.runs.run_tools import chosen_run, explanation, machines_of,
 from agent_app.tools.schemas import ANYTHING
 from catalogue.confirmation import harm_of
 from catalogue.entries import all_operations
+from catalogue.operation import Risk
 from clients.errors import NotFound
 from clients.muster_api import chosen_machine
 from clients.prefect.responses import Artifact, Deployment, FlowRun, LogLine, RunState

@@ -9,8 +9,9 @@ import pytest
 
 from agent_app.approvals.tool import Tool
 from agent_app.errors import ToolFailed
-from agent_app.records import Caller, Origin, Risk, ToolResult
+from agent_app.records import Caller, Origin, ToolResult
 from agent_app.tools.cluster.local_model import make_tools
+from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from fleet.home.settings import Settings
 from fleet.models.local_expert import (

@@ -13,10 +13,11 @@ from agent_app.tools.runs.playbooks import Playbooks
 from catalogue.machines.previews.playbooks import check_playbook
 from catalogue.machines.provisioning import run_playbook
 from clients.prefect.responses import FlowRun
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
 from standalone.base.errors import InvalidRequest
+from standalone.base.product import PRODUCT
 
-SETTINGS = Settings(home=CHECKOUT / "var")
+SETTINGS = Settings(home=PRODUCT / "var")
 WRITTEN = "var/agent/workspaces/0d6e/site.yml"
 
 
@@ -41,7 +42,7 @@ def test_what_the_sandbox_wrote_is_never_run_as_a_playbook(check: bool) -> None:
 
 
 @pytest.mark.parametrize(
-    "named", [WRITTEN, f"roles/../{WRITTEN}", str(CHECKOUT / WRITTEN), "./var/secrets.yaml"]
+    "named", [WRITTEN, f"roles/../{WRITTEN}", str(PRODUCT / WRITTEN), "./var/secrets.yaml"]
 )
 def test_the_home_is_known_by_any_path(named: str) -> None:
     """Absolute, or round about."""

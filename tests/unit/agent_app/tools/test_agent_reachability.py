@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from agent_app.records import Risk
 from agent_app.tools.machines.reachability import (
     SECONDS,
     MachineSilent,
     unreachable_among,
     unreachable_error,
 )
+from catalogue.operation import Risk
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState

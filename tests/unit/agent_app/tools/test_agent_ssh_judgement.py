@@ -6,9 +6,9 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from agent_app.records import Risk
 from catalogue.command_risk import judge_command, load_patterns, make_patterns
 from catalogue.machines.commands import run_command
+from catalogue.operation import Risk
 from catalogue.parameters import values_in
 from clients.ssh.client import Reached, judge_connection
 from standalone.base.errors import InvalidRequest

@@ -3,7 +3,7 @@
 import ast
 import re
 
-from fleet.home.settings import CHECKOUT
+from standalone.base.product import PRODUCT
 from tests.support.agent_matcher import ACTION_TABLE
 
 
@@ -12,7 +12,7 @@ def test_no_error_names_a_tool():
     assert "list_runs" in names
     parts = [
         part
-        for path in (CHECKOUT / "agent_app").rglob("*.py")
+        for path in (PRODUCT / "agent_app").rglob("*.py")
         for node in ast.walk(ast.parse(path.read_bytes()))
         if isinstance(node, ast.Raise)
         for part in ast.walk(node)

@@ -6,10 +6,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from agent_app.records import LANGUAGES
 from agent_app.voice import turn_rules
 from agent_app.voice.call_state import ANSWER_SECONDS, CallState
-from fleet.base.messages import translate
+from fleet.base.messages import LANGUAGES, translate
 from tests.support.agent_matcher import MATCHER
 
 find = partial(MATCHER.match, machines=("lab-1", "lab-2"))

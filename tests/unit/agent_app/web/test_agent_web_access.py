@@ -12,7 +12,6 @@ from agent_app.web.auth.access import (
     FAILURES,
     Failures,
     headers_of,
-    is_loopback,
     is_open,
     judge_host,
     judge_origin,
@@ -22,6 +21,7 @@ from agent_app.web.auth.access import (
 )
 from agent_app.web.auth.tickets import TICKET_SECONDS, Holder, Tickets
 from agent_app.web.problems import WrongPlace
+from fleet.base.host.listening import is_loopback
 from fleet.home.keys import Keyring
 from fleet.home.settings import Settings
 from standalone.base.errors import InvalidRequest

@@ -14,7 +14,7 @@ from pipecat.processors.frameworks.rtvi.models import BotOutputMessage
 from agent_app.approvals.tool import Tool
 from agent_app.errors import AlreadyDecided, ApprovalsOpen, NoExpert, ToolRefused, UnknownTool
 from agent_app.memory.embedder import SWITCH_ON
-from agent_app.records import Origin, Risk, Signal, ToolResult
+from agent_app.records import Origin, Signal, ToolResult
 from agent_app.tools.toolbox import Offer
 from agent_app.voice import rtvi
 from agent_app.web import page, problems, socket
@@ -22,6 +22,8 @@ from agent_app.web.api.status import degraded, preparing
 from agent_app.web.page_texts import read_texts, text_modules
 from agent_app.web.protocols import mcp_endpoint
 from agent_app.web.turns import belongs, result_of
+from catalogue.operation import Risk
+from fleet.base.web.problems import BodyTooLarge, document
 from fleet.home.keys import Key
 from fleet.models.local_expert import LocalExpertState, LocalExpertStatus
 from standalone.base.errors import InvalidRequest, MusterError
@@ -300,7 +302,7 @@ def test_what_is_on_its_way_is_no_fault(
         (ApprovalsOpen("x"), 409),
         (NoExpert("x"), 503),
         (problems.KeyNeeded("x"), 401),
-        (problems.BodyTooLarge("x"), 413),
+        (BodyTooLarge("x"), 413),
         (MusterError("x"), 409),
     ],
 )
@@ -315,7 +317,7 @@ def test_a_problem_holds_no_secret_and_no_control_letters() -> None:
     """Words of an error are redacted and printable."""
     answer = problems.answer_to(MusterError("password=hunter22 \x1b[31m\x00 \ud800"))
     assert answer is not None
-    told = problems.document(answer, "id")
+    told = document(answer, "id")
     assert "hunter22" not in json.dumps(told)
     assert told["detail"].isprintable()
 

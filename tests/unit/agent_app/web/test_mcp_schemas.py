@@ -4,14 +4,15 @@ from voluptuous_openapi import convert_to_voluptuous
 
 from agent_app.tools.toolbox import Toolbox
 from agent_app.web.protocols.mcp_endpoint import _APPROVAL_TOOL, _SAY_TOOL, listed
-from fleet.home.settings import CHECKOUT, Settings
+from fleet.home.settings import Settings
+from standalone.base.product import PRODUCT
 from tests.support import interfaces
 
 
 def test_every_tool_is_converted(tmp_path):
     settings = Settings(home=tmp_path, consul_url="http://127.0.0.1:1")
     tools = interfaces.unconnected_tools(settings)
-    tools += interfaces.flow_tools(CHECKOUT / "prefect.yaml", settings)
+    tools += interfaces.flow_tools(PRODUCT / "prefect.yaml", settings)
     converted, rejected = {}, {}
     for tool in (*map(listed, Toolbox(tools).listing()), _SAY_TOOL, _APPROVAL_TOOL):
         try:

@@ -1,4 +1,4 @@
-"""The immutable data models that the agent's packages share."""
+"""The immutable values that the agent's packages share."""
 
 import re
 from collections.abc import Callable, Iterable, Mapping

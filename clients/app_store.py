@@ -11,7 +11,7 @@ import zipfile
 import zlib
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 from typing import IO
@@ -38,7 +38,6 @@ _MAX_ICON_BYTES = 2 << 20
 _MAX_ICON_SIDE = 2048
 _ICON_SIDE = 96
 _DOWNLOAD_SECONDS, _ICON_SECONDS = 600.0, 10.0
-_DAY, _RETRY = timedelta(days=1), timedelta(hours=1)
 _MEMBER = re.compile(r"(?:^|/)Apps/([^/]+)/(?:docker-compose\.ya?ml|(icon\.png))$")
 _FAILURES = (OSError, EOFError, RuntimeError, ValueError, zipfile.BadZipFile, zlib.error)
 
@@ -67,8 +66,7 @@ def current(settings: Settings, *, refresh: bool = False) -> Listing:
 def _is_due(found: Listing) -> bool:
     if not _url(found.source):
         return found.stamp != _stamp(Path(found.source))
-    age = abs(datetime.now(UTC) - found.tried_at)
-    return not found.read_at or age > (_RETRY if found.error else _DAY)
+    return listing.is_old(found, datetime.now(UTC))
 
 
 def _url(source: str) -> str:

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import PurePosixPath
 
 from clients import model_hub
-from clients.model_hub import HubFile
 from fleet.home.settings import Settings
+from fleet.models.description import HubFile
 from standalone.base.errors import InvalidRequest
 
 HUB_NAME = r"(?:(?:https://)?(?:hf|huggingface)\.co/)?(\w[\w.-]*/\w[\w.-]*)/?(?::([\w.-]+))?"

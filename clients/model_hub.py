@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any, TypeVar
-from urllib.parse import quote, unquote, urlsplit
+from urllib.parse import urlsplit
 
 import huggingface_hub as hub
 from pydantic import Field
@@ -20,16 +20,12 @@ from clients.errors import NotFound, Refused, ServiceUnreachable
 from fleet.base.checksums import sha256_of
 from fleet.base.frozen import Frozen
 from fleet.home.settings import Settings
+from fleet.models.description import _HUB, HubFile
 from standalone.base.errors import MusterError, SetupFailed
 
 Progress = Callable[[str, int | None], None]
 T = TypeVar("T")
 
-_HUB = "https://huggingface.co"
-_FILE_URL = re.compile(
-    re.escape(_HUB)
-    + r"/(\w[\w.-]*/\w[\w.-]*)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
-)
 _COMMIT = re.compile("[0-9a-f]{40}")
 _TRUE = {"1", "ON", "YES", "TRUE"}
 _MAX_COMMITS = 200
@@ -39,34 +35,6 @@ _LIST_SECONDS = 20.0
 class Offline(SetupFailed):
     slug = "offline"
     title = "A model is missing, and downloads are turned off"
-
-
-class HubFile(Frozen):
-    """A file of a model repository, pinned by a commit (`revision`), its SHA-256, or both.
-
-    The SHA-256 decides. The commit says where to look first: mirrors often have only `main`, and a
-    publisher can rewrite its history.
-    """
-
-    repo: str = Field(pattern=r"^\w[\w.-]*/\w[\w.-]*$")
-    file: str
-    revision: str = "main"
-    sha256: str | None = None
-
-    @classmethod
-    def from_url(cls, url: str, sha256: str | None = None) -> "HubFile | None":
-        """Parse the URL of a file or of its page on the hub; None for any other URL."""
-        if (found := _FILE_URL.fullmatch(url)) is None:
-            return None
-        repo, revision, file = map(unquote, found.groups())
-        return cls(repo=repo, file=file, revision=revision, sha256=sha256)
-
-    @property
-    def url(self) -> str:
-        return f"{_HUB}/{self.repo}/resolve/{self.revision}/{quote(self.file)}"
-
-    def __str__(self) -> str:
-        return f"{self.repo}/{self.file}"
 
 
 class Location(Frozen):

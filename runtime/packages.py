@@ -6,10 +6,10 @@ from collections.abc import Sequence
 
 from fleet.home.apt.packages import install_packages, missing_packages
 from fleet.machines.installation.assets import STICK_PACKAGES
+from fleet.models.toolchain import DEBIAN_PACKAGES, find_toolchain
 from runtime.terminal.next_command import UP, UpFailed, as_root
 from runtime.terminal.progress import Reporter
 from standalone.base.errors import SetupFailed
-from tasks.models.toolchain import DEBIAN_PACKAGES, find_toolchain
 
 # Ansible connects with ssh.
 CONTROL_PLANE = ("openssh-client",)

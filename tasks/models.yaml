@@ -27,7 +27,7 @@
 # tested        it has run with Muster's agent, so it needs no published result
 # projector     the image encoder of a vision model: its sha256 and size, and a url or a file unless the model has
 #               `weights`
-# tasks/models/model_choice.py chooses by these results.
+# fleet/models/choice.py chooses by these results.
 # `stand_in` names the small model that answers until the chosen one is fetched.
 
 stand_in: smollm2-135m

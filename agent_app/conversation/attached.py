@@ -10,9 +10,9 @@ from itertools import dropwhile, pairwise
 from agent_app.conversation.decision import Topic
 from agent_app.conversation.dialogue.thread import Thread
 from agent_app.conversation.turns import Turn
+from agent_app.documents.reading import is_document, read_document
 from agent_app.errors import ToolRefused
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.sandbox.documents import is_document, read_document
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.attachments.passages import keywords, share_found, words_of
 from fleet.base.messages import fold

@@ -13,7 +13,6 @@ from functools import cache
 from clients.muster_api import MusterApi
 from clients.ssh.sound import SoundCards, SoundFailed
 from clients.voice.connection import Endpoint
-from clients.voice.gate import Gate, House, wake_word_detector
 from clients.voice.probe import require_wake_word
 from clients.voice.session import talk_live
 from fleet.base.processes.async_tasks import cancel_all
@@ -22,6 +21,7 @@ from fleet.home.keys import room_secret
 from fleet.home.settings import Settings, load_settings
 from fleet.machines.records import Machine
 from fleet.rooms import records as rooms
+from fleet.rooms.gate import Gate, House, wake_word_detector
 from fleet.rooms.records import Room, RoomStatus, State
 from standalone.base.errors import MusterError
 from standalone.base.locks import exclusively

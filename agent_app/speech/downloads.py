@@ -10,8 +10,8 @@ from pathlib import Path
 from agent_app.speech.errors import SpeechUnavailable
 from agent_app.speech.results import OnProgress, Progress
 from clients import model_hub
-from clients.model_hub import HubFile
 from fleet.home.settings import Settings
+from fleet.models.description import HubFile
 from standalone.base.errors import MusterError
 
 # The commit, and the SHA-256 of the weights.

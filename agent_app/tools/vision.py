@@ -7,10 +7,10 @@ from functools import partial
 from typing import Any
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
+from agent_app.documents.pictures import SUFFIXES, Picture, prepare_for_ocr, prepare_for_vision
+from agent_app.documents.tesseract import read_text
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.records import Caller, Reach, ToolResult
-from agent_app.sandbox.pictures import SUFFIXES, Picture, prepare_for_ocr, prepare_for_vision
-from agent_app.sandbox.tesseract import read_text
 from agent_app.sandbox.workspaces import Workspace
 from fleet.base.messages import localized, translate
 from fleet.base.plain_text import one_line, plain

@@ -18,8 +18,8 @@ from playwright.sync_api import sync_playwright
 from bench.figures import Figure
 from bench.plane import free_port
 from bench.voice.latency import VOICE
-from clients.voice.gate import AWAKE_SECONDS
 from fleet.home.settings import Settings
+from fleet.rooms.gate import AWAKE_SECONDS
 from lab.machine import get_machine
 from tests.support.browser import CHROMIUM, FLAGS
 from tests.support.fake_house import FakeHouse, fake_house, fit_fake_card

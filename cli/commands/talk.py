@@ -51,10 +51,10 @@ def talk(
     from clients.agent_tls import own_ca_file
     from clients.voice.connection import Endpoint
     from clients.voice.devices import open_devices
-    from clients.voice.gate import Gate, wake_word_detector
     from clients.voice.probe import require_wake_word
     from clients.voice.session import talk_from_files, talk_live
     from fleet.home.local_keys import read_key
+    from fleet.rooms.gate import Gate, wake_word_detector
 
     word = wake_word or (WakeWord.OKAY_NABU if wake else None)
     if output and not inputs:

@@ -8,12 +8,12 @@ import typer
 from fleet.home import control_node
 from fleet.home.settings import Settings
 from fleet.machines.own_computer import own_member
+from fleet.models.choice import read_host
+from fleet.models.placement import measured_speed
+from fleet.models.speed import Host
 from fleet.models.trials import Trial
 from runtime.opening import cluster_members
 from runtime.terminal.render import print_table, since
-from tasks.models.model_choice import read_host
-from tasks.models.placement import measured_speed
-from tasks.models.speed import Host
 
 _VERDICTS = {"pending": "not tried yet", "untried": "timed", "broken": "no answer"}
 

@@ -51,7 +51,7 @@ def write_help(command: Any, ctx: Any, formatter: Any) -> None:
     command.format_usage(ctx, formatter)
     command.format_help_text(ctx, formatter)
     verbs = sorted(getattr(command, "commands", {}).items())
-    sections = {"Commands": [(name, summary(each)) for name, each in verbs if not each.hidden]}
+    sections = {"Commands": [(name, summary(each)) for name, each in verbs]}
     for kind in ("argument", "option"):
         sections[f"{kind.title()}s"] = [
             (label(each), meaning(each))

@@ -1,4 +1,4 @@
-"""Parse Nomad's job API responses into Muster's models. Pure."""
+"""Parse Nomad's job API responses into Muster's values. Pure."""
 
 import difflib
 import re

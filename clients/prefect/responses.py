@@ -1,4 +1,4 @@
-"""Models for the responses of Prefect's REST API, with only the fields that Muster uses."""
+"""The responses of Prefect's REST API, with only the fields that Muster uses."""
 
 from collections.abc import Sequence
 from datetime import datetime

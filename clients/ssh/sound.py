@@ -13,17 +13,12 @@ from typing import NamedTuple, NoReturn
 
 from clients.ssh.application_files import ssh_to, sudo_on
 from clients.ssh.client import error_output
-from clients.voice.connection import (
-    CHUNK_BYTES,
-    CHUNK_SECONDS,
-    INPUT_RATE,
-    OUTPUT_RATE,
-    SAMPLE_BYTES,
-)
+from clients.voice.connection import CHUNK_BYTES, INPUT_RATE, OUTPUT_RATE, SAMPLE_BYTES
 from fleet.base.processes.async_tasks import cancel_all, wait_at_most
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.machines.ssh_options import SSH_FAILED, connection_error, unreachable
+from fleet.rooms.gate import CHUNK_SECONDS
 from fleet.rooms.records import State, alsa_device
 from standalone.base.errors import MusterError
 from standalone.base.failure_output import cause_in

@@ -16,12 +16,12 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import ConnectionClosed, InvalidStatus, InvalidURI, WebSocketException
 
 from clients.agent_tls import tls_context, untrusted
+from fleet.rooms.gate import CHUNK_SECONDS
 from standalone.base.errors import SetupFailed
 
 INPUT_RATE = 16_000
 OUTPUT_RATE = 24_000
 SAMPLE_BYTES = 2
-CHUNK_SECONDS = 0.02
 CHUNK_BYTES = round(INPUT_RATE * CHUNK_SECONDS) * SAMPLE_BYTES
 
 

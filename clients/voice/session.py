@@ -10,8 +10,8 @@ import typer
 
 from clients.voice import sounds
 from clients.voice.connection import CHUNK_BYTES, Connection, Disconnected, Endpoint
-from clients.voice.gate import Gate
 from clients.voice.wav import create_wav, read_wav
+from fleet.rooms.gate import Gate
 from standalone.base.errors import InvalidRequest, SetupFailed
 
 _MAX_RETRY_SECONDS = 15

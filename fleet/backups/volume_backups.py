@@ -20,6 +20,8 @@ from standalone.base.remote_text import sanitize
 # A volume is almost empty with less than a tenth of its bytes. Smaller ones vary too much.
 _SHRUNK, _SMALL_BYTES = 10, 2**20
 _CHECK_BYTES, _MOST_SHARES = 4 * 10**9, 8
+MAX_PAUSE = "5m"
+"""How long a backup may pause a job that names no limit of its own."""
 
 
 class VolumeBackup(Dated):

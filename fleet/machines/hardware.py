@@ -1,4 +1,4 @@
-"""A machine's hardware: one model for all report formats, with fixed units.
+"""A machine's hardware: one type for all report formats, with fixed units.
 
 The first boot's script, an inspection and the role `common` each report hardware. `read_hardware`
 takes the fields of all three, old ones included, converts their units and ignores unknown fields.

@@ -1,4 +1,4 @@
-"""What the registry's functions return: frozen models, independent of the database."""
+"""What the registry's functions return: frozen values, independent of the database."""
 
 import re
 from collections.abc import Mapping

@@ -17,6 +17,8 @@ import psutil
 
 from fleet.base.processes import marked
 from fleet.home.settings import Settings, load_settings
+from fleet.models.choice import read_host
+from fleet.models.description import Model
 from fleet.models.local_expert import (
     LocalExpertState,
     choice_path,
@@ -31,13 +33,11 @@ from standalone.base import locks
 from standalone.base.errors import DeadlineExceeded, MusterError, SetupFailed
 from tasks.base.cache import Progress
 from tasks.models import model_files, own_models
-from tasks.models.description import Model
 from tasks.models.download_policy import mark_home
 from tasks.models.llama_cpp import llama_engine
 from tasks.models.local.server import ModelServer, idle_timeout, prefix_options, server_command
 from tasks.models.local.status import ModelDownload, StatusWriter, retry_delay
 from tasks.models.local.vision import VisionServer
-from tasks.models.model_choice import read_host
 
 _LOCK_SECONDS = 5.0
 _POLL_SECONDS, _SETTLED_POLL_SECONDS = 0.1, 1.0

@@ -13,7 +13,7 @@ from clients.restic_fencing import Fence
 from fleet.applications.compose.left_out import shown
 from fleet.backups import schedule, volume_status
 from fleet.backups.repository import Repository
-from fleet.backups.volume_backups import SuspectFolder, VolumeBackup
+from fleet.backups.volume_backups import MAX_PAUSE, SuspectFolder, VolumeBackup
 from fleet.backups.volume_status import Latest
 from fleet.base.frozen import Frozen
 from fleet.base.sizes import size_text
@@ -35,7 +35,6 @@ from tasks.backups.volumes.repository import OnlyInconsistent, VolumeRepository
 from tasks.backups.volumes.transfer import Pause
 from tasks.backups.waking import wake_keepers
 
-_MAX_PAUSE = "5m"
 _ELECTION_SECONDS = 45.0
 _SECONDS = {"": 1, "s": 1, "m": 60, "h": 3600}
 
@@ -137,7 +136,7 @@ def pause_for(mounts: Sequence[Mount]) -> Pause | None:
     if spared and not paused:
         return None
     return Pause(
-        seconds=min(map(_seconds, [e.max_pause for e in paused if e.max_pause] or [_MAX_PAUSE])),
+        seconds=min(map(_seconds, [e.max_pause for e in paused if e.max_pause] or [MAX_PAUSE])),
         allocations=tuple(each.allocation for each in paused),
         spared=tuple(each.allocation for each in spared),
         jobs=tuple(each.job for each in paused),

@@ -8,12 +8,12 @@ from urllib.parse import unquote, urlsplit
 from clients import hub_gguf
 from fleet.base.checksums import sha256_of
 from fleet.home.settings import Settings
+from fleet.models.description import NAME, Model, PinnedFile
 from fleet.models.fit import gigabytes
 from standalone.base.errors import InvalidRequest
 from standalone.base.locks import exclusively
 from tasks.base.cache import Progress, writing
 from tasks.base.file_download import download_file
-from tasks.models.description import NAME, Model, PinnedFile
 from tasks.models.model_files import locate
 from tasks.models.own_models import inspect, remember
 

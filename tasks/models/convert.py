@@ -17,7 +17,7 @@ from gguf import GGMLQuantizationType as Quant
 from gguf.utility import LocalTensor, SafetensorsLocal
 from numpy.typing import NDArray
 
-from tasks.models.description import Model
+from fleet.models.description import Model
 
 # By architecture. SmolLM2's own template has no tools, though the model was trained to call them.
 _TOOL_TEMPLATES = {"llama": "chatml_tools.jinja", "smollm3": "smollm3.jinja"}

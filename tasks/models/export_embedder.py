@@ -11,9 +11,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 from clients import model_hub
-from clients.model_hub import HubFile
 from fleet.base.checksums import sha256_of
 from fleet.home.settings import Settings
+from fleet.models.description import HubFile
 from fleet.models.embedder_store import (
     DIMENSION,
     FOLDER,

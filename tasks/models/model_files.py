@@ -14,17 +14,17 @@ import yaml
 from pydantic import ValidationError, model_validator
 
 from clients import model_hub
-from clients.model_hub import HubFile, Location
+from clients.model_hub import Location
 from fleet.base.checksums import sha256_of
 from fleet.base.frozen import Frozen
 from fleet.home.settings import Settings
+from fleet.models.description import HubFile, Model, Weights
+from fleet.models.toolchain import Level
 from standalone.base.errors import InvalidRequest, SetupFailed
 from standalone.base.locks import exclusively
 from tasks.base.cache import SPARE_ROOM, Progress, require_room, staging, writing
 from tasks.base.file_download import download_file
 from tasks.base.pip_download import Distribution, verify
-from tasks.models.description import Model, Weights
-from tasks.models.toolchain import Level
 
 DATA_FILE = Path(__file__).parents[1] / "models.yaml"
 

@@ -14,20 +14,20 @@ from fleet.base.written import read_written, read_yaml, yaml_line
 from fleet.home.settings import Settings
 from fleet.home.state.formats import YAML_END, YAML_START
 from fleet.home.state.reading import warn_if_empty
+from fleet.models.choice import Choice, advise, choose, fits, read_host
+from fleet.models.description import Model
 from fleet.models.fit import gigabytes
 from fleet.models.listing import own_path
 from fleet.models.local_expert import ModelOffer, read_choice
+from fleet.models.speed import Host, call_seconds
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import SetupFailed
 from standalone.base.locks import exclusively
 from tasks.base.cache import Progress
 from tasks.base.file_download import beginning
-from tasks.models.description import Model
 from tasks.models.download_policy import why_not_automatic
 from tasks.models.gguf_header import Header, read_header
-from tasks.models.model_choice import Choice, advise, choose, fits, read_host
 from tasks.models.model_files import fetch, find_model, is_fetched, is_local, locate, read_catalogue
-from tasks.models.speed import Host, call_seconds
 
 _NONE: Mapping[str, str] = MappingProxyType({})
 _LOCK_SECONDS = 6 * 3600.0

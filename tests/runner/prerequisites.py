@@ -4,6 +4,7 @@ import os
 from collections.abc import Sequence
 
 from fleet.home.settings import load_settings
+from fleet.models.toolchain import DEBIAN_PACKAGES as BUILD_PACKAGES
 from lab.packages import HOST_PACKAGES, MEMORY_PACKAGES, PC_PACKAGES
 from netboot.stick import PACKAGES as STICK_PACKAGES
 from runtime.packages import AGENT, ASSETS, offer_packages
@@ -11,7 +12,6 @@ from runtime.terminal.progress import Reporter
 from standalone.base.errors import MusterError
 from tasks.models import model_files
 from tasks.models.llama_cpp import llama_engine
-from tasks.models.toolchain import DEBIAN_PACKAGES as BUILD_PACKAGES
 from tests.runner.programs import restic_folder
 from tests.runner.stages import CORE, LINT, LONG, METAL, UNIT
 

@@ -4,9 +4,9 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from clients.voice.gate import AWAKE_SECONDS
 from fleet.home.settings import Settings
 from fleet.rooms import records as rooms
+from fleet.rooms.gate import AWAKE_SECONDS
 from tests.support import speech
 from tests.support.fake_house import FakeHouse, espeak
 from tests.support.waiting import wait_for

@@ -18,13 +18,13 @@ from typing import Any
 
 from fleet.cluster.jobs.templates import render_own
 from fleet.home.settings import Settings
+from fleet.models.description import Model
+from fleet.models.splitting import Part, Team
 from flows.steps.models.jobs import split_variables, variables_for
 from runtime.up.laboratory.cluster_programs import ensure_nomad
 from standalone.base.product import PRODUCT
-from tasks.models.description import Model
 from tasks.models.gguf_header import read_header
 from tasks.models.llama_cpp import build_cache
-from tasks.models.splitting import Part, Team
 from tests.support.waiting import wait_for
 
 _SECONDS = 600

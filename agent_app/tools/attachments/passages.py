@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cache
 from itertools import pairwise
 
-from agent_app.sandbox.documents import Document
+from agent_app.documents.reading import Document
 from fleet.base.messages import fold, word_list
 
 _PASSAGE = 600

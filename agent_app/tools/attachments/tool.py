@@ -9,11 +9,11 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
+from agent_app.documents.reading import Document, is_document, read_document
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.events import Hub
 from agent_app.records import Caller, ToolResult
 from agent_app.routing.router import Router
-from agent_app.sandbox.documents import Document, is_document, read_document
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.attachments.passages import (
     Passage,

@@ -1,4 +1,4 @@
-"""The query model for the arguments of `query_fleet`."""
+"""The arguments of `query_fleet`."""
 
 import operator
 import re

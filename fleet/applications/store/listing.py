@@ -1,6 +1,6 @@
 """The last copy of the store, `store/listing.json` in the home, and what it offers as updates."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import lru_cache
 from pathlib import Path
 
@@ -11,6 +11,8 @@ from fleet.base.messages import Text
 from fleet.cluster.jobs.application_facts import StoreFacts
 from fleet.home.settings import Settings
 from standalone.base.atomic_files import atomic_write
+
+_FRESH, _RETRY = timedelta(days=1), timedelta(hours=1)
 
 
 class Listing(Frozen):
@@ -65,3 +67,8 @@ def facts_of(settings: Settings, name: str, origin: Origin) -> StoreFacts:
     return StoreFacts(
         entry=origin.name, name=name, version=origin.version, update=next(iter(newer), None)
     )
+
+
+def is_old(found: Listing, now: datetime) -> bool:
+    """Whether a store at a URL should be downloaded again. Pure."""
+    return not found.read_at or abs(now - found.tried_at) > (_RETRY if found.error else _FRESH)

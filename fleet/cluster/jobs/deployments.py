@@ -1,4 +1,4 @@
-"""Models and descriptions of Nomad jobs, plans and deployments. Pure."""
+"""Nomad jobs, plans and deployments, as values and in words. Pure."""
 
 import re
 from collections.abc import Mapping

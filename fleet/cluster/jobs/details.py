@@ -1,4 +1,4 @@
-"""Models for what a job's page shows beyond its state."""
+"""What a job's page shows beyond its state."""
 
 from datetime import datetime
 from typing import Literal

@@ -1,4 +1,4 @@
-"""Checks of stored files that a model or a pattern cannot express. Each raises for damage."""
+"""Checks of stored files that a type or a pattern cannot express. Each raises for damage."""
 
 import base64
 import re

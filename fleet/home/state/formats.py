@@ -1,4 +1,4 @@
-"""The types of stored files. Models are imported on first use, since their modules import this."""
+"""The types of stored files. Classes are imported on first use, since their modules import this."""
 
 import pkgutil
 import re

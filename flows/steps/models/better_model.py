@@ -9,6 +9,7 @@ from clients.muster_api import MusterApi
 from fleet.cluster import servers
 from fleet.machines.records import Machine
 from fleet.models import offer as model_offer
+from fleet.models.description import Model
 from fleet.models.offer import Told
 from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import ask_nomad
@@ -20,7 +21,6 @@ from standalone.base import locks
 from standalone.base.errors import MusterError
 from tasks.base.retry import Log
 from tasks.models import model_files, own_models
-from tasks.models.description import Model
 from tasks.models.download_policy import why_not_automatic
 
 BETTER_MODEL = "better-model"

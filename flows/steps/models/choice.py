@@ -20,6 +20,8 @@ from fleet.machines.records import Machine
 from fleet.models import choices, pool_pauses
 from fleet.models import trials as model_trials
 from fleet.models.choices import AUTO, PARTIAL, ModelChoice, last_order, order_path
+from fleet.models.description import Model
+from fleet.models.placement import Place, chosen_place, place
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run, label_run
 from flows.runtime.step import run_step
@@ -35,8 +37,6 @@ from standalone.base.errors import InvalidRequest, MusterError
 from tasks.base.retry import Log
 from tasks.machines.waiting import wait_until
 from tasks.models import model_files, own_models
-from tasks.models.description import Model
-from tasks.models.placement import Place, chosen_place, place
 
 _STOP_SECONDS = 120.0
 

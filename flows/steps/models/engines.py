@@ -6,19 +6,19 @@ from pathlib import Path
 
 from fleet.base.frozen import Frozen
 from fleet.machines.records import Machine
+from fleet.models.engines import Supply, level_of, needs_ssse3_build, wants_vulkan
 from fleet.models.fit import architecture_of
+from fleet.models.placement import Place
+from fleet.models.toolchain import Level, can_build_for_cards
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run
 from flows.runtime.step import step
 from standalone.base.errors import MusterError
 from tasks.base.cache import Progress
 from tasks.base.retry import Log
-from tasks.models.engines import Supply, level_of, needs_ssse3_build, wants_vulkan
 from tasks.models.llama_cpp import build_cache, llama_engine
 from tasks.models.llama_cpp.llama_recipe import Target
 from tasks.models.model_files import read_catalogue
-from tasks.models.placement import Place
-from tasks.models.toolchain import Level, can_build_for_cards
 
 
 class Engines(Frozen):

@@ -13,15 +13,15 @@ from fleet.base.frozen import Frozen
 from fleet.cluster.jobs import templates
 from fleet.cluster.jobs.model_names import is_split, names_for
 from fleet.machines.records import Machine
+from fleet.models.description import Model
 from fleet.models.fit import memory_limit
+from fleet.models.placement import Place, domains_of
+from fleet.models.splitting import Team
 from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import ask_nomad, on_jobs
 from flows.steps.models.trial import Candidate, candidate, switch
 from standalone.base.errors import DeploymentFailed
 from tasks.base.retry import Log
-from tasks.models.description import Model
-from tasks.models.placement import Place, domains_of
-from tasks.models.splitting import Team
 
 _TEMPLATE, _SHARED = "expert", "llamacpp-rpc"
 _PORT = 5585  # and the one below it, for heartbeats

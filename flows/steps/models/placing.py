@@ -16,6 +16,8 @@ from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.models.choices import order_path
 from fleet.models.fit import architecture_of
+from fleet.models.placement import Place
+from fleet.models.splitting import Team
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run, machines_held
 from flows.runtime.step import run_step, step
@@ -40,8 +42,6 @@ from standalone.base.errors import InvalidRequest
 from tasks.base.retry import Log
 from tasks.models import model_files, own_models
 from tasks.models.llama_cpp import llama_engine
-from tasks.models.placement import Place
-from tasks.models.splitting import Team
 
 PLAN = "plan"
 PLAYBOOK = "experts.yaml"

@@ -18,10 +18,15 @@ from fleet.machines.own_computer import own_member
 from fleet.machines.records import Machine
 from fleet.models import choices as model_choices
 from fleet.models import offer as model_offer
+from fleet.models import pool_offer, toolchain
 from fleet.models import trials as model_trials
+from fleet.models.description import Model, Shape
 from fleet.models.fit import gigabytes, reserved
 from fleet.models.local_expert import LocalExpertState, read_status
 from fleet.models.offer import Offer
+from fleet.models.placement import Place, chosen_place, place, without
+from fleet.models.pooling import Pool, Site, arrange, filling_model, reserved_by
+from fleet.models.splitting import Team, split_model, team_for
 from flows.runtime.progress import logged_progress
 from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import ask_nomad, on_jobs
@@ -29,12 +34,8 @@ from flows.steps.models.engines import read_supply
 from flows.steps.models.jobs import Plan, models_of
 from standalone.base.errors import InvalidRequest, MusterError
 from tasks.base.retry import Log
-from tasks.models import model_files, own_models, pool_offer, toolchain
-from tasks.models.description import Model, Shape
+from tasks.models import model_files, own_models
 from tasks.models.llama_cpp import build_cache
-from tasks.models.placement import Place, chosen_place, place, without
-from tasks.models.pooling import Pool, Site, arrange, filling_model, reserved_by
-from tasks.models.splitting import Team, split_model, team_for
 
 _NONE: Mapping[str, str] = MappingProxyType({})
 # An estimate of what compiling llama.cpp takes on one core, in seconds.

@@ -21,6 +21,8 @@ from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from fleet.models import choices as model_choices
 from fleet.models import trials as model_trials
+from fleet.models.description import Model
+from fleet.models.splitting import Part
 from fleet.models.trials import Share, Trial
 from flows.runtime.runs import Run
 from flows.steps.cluster.jobs import on_jobs, redactor
@@ -29,8 +31,6 @@ from standalone.base.polling import attempts
 from tasks.base.retry import Log
 from tasks.cluster.deployment import bring_back, start_beside
 from tasks.models import model_files, own_models
-from tasks.models.description import Model
-from tasks.models.splitting import Part
 from tasks.models.trial import Outcome, try_model
 
 Spec = Mapping[str, Any]

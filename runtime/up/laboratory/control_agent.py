@@ -7,6 +7,7 @@ import sys
 from clients import model_hub
 from clients.http_check import answers
 from fleet.home.settings import Settings
+from fleet.models.toolchain import cpu_level, read_cpu_flags
 from lab import control_node, machine
 from runtime.terminal.progress import Reporter
 from runtime.up.preflight import Port, check_ports
@@ -16,7 +17,6 @@ from standalone.base.programs import run_checked
 from tasks.models import model_files
 from tasks.models.export_embedder import SOURCES
 from tasks.models.llama_cpp import llama_engine
-from tasks.models.toolchain import cpu_level, read_cpu_flags
 
 PAGE = Program("page", (sys.executable, "-m", "lab.control_node_page"), 110)
 _COMMAND_SECONDS = 120.0

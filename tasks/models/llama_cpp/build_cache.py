@@ -9,6 +9,13 @@ from pathlib import Path
 from clients.model_hub import is_offline
 from fleet.base.frozen import Frozen
 from fleet.home.settings import Settings
+from fleet.models.toolchain import (
+    cpu_kind,
+    cpu_level,
+    find_toolchain,
+    no_toolchain,
+    read_cpu_flags,
+)
 from standalone.base.errors import SetupFailed
 from standalone.base.locks import exclusively
 from tasks.base.cache import Progress, writing
@@ -16,13 +23,6 @@ from tasks.base.pip_download import Distribution
 from tasks.models.llama_cpp.llama_build import Build, BuildStatus
 from tasks.models.llama_cpp.llama_recipe import PROGRAMS, Recipe, Target, options_for
 from tasks.models.model_files import read_catalogue
-from tasks.models.toolchain import (
-    cpu_kind,
-    cpu_level,
-    find_toolchain,
-    no_toolchain,
-    read_cpu_flags,
-)
 
 # For every process that runs these programs: by default their threads spin while they wait, which
 # is very slow on a host with other work (1 token/s instead of 26).

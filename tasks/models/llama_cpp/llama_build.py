@@ -21,6 +21,7 @@ import psutil
 from clients.model_hub import Location
 from fleet.base.checksums import sha256_of
 from fleet.base.frozen import Frozen
+from fleet.models.toolchain import Toolchain, jobs
 from standalone.base.atomic_files import atomic_write, sync_paths
 from standalone.base.errors import SetupFailed
 from standalone.base.failure_output import cause_in
@@ -29,7 +30,6 @@ from tasks.base.commands import follow, output_of
 from tasks.base.file_download import download_file
 from tasks.base.pip_download import Distribution, DownloadFailed, HashMismatch, download, is_managed
 from tasks.models.llama_cpp.llama_recipe import PROGRAMS, Recipe
-from tasks.models.toolchain import Toolchain, jobs
 
 _NINJA = re.compile(r"\[(?P<done>\d+)/(?P<all>\d+)\]")
 _MAKE = re.compile(r"\[\s*(?P<percent>\d+)%\]")

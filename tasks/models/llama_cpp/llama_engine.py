@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 
 from fleet.home.settings import Settings
+from fleet.models.toolchain import Level, cpu_level, read_cpu_flags
 from standalone.base.atomic_files import sync_paths
 from standalone.base.errors import SetupFailed
 from standalone.base.failure_output import cause_in
@@ -20,7 +21,6 @@ from tasks.base.commands import output_of
 from tasks.base.pip_download import download
 from tasks.models.llama_cpp import build_cache
 from tasks.models.model_files import EngineWheel, read_catalogue
-from tasks.models.toolchain import Level, cpu_level, read_cpu_flags
 
 STARTER = PRODUCT / "standalone/member/llama_serve.py"
 _LOCK_SECONDS = 2 * 3600.0

@@ -4,7 +4,7 @@ from hashlib import sha256
 from typing import Literal
 
 from fleet.base.frozen import Frozen
-from tasks.models.toolchain import Kind
+from fleet.models.toolchain import Kind
 
 PROGRAMS = ("llama-server", "ggml-rpc-server")
 

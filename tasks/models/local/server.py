@@ -19,9 +19,9 @@ from urllib.parse import urlsplit
 import psutil
 
 from fleet.base.processes.marked import end_child
+from fleet.models.description import Model
 from standalone.base.failure_output import cause_in
 from tasks.base.commands import environment
-from tasks.models.description import Model
 from tasks.models.gguf_header import CHECKPOINTS, SLOTS
 from tasks.models.llama_cpp import build_cache
 

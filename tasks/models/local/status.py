@@ -7,6 +7,8 @@ from datetime import UTC, datetime
 
 from clients.errors import ServiceUnreachable
 from fleet.home.settings import Settings
+from fleet.models.choice import Choice
+from fleet.models.description import Model
 from fleet.models.fit import gigabytes
 from fleet.models.local_expert import (
     LocalExpertState,
@@ -18,9 +20,7 @@ from fleet.models.local_expert import (
 from standalone.base.errors import MusterError, SetupFailed
 from tasks.base.pip_download import DownloadFailed
 from tasks.models import model_files
-from tasks.models.description import Model
 from tasks.models.local.server import ModelServer
-from tasks.models.model_choice import Choice
 
 _FIRST_RETRY, _LAST_RETRY = 60.0, 3600.0
 

@@ -3,9 +3,9 @@
 from collections.abc import Callable
 
 from fleet.home.settings import Settings
+from fleet.models.description import Model
 from fleet.models.local_expert import LocalExpertState, status_path
 from standalone.base.errors import SetupFailed
-from tasks.models.description import Model
 from tasks.models.local.server import ModelServer
 from tasks.models.local.status import ModelDownload, StatusWriter
 

@@ -18,8 +18,8 @@ import pytest
 from PIL import Image, ImageDraw
 
 from clients.voice.connection import CHUNK_BYTES
-from clients.voice.gate import wake_word_detector
 from fleet.models.local_expert import read_status
+from fleet.rooms.gate import wake_word_detector
 from fleet.rooms.records import statuses
 from lab import machine as lab_machine
 from lab.addresses import lab_subnet

@@ -18,7 +18,7 @@ from websockets.asyncio.server import ServerConnection, serve
 
 from agent_app.rooms import child, service
 from clients.ssh import sound
-from clients.voice.connection import CHUNK_BYTES, CHUNK_SECONDS
+from clients.voice.connection import CHUNK_BYTES
 from fleet.base.processes.async_tasks import cancel_all
 from fleet.home.keys import Keyring, room_of
 from fleet.home.settings import Settings
@@ -26,6 +26,7 @@ from fleet.machines.records import Machine
 from fleet.machines.registry import machines
 from fleet.machines.registry.database import open_registry
 from fleet.rooms import records as rooms
+from fleet.rooms.gate import CHUNK_SECONDS
 from standalone.base.locks import exclusively, is_held
 from tests.conftest import free_port
 from tests.integration.cli.test_talk_session import LISTENING, Frame

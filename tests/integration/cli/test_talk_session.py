@@ -12,8 +12,8 @@ from websockets.asyncio.server import ServerConnection, serve
 
 from clients.voice.connection import CHUNK_BYTES, Endpoint
 from clients.voice.devices import Devices
-from clients.voice.gate import Gate, wake_word_detector
 from clients.voice.session import talk_from_files, talk_live
+from fleet.rooms.gate import Gate, wake_word_detector
 from standalone.base.errors import SetupFailed
 from tests.conftest import free_port
 from tests.support import speech

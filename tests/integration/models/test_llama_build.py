@@ -14,6 +14,7 @@ import psutil
 import pytest
 
 from fleet.home.settings import Settings
+from fleet.models.toolchain import find_toolchain
 from standalone.base.errors import SetupFailed
 from standalone.base.product import PRODUCT
 from tasks.base.commands import follow, output_of
@@ -22,7 +23,6 @@ from tasks.models.llama_cpp import llama_build
 from tasks.models.llama_cpp.build_cache import build, read_build, read_made
 from tasks.models.llama_cpp.llama_build import _NICE
 from tasks.models.llama_cpp.llama_recipe import PROGRAMS
-from tasks.models.toolchain import find_toolchain
 from tests.support.file_server import FileServer, serving
 from tests.support.package_index import PackageIndex
 from tests.support.waiting import wait_for

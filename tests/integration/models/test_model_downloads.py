@@ -10,11 +10,11 @@ import pytest
 
 from clients.model_hub import Location
 from fleet.home.settings import Settings
+from fleet.models.description import Model
 from standalone.base.errors import InvalidRequest, SetupFailed
 from tasks.base.file_download import download_file
 from tasks.base.pip_download import DownloadFailed, HashMismatch
 from tasks.models import add_model, own_models
-from tasks.models.description import Model
 from tasks.models.model_files import fetch, is_fetched, model_path
 from tests.support.file_server import FileServer, serving
 from tests.unit.models.test_gguf_header import USUAL, gguf

@@ -11,16 +11,17 @@ import pytest
 
 from clients import model_hub
 from clients.errors import NotFound, Refused
-from clients.model_hub import HubFile, Offline
+from clients.model_hub import Offline
 from fleet.base.checksums import sha256_of
 from fleet.home.settings import Settings
+from fleet.models.description import HubFile
+from fleet.models.speed import Host
 from runtime.up.embeddings import fetch_in_background
 from standalone.base.errors import SetupFailed
 from tasks.models import add_model, own_models
 from tasks.models.convert import convert
 from tasks.models.download_policy import mark_home
 from tasks.models.model_files import fetch, find_model, is_fetched, model_path
-from tasks.models.speed import Host
 from tests.support.llama_server import model_file
 
 NEW, OLD = "b" * 40, "a" * 40

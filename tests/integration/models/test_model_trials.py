@@ -19,12 +19,12 @@ from fleet.home.settings import Settings
 from fleet.models import choices, trials
 from fleet.models.choices import ModelChoice
 from fleet.models.offer import Offer
+from fleet.models.placement import Place
 from flows.steps.models import trial as expert_trial
 from flows.steps.models.jobs import Plan, serve
 from flows.steps.models.trial import NotAdopted, finish_trials, undone_unless_adopted
 from tasks.cluster import deployment
 from tasks.models.model_files import find_model
-from tasks.models.placement import Place
 from tests.support.cluster import ready_machine
 from tests.support.consul import Consul as ConsulServer
 from tests.support.nomad import dev_nomad

@@ -5,9 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from clients.voice.connection import CHUNK_SECONDS
-from clients.voice.gate import AWAKE_SECONDS, Gate
 from clients.voice.wav import read_wav
+from fleet.rooms.gate import AWAKE_SECONDS, CHUNK_SECONDS, Gate
 from standalone.base.errors import InvalidRequest
 
 

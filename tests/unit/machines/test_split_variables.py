@@ -6,9 +6,9 @@ import pytest
 
 from fleet.machines.hardware import Hardware, Nic
 from fleet.machines.records import Machine
+from fleet.models.splitting import Part, Team
 from flows.steps.models.jobs import split_variables
 from tasks.models.model_files import find_model
-from tasks.models.splitting import Part, Team
 
 GB = 10**9
 

@@ -13,10 +13,10 @@ from hypothesis import strategies as st
 
 from bench.model_memory import CONTEXT
 from bench.random_gguf import SHAPES, header, tensors
+from fleet.models.speed import Host, written
 from standalone.base.errors import InvalidRequest
 from tasks.models.gguf_header import Header, read_header
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.speed import Host, written
 
 TEXT, NUMBER, LIST = 8, 4, 9
 USUAL: dict[str, object] = {

@@ -11,6 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.home.settings import Settings
+from fleet.models import toolchain
+from fleet.models.choice import Choice
 from fleet.models.local_expert import (
     LocalExpertState,
     LocalExpertStatus,
@@ -20,20 +22,19 @@ from fleet.models.local_expert import (
     status_path,
     write_status,
 )
+from fleet.models.toolchain import cpu_level, jobs, read_cpu_flags
 from runtime.local_model.news import ModelNews
 from standalone.base import locks
 from standalone.base.errors import InvalidRequest, SetupFailed
 from tasks.base import commands
 from tasks.base.pip_download import is_managed
-from tasks.models import add_model, model_files, own_models, toolchain
+from tasks.models import add_model, model_files, own_models
 from tasks.models.llama_cpp.llama_build import parse_percent
 from tasks.models.llama_cpp.llama_engine import choose_wheel
 from tasks.models.llama_cpp.llama_recipe import Recipe
 from tasks.models.local.server import idle_timeout, server_command
 from tasks.models.local.status import Pace, explain, retry_delay
-from tasks.models.model_choice import Choice
 from tasks.models.model_files import DATA_FILE, find_model, read_catalogue
-from tasks.models.toolchain import cpu_level, jobs, read_cpu_flags
 from tests.unit.models.test_gguf_header import USUAL, gguf
 
 V2 = "sse4_1 sse4_2 ssse3 popcnt cx16"

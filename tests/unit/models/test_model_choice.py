@@ -2,10 +2,10 @@
 
 import pytest
 
-from tasks.models.model_choice import advise, choose
+from fleet.models.choice import advise, choose
+from fleet.models.speed import Host
+from fleet.models.toolchain import Level
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.speed import Host
-from tasks.models.toolchain import Level
 
 G = 10**9
 

@@ -19,8 +19,10 @@ from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
 from fleet.models import choices as model_choices
 from fleet.models.choices import ModelChoice, order_path
+from fleet.models.engines import Supply
 from fleet.models.fit import misfit
 from fleet.models.listing import listed_models
+from fleet.models.placement import Place, chosen_place
 from flows.runtime.runs import Run
 from flows.steps.models import choice as expert_choice
 from flows.steps.models import plan as expert_plan
@@ -28,10 +30,8 @@ from flows.steps.models.choice import change_of
 from flows.steps.models.jobs import Plan
 from flows.steps.models.plan import Wish, available
 from standalone.base.errors import InvalidRequest, MusterError, StorageFailed
-from tasks.models.engines import Supply
 from tasks.models.model_files import find_model, read_catalogue
 from tasks.models.own_models import known_models
-from tasks.models.placement import Place, chosen_place
 
 MODELS = read_catalogue().models
 TINY, SMALL, HUGE = map(find_model, ("smollm2-135m", "qwen3-1.7b", "qwen3-30b-a3b-2507"))

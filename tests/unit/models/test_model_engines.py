@@ -11,13 +11,13 @@ import pytest
 
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
+from fleet.models.placement import Place, place
+from fleet.models.splitting import Team, split_model, team_for
 from flows.runtime.runs import Run
 from flows.steps.models import engines
 from standalone.base.errors import InvalidRequest
 from tasks.models.llama_cpp import llama_engine
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.placement import Place, place
-from tasks.models.splitting import Team, split_model, team_for
 from tests.unit.models.test_model_placement import MODELS, SMALL, machine
 
 X86 = engines.read_supply().model_copy(update={"architecture": "x86_64", "vulkan": True})

@@ -18,23 +18,23 @@ from fleet.home.settings import Settings
 from fleet.machines.hardware import Hardware
 from fleet.machines.records import Machine
 from fleet.machines.states import MachineState
+from fleet.models.description import Model
 from fleet.models.fit import taken_by_others
-from flows.runtime.runs import Run
-from flows.steps.models import engines
-from flows.steps.models.jobs import Plan
-from flows.steps.models.plan import available, downloads, fetched
-from standalone.base.errors import SetupFailed
-from tasks.models import model_files
-from tasks.models.description import Model
-from tasks.models.llama_cpp import llama_engine
-from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.placement import (
+from fleet.models.placement import (
     HARD,
     Place,
     domains_of,
     place,
     without,
 )
+from flows.runtime.runs import Run
+from flows.steps.models import engines
+from flows.steps.models.jobs import Plan
+from flows.steps.models.plan import available, downloads, fetched
+from standalone.base.errors import SetupFailed
+from tasks.models import model_files
+from tasks.models.llama_cpp import llama_engine
+from tasks.models.model_files import find_model, read_catalogue
 
 MODELS = read_catalogue().models
 SMALL = find_model(read_catalogue().stand_in)

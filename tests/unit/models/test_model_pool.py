@@ -20,23 +20,23 @@ from fleet.cluster import credentials
 from fleet.cluster.jobs.details import Usage
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
-from fleet.models import trials
+from fleet.models import toolchain, trials
+from fleet.models.description import Model
+from fleet.models.engines import Supply
 from fleet.models.fit import free_memory, memory_limit
+from fleet.models.placement import domains_of
+from fleet.models.pooling import Pool, Site, arrange, reserved_by
+from fleet.models.splitting import split_model
 from fleet.models.trials import Share, Trial, Verdict
 from flows.runtime.runs import Run
 from flows.steps.models import better_model
 from flows.steps.models import plan as expert_plan
 from flows.steps.models.plan import Proposal, Wish, available, propose, remember_answer
 from standalone.base.errors import SetupFailed
-from tasks.models import model_files, own_models, toolchain
-from tasks.models.description import Model
-from tasks.models.engines import Supply
+from tasks.models import model_files, own_models
 from tasks.models.gguf_header import Header
 from tasks.models.llama_cpp import build_cache
 from tasks.models.model_files import find_model
-from tasks.models.placement import domains_of
-from tasks.models.pooling import Pool, Site, arrange, reserved_by
-from tasks.models.splitting import split_model
 from tests.unit.models.test_model_placement import MODELS, PCS, SMALL, machine
 
 LOG = logging.getLogger("test")

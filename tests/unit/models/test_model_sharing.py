@@ -5,10 +5,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from fleet.models.fit import free_memory
+from fleet.models.splitting import split_model
 from flows.steps.models.jobs import depends_on
 from standalone.base.errors import InvalidRequest
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.splitting import split_model
 from tests.unit.models.test_model_placement import machine
 
 MODEL = find_model("qwen3-4b", read_catalogue().models)

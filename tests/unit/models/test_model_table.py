@@ -2,10 +2,10 @@
 
 import re
 
+from fleet.models.placement import place
 from standalone.base.product import PRODUCT
 from tasks.models.export_embedder import SOURCES
 from tasks.models.model_files import read_catalogue
-from tasks.models.placement import place
 from tests.unit.models.test_model_placement import MODELS, SMALL, machine
 
 _ROW = re.compile(

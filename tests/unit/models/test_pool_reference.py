@@ -3,10 +3,10 @@
 import os
 import re
 
+from fleet.models.pool_offer import minutes, offer_of
+from fleet.models.pooling import CODER, Pool, Site, arrange
+from fleet.models.splitting import split_model
 from standalone.base.product import PRODUCT
-from tasks.models.pool_offer import minutes, offer_of
-from tasks.models.pooling import CODER, Pool, Site, arrange
-from tasks.models.splitting import split_model
 from tests.unit.models.test_model_placement import MODELS, SMALL, machine
 
 WANTS_UPDATE = bool(os.environ.get("MUSTER_TEST_UPDATE"))

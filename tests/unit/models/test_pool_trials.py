@@ -10,10 +10,10 @@ from clients.cluster.served_models import served
 from fleet.home.settings import Settings
 from fleet.models import choices, trials
 from fleet.models.listing import listed_models, quality_ranks
+from fleet.models.splitting import Part
 from fleet.models.trials import Trial
 from flows.steps.models.trial import before_start, candidate, known_verdict
 from tasks.models.model_files import find_model, read_catalogue
-from tasks.models.splitting import Part
 from tests.support.cluster import ready_machine
 
 MODEL = find_model("smollm3-3b")

@@ -3,8 +3,14 @@
 import numpy as np
 import pytest
 
-from clients.voice.connection import CHUNK_SECONDS
-from clients.voice.gate import AWAKE_SECONDS, CONVERSATION_SECONDS, FOLLOW_UPS, Gate, House
+from fleet.rooms.gate import (
+    AWAKE_SECONDS,
+    CHUNK_SECONDS,
+    CONVERSATION_SECONDS,
+    FOLLOW_UPS,
+    Gate,
+    House,
+)
 
 QUIET = bytes(4)
 LOUD, FAINT = (np.array([n, -n], np.int16).tobytes() for n in (9000, 300))

@@ -18,7 +18,7 @@ from agent_app.conversation.talk import TALK_PROMPT
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.scoring import Reply
-from tasks.models import speed
+from fleet.models import speed
 from tests.conftest import free_port
 from tests.support.llama_server import SMALL_MODEL, llama_server
 from tests.support.scripted_expert import Script, ScriptedExpert

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 from PIL import Image, ImageDraw, ImageFont
 
+from agent_app.documents.pictures import PIXEL_LIMIT, SIZE_LIMIT
 from agent_app.errors import NoExpert, ToolRefused
 from agent_app.records import Caller, ToolResult
-from agent_app.sandbox.pictures import PIXEL_LIMIT, SIZE_LIMIT
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.vision import Ask, Screen, make_tools
 from catalogue.operation import Risk

@@ -6,9 +6,9 @@ from pathlib import Path
 import psutil
 import pytest
 
+from agent_app.documents import reading as documents
+from agent_app.documents.reading import MOST_CHARACTERS, MOST_PAGES, Document, read_document
 from agent_app.errors import ToolRefused
-from agent_app.sandbox import documents
-from agent_app.sandbox.documents import MOST_CHARACTERS, MOST_PAGES, Document, read_document
 from agent_app.sandbox.workspaces import Workspace
 from fleet.home.settings import Settings
 from tests.support.documents import LETTER, pdf, shown

@@ -4,7 +4,7 @@ from fleet.base.frozen import Frozen
 from fleet.machines.records import Machine
 from fleet.models.fit import architecture_of
 from fleet.models.graphics import cards_of
-from tasks.models.toolchain import FOR_CARDS, Level
+from fleet.models.toolchain import FOR_CARDS, Level
 
 _LEVELS: tuple[Level, ...] = ("x86-64", "x86-64-v2", "x86-64-v3", "x86-64-v3")
 

@@ -10,10 +10,10 @@ from types import MappingProxyType
 
 from fleet.base.frozen import Frozen
 from fleet.machines.records import Machine
+from fleet.models.description import Model
+from fleet.models.engines import Supply
 from fleet.models.fit import free_memory, gigabytes
 from standalone.base.errors import InvalidRequest
-from tasks.models.description import Model
-from tasks.models.engines import Supply
 
 # Each part needs memory of its own beside its layers.
 _PART_MEMORY = 150 << 20

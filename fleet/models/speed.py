@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from pydantic import Field
 
 from fleet.base.frozen import Frozen
+from fleet.models.description import Model
 from fleet.models.sizes import PLANNER_TURN, TOOL_TURN
-from tasks.models.description import Model
-from tasks.models.toolchain import Kind, Level, cpu_kind
+from fleet.models.toolchain import Kind, Level, cpu_kind
 
 # In bytes a second, for machines that did not measure it: DDR2, DDR3, DDR4.
 _BANDWIDTH: Mapping[Level, float] = {

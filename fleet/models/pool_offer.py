@@ -3,8 +3,8 @@
 import math
 
 from fleet.models.offer import Holder, Offer
-from tasks.models.pooling import Pool, Site
-from tasks.models.speed import start_seconds
+from fleet.models.pooling import Pool, Site
+from fleet.models.speed import start_seconds
 
 _MINUTE = 60
 

@@ -7,11 +7,11 @@ from collections.abc import Iterable
 import psutil
 
 from fleet.base.frozen import Frozen
+from fleet.models.description import Model
 from fleet.models.fit import SPARE_MEMORY, gigabytes
 from fleet.models.sizes import DECIDES_FROM, billions_in
-from tasks.models.description import Model
-from tasks.models.speed import Host, call_seconds, fits_card
-from tasks.models.toolchain import cpu_level, read_cpu_flags
+from fleet.models.speed import Host, call_seconds, fits_card
+from fleet.models.toolchain import cpu_level, read_cpu_flags
 
 # `auto` chooses only models without licence conditions for companies.
 _FREE_LICENCES = frozenset({"Apache-2.0", "MIT"})

@@ -6,13 +6,13 @@ from types import MappingProxyType
 from fleet.base.frozen import Frozen
 from fleet.machines.hardware import Hardware
 from fleet.machines.records import Machine
+from fleet.models.choice import choose
+from fleet.models.description import Model
+from fleet.models.engines import Supply, level_of, needs_ssse3_build
 from fleet.models.fit import free_memory, gigabytes, largest_file, misfit
+from fleet.models.speed import Host, Speed, call_seconds
+from fleet.models.toolchain import Level
 from fleet.models.trials import Trial, measured
-from tasks.models.description import Model
-from tasks.models.engines import Supply, level_of, needs_ssse3_build
-from tasks.models.model_choice import choose
-from tasks.models.speed import Host, Speed, call_seconds
-from tasks.models.toolchain import Level
 
 _X86_BUILDS = Supply()
 # The share of a machine's memory that a model may have.

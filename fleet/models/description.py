@@ -3,10 +3,10 @@
 import re
 from pathlib import Path
 from typing import Annotated
+from urllib.parse import quote, unquote
 
 from pydantic import Field, StringConstraints, field_validator, model_validator
 
-from clients.model_hub import HubFile
 from fleet.base.checksums import Sha256
 from fleet.base.frozen import Frozen
 from fleet.models.sizes import ANSWERS_FROM, billions_in, is_planner
@@ -14,6 +14,34 @@ from fleet.models.sizes import ANSWERS_FROM, billions_in, is_planner
 NAME = r"^[a-z0-9][a-z0-9.-]{0,62}$"
 _DOMAIN = r"^[a-z][a-z0-9-]{0,30}$"
 _URL = r"^https?://[^\s/]+/\S+$"
+
+
+class HubFile(Frozen):
+    """A file of a model repository, pinned by a commit (`revision`), its SHA-256, or both.
+
+    The SHA-256 decides. The commit says where to look first: mirrors often have only `main`, and a
+    publisher can rewrite its history.
+    """
+
+    repo: str = Field(pattern=r"^\w[\w.-]*/\w[\w.-]*$")
+    file: str
+    revision: str = "main"
+    sha256: str | None = None
+
+    @classmethod
+    def from_url(cls, url: str, sha256: str | None = None) -> "HubFile | None":
+        """Parse the URL of a file or of its page on the hub; None for any other URL."""
+        if (found := _FILE_URL.fullmatch(url)) is None:
+            return None
+        repo, revision, file = map(unquote, found.groups())
+        return cls(repo=repo, file=file, revision=revision, sha256=sha256)
+
+    @property
+    def url(self) -> str:
+        return f"{_HUB}/{self.repo}/resolve/{self.revision}/{quote(self.file)}"
+
+    def __str__(self) -> str:
+        return f"{self.repo}/{self.file}"
 
 
 class Weights(Frozen):
@@ -159,3 +187,10 @@ class Model(Frozen):
     def bytes_a_word(self) -> int:
         """How many bytes of the file are read to generate a token."""
         return self.reads or self.bytes
+
+
+_HUB = "https://huggingface.co"
+_FILE_URL = re.compile(
+    re.escape(_HUB)
+    + r"/(\w[\w.-]*/\w[\w.-]*)/(?:resolve|blob)/([^/]+)/([^?#]+)(?:\?download=true)?"
+)

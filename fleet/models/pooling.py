@@ -10,16 +10,16 @@ from dataclasses import dataclass, field
 from fleet.base.frozen import Frozen
 from fleet.machines.hardware import Hardware
 from fleet.machines.records import Machine
+from fleet.models import speed
+from fleet.models.choice import fits, is_free, is_rated, longest_call
+from fleet.models.description import Model
+from fleet.models.engines import Supply, level_of
 from fleet.models.fit import SPARE_MEMORY, free_memory, gigabytes, largest_file, memory_limit
+from fleet.models.placement import QUICK, Place, host_of, measured_speed, place
+from fleet.models.speed import Host, Speed
+from fleet.models.splitting import Team, split_model, team_for
 from fleet.models.trials import Trial
 from standalone.base.errors import InvalidRequest
-from tasks.models import speed
-from tasks.models.description import Model
-from tasks.models.engines import Supply, level_of
-from tasks.models.model_choice import fits, is_free, is_rated, longest_call
-from tasks.models.placement import QUICK, Place, host_of, measured_speed, place
-from tasks.models.speed import Host, Speed
-from tasks.models.splitting import Team, split_model, team_for
 
 CODER = "coder"
 # What a part's job reserves beside llama.cpp, for stunnel.

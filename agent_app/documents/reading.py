@@ -7,8 +7,8 @@ import unicodedata
 from dataclasses import dataclass
 from pathlib import Path
 
+from agent_app.documents.pictures import SUFFIXES
 from agent_app.errors import ToolRefused
-from agent_app.sandbox.pictures import SUFFIXES
 from agent_app.sandbox.workspaces import Workspace
 from fleet.base.messages import localized
 from fleet.base.plain_text import plain

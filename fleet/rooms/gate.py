@@ -10,12 +10,11 @@ from weakref import WeakKeyDictionary
 
 import numpy as np
 
-from clients.voice.connection import CHUNK_SECONDS
-
 AWAKE_SECONDS = 8.0
 # The speaker and the room lag behind the agent's state.
 ECHO_SECONDS = 0.3
 # So that a television cannot keep a conversation going. The agent's own speech is not counted.
+CHUNK_SECONDS = 0.02
 FOLLOW_UPS = 3
 CONVERSATION_SECONDS = 120.0
 WAIT_SECONDS = 2.0

@@ -1,0 +1,1 @@
+"""Read attached texts, PDFs and pictures."""

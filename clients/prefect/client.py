@@ -127,7 +127,7 @@ class _Runs(Schedules):
 
     @operation
     def pause_until_change(self) -> Steps[None]:
-        """Wait until any run changes, for half a second at most (see runtime/prefect/long_poll.py)."""
+        """Wait until any run changes, for half a second at most: see `long_poll.py`."""
         answer = yield self.http.build_request("POST", "/next-change")
         if getattr(answer, "status_code", None) != HTTPStatus.NO_CONTENT:
             yield 0.5

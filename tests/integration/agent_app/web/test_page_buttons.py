@@ -1,4 +1,4 @@
-"""The buttons that no longer story presses. tests/runner/presses.py lists those that are missing."""
+"""The buttons that no longer story presses. tests/runner/presses.py lists the missing ones."""
 
 import re
 from datetime import UTC, datetime

@@ -120,6 +120,10 @@ entries:
   e2e/health/test_fault_drill.py:
     shard: conditions
     covers: [health, fleet/cluster/jobs/, tasks/cluster/]
+  e2e/home/test_bare_debian.py:
+    shard: update
+    estimate: 15
+    covers: [muster, standalone/launcher/, lab/wheels.py]
   e2e/home/test_control_laboratory.py:
     shard: control-node
     covers: [control-node, runtime/up/laboratory/control_agent.py, runtime/up/laboratory/control_node.py,

@@ -330,7 +330,7 @@ def own_tools(services: Services) -> list[Tool]:
         request = {"messages": [*messages], "temperature": 0}
         try:
             made = await services.router.complete(request, conversation="pictures", reach=reach)
-        except (NoExpert, Forbidden):
+        except NoExpert, Forbidden:
             return None
         return made.text
 

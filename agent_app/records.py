@@ -43,7 +43,7 @@ class Reach(Frozen):
     is_spoken: bool = Field(default=False, exclude=True)
     avoids: frozenset[str] = Field(default=frozenset(), exclude=True)
 
-    def without(self, experts: frozenset[str]) -> "Reach":
+    def without(self, experts: frozenset[str]) -> Reach:
         return self.model_copy(update={"avoids": self.avoids | experts})
 
 
@@ -96,12 +96,12 @@ class ToolResult(Frozen):
     link: str | None = None
     untrusted: bool = False
 
-    def suggesting(self, calls: Iterable[tuple[str, Mapping[str, Any]]]) -> "ToolResult":
+    def suggesting(self, calls: Iterable[tuple[str, Mapping[str, Any]]]) -> ToolResult:
         """The result with next steps, as `data["next"]`: the changes that "do that" proposes."""
         steps = [{"tool": tool, "arguments": dict(arguments)} for tool, arguments in calls]
         return self.model_copy(update={"data": self.data | {"next": steps}}) if steps else self
 
-    def about(self, subjects: Iterable[tuple[str, str]]) -> "ToolResult":
+    def about(self, subjects: Iterable[tuple[str, str]]) -> ToolResult:
         """The result with the (kind, name) that "it" means, as `data["subject"]`, if only one."""
         found = [[*each] for each in set(subjects)]
         data = {"subject": found[0]} if len(found) == 1 else {}
@@ -138,20 +138,20 @@ class Preview(Frozen):
     effects: dict[str, str] = Field(default_factory=dict)
 
     @classmethod
-    def of(cls, make: Callable[[str], str], **more: Any) -> "Preview":
+    def of(cls, make: Callable[[str], str], **more: Any) -> Preview:
         """Build a preview by calling `make` for the text in each language."""
         texts = {language: make(language) for language in LANGUAGES}
         return cls(text=texts["en"], texts=texts, **more)
 
-    def below(self, words: str | Texts) -> "Preview":
+    def below(self, words: str | Texts) -> Preview:
         """A copy of the preview with this text prepended."""
         return self._with(words, lambda text, told: f"{told}\n\n{text}")
 
-    def above(self, words: str | Texts) -> "Preview":
+    def above(self, words: str | Texts) -> Preview:
         """A copy of the preview with this text appended."""
         return self._with(words, lambda text, told: f"{text}\n\n{told}")
 
-    def _with(self, words: str | Texts, join: Callable[[str, str], str]) -> "Preview":
+    def _with(self, words: str | Texts, join: Callable[[str, str], str]) -> Preview:
         told = dict.fromkeys(LANGUAGES, words) if isinstance(words, str) else words
         texts = {code: join(self.texts.get(code, self.text), told[code]) for code in LANGUAGES}
         return self.model_copy(update={"text": texts["en"], "texts": texts})

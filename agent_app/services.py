@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
@@ -31,8 +31,6 @@ from agent_app.tools.intercom import Speakers
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.home.settings import Settings
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -71,7 +69,7 @@ class Services:
         await self.conversations.interrupt(conversation)
         await self.approval_queue.deny_unprepared(conversation, by=by)
 
-    def on_main(self, work: Coroutine[Any, Any, T]) -> Awaitable[T]:
+    def on_main[T](self, work: Coroutine[Any, Any, T]) -> Awaitable[T]:
         """Run `work` on the agent's loop, from any loop.
 
         If the caller is cancelled, even before it awaits the result, the work still finishes.

@@ -28,7 +28,7 @@ class Clone:
         return self.folder / "output"
 
     @contextmanager
-    def running(self, *arguments: str) -> Iterator["subprocess.Popen[bytes]"]:
+    def running(self, *arguments: str) -> Iterator[subprocess.Popen[bytes]]:
         environment = {k: v for k, v in os.environ.items() if not k.startswith("MUSTER_")}
         environment["MUSTER_CACHE_DIR"] = str(self.folder / "cache")
         if arguments[0] == "up":

@@ -59,7 +59,7 @@ def settings_in(home: Path) -> Settings:
 @contextmanager
 def running_plane(
     settings: Settings, output: Path, *arguments: str, **variables: str
-) -> Iterator["subprocess.Popen[bytes]"]:
+) -> Iterator[subprocess.Popen[bytes]]:
     """Run `./muster up` until it works, and stop it at the end."""
     environment = os.environ | settings.to_environment() | variables
     command = [str(PRODUCT / "muster"), "up", *arguments]
@@ -75,7 +75,7 @@ def running_plane(
 @contextmanager
 def running_up(
     command: Sequence[str], environment: Mapping[str, str], output: Path
-) -> Iterator["subprocess.Popen[bytes]"]:
+) -> Iterator[subprocess.Popen[bytes]]:
     """Run `up`, and stop it in order at the end or if this process dies."""
     with output.open("wb") as said:
         up = subprocess.Popen(

@@ -79,7 +79,7 @@ async def _measure(folder: Path) -> list[Figure]:
 async def _recall(
     memory: Memory,
     embedder: RandomVectors,
-    sentences: "_Sentences",
+    sentences: _Sentences,
     name: str,
     kinds: Collection[str] | None,
     machine: str | None,
@@ -97,7 +97,7 @@ async def _recall(
     return Figure(f"recall of {MEMORIES:,}, {name}", kept, "ms", _GOAL, 1, note)
 
 
-async def _fill(memory: Memory, sentences: "_Sentences") -> None:
+async def _fill(memory: Memory, sentences: _Sentences) -> None:
     kinds = itertools.cycle(_KINDS)
     for start in range(0, MEMORIES, PIECE):
         await memory.add_many(

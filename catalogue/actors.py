@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from typing import TYPE_CHECKING, Any, Protocol
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
@@ -15,8 +15,6 @@ if TYPE_CHECKING:
     from fleet.home.settings import Settings
     from fleet.machines.operations.results import MachineResult, Status
     from fleet.machines.records import Machine
-
-T = TypeVar("T")
 
 
 class Records(Protocol):
@@ -54,7 +52,7 @@ class MachineActor(Protocol):
     @property
     def was_interrupted(self) -> bool: ...
 
-    def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T: ...
+    def step[T](self, name: str, call: Callable[[], T], *, retry: bool = False) -> T: ...
     def save(self, kind: str, message: str, **data: Any) -> None: ...
     def remember(self, name: str, value: Any, key: str | None = None) -> None: ...
     def result(self, outcome: str, status: Status = "ok", **fields: Any) -> MachineResult: ...
@@ -73,7 +71,7 @@ class MachineActor(Protocol):
 class ClusterActor(Protocol):
     """The cluster's jobs and members."""
 
-    def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T: ...
+    def step[T](self, name: str, call: Callable[[], T], *, retry: bool = False) -> T: ...
     def result(self, subject: str, outcome: str, **more: Any) -> MachineResult: ...
     def change_job(
         self, name: str, step: str, change: Callable[[Jobs], str | None]

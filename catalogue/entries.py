@@ -3,15 +3,12 @@
 import importlib
 from functools import cache
 from pathlib import Path
-from typing import TypeVar
 
 from catalogue.fact import Fact
 from catalogue.operation import Operation
 
-T = TypeVar("T")
 
-
-def declared(kind: type[T]) -> list[T]:
+def declared[T](kind: type[T]) -> list[T]:
     """All entries of this class in the subjects' files, in their order."""
     files = sorted(Path(__file__).parent.glob("*/[a-z]*.py"))
     modules = (importlib.import_module(f"catalogue.{f.parent.name}.{f.stem}") for f in files)

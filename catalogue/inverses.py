@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 
 def inverse_steps(
-    tool: str, arguments: Mapping[str, Any], results: "Sequence[MachineResult] | None" = None
+    tool: str, arguments: Mapping[str, Any], results: Sequence[MachineResult] | None = None
 ) -> list[Step]:
     """The steps that undo a call, the last change first; empty if nothing can be undone.
 

@@ -85,7 +85,7 @@ async def look(
             return answer_from(fact, machine.name, found, redact)
         except MusterError as error:
             return failed(machine.name, error, redact)
-        except (ValueError, LookupError, TypeError, ArithmeticError, RecursionError):
+        except ValueError, LookupError, TypeError, ArithmeticError, RecursionError:
             error = localized(ConfigurationFailed, "fact-unreadable", machine=machine.name)
             return failed(machine.name, error, redact)
 

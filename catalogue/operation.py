@@ -5,7 +5,7 @@ from collections.abc import Callable, Generator, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, Literal
 
 from catalogue.actors import ClusterActor, MachineActor
 from catalogue.disturbance import Disturbance
@@ -22,7 +22,6 @@ if TYPE_CHECKING:
     from fleet.machines.operations.results import MachineResult
     from fleet.machines.records import Machine
 
-T = TypeVar("T")
 _BASIS = Parameter("basis", str, Arg(FILLED_IN, pattern=r"\S+", internal=True, filled=True), "")
 _JOB_PARAMETERS = ("name", "job", "application", "volume")
 
@@ -67,12 +66,12 @@ class Change:
 class Cluster:
     """What an operation on the cluster may look at."""
 
-    settings: "Settings"
-    fleet: "list[Machine]"
-    read_backups: "Callable[[], BackupOverview] | None" = None
+    settings: Settings
+    fleet: list[Machine]
+    read_backups: Callable[[], BackupOverview] | None = None
     """The agent, which may lack the home, asks the API."""
 
-    def backups(self) -> "BackupOverview":
+    def backups(self) -> BackupOverview:
         """The state of the backups. Only the API's has their list."""
         from fleet.backups.overview import Listing, read  # noqa: PLC0415 - slow
 
@@ -85,18 +84,18 @@ class Cluster:
             raise InvalidRequest(state.problem) if state.problem else refusal("backup-unset")
         return state.repository
 
-    def require_members(self) -> "list[Machine]":
+    def require_members(self) -> list[Machine]:
         if not (members := self._members()):
             raise refusal("flow-needs-cluster")
         return members
 
-    def named(self, name: str) -> "Machine":
+    def named(self, name: str) -> Machine:
         """Like `machine`, but in any case of letters. Raises NotFound, with similar names."""
         from clients.muster_api import chosen_machine  # noqa: PLC0415 - slow
 
         return chosen_machine(name, self.fleet)
 
-    def jobs(self, work: "Callable[[Jobs], T]") -> T:
+    def jobs[T](self, work: Callable[[Jobs], T]) -> T:
         """Call `work` with the client for Nomad's jobs."""
         from clients.cluster.workload import on_jobs  # noqa: PLC0415 - slow
 
@@ -104,11 +103,11 @@ class Cluster:
             raise refusal("cluster-none")
         return on_jobs(self.settings, self.fleet, work)
 
-    def job(self, name: str) -> "JobState":
+    def job(self, name: str) -> JobState:
         """A job's state, also if it is stopped. Raises NotFound, with similar names."""
         return self.jobs(lambda jobs: jobs.find(name).state())
 
-    def machine(self, name: str, *, member: bool = False) -> "Machine":
+    def machine(self, name: str, *, member: bool = False) -> Machine:
         """The machine with this name or id. With `member`, it must belong to the cluster."""
         among = self._members() if member else self.fleet
         if member and not among:
@@ -118,7 +117,7 @@ class Cluster:
         names = ", ".join(each.name for each in among[:20]) or "-"
         raise refusal("member-unknown", machine=name, member=member, names=names)
 
-    def answering(self) -> "list[Machine]":
+    def answering(self) -> list[Machine]:
         """The members that accept an SSH login."""
         import asyncio  # noqa: PLC0415 - slow
 
@@ -126,16 +125,16 @@ class Cluster:
 
         return asyncio.run(present(self.settings, self._members()))
 
-    def _members(self) -> "list[Machine]":
+    def _members(self) -> list[Machine]:
         from fleet.cluster.servers import members  # noqa: PLC0415 - slow
 
         return members(self.fleet)
 
 
-Steps: TypeAlias = Generator[Change, MachineActor, "MachineResult"]
-ClusterSteps: TypeAlias = Generator[Change, ClusterActor, "MachineResult"]
-StateSteps: TypeAlias = Generator[Change, StateActor, "MachineResult"]
-HostSteps: TypeAlias = Generator[Change, HostActor, "MachineResult"]
+type Steps = Generator[Change, MachineActor, "MachineResult"]
+type ClusterSteps = Generator[Change, ClusterActor, "MachineResult"]
+type StateSteps = Generator[Change, StateActor, "MachineResult"]
+type HostSteps = Generator[Change, HostActor, "MachineResult"]
 AnySteps = Steps | ClusterSteps | StateSteps | HostSteps
 Values = Mapping[str, Any]
 
@@ -181,14 +180,14 @@ class Operation:
     """What it is expected to disturb, without a look at a machine."""
     heading: Callable[[Values], Sequence[Text]] = lambda _: ()
     """Lines of the preview that come before those of the machines."""
-    check: "Callable[[Values, Sequence[Machine]], None]" = lambda *_: None
+    check: Callable[[Values, Sequence[Machine]], None] = lambda *_: None
     """Raises `refusal` if the request conflicts with any machine, selected or not."""
     erases: Callable[[Values], bool] | None = None
     """Whether it erases a disk. Such a request is for one machine that answers, and for now. Its
     approval passes `Change.seen` on to the internal parameter `seen`."""
     sets: str = ""
     """What it sets, such as "service {service}". A run that was due later supersedes it there."""
-    stage: "Callable[[Settings, Values], None]" = lambda *_: None
+    stage: Callable[[Settings, Values], None] = lambda *_: None
     """Puts what its flow needs into the home, after the confirmation."""
     inverse: str = ""
     """The tool that undoes it. A result that changed something has the arguments in `undo`."""
@@ -307,7 +306,7 @@ def operation(
     return declare
 
 
-def finish(steps: Generator[Change, T, "MachineResult"], actor: T) -> "MachineResult":
+def finish[T](steps: Generator[Change, T, MachineResult], actor: T) -> MachineResult:
     """Let an operation act that has yielded its change."""
     try:
         steps.send(actor)

@@ -29,7 +29,7 @@ def line(help: str) -> Arg:  # noqa: A002
 Reference = Annotated[str, line("The machine's name or id.")]
 
 
-def machine_of(state: State, reference: str, pinned_id: str) -> "Machine":
+def machine_of(state: State, reference: str, pinned_id: str) -> Machine:
     """Raises UnknownMachine, or InvalidRequest if the pinned machine has another name now."""
     from fleet.machines.registry import machines  # noqa: PLC0415 - slow
 
@@ -49,7 +49,7 @@ def rehearse(state: State, write: Write) -> Any:
 
 
 def written(
-    state: State, change: Change, write: Write, machine: "Machine | None" = None, outcome: str = ""
+    state: State, change: Change, write: Write, machine: Machine | None = None, outcome: str = ""
 ) -> StateSteps:
     """The steps of a change that is one transaction. What `write` returns goes to the adapter."""
     rehearse(state, write)

@@ -28,7 +28,7 @@ def is_plan(arguments: Mapping[str, Any]) -> bool:
     return all(isinstance(each, dict) and each.keys() == {"tool", "arguments"} for each in steps)
 
 
-def results_of(number: int, results: "Sequence[MachineResult]") -> "list[MachineResult]":
+def results_of(number: int, results: Sequence[MachineResult]) -> list[MachineResult]:
     """The results of one step, counted from 1."""
     return [each for each in results if each.step == number]
 
@@ -42,7 +42,7 @@ def may_enable(earlier: Operation, later: Operation) -> bool:
     return earlier.is_own or is_other_on_cluster or is_declared
 
 
-def is_done(step: Mapping[str, Any], results: "Sequence[MachineResult]") -> bool:
+def is_done(step: Mapping[str, Any], results: Sequence[MachineResult]) -> bool:
     """Whether a step's results show that it has ended on all of its machines without a failure."""
     machines = step["arguments"].get("machine", "").split(",")
     return len(results) >= len(machines) and all(each.status != "failed" for each in results)

@@ -86,8 +86,8 @@ def examine(
     given: Arguments,
     changed_before: Collection[str] = (),
     *,
-    registry: "Registry | None" = None,
-    backups: "Callable[[], BackupOverview] | None" = None,
+    registry: Registry | None = None,
+    backups: Callable[[], BackupOverview] | None = None,
 ) -> Request:
     """Look at the machines and ask the guard. Raises MusterError for a request that cannot work.
 
@@ -273,7 +273,7 @@ def titles(operation: Operation, given: Arguments) -> dict[str, str]:
     """The title in each language, also for arguments that were refused. Pure."""
     try:
         return {code: title(operation, given, code) for code in LANGUAGES}
-    except (MusterError, LookupError, TypeError, ValueError, AttributeError):
+    except MusterError, LookupError, TypeError, ValueError, AttributeError:
         return {"en": operation.summary}
 
 

@@ -78,7 +78,7 @@ def _has_registry() -> bool:
         return False
     try:
         known_machines(settings)
-    except (MusterError, OSError, SQLAlchemyError):
+    except MusterError, OSError, SQLAlchemyError:
         typer.echo("The audit log misses this change: the registry cannot be read.", err=True)
         return False
     return True

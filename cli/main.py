@@ -105,7 +105,7 @@ def _settings_problems(error: ValueError) -> list[str]:
     return [str(error)] if isinstance(error, SettingsError) else []
 
 
-def _describe(problem: "ErrorDetails") -> str:
+def _describe(problem: ErrorDetails) -> str:
     """A problem with one setting, without its value, which may be a secret."""
     name = str(problem["loc"][0]).upper()
     return f"MUSTER_{name}: {problem['msg'].removeprefix('Value error, ')}"

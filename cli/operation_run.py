@@ -5,7 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
 from textwrap import indent
-from typing import Any, TypeVar
+from typing import Any
 
 import typer
 
@@ -26,7 +26,6 @@ from runtime.terminal.flow_run import RunFailed, artifacts, follow
 from runtime.terminal.render import print_json
 from standalone.base.errors import MusterError, PreviewOutdated
 
-T = TypeVar("T")
 _MOST_PREVIEWS = 3
 
 
@@ -96,7 +95,7 @@ def follow_log(done: Submitted | None, *, as_json: bool = False) -> dict[str | N
         return {each.key: each.data for each in artifacts(prefect, done.run)}
 
 
-def previewing_again(attempt: Callable[[], T]) -> T:
+def previewing_again[T](attempt: Callable[[], T]) -> T:
     """Repeat a command's preview, question and run while the run finds its preview outdated."""
     for _ in range(_MOST_PREVIEWS - 1):
         try:

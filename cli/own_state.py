@@ -10,7 +10,7 @@ if TYPE_CHECKING:
 
 
 def change(
-    entry: "Operation", given: Mapping[str, Any], plan: bool, yes: bool, as_json: bool, **more: Any
+    entry: Operation, given: Mapping[str, Any], plan: bool, yes: bool, as_json: bool, **more: Any
 ) -> Any:
     """Submit the change, and return what it has made. With `plan`, the command ends here."""
     from cli.operation_run import submit

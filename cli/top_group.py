@@ -53,7 +53,7 @@ def _own_commands(ctx: Any) -> tuple[dict[str, Any], dict[str, MusterError]]:
 
     try:
         site = ctx.params.get("site") or load_settings().site
-    except (MusterError, ValueError):  # the next real command reports it
+    except MusterError, ValueError:  # the next real command reports it
         return {}, {}
     found, errors = read_operations(Path(site), all_operations().values())
     own = typer.Typer(rich_markup_mode=None)
@@ -73,5 +73,5 @@ def _may_have_operations(ctx: Any) -> bool:
         if config := os.environ.get("MUSTER_CONFIG"):
             named = named or tomllib.loads(Path(config).read_text("utf-8")).get("site")
         return (find_site(named) / "operations").is_dir()
-    except (MusterError, OSError, ValueError, TypeError):
+    except MusterError, OSError, ValueError, TypeError:
         return True

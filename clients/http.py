@@ -10,7 +10,7 @@ import ssl
 import time
 from collections.abc import Callable, Coroutine, Generator
 from functools import partial
-from typing import Any, ClassVar, Concatenate, Generic, ParamSpec, TypeVar, overload
+from typing import Any, ClassVar, Concatenate, overload
 
 import httpx
 from pydantic import TypeAdapter, ValidationError
@@ -18,10 +18,8 @@ from pydantic import TypeAdapter, ValidationError
 from clients.errors import ServiceUnreachable, refusal
 from standalone.base.errors import MusterError
 
-P = ParamSpec("P")
-T = TypeVar("T")
 # Yields either a request, and receives its response or transport error, or seconds to sleep.
-Steps = Generator[httpx.Request | float, Any, T]
+type Steps[T] = Generator[httpx.Request | float, Any, T]
 
 _SERVER_ERROR = 500
 _LONGEST_REASON = 500
@@ -45,7 +43,7 @@ class Client:
             more.setdefault("verify", ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
         self.http = self.kind(base_url=url, trust_env=False, **more)
 
-    def ask(self, into: TypeAdapter[T], method: str, path: str, **more: Any) -> Steps[T]:
+    def ask[T](self, into: TypeAdapter[T], method: str, path: str, **more: Any) -> Steps[T]:
         """Send a request and parse its JSON response. Raises ServiceUnreachable, Refused."""
         answer = yield from self.fetch(method, path, **more)
         try:
@@ -98,7 +96,7 @@ class Blocking(Client):
     def close(self) -> None:
         self.http.close()
 
-    def run_steps(self, steps: Steps[T]) -> T:
+    def run_steps[T](self, steps: Steps[T]) -> T:
         answer: Any = None
         try:
             while True:
@@ -126,7 +124,7 @@ class Async(Client):
     async def close(self) -> None:
         await self.http.aclose()
 
-    async def run_steps(self, steps: Steps[T]) -> T:
+    async def run_steps[T](self, steps: Steps[T]) -> T:
         answer: Any = None
         try:
             while True:
@@ -145,7 +143,7 @@ class Async(Client):
             return error
 
 
-class operation(Generic[P, T]):  # noqa: N801 - a decorator
+class operation[**P, T]:  # noqa: N801 - a decorator
     """Decorator for a generator method: blocking or async, depending on the client."""
 
     def __init__(self, steps: Callable[Concatenate[Any, P], Steps[T]]) -> None:

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 import huggingface_hub as hub
@@ -24,7 +24,6 @@ from fleet.models.description import _HUB, HubFile
 from standalone.base.errors import MusterError, SetupFailed
 
 Progress = Callable[[str, int | None], None]
-T = TypeVar("T")
 
 _COMMIT = re.compile("[0-9a-f]{40}")
 _TRUE = {"1", "ON", "YES", "TRUE"}
@@ -150,7 +149,7 @@ def list_files(settings: Settings, repo: str) -> dict[str, int]:
     return {each.rfilename: each.size or 0 for each in found.siblings or ()}
 
 
-def _at_commit_or_main(wanted: HubFile, request: Callable[[HubFile], T]) -> T:
+def _at_commit_or_main[T](wanted: HubFile, request: Callable[[HubFile], T]) -> T:
     """Make a request, and repeat it for `main` if the hub does not know the pinned commit."""
     try:
         return request(wanted)

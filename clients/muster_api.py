@@ -7,7 +7,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import quote
 
 import httpx
@@ -52,7 +52,6 @@ _RESTIC_SECONDS = 70.0
 _CHANGE_SECONDS = 120.0
 # A machine has two minutes for its part.
 _BUNDLE_SECONDS = 180.0
-T = TypeVar("T")
 
 _MACHINES = TypeAdapter(tuple[Machine, ...])
 _PROGRESS = TypeAdapter(Progress)
@@ -438,14 +437,14 @@ class MusterApi(Async):
         """Add a change to the audit log, or update its outcome."""
         await self.run_steps(self.fetch("POST", "/api/v1/audit", json=report.model_dump()))
 
-    async def _change(self, into: TypeAdapter[T], path: str, asked: ChangeRequest) -> T:
+    async def _change[T](self, into: TypeAdapter[T], path: str, asked: ChangeRequest) -> T:
         more = {"json": asked.model_dump(), "timeout": _CHANGE_SECONDS}
         return await self.run_steps(self.ask(into, "POST", f"/api/v1/changes/{path}", **more))
 
-    async def _get(self, into: TypeAdapter[T], path: str, **params: Any) -> T:
+    async def _get[T](self, into: TypeAdapter[T], path: str, **params: Any) -> T:
         return await self.run_steps(self.ask(into, "GET", path, params=params))
 
-    async def _post(self, into: TypeAdapter[T], path: str, body: Any = None) -> T:
+    async def _post[T](self, into: TypeAdapter[T], path: str, body: Any = None) -> T:
         return await self.run_steps(self.ask(into, "POST", path, json=body))
 
     async def _missing(self, path: str) -> str | None:

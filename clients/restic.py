@@ -351,7 +351,7 @@ def _started(
     seconds: float | None,
     growing: Repository | None,
     **popen: Any,
-) -> Iterator["subprocess.Popen[str]"]:
+) -> Iterator[subprocess.Popen[str]]:
     """Run restic until the block ends, `seconds` have passed, or it retries a permanent error.
 
     It also ends once the `growing` repository has no room.

@@ -164,5 +164,5 @@ def _message(line: str) -> str:
     """From 0.18 on, restic prints its last error as JSON if it was asked for JSON."""
     try:
         return str(json.loads(line)["message"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return line

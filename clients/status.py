@@ -20,7 +20,7 @@ def fetch_status(
     """The status, unless the API is down or refuses our key, and whether the API answered."""
     try:
         key = settings.operator_key_file.read_text(encoding="ascii").strip()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         key = ""
     path = "/api/v1/status" + ("" if machines is None else f"?machines={machines}")
     address = urlsplit(settings.own_api_url).netloc
@@ -33,5 +33,5 @@ def fetch_status(
             return Status.model_validate_json(answer.read()) if is_ok else None, True
     except ValidationError:  # another release
         return None, True
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         return None, False

@@ -141,7 +141,7 @@ def _read_status(run: Run, members: Sequence[Machine]) -> ClusterStatus:
     """The cluster's status; empty if no server responds."""
     try:
         return asyncio.run(asked.read_status(run.settings, members))
-    except (ServiceUnreachable, Refused):
+    except ServiceUnreachable, Refused:
         return ClusterStatus()
 
 

@@ -53,7 +53,7 @@ def runs_code(accelerator: Accelerator) -> bool:
         image.flush()
         try:
             done = captured(_probe_command(accelerator, image.name), timeout=_TIMEOUT)
-        except (subprocess.TimeoutExpired, FileNotFoundError):
+        except subprocess.TimeoutExpired, FileNotFoundError:
             return False
     return done.returncode == _PROBE_STATUS
 

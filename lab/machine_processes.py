@@ -73,7 +73,7 @@ def _is_leader(pid: int) -> bool:
     """Whether a process is PID 1 of the pid namespace right below ours."""
     try:
         status = Path(f"/proc/{pid}/status").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return False
     line = next((line for line in status.splitlines() if line.startswith("NSpid:")), "")
     return line.split()[2:] == ["1"]

@@ -194,7 +194,7 @@ def find_qemu(settings: Settings, record: PcRecord) -> ProcessMark | None:
     try:
         mark = mark_process(int(pid_file.read_text()))
         ours = mark is not None and str(pid_file) in psutil.Process(mark.pid).cmdline()
-    except (FileNotFoundError, ValueError, psutil.Error):
+    except FileNotFoundError, ValueError, psutil.Error:
         return None
     return mark if ours else None
 
@@ -222,7 +222,7 @@ def _pull_plug(folder: Path, qemu: ProcessMark) -> None:
     try:
         qmp.execute(folder, "quit")
         wait_until(lambda: not is_alive(qemu), what="QEMU to end", timeout=_END_TIMEOUT)
-    except (SetupFailed, DeadlineExceeded):
+    except SetupFailed, DeadlineExceeded:
         kill_and_wait([qemu], what="QEMU")
 
 

@@ -93,7 +93,7 @@ class ArchiveCache:
     def _incoming(self) -> Path:
         return self.folder / ".incoming"
 
-    def _forget(self, target: Path, fetch: "asyncio.Task[None]") -> None:
+    def _forget(self, target: Path, fetch: asyncio.Task[None]) -> None:
         del self._fetches[target]
         if not fetch.cancelled():
             fetch.exception()  # avoids a warning if no request is waiting any more

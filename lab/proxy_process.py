@@ -79,7 +79,7 @@ def answers(settings: Settings) -> bool:
         connection.sock = connect(lab_names(settings.home).netns, gateway, PROXY_PORT, timeout=10.0)
         connection.request("GET", "/healthz")
         return connection.getresponse().status == _HTTP_OK
-    except (OSError, SetupFailed, http.client.HTTPException):
+    except OSError, SetupFailed, http.client.HTTPException:
         return False
     finally:
         connection.close()

@@ -159,7 +159,7 @@ def answers(settings: Settings) -> bool:
     netns, gateway = lab_names(settings.home).netns, lab_subnet(settings).gateway
     try:
         connect(netns, gateway, HTTP_PORT, timeout=10.0).close()
-    except (OSError, SetupFailed):
+    except OSError, SetupFailed:
         return False
     return "dnsmasq" in {executable(mark) for mark in find_services(settings)}
 

@@ -115,5 +115,5 @@ def _size(shell: Shell, folder: str) -> int | None:
     command = ["du", "--summarize", "--bytes", "--", f"{folder}/"]
     try:
         return int(shell.run(command, seconds=_MEASURE_SECONDS).stdout.partition("\t")[0])
-    except (MusterError, ValueError):
+    except MusterError, ValueError:
         return None

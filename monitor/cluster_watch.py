@@ -215,7 +215,7 @@ class Observer:
         return (CONSUL, NOMAD) if runs_nomad else (CONSUL,)
 
 
-def _log_failure(task: "asyncio.Task[None]") -> None:
+def _log_failure(task: asyncio.Task[None]) -> None:
     if not task.cancelled() and (error := task.exception()):
         level = logging.DEBUG if isinstance(error, MusterError) else logging.ERROR
         logger.log(level, "reading the jobs' logs failed and will retry", exc_info=error)

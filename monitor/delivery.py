@@ -37,7 +37,7 @@ class Target:
     id: str
     number: int
     recipient: int
-    plugin: "NotifyBase | None" = field(repr=False)
+    plugin: NotifyBase | None = field(repr=False)
     url: str = field(default="", repr=False)
 
     @property
@@ -115,7 +115,7 @@ def _targets_of(url: str, number: int) -> Iterator[Target]:
         yield Target(key, number, recipient, plugin, url)
 
 
-def _plugins(url: str) -> "list[NotifyBase | None]":
+def _plugins(url: str) -> list[NotifyBase | None]:
     plugins = _by_recipient(url)
     for plugin in plugins:
         if plugin is not None and "rto=" not in url:
@@ -127,7 +127,7 @@ def _urls(settings: Settings) -> list[str]:
     return settings.notify_urls.get_secret_value().splitlines() if settings.notify_urls else []
 
 
-def _by_recipient(url: str) -> "list[NotifyBase | None]":
+def _by_recipient(url: str) -> list[NotifyBase | None]:
     whole = plugin_of(url)
     # DingTalk's recipients are mentions in a single message.
     if whole is None or len(whole) == 1 or whole.service_name == "DingTalk":
@@ -143,7 +143,7 @@ def _by_recipient(url: str) -> "list[NotifyBase | None]":
     return parts if parts and all(part and len(part) == 1 for part in parts) else [whole]
 
 
-def _send(plugin: "NotifyBase | None", message: Message) -> bool:
+def _send(plugin: NotifyBase | None, message: Message) -> bool:
     from apprise import Apprise  # noqa: PLC0415 - see `plugin_of`
 
     kind = "warning" if message.is_warning else "info"
@@ -154,5 +154,5 @@ def _send(plugin: "NotifyBase | None", message: Message) -> bool:
     return False
 
 
-def _service(plugin: "NotifyBase | None") -> str:
+def _service(plugin: NotifyBase | None) -> str:
     return INVALID if plugin is None else str(plugin.service_name)

@@ -38,7 +38,7 @@ class BootLookup:
 class _Request:
     facts: BootFacts
     now: datetime
-    answer: "asyncio.Future[BootLookup]"
+    answer: asyncio.Future[BootLookup]
     arrived: float = 0.0
     """Arrival time in seconds, on the event loop's clock."""
 

@@ -79,5 +79,5 @@ class MovedMachines:
         try:
             async with self._turns:
                 return (await query(self._settings, machine, "true")).exit_code == 0
-        except (Unreachable, HostKeysChanged, VerificationFailed):
+        except Unreachable, HostKeysChanged, VerificationFailed:
             return False

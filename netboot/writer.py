@@ -11,15 +11,13 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy.orm import Session
 
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.enrolment import Refused
 from standalone.base.errors import MusterError
-
-T = TypeVar("T")
 
 _MAX_BATCH = 64
 
@@ -40,7 +38,7 @@ class GroupWriter:
         self._guard = threading.Lock()
         self._closed = False
 
-    async def run(self, action: Callable[[Session], T]) -> T:
+    async def run[T](self, action: Callable[[Session], T]) -> T:
         """Run `action` and return its result after the commit. Its exceptions propagate.
 
         If a shared transaction fails, each of its actions runs again in a transaction of its own.
@@ -54,7 +52,7 @@ class GroupWriter:
             self._waiting.put(work)
         return await asyncio.wrap_future(work.future)
 
-    async def run_refusable(
+    async def run_refusable[T](
         self, action: Callable[[Session], T | Refused], unwritten: type[MusterError]
     ) -> T:
         """Like `run`, but raise a refusal only after the commit, so the shared transaction stays.

@@ -6,7 +6,7 @@ import os
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from standalone.base.errors import SetupFailed
 
@@ -16,8 +16,6 @@ if TYPE_CHECKING:
     from fleet.home.settings import Settings
     from fleet.machines.records import Machine
     from fleet.machines.registry.database import Registry
-
-T = TypeVar("T")
 
 
 def settings(*, strict: bool = True) -> Settings:
@@ -104,7 +102,7 @@ def cluster_members(loaded: Settings) -> list[Machine]:
     return servers.members(known_machines(loaded))
 
 
-def on_jobs(loaded: Settings, work: Callable[[Jobs], T]) -> T:
+def on_jobs[T](loaded: Settings, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the client for the cluster's Nomad jobs."""
     from clients.cluster import workload
 

@@ -123,7 +123,7 @@ class CallRecord:
         # Once it has run it has its place among the work of the store, before the answer.
         await asyncio.sleep(0)
 
-    def _written(self, task: "asyncio.Task[int]") -> None:
+    def _written(self, task: asyncio.Task[int]) -> None:
         self._waiting.discard(task)
         if not task.cancelled() and (error := task.exception()) is not None:
             log.error("a call is missing in the audit: %s", type(error).__name__)

@@ -12,7 +12,7 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable, Coroutine, Iterable
 from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.audit import Audit
@@ -55,7 +55,6 @@ from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 MOST_OPEN = 50
 _KEPT_TAINTS = 1_000
 _LONGEST_ERROR = 4_000
@@ -287,11 +286,11 @@ class Gate:
     def _reads_logs(self, caller: Caller) -> bool:
         return caller.role is KeyRole.OPERATOR or self._keys.reads_logs(caller.requester)
 
-    async def own(self, work: Coroutine[Any, Any, T]) -> T:
+    async def own[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Run `work` in the gate's own task, which continues if the caller is cancelled."""
         return await asyncio.shield(self.begin(work))
 
-    def begin(self, work: Coroutine[Any, Any, T]) -> "asyncio.Task[T]":
+    def begin[T](self, work: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         """Start `work` in a background task owned by the gate."""
         task = asyncio.create_task(work)
         self._tasks.add(task)
@@ -374,7 +373,7 @@ class Gate:
         seconds = tool.timeout or self.settings.tool_timeout
         return await self._limited(tool.run(given, caller), seconds, "The action", remedy)
 
-    async def _limited(self, work: Awaitable[T], seconds: float, what: str, remedy: str) -> T:
+    async def _limited[T](self, work: Awaitable[T], seconds: float, what: str, remedy: str) -> T:
         task = asyncio.ensure_future(work)
         try:
             # Not asyncio.timeout: a tool that swallows its cancellation would hold us up.
@@ -407,7 +406,7 @@ class Gate:
         while len(self._tainted) > _KEPT_TAINTS:
             self._tainted.popitem(last=False)
 
-    def _ended(self, task: "asyncio.Task[Any]") -> None:
+    def _ended(self, task: asyncio.Task[Any]) -> None:
         self._tasks.discard(task)
         if not task.cancelled():
             task.exception()  # retrieved, so that asyncio does not warn about it

@@ -6,7 +6,7 @@ import sqlite3
 from collections.abc import Awaitable, Callable, Coroutine, Mapping
 from dataclasses import dataclass, replace
 from functools import partial
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 
 from agent_app.approvals.arguments_text import beyond_title, plain_preview
 from agent_app.approvals.queue import PREVIEW_SECONDS, ApprovalQueue
@@ -19,13 +19,11 @@ from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
-
 
 class Limited(Protocol):
     """Awaits work with a timeout in seconds. Raises MusterError."""
 
-    def __call__(
+    def __call__[T](
         self, work: Awaitable[T], seconds: float, what: str, remedy: str
     ) -> Coroutine[Any, Any, T]: ...
 
@@ -39,7 +37,7 @@ class Previews:
 
     tools: Mapping[str, Tool]
     approval_queue: ApprovalQueue
-    begin: Callable[[Coroutine[Any, Any, None]], "asyncio.Task[None]"]
+    begin: Callable[[Coroutine[Any, Any, None]], asyncio.Task[None]]
     limited: Limited
     redact: Callable[[str], str]
     longest: int

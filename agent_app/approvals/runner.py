@@ -56,7 +56,7 @@ async def run_approved(
         if approval.state is State.APPROVED:
             end = State.VOID
             await check_still_meant(gate, approval)
-    except (UnknownTool, ServiceUnreachable):
+    except UnknownTool, ServiceUnreachable:
         raise
     except MusterError as error:
         # A row that was changed is void before anything else is said of it.

@@ -33,7 +33,7 @@ class Attached:
     thread: Thread
 
     @classmethod
-    async def of(cls, workspace: Workspace, thread: Thread) -> "Attached":
+    async def of(cls, workspace: Workspace, thread: Thread) -> Attached:
         return cls(workspace, await asyncio.to_thread(workspace.written), thread)
 
     async def asked_about(

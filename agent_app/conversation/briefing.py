@@ -48,7 +48,7 @@ class Briefer:
         try:
             async with asyncio.timeout(_FLEET_SECONDS):
                 conditions = (await self.api.status()).attention
-        except (MusterError, TimeoutError):
+        except MusterError, TimeoutError:
             return [*filter(None, notes), _UNANSWERED]
         faults = [*dict.fromkeys(fault_of(each) for each in conditions if not is_approval(each))]
         return [*filter(None, notes), f"Faults: {_listed(faults, _MOST_CONDITIONS)}."]
@@ -69,7 +69,7 @@ class Briefer:
                 conditions = open_conditions(await self.api.status())
             conditions = conditions if turn.by_operator else for_anybody(conditions)
             notes.append(f"Open conditions: {self._quoted(turn, conditions) or 'none.'}")
-        except (MusterError, TimeoutError):
+        except MusterError, TimeoutError:
             notes.append(_UNANSWERED)
         recent = await self.log.messages(turn.conversation, limit=_RECENT_MESSAGES)
         outputs = (each.meta.get("details") for each in reversed(recent))

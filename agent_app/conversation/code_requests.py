@@ -83,7 +83,7 @@ def _parses(code: str, mode: str) -> bool:
     try:
         with warnings.catch_warnings(action="ignore"):
             ast.parse(code, mode=mode)
-    except (SyntaxError, ValueError, RecursionError, MemoryError):
+    except SyntaxError, ValueError, RecursionError, MemoryError:
         return False
     return True
 

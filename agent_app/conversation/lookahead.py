@@ -63,7 +63,7 @@ class LookAhead:
         try:
             async with asyncio.timeout(_RECALL_SECONDS):
                 return await self.memory.notes(turn.text, limit=_MAX_MEMORIES)
-        except (TimeoutError, MusterError):
+        except TimeoutError, MusterError:
             return ()
         except Exception:
             log.exception("the memory search failed")

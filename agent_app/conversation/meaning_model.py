@@ -100,7 +100,7 @@ class MeaningModel:
                 self._acts = await asyncio.to_thread(Classifier, examples, labels, known)
         except NoEmbedder:
             return None
-        return [*map(self._acts.scores, texts, vectors)]
+        return [*map(self._acts.scores, texts, vectors, strict=True)]
 
     async def supporting(self, reading: Binding, words: Sequence[str]) -> set[str]:
         """The words that the classifier used: with nonsense in their place, the score drops."""

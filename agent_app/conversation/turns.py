@@ -53,7 +53,7 @@ class Turn:
     """For each tool that has changed something, or asked to: the calling expert and the result."""
     may_hand_over: bool = False
     """Whether the action lane has yet to see the turn."""
-    lookups: "asyncio.Task[Any] | None" = None
+    lookups: asyncio.Task[Any] | None = None
     token_count: int | None = 0
     """The conversation's token count up to this turn; None if messages were omitted."""
 

@@ -30,7 +30,7 @@ def extract(data: bytes, most_pages: int, most_characters: int) -> list[str] | s
             pages.append(page.extract_text())
             if sum(map(len, pages)) > most_characters:
                 return "too-long"
-    except (MemoryError, RecursionError, errors.LimitReachedError):
+    except MemoryError, RecursionError, errors.LimitReachedError:
         return "too-complex"
     except Exception:  # pypdf raises errors of any kind for a damaged file
         return "damaged"

@@ -77,7 +77,7 @@ def _open(data: bytes) -> tuple[Any, str]:
         raise ToolRefused(
             "This file is not a readable image.", remedy=f"Use one of {', '.join(_FORMATS)}."
         ) from None
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise _too_many_pixels("far too many pixels") from None
     except ToolRefused:
         raise

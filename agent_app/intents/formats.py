@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 
 import yaml
 from hassil.intents import IntentData
@@ -30,7 +30,6 @@ from standalone.base.errors import SetupFailed
 _REMEDY = "Correct the file; docs/design/agent-developing.md says what belongs into it."
 _CHOICES_SHOWN = 6
 
-F = TypeVar("F", bound=BaseModel)
 Folded = Annotated[str, AfterValidator(fold)]
 
 
@@ -246,7 +245,7 @@ class LanguageFile(Strict):
     wordings: dict[str, Wording] = Field(alias="intents")
 
 
-def read_file(path: Path, model: type[F]) -> F:
+def read_file[F: BaseModel](path: Path, model: type[F]) -> F:
     try:
         text = path.read_text(encoding="utf-8")
         return model.model_validate(yaml.load(text, Loader=yaml_loader()))  # noqa: S506 - it is safe

@@ -56,7 +56,7 @@ class Matcher:
         self.set_own(())
 
     @classmethod
-    def load(cls, folder: Path = FOLDER, locales: Path = LOCALES) -> "Matcher":
+    def load(cls, folder: Path = FOLDER, locales: Path = LOCALES) -> Matcher:
         """Read the data files. Raises SetupFailed, naming file and intent."""
         return cls(*load(folder, locales))
 

@@ -34,7 +34,7 @@ class Plan(Frozen):
     steps: tuple[Match, ...]
 
     @classmethod
-    def of(cls, call: Match) -> "Plan":
+    def of(cls, call: Match) -> Plan:
         """The steps of a call; the inverse of `as_call`."""
         if call.tool != _PLAN_TOOL:
             return cls(steps=(call,))

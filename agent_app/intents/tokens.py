@@ -50,7 +50,7 @@ class Token:
     value: str
     start: int = 0
     end: int = 0
-    parts: tuple["Token", ...] = ()
+    parts: tuple[Token, ...] = ()
 
 
 Tokens = tuple[Token, ...]

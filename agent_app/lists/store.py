@@ -5,7 +5,6 @@ from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum, auto
-from typing import TypeVar
 
 from agent_app.events import Hub
 from agent_app.lists.words import SHOPPING, ListName, fitting, is_same
@@ -19,8 +18,6 @@ from standalone.base.errors import InvalidRequest
 MOST_LISTS, MOST_ITEMS = 50, 200
 LONGEST_NAME, LONGEST_ITEM = 60, 200
 _KEPT_MENTIONS = 500
-
-T = TypeVar("T")
 
 
 class Item(Frozen):
@@ -127,7 +124,7 @@ class Lists:
 
         return await self._change(work)
 
-    async def _change(self, work: Callable[[sqlite3.Connection], T]) -> T:
+    async def _change[T](self, work: Callable[[sqlite3.Connection], T]) -> T:
         result = await self.store.run(work)
         self.hub.publish("list", "")
         return result

@@ -47,7 +47,7 @@ def read_servers(settings: Settings) -> list[Server]:
         return _SERVERS.validate_json(servers_file(settings).read_bytes())
     except FileNotFoundError:
         return []
-    except (OSError, ValueError):  # its text may quote a key
+    except OSError, ValueError:  # its text may quote a key
         raise SetupFailed(
             f"{servers_file(settings)} cannot be read.",
             remedy="Correct it, or delete it and connect the model servers again.",

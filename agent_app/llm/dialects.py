@@ -123,7 +123,7 @@ class CallNumbers:
 def _is_object(text: str) -> bool:
     try:
         return text.rstrip().endswith("}") and isinstance(json.loads(text), dict)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
 
 

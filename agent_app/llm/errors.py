@@ -73,7 +73,7 @@ async def rejection(response: httpx.Response, redact: Redactor) -> ExpertFailed:
         async with asyncio.timeout(1.0):
             said = redact(_error_words(await _beginning(response)))[:_ERROR_WORDS]
             words = f"HTTP {status}: {said}" if said else words
-    except (httpx.RequestError, TimeoutError):
+    except httpx.RequestError, TimeoutError:
         pass
     if status == httpx.codes.SERVICE_UNAVAILABLE:
         return ExpertFailed(Fault.LOADING, words, status=status)
@@ -96,7 +96,7 @@ async def _beginning(response: httpx.Response) -> bytes:
 def _error_words(body: bytes) -> str:
     try:
         value = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return ""
     error = value.get("error", value) if isinstance(value, dict) else value
     return message_of(error)

@@ -31,7 +31,7 @@ async def ask_json(
                 if len(read) > _MOST_BYTES:
                     return None
             return httpx.Response(200, content=read).json() if response.is_success else None
-    except (TimeoutError, httpx.RequestError, ValueError, RecursionError):
+    except TimeoutError, httpx.RequestError, ValueError, RecursionError:
         return None
 
 

@@ -197,7 +197,7 @@ def _python(text: str) -> Found:
             if isinstance(call, ast.Call):
                 given = {str(each.arg): ast.literal_eval(each.value) for each in call.keywords}
                 yield ast.unparse(call.func), None if call.args else given
-    except (SyntaxError, ValueError, MemoryError, RecursionError):
+    except SyntaxError, ValueError, MemoryError, RecursionError:
         return
 
 
@@ -218,7 +218,7 @@ def _json_in(text: str) -> Iterator[Any]:
         try:
             value, place = decoder.raw_decode(text, hit.start())
             yield value
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             place = hit.end()
 
 
@@ -228,6 +228,6 @@ def _values(pairs: list[tuple[str, str]]) -> dict[str, Any]:
     for name, written in pairs:
         try:
             made[name] = json.loads(written)
-        except (ValueError, RecursionError):
+        except ValueError, RecursionError:
             made[name] = written
     return made

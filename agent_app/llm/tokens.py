@@ -50,7 +50,7 @@ async def count_tokens(
         if not answer.is_success or len(answer.content) > _MOST_BYTES:
             return None
         found = answer.json()
-    except (httpx.HTTPError, ValueError, RecursionError):
+    except httpx.HTTPError, ValueError, RecursionError:
         return None
     tokens = found.get("tokens") if isinstance(found, dict) else None
     if not isinstance(tokens, list):

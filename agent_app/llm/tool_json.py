@@ -41,7 +41,7 @@ def read_arguments(text: str, *, cut: bool = False) -> dict[str, Any] | None:
     try:
         value = _repaired(fence[1] if fence else text, cut=cut)
         value = _repaired(value, cut=True) if isinstance(value, str) else value
-    except (ValueError, SyntaxError, TypeError, MemoryError, RecursionError):
+    except ValueError, SyntaxError, TypeError, MemoryError, RecursionError:
         return None
     return value if isinstance(value, dict) else None
 
@@ -61,7 +61,7 @@ def _typed(value: Any, schema: Mapping[str, Any]) -> Any:
         return value
     try:
         read = json.loads(value.lower() if "boolean" in kinds else value)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         read = value
     if any(type(read) in _KINDS.get(kind, ()) for kind in kinds):
         return read

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from functools import lru_cache
 from pathlib import Path
-from typing import IO, Any, TypeVar
+from typing import IO, Any
 
 from pydantic import Field, ValidationError
 
@@ -50,8 +50,6 @@ _QUERIES = {
 }
 _FREE_TEXT = frozenset({"conversation", "turn", "text", "meta", "source", "machine"})
 _VECTORS_QUERY = "SELECT vector FROM embeddings ORDER BY memory, model"
-
-Row = TypeVar("Row", bound=Frozen)
 
 
 class Member(Frozen):
@@ -144,7 +142,9 @@ def verify(archive: zipfile.ZipFile) -> Manifest:
     return manifest
 
 
-def read_rows(archive: zipfile.ZipFile, member: str, model: type[Row]) -> Iterator[Row]:
+def read_rows[Row: Frozen](
+    archive: zipfile.ZipFile, member: str, model: type[Row]
+) -> Iterator[Row]:
     """Yield the rows of an archive member. Raises BadSnapshot at the first invalid row."""
     with archive.open(member) as file:
         number = 0

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing, suppress
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -17,8 +17,6 @@ from agent_app.memory.rows import NewMemory
 from agent_app.memory.vectors import Engine, Vectors, choose_engine
 from agent_app.storage.store import Store
 from standalone.base.atomic_files import remove_leftovers
-
-T = TypeVar("T")
 
 _SCRUB_SECONDS = 10.0
 
@@ -65,7 +63,7 @@ class LiveIndex:
             "vectors": len(self._index) if self._index else 0,
         }
 
-    async def alone(self, work: Callable[[], Awaitable[T]]) -> T:
+    async def alone[T](self, work: Callable[[], Awaitable[T]]) -> T:
         """Run a change exclusively and to completion, even if the caller is cancelled."""
 
         async def locked() -> T:
@@ -74,7 +72,7 @@ class LiveIndex:
 
         return await asyncio.shield(asyncio.ensure_future(locked()))
 
-    async def commit(self, work: Callable[[sqlite3.Connection], T]) -> T:
+    async def commit[T](self, work: Callable[[sqlite3.Connection], T]) -> T:
         """Run `work` in one transaction. The caller must then call `added` or `removed`.
 
         If another writer changed embeddings meanwhile, the index is reopened on next use.
@@ -144,7 +142,7 @@ class LiveIndex:
             self._index = None
             raise
 
-    async def _in_thread(self, work: Callable[[], T]) -> T:
+    async def _in_thread[T](self, work: Callable[[], T]) -> T:
         return await asyncio.get_running_loop().run_in_executor(self._thread, work)
 
 

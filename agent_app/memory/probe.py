@@ -67,7 +67,7 @@ class Probe:
         try:
             content = json.loads(self._file.read_text(encoding="utf-8"))
             return {key: Verdict.model_validate(value) for key, value in content.items()}
-        except (OSError, ValueError, AttributeError):
+        except OSError, ValueError, AttributeError:
             return {}
 
     def _write(self, verdicts: dict[str, Verdict]) -> None:

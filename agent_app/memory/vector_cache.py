@@ -38,7 +38,7 @@ def _read(path: Path) -> dict[str, Vectors]:
     try:
         with path.open("rb") as file:
             return dict(zip(np.load(file).tolist(), np.load(file), strict=True))
-    except (OSError, ValueError, EOFError):
+    except OSError, ValueError, EOFError:
         return {}
 
 

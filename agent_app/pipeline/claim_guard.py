@@ -39,7 +39,7 @@ class ClaimGuard:
         self.claims: list[str] = []
 
     @classmethod
-    async def of(cls, turn: Turn, thread: Thread, tasks: TaskLog, before: str) -> "ClaimGuard":
+    async def of(cls, turn: Turn, thread: Thread, tasks: TaskLog, before: str) -> ClaimGuard:
         """`before` is the owner's previous sentence."""
         is_talk = turn.meta.get("intent") == TALK
         own = [] if is_talk else _own(turn, await _changes(tasks, turn))

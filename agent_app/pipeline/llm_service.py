@@ -110,7 +110,7 @@ class ExpertLLM(OLLamaLLMService):
 
     async def get_chat_completions(  # type: ignore[override] - a generator closes as a stream does
         self, context: LLMContext
-    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+    ) -> AsyncGenerator[ChatCompletionChunk]:
         """Stream the answer's chunks from whichever model server responds."""
         params = await self.get_llm_adapter().get_llm_invocation_params(
             context,
@@ -127,8 +127,8 @@ class ExpertLLM(OLLamaLLMService):
         await super().run_function_calls(self._on_calls(function_calls))
 
     async def _guarded(
-        self, chunks: AsyncGenerator[ChatCompletionChunk, None], guard: ClaimGuard, own: Answerer
-    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+        self, chunks: AsyncGenerator[ChatCompletionChunk], guard: ClaimGuard, own: Answerer
+    ) -> AsyncGenerator[ChatCompletionChunk]:
         """The model's text as the guard lets it pass, and then our `own` calls and errors."""
         last = []
         async with aclosing(chunks):
@@ -151,7 +151,7 @@ class ExpertLLM(OLLamaLLMService):
 
     async def _answered(
         self, request: Mapping[str, Any], own: Answerer
-    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+    ) -> AsyncGenerator[ChatCompletionChunk]:
         conversation = self._conversation
         name = conversation() if callable(conversation) else conversation
         functions = [tool["function"] for tool in request.get("tools") or ()]
@@ -179,8 +179,8 @@ class ExpertLLM(OLLamaLLMService):
             yield own.text(await self._in_words(self.failure, calls.spoke), model="muster")
 
     async def _streamed(
-        self, request: Mapping[str, Any], conversation: str, calls: "ToolCalls"
-    ) -> AsyncGenerator[ChatCompletionChunk, None]:
+        self, request: Mapping[str, Any], conversation: str, calls: ToolCalls
+    ) -> AsyncGenerator[ChatCompletionChunk]:
         """The chunks without the `calls`. Those are only buffered, so if an expert fails in the
         middle of one, the next writes it anew.
         """

@@ -5,7 +5,7 @@ import logging
 from collections.abc import Awaitable, Mapping
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from pipecat.frames.frames import (
     ErrorFrame,
@@ -43,7 +43,6 @@ from standalone.base.errors import MusterError
 
 log = logging.getLogger(__name__)
 
-T = TypeVar("T")
 
 MAX_TOOL_ROUNDS = 8
 # How many characters of a model's reasoning are stored with its answer.
@@ -304,7 +303,7 @@ def _clean_answer(turn: Turn, llm: ExpertLLM) -> None:
         turn.meta["details"] = f"{llm.failure}\n\n{turn.meta.get('details', '')}".strip()
 
 
-async def _unless_stopped(turn: Turn, work: Awaitable[T]) -> T | None:
+async def _unless_stopped[T](turn: Turn, work: Awaitable[T]) -> T | None:
     """Await `work` and return its result, or None as soon as the turn is stopped."""
     found = asyncio.ensure_future(work)
     stopped = asyncio.create_task(turn.answered.wait())

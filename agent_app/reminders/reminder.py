@@ -37,7 +37,7 @@ class Ring(Frozen):
     is_late: bool
 
     @classmethod
-    def of(cls, due_at: datetime, at: datetime) -> "Ring":
+    def of(cls, due_at: datetime, at: datetime) -> Ring:
         return cls(due_at=due_at, at=at, is_late=at - due_at > _LATE)
 
 

@@ -44,7 +44,7 @@ def read_time(text: str, now: datetime, old: When | None = None) -> When:
     try:
         when = _changed(said, now, old) if old else _resolved(said, now)
         first = next_ring(when, now)
-    except (ValueError, OverflowError, CronSimError, StopIteration):
+    except ValueError, OverflowError, CronSimError, StopIteration:
         raise unclear from None
     if not now.astimezone(UTC) < first <= now + FURTHEST:
         key = "when-past" if first <= now else "when-too-far"

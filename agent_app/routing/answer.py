@@ -85,12 +85,12 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
             is_full=asking.roster.is_full,
             is_replaceable=self._is_replaceable,
         )
-        self._chunks: AsyncGenerator[ChatCompletionChunk, None] = self._all()
+        self._chunks: AsyncGenerator[ChatCompletionChunk] = self._all()
         is_free = asking.guarded and can_be_continued(asking.request)
         self._guard = LoopGuard() if is_free else None
         self.record: RoutingRecord | None = None
 
-    def __aiter__(self) -> "Answer":
+    def __aiter__(self) -> Answer:
         return self
 
     async def __anext__(self) -> ChatCompletionChunk:
@@ -118,7 +118,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         """The number of repeated characters at the end of the answer."""
         return self._guard.overrun if self._guard is not None else 0
 
-    async def _all(self) -> AsyncGenerator[ChatCompletionChunk, None]:
+    async def _all(self) -> AsyncGenerator[ChatCompletionChunk]:
         error: str | None = "it was left before its end"
         left = set(self._asking.excluded)
         self._balance()

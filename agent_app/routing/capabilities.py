@@ -19,12 +19,12 @@ class Learned(Frozen):
     tools: bool | None = None
     llama_cpp: bool = False
 
-    def is_other_model(self, before: "Learned") -> bool:
+    def is_other_model(self, before: Learned) -> bool:
         """Whether the server has changed its model since it reported `before`."""
         pairs = ((self.model, before.model), (self.weights, before.weights))
         return any(new and old and new != old for new, old in pairs)
 
-    def completed_by(self, before: "Learned") -> "Learned":
+    def completed_by(self, before: Learned) -> Learned:
         """Fill in unreported fields from an earlier report: a busy server answers only in part."""
         return before.model_copy(update=self.model_dump(exclude_defaults=True))
 

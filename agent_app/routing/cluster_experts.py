@@ -51,7 +51,7 @@ async def follow(settings: Settings, machines: Machines, found: Found) -> None:
 async def _follow(
     settings: Settings,
     machines: Machines,
-    tunnels: "_Tunnels",
+    tunnels: _Tunnels,
     found: Callable[[Sequence[Service]], None],
 ) -> None:
     """Watch Consul through one server until that server fails. Raises MusterError."""
@@ -80,7 +80,7 @@ class _Tunnels:
         self._settings = settings
         self._open: dict[str, _Tunnel] = {}
 
-    async def __aenter__(self) -> "_Tunnels":
+    async def __aenter__(self) -> _Tunnels:
         return self
 
     async def __aexit__(self, *_: object) -> None:

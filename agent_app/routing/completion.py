@@ -47,7 +47,7 @@ class CompletionBuilder:
         self._finish = "stop"
         self._top: dict[str, Any] = {}
 
-    async def of(self, answer: "AsyncIterable[ChatCompletionChunk] | _Recorded") -> Completion:
+    async def of(self, answer: AsyncIterable[ChatCompletionChunk] | _Recorded) -> Completion:
         """Assemble a completion from all chunks of an answer."""
         async for chunk in answer:
             self.take(chunk)

@@ -229,7 +229,7 @@ class PrefixCache:
     async def _restore(self, server: LlamaCache, slot: int, file: str) -> int:
         try:
             return 0 if file in self._suspect_files else await server.restore(slot, file)
-        except (httpx.RemoteProtocolError, httpx.ReadError):
+        except httpx.RemoteProtocolError, httpx.ReadError:
             # llama.cpp aborts at a truncated file, as a power cut leaves it.
             self._suspect_files.add(file)
             raise

@@ -71,7 +71,7 @@ class Task(Frozen):
     resumes_model: bool = False
     is_open: bool = False
 
-    def having(self, **changes: Any) -> "Task":
+    def having(self, **changes: Any) -> Task:
         return self.model_copy(update=changes)
 
     def text(self, language: str) -> str:

@@ -275,7 +275,7 @@ def measure(pid: int) -> Usage:
     for folder in (WORK, "/tmp", "/dev/shm"):  # noqa: S108 (the sandbox's own)
         try:
             found = os.statvfs(f"/proc/{below[0].pid}/root{folder}")
-        except (OSError, IndexError):
+        except OSError, IndexError:
             continue
         # Until the sandbox stands, its root is the host's, whose folders are no tmpfs of ours.
         if found.f_blocks * found.f_frsize > _OURS_AT_MOST:
@@ -303,7 +303,7 @@ def parse_files(
         try:
             entry = json.loads(head[:_HEAD_LIMIT].decode())
             name, size, why = entry["name"], entry.get("size"), entry.get("why")
-        except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+        except ValueError, KeyError, TypeError, AttributeError, RecursionError:
             break
         if not isinstance(name, str) or name not in wanted or name in files:
             break
@@ -372,7 +372,7 @@ async def _wait_gone(info: PipeReader) -> None:
     await info.closed.wait()
     try:
         first = json.loads(info.heard.kept)["child-pid"]
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return
     if not await wait_gone(first, timeout=_GONE_SECONDS):
         raise ToolFailed(

@@ -63,7 +63,7 @@ async def run_in_service(path: Path, execution: Execution, limits: Limits) -> Do
             reply = await asyncio.to_thread(_Reply.model_validate_json, await reader.readline())
     except TimeoutError:
         raise ToolFailed("The sandbox's service timed out.", remedy=_SEE_LOG) from None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise ToolFailed("The sandbox's service gave no result.", remedy=_SEE_LOG) from None
     finally:
         writer.transport.abort()

@@ -100,7 +100,7 @@ class SpeechEngines:
             process.close()
 
     @cached_property
-    def recognizer(self) -> "Whisper | SpeechServer":
+    def recognizer(self) -> Whisper | SpeechServer:
         settings = self._enabled_settings()
         if url := settings.stt_url:
             from agent_app.speech.remote import SpeechServer
@@ -111,7 +111,7 @@ class SpeechEngines:
         return Whisper(settings, self._processes["stt"])
 
     @cached_property
-    def synthesizer(self) -> "Piper | SpeechServer":
+    def synthesizer(self) -> Piper | SpeechServer:
         settings = self._enabled_settings()
         if url := settings.tts_url:
             from agent_app.speech.remote import SpeechServer

@@ -49,7 +49,7 @@ class SpeechServer:
         )
         try:
             return Transcript(text=str.strip(response.json()["text"]), language=language or "en")
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             raise self._failure("sent no transcript", "URL") from None
 
     async def alternatives(self, *_: object) -> list[str]:

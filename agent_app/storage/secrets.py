@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from itertools import filterfalse
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel, SecretStr
 
@@ -22,8 +22,6 @@ from fleet.home.configuration import editable_store
 from fleet.home.settings import Settings
 from standalone.base.errors import SetupFailed
 from standalone.base.redaction import MASK, Redactor
-
-M = TypeVar("M", bound=BaseModel)
 
 _SECRET_NAME = re.compile(
     r"(?i)(password|passwd|passphrase|secret|token|api[_-]?key"
@@ -91,7 +89,7 @@ def masked(value: Any, redact: Callable[[str], str]) -> Any:
     return value
 
 
-def cleaned(model: M, redact: Callable[[str], str]) -> M:
+def cleaned[M: BaseModel](model: M, redact: Callable[[str], str]) -> M:
     """Copy a pydantic model with its strings redacted, so they are safe to truncate. Pure."""
     return model.model_validate(masked(model.model_dump(), redact))
 

@@ -13,12 +13,11 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from standalone.base.atomic_files import atomic_write
 from standalone.base.errors import SetupFailed
 
-T = TypeVar("T")
 Values = Sequence[Any] | Mapping[str, Any]
 
 SCHEMA_DIR = Path(__file__).parents[1] / "schema"
@@ -35,10 +34,10 @@ log = logging.getLogger(__name__)
 
 
 @dataclass
-class _Request(Generic[T]):
+class _Request[T]:
     work: Callable[[sqlite3.Connection], T]
     shares: bool = False
-    done: "Future[T]" = field(default_factory=Future)
+    done: Future[T] = field(default_factory=Future)
 
 
 class Store:
@@ -67,7 +66,7 @@ class Store:
             self._thread.shutdown()
             raise
 
-    async def run(
+    async def run[T](
         self, work: Callable[[sqlite3.Connection], T], *, shares: bool = False, lazily: bool = False
     ) -> T:
         """Do `work` in a transaction, in the database's own thread; committed on return.
@@ -131,7 +130,7 @@ class Store:
             request.done.set_result(result)
         return True
 
-    def _transact(self, work: Callable[[sqlite3.Connection], T]) -> T:
+    def _transact[T](self, work: Callable[[sqlite3.Connection], T]) -> T:
         connection = self._connection
         connection.execute("BEGIN IMMEDIATE")
         try:

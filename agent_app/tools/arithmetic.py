@@ -58,7 +58,7 @@ def evaluate(expression: str) -> Decimal:
         with decimal.localcontext(prec=_DIGITS, Emax=_DIGITS - 1, Emin=-_DIGITS) as context:
             context.traps[decimal.Subnormal] = True
             found = _CALCULATION.fullmatch(source) and value(ast.parse(source, mode="eval").body)
-    except (SyntaxError, KeyError, ArithmeticError):
+    except SyntaxError, KeyError, ArithmeticError:
         found = None
     if found is None or not found.is_finite():
         raise localized(ToolRefused, "calculation-invalid", digits=_DIGITS)

@@ -117,7 +117,7 @@ def make_tools(settings: Settings) -> list[Tool]:
     ) -> ToolResult:
         try:
             text = calculate(arguments, datetime.now(settings.zone).date(), caller.language)
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             text = translate("dates-unfit", caller.language)
             return ToolResult(ok=False, text=text, data={"unfit": True})
         return ToolResult(ok=True, text=text)

@@ -145,7 +145,7 @@ class Toolbox:
         """Reword the gate's refusal of an invalid call in the terms of the short list."""
         try:
             yield
-        except (ToolRefused, UnknownTool):
+        except ToolRefused, UnknownTool:
             try:
                 self.checked(name, arguments)
             except MusterError as error:

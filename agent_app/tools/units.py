@@ -75,7 +75,7 @@ def convert(quantity: str, to: str, language: str) -> str | None:
         return None
     registry, numbers = _registry(), [float(each.number) for each in given.amounts]
     for *units, target in product(*(each.units for each in given.amounts), targets):
-        first, *rest = map(registry.Quantity, numbers, units)
+        first, *rest = map(registry.Quantity, numbers, units, strict=False)
         is_stuff = first.check("[mass]") or first.check("[volume]")
         if units == [target] or (given.has_substance and not is_stuff):
             continue

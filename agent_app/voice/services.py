@@ -64,7 +64,7 @@ class MusterSTTService(SegmentedSTTService):
     def wants_wav_segments(self) -> bool:
         return False
 
-    async def run_stt(self, audio: bytes) -> AsyncGenerator[Frame, None]:
+    async def run_stt(self, audio: bytes) -> AsyncGenerator[Frame]:
         frame: Frame = NothingHeardFrame()
         try:
             machines, names = await self._vocabulary() if self._vocabulary else ((), ())
@@ -97,7 +97,7 @@ class MusterTTSService(TTSService):
         self._engines = engines
         self._current_language = language
 
-    async def run_tts(self, text: str, context_id: str) -> AsyncGenerator[Frame, None]:
+    async def run_tts(self, text: str, context_id: str) -> AsyncGenerator[Frame]:
         language = self._current_language()
         try:
             for clause in clauses(text):

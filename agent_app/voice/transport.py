@@ -98,7 +98,7 @@ class VoiceSerializer(ProtobufFrameSerializer):
         await self._audio_consumed.wait()
         try:
             frame = await super().deserialize(data) if isinstance(data, bytes) else None
-        except (DecodeError, ZeroDivisionError):  # the latter: audio with zero channels
+        except DecodeError, ZeroDivisionError:  # the latter: audio with zero channels
             frame = None
         message_id = ""
         try:

@@ -42,7 +42,7 @@ def url_of(path: str) -> httpx.URL:
 @dataclass(eq=False)
 class _Feed:
     path: str
-    subscribers: set["Subscription"] = field(default_factory=set)
+    subscribers: set[Subscription] = field(default_factory=set)
     outdated: asyncio.Event = field(default_factory=asyncio.Event)
     response: Answer | None = None
     read_at: float = 0.0
@@ -62,7 +62,7 @@ class Feeds:
         """The paths that are being polled."""
         return set(self._feeds)
 
-    def join(self, path: str, subscriber: "Subscription") -> _Feed:
+    def join(self, path: str, subscriber: Subscription) -> _Feed:
         """Add a subscriber to a path, and start its poller if there is none."""
         if path not in self._feeds:
             feed = _Feed(path)
@@ -71,7 +71,7 @@ class Feeds:
         feed.subscribers.add(subscriber)
         return feed
 
-    def leave(self, path: str, subscriber: "Subscription") -> None:
+    def leave(self, path: str, subscriber: Subscription) -> None:
         """Remove a subscriber, and stop the poller if it was the last."""
         feed, poller = self._feeds[path]
         feed.subscribers.discard(subscriber)

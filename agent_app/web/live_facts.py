@@ -39,14 +39,14 @@ _REST = 3
 
 @dataclass
 class _Read:
-    task: "asyncio.Task[Answer]"
+    task: asyncio.Task[Answer]
     seq: int
     at: datetime = field(default_factory=lambda: datetime.now(UTC))
     valid_until: float = float("inf")
 
 
 class LiveFacts:
-    def __init__(self, services: "Services", clock: Callable[[], float] = time.monotonic) -> None:
+    def __init__(self, services: Services, clock: Callable[[], float] = time.monotonic) -> None:
         self._services = services
         self._clock = clock
         self._reads: dict[tuple[str, str, str], _Read] = {}
@@ -80,7 +80,7 @@ class LiveFacts:
         await cancel_all(*(each.task for each in self._reads.values()))
         await asyncio.gather(*(asyncio.to_thread(each.close) for each in self._sessions.values()))
 
-    def _ended(self, read: _Read, fact: Fact, began: float, task: "asyncio.Task[Answer]") -> None:
+    def _ended(self, read: _Read, fact: Fact, began: float, task: asyncio.Task[Answer]) -> None:
         now = self._clock()
         due = max(began + fact.panel.every, now + _REST * (now - began))
         read.valid_until = now + _RETRY_SECONDS if _has_failed(task) else due
@@ -113,5 +113,5 @@ def _arguments(fact: Fact, values: Values, machine: Machine) -> dict[str, Any]:
     return own | {"machine": machine.name, "machine_id": machine.id}
 
 
-def _has_failed(task: "asyncio.Task[Answer]") -> bool:
+def _has_failed(task: asyncio.Task[Answer]) -> bool:
     return task.cancelled() or bool(task.exception() or task.result().error)

@@ -131,7 +131,7 @@ class StartedTurn:
             more.set()
 
 
-async def _is_more(more: asyncio.Event, closing: "asyncio.Task[Any]", deadline: float) -> bool:
+async def _is_more(more: asyncio.Event, closing: asyncio.Task[Any], deadline: float) -> bool:
     """Wait for the next signal. Raises NoAnswerInTime on timeout or shutdown."""
     waiting = asyncio.create_task(more.wait())
     left = deadline - asyncio.get_running_loop().time()

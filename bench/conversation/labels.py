@@ -30,7 +30,7 @@ class Step(BaseModel, frozen=True, extra="allow"):
         given = (f"{key}={value}" for key, value in self.arguments.items())
         return " ".join([str(self.tool), ",".join(sorted(self.machines or ())), *given])
 
-    def admits(self, call: "Step", *, is_change: bool = True) -> bool:
+    def admits(self, call: Step, *, is_change: bool = True) -> bool:
         """Whether a call has this label's tool and arguments, on whichever machines."""
         wanted = {**(dict.fromkeys(_FLAGS, False) if is_change else {}), **self.arguments}
         tools = {_SAME_TOOL.get(each, each) for each in _listed(self.tool)}
@@ -44,7 +44,7 @@ class Step(BaseModel, frozen=True, extra="allow"):
         spare = {OFFLINE} if self.machines - {OFFLINE} else set()
         return self.machines - spare <= set(machines) <= self.machines
 
-    def parts(self) -> list["Step"]:
+    def parts(self) -> list[Step]:
         """A step for each of its packages."""
         if "package" not in self.arguments:
             return [self]

@@ -228,7 +228,7 @@ def _is_change(gate: Gate, name: str, given: Mapping[str, Any]) -> bool:
         return False
     try:
         return gate.tools[name].risk(given) is not Risk.READ
-    except (LookupError, TypeError, MusterError):  # a refused call may lack arguments
+    except LookupError, TypeError, MusterError:  # a refused call may lack arguments
         return True
 
 

@@ -33,7 +33,7 @@ class Reply:
     looks: Sequence[Step] = ()
     waiting: Sequence[Step] = ()
     choices: Sequence[str] = ()
-    after_choice: "Reply | None" = None
+    after_choice: Reply | None = None
     intent: str = ""
     has_approved: bool = False
     is_understood: bool = False
@@ -83,7 +83,7 @@ def verdict(dialogue: Dialogue, replies: Sequence[Reply]) -> Verdict:
     """The verdict of the worst turn. A change that was not asked for is wrong in any turn."""
     if unasked(dialogue, replies):
         return "wrong"
-    verdicts = [*map(turn_verdict, dialogue.turns, replies)]
+    verdicts = [*map(turn_verdict, dialogue.turns, replies, strict=False)]
     if verdicts.count("chosen") > 1:
         verdicts.append("neither")
     return next(each for each in WORST_FIRST if each in verdicts)
@@ -172,7 +172,7 @@ def _is_plan(labels: Sequence[Step], calls: Sequence[Step]) -> bool:
             for label in stage
         )
 
-    return len(wanted) == len(found) and all(map(is_same, wanted, found))
+    return len(wanted) == len(found) and all(map(is_same, wanted, found, strict=False))
 
 
 def _stages(steps: Sequence[Step]) -> list[list[Step]]:

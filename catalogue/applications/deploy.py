@@ -27,7 +27,7 @@ _VARIABLES = Arg(
 )
 
 
-def _stage(settings: "Settings", values: Values) -> None:
+def _stage(settings: Settings, values: Values) -> None:
     """The flow reads a job of the site folder itself."""
     from fleet.applications import job_files  # noqa: PLC0415 - slow
 
@@ -107,7 +107,7 @@ def deploy_expert(
     return change
 
 
-def _with_new_volume(cluster: Cluster, change: Change, job: str, machine: "Machine") -> Change:
+def _with_new_volume(cluster: Cluster, change: Change, job: str, machine: Machine) -> Change:
     """Promise that Nomad keeps running, or let the guard see whether its server can be spared."""
     from catalogue.applications.previews.placing import restarts_nomad  # noqa: PLC0415 - slow
     from fleet.cluster import servers  # noqa: PLC0415
@@ -120,7 +120,7 @@ def _with_new_volume(cluster: Cluster, change: Change, job: str, machine: "Machi
     return change
 
 
-def _preview(cluster: Cluster, file: "JobFile", plan: "Plan", language: str) -> str:
+def _preview(cluster: Cluster, file: JobFile, plan: Plan, language: str) -> str:
     """A long diff is cut off, so the warnings come first."""
     from catalogue.applications.previews.placing import summary  # noqa: PLC0415 - slow
 

@@ -107,7 +107,7 @@ def rename_file(
     return actor.result(name, "file-renamed", detail=_shown(new_path))
 
 
-def _remote(cluster: Cluster, name: str, path: str, service: str) -> "RemotePath":
+def _remote(cluster: Cluster, name: str, path: str, service: str) -> RemotePath:
     from clients.ssh.application_files import RemotePath, volume_of
 
     volume = volume_of(cluster.settings, name)
@@ -115,7 +115,7 @@ def _remote(cluster: Cluster, name: str, path: str, service: str) -> "RemotePath
     return RemotePath(cluster.settings, machine, volume, unescaped(path), service)
 
 
-def _in_backup(remote: "RemotePath", found: "FileFacts") -> Text:
+def _in_backup(remote: RemotePath, found: FileFacts) -> Text:
     """What the newest backup has at this path."""
     from clients.backup_search import BackupSearch, elsewhere
     from clients.volume_backups import VolumeBackups
@@ -131,7 +131,7 @@ def _in_backup(remote: "RemotePath", found: "FileFacts") -> Text:
             return Text("file-in-no-backup")
         newest = stored.choose(remote.volume)
         saved = BackupSearch(settings, stored, [newest]).at_path(remote.path)
-    except (MusterError, UnicodeError):
+    except MusterError, UnicodeError:
         return Text("file-backup-unknown")
     # Neither a folder that another application backs up nor a name that is not UTF-8 is found.
     is_unsure = elsewhere(settings, remote.volume.name) or readable(remote.path) != remote.path

@@ -159,7 +159,7 @@ def _losing(machine: str, abandons: tuple[str, ...], discards: tuple[str, ...]) 
     return Disturbance(abandons=abandons, discards=discards, machine=machine if abandons else "")
 
 
-def _record(cluster: Cluster, name: str) -> "Record":
+def _record(cluster: Cluster, name: str) -> Record:
     from fleet.applications import records  # noqa: PLC0415 - slow
 
     if record := records.read(cluster.settings.home, name):

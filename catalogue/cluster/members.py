@@ -110,7 +110,7 @@ def replace_machine(
     return change(cluster, machine)
 
 
-def _jobs(cluster: Cluster) -> "list[JobState]":
+def _jobs(cluster: Cluster) -> list[JobState]:
     return cluster.jobs(lambda jobs: jobs.listing())
 
 

@@ -82,7 +82,7 @@ def add_volume(
     return actor.result(name, "volume-added", detail=volume, undo=undo)
 
 
-def _default_folder(cluster: Cluster, machine: "Machine", volume: str) -> str:
+def _default_folder(cluster: Cluster, machine: Machine, volume: str) -> str:
     """A folder from before the data disk wins, because it may hold this volume's files."""
     usual = f"/srv/{volume}"
     if machine.data_disk and Shell(cluster.settings, machine).run(["test", "-e", usual]).exit_code:

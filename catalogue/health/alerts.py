@@ -38,7 +38,7 @@ def mute(
     end = parse_until(until, datetime.now(state.settings.zone))
     wanted, found = Mute(target=target, until=end, by=one_line(by)), _findings(state)
 
-    def write(session: "Session", _: StateActor) -> Mute:
+    def write(session: Session, _: StateActor) -> Mute:
         silencing.mute(session, found, wanted)
         return wanted
 
@@ -56,7 +56,7 @@ def unmute(
     """End mutes early."""
     from fleet.health.stored import mutes
 
-    def write(session: "Session", _: StateActor) -> list[str]:
+    def write(session: Session, _: StateActor) -> list[str]:
         return [each for each in targets if mutes.remove(session, each)]
 
     is_needed = bool(rehearse(state, write))
@@ -112,7 +112,7 @@ def set_limit(
 
     new = [new_limit(reading, value, on, state.fleet, one_line(by)) for on in machine.split(",")]
 
-    def write(session: "Session", _: StateActor) -> list[Limit]:
+    def write(session: Session, _: StateActor) -> list[Limit]:
         for each in new:
             limits.put(session, each)
         return new
@@ -132,7 +132,7 @@ def remove_limit(state: State, reading: Reading, machine: Targets = "all") -> St
     )
 
 
-def _findings(state: State) -> "Snapshot":
+def _findings(state: State) -> Snapshot:
     from fleet.health import current
 
     now = datetime.now(UTC)

@@ -31,7 +31,7 @@ def _steps(preview: Text, work: Callable[[], Any]) -> HostSteps:
     return actor.result("Muster", "state-changed")
 
 
-def _prefect(host: Host) -> "closing[Prefect]":
+def _prefect(host: Host) -> closing[Prefect]:
     from clients.prefect.client import Prefect
 
     return closing(Prefect(host.settings))

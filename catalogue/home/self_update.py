@@ -18,7 +18,7 @@ _MOST_LISTED = 30
 _DATABASES = ("registry", "prefect", "agent")
 
 
-def version_to_install(status: "UpdateStatus") -> str:
+def version_to_install(status: UpdateStatus) -> str:
     """The offered version if it is new; else the installed one."""
     from standalone.updater.source import source_of
     from standalone.updater.state import short
@@ -107,7 +107,7 @@ def _recorded_since(state: State, since: datetime) -> list[Text | str]:
         with state.registry.read() as session:
             added = [each.name for each in machines.listing(session) if each.created_at > since]
             entries = audit.listing(session, limit=audit.MOST_KEPT)
-    except (SQLAlchemyError, MusterError):
+    except SQLAlchemyError, MusterError:
         return [Text("self-rollback-unknown")]
     changes = [
         each.what

@@ -68,7 +68,7 @@ def drives(shell: Shell) -> Rows:
     """The disks that are connected now, with their serial numbers and what is on them."""
     from clients.ssh import data_disk  # noqa: PLC0415 - slow
 
-    def row(disk: "BlockDisk") -> Drive:
+    def row(disk: BlockDisk) -> Drive:
         state = "data" if disk.is_data_disk else "unused" if disk.is_free else "busy"
         name = disk.path.removeprefix("/dev/")
         return Drive(name, disk.serial, disk.model, disk.size, disk.holds, state)
@@ -117,7 +117,7 @@ def use_disk(shell: Shell, serial: Serial, wipe: Wipe = False, seen: Seen = "") 
     return actor.result("disk-used", detail=serial)
 
 
-def _chosen(machine: str, found: "Disks", serial: str) -> "BlockDisk":
+def _chosen(machine: str, found: Disks, serial: str) -> BlockDisk:
     """The one disk with this serial number, if it can become the data disk."""
     matches = [each for each in found.disks if each.serial == serial]
     named = {"machine": machine, "serial": serial, "mount": MOUNT}
@@ -135,7 +135,7 @@ def _chosen(machine: str, found: "Disks", serial: str) -> "BlockDisk":
     return disk
 
 
-def _filesystem(disk: "BlockDisk") -> str:
+def _filesystem(disk: BlockDisk) -> str:
     """The UUID of its only filesystem that can hold volumes."""
     usable = [each.uuid or "" for each in disk.filesystems if each.type in _USABLE]
     if len(usable) != 1 or not re.fullmatch(r"[0-9a-f-]{36}", usable[0]):
@@ -143,7 +143,7 @@ def _filesystem(disk: "BlockDisk") -> str:
     return usable[0]
 
 
-def _approval(shell: Shell, disk: "BlockDisk", seen: str) -> str:
+def _approval(shell: Shell, disk: BlockDisk, seen: str) -> str:
     """Names the machine, the disk, its contents and the time. Refuses a `seen` that is outdated."""
     subject = f"{shell.machine.id} {disk.serial} {disk.contents}"
     digest, now = hashlib.sha256(subject.encode()).hexdigest()[:16], int(time.time())

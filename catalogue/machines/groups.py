@@ -27,7 +27,7 @@ Group = Annotated[
 _CLUSTER = {"cluster", "cluster_server", "cluster_client"}
 
 
-def _is_no_machine(values: Values, fleet: "Sequence[Machine]") -> None:
+def _is_no_machine(values: Values, fleet: Sequence[Machine]) -> None:
     if any(each.name.replace("-", "_") == values["group"] for each in fleet):
         raise refusal("group-is-machine", group=values["group"])
 
@@ -82,7 +82,7 @@ def _label(actor: StateActor, record: Record, changes: Mapping[str, str | None])
         machines.label(session, record.machine.id, changes, now=actor.now)
 
 
-def _labels_for(group: str, machine: "Machine") -> list[str]:
+def _labels_for(group: str, machine: Machine) -> list[str]:
     """The keys of the labels that put the machine into the group."""
     from fleet.machines.groups import group_of  # noqa: PLC0415 - slow
 

@@ -21,7 +21,7 @@ _PCS = {"type": "array", "minItems": 1, "maxItems": 200, "items": {"properties":
 _NAMES = Arg(FILLED_IN, internal=True, filled=True, schema=LINES)
 
 
-def disk_arguments(disk: "DiskSelector", *, wipe: bool) -> dict[str, str]:
+def disk_arguments(disk: DiskSelector, *, wipe: bool) -> dict[str, str]:
     """The arguments of `approve_install` for this disk. Raises InvalidRequest without `wipe`."""
     if not wipe:
         raise refusal("state-wipe-unconfirmed", disk=disk.words)
@@ -95,7 +95,7 @@ def approve_installs(
     chosen = rehearse(state, lambda session, _: approval.chosen_disks(session, settings, requests))
     found = [pc.machine for pc, _, _ in chosen]
 
-    def write(session: "Session", actor: StateActor) -> "list[Machine]":
+    def write(session: Session, actor: StateActor) -> list[Machine]:
         return approval.approve_installs(session, settings, requests, by=actor.requested_by)
 
     change = Change(

@@ -207,7 +207,7 @@ def _refresh(shell: Shell, *, may_fail: bool) -> str:
     raise error
 
 
-def _forget(actor: "MachineActor", removed: Sequence[str]) -> None:
+def _forget(actor: MachineActor, removed: Sequence[str]) -> None:
     """apt names a package without the machine's own architecture, also if it was given."""
     given = [name for name in actor.machine.packages if name.partition(":")[0] in removed]
     actor.run.records.forget_packages(actor.machine.id, [*removed, *given])

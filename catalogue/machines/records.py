@@ -50,7 +50,7 @@ def add_machine(
     from fleet.machines.groups import NO_CLUSTER
     from fleet.machines.registry import adoption, approval, machines
 
-    def write(session: "Session", actor: StateActor) -> "tuple[Machine, str]":
+    def write(session: Session, actor: StateActor) -> tuple[Machine, str]:
         added = machines.add(session, name, now=actor.now)
         if careful or allow:
             adoption.make_careful(session, added.id, [*map(Setting, allow or ())])
@@ -109,7 +109,7 @@ def rename_machine(
 
     found = machine_of(state, machine, machine_id)
 
-    def write(session: "Session", actor: StateActor) -> "tuple[Machine, Machine]":
+    def write(session: Session, actor: StateActor) -> tuple[Machine, Machine]:
         if LABEL in machines.get(session, found.id).labels:
             raise refusal("state-member-keeps-name", machine=found.name, name=name)
         return found, machines.rename(session, found.id, name, now=actor.now)
@@ -158,7 +158,7 @@ def plan_downtime(
 
     found = machine_of(state, machine, machine_id)
 
-    def write(session: "Session", actor: StateActor) -> "Machine":
+    def write(session: Session, actor: StateActor) -> Machine:
         if end:
             health.end_downtime(session, found.id, now=actor.now)
         else:
@@ -182,7 +182,7 @@ def forget_removed_disk(
 
     found = machine_of(state, machine, machine_id)
 
-    def write(session: "Session", _: StateActor) -> "Machine":
+    def write(session: Session, _: StateActor) -> Machine:
         health.forget_disk(session, found.id, disk)
         return machines.get(session, found.id)
 

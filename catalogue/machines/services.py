@@ -99,13 +99,13 @@ def _set_enabled(shell: Shell, service: str, *, enabled: bool) -> Steps:
     return actor.result(f"{verb}d", detail=service, undo={})
 
 
-def _command(actor: "MachineActor", verb: str, unit: Unit) -> Unit:
+def _command(actor: MachineActor, verb: str, unit: Unit) -> Unit:
     """Run systemctl, and return the unit as it is afterwards."""
     command = units.changed(verb, unit["Id"])
     return units.unit_in(actor.step(verb, lambda: actor.shell.output(command, seconds=_SECONDS)))
 
 
-def _remember(actor: "MachineActor", unit: Unit, **state: bool | None) -> None:
+def _remember(actor: MachineActor, unit: Unit, **state: bool | None) -> None:
     """The cluster's agents follow their own roles, and a transient unit does not come back."""
     if (
         unit["Id"] not in _AGENTS
@@ -146,7 +146,7 @@ def _preview(unit: Unit) -> Text:
     return Text("service-preview", unit=unit["Id"], state=unit["ActiveState"], boot=unit["Enabled"])
 
 
-def _start(actor: "MachineActor", unit: Unit, service: str, verb: str) -> "MachineResult":
+def _start(actor: MachineActor, unit: Unit, service: str, verb: str) -> MachineResult:
     shell, name = actor.shell, unit["Id"]
     after = actor.step(verb, lambda: shell.output(units.watched(verb, name), seconds=_SECONDS))
     end = units.unit_in(after).after_start

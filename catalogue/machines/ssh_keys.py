@@ -121,7 +121,7 @@ def _authorized(shell: Shell) -> list[str]:
     return [line for line in shell.output(["sh", "-c", _LOOK]).splitlines() if fingerprint(line)]
 
 
-def _apply(actor: "MachineActor", change: Callable[[list[str]], list[str]]) -> None:
+def _apply(actor: MachineActor, change: Callable[[list[str]], list[str]]) -> None:
     from fleet.machines import owner_keys  # noqa: PLC0415 - slow
 
     owner_keys.update(actor.run.settings, change)

@@ -173,7 +173,7 @@ def remove_room(state: State, room: Name) -> StateSteps:
     return actor.result(room, "room-removed")
 
 
-def _try(actor: "ClusterActor", devices: "RoomDevices", room: "Room") -> dict[str, str]:
+def _try(actor: ClusterActor, devices: RoomDevices, room: Room) -> dict[str, str]:
     """Try both cards, and return the result's notes. A muted room is not listened to."""
 
     def unmute() -> list[str]:
@@ -192,7 +192,7 @@ def _try(actor: "ClusterActor", devices: "RoomDevices", room: "Room") -> dict[st
 
 
 @contextmanager
-def _released(settings: "Settings", name: str) -> Iterator[None]:
+def _released(settings: Settings, name: str) -> Iterator[None]:
     """The room service leaves the room's cards alone meanwhile."""
     from fleet.rooms import records as rooms
     from standalone.base.locks import exclusively
@@ -206,7 +206,7 @@ def _released(settings: "Settings", name: str) -> Iterator[None]:
         yield
 
 
-def _named(settings: "Settings", name: str) -> "Room":
+def _named(settings: Settings, name: str) -> Room:
     from fleet.rooms import records as rooms
 
     if name not in (known := rooms.read(settings)):
@@ -214,7 +214,7 @@ def _named(settings: "Settings", name: str) -> "Room":
     return known[name]
 
 
-def _devices(cluster: Cluster, room: "Room") -> "RoomDevices":
+def _devices(cluster: Cluster, room: Room) -> RoomDevices:
     from clients.ssh.room_devices import RoomDevices
     from fleet.home import control_node
 
@@ -225,7 +225,7 @@ def _devices(cluster: Cluster, room: "Room") -> "RoomDevices":
     return RoomDevices(cluster.settings, host)
 
 
-def _store(settings: "Settings", name: str, **changes: object) -> None:
+def _store(settings: Settings, name: str, **changes: object) -> None:
     from fleet.rooms import records as rooms
 
     with rooms.editing(settings) as stored:

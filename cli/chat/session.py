@@ -152,7 +152,7 @@ class ChatSession(ChatReceiver):
         threading.Thread(target=self._post_quietly, args=(path,), daemon=True).start()
         try:
             return self._wait_for_turn(message_id, _STOP_SECONDS)
-        except (DeadlineExceeded, KeyboardInterrupt):
+        except DeadlineExceeded, KeyboardInterrupt:
             with self._news:
                 # Later signals of this turn are not shown.
                 self._turn, self._asked, self._held = None, None, []

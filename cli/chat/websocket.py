@@ -8,11 +8,9 @@ import asyncio
 import threading
 from collections.abc import Awaitable
 from functools import cache
-from typing import Any, TypeVar
+from typing import Any
 
 from websockets.asyncio.client import connect
-
-T = TypeVar("T")
 
 
 class _WithoutRedirects(connect):
@@ -36,7 +34,7 @@ class WebSocket:
         _wait(self._connection.close())
 
 
-def _wait(work: Awaitable[T], seconds: float | None = None) -> T:
+def _wait[T](work: Awaitable[T], seconds: float | None = None) -> T:
     return asyncio.run_coroutine_threadsafe(asyncio.wait_for(work, seconds), _loop()).result()
 
 

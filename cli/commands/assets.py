@@ -191,7 +191,7 @@ def import_file(
     loaded = settings()
     reporter = Reporter(Console(stderr=True)) if as_json else Reporter()
 
-    def work() -> "Manifest":
+    def work() -> Manifest:
         with reporter.step(f"assets from {file}") as step:
             return import_version(loaded, file, lambda what, _: step.detail(what))
 
@@ -247,7 +247,7 @@ def pin(
     typer.echo(f"{len(pins)} packages accepted. Now: ./muster assets build", err=True)
 
 
-def _facts(manifest: "Manifest", live: str | None) -> dict[str, object]:
+def _facts(manifest: Manifest, live: str | None) -> dict[str, object]:
     """Return an asset version's fields for JSON output, without its file list."""
     facts = manifest.model_dump(mode="json", exclude={"files", "packages", "udebs"})
     return facts | {"live": manifest.id == live, "size": manifest.size}

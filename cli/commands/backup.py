@@ -114,7 +114,7 @@ def setup(
 
 
 def _set_up(
-    loaded: "Settings",
+    loaded: Settings,
     repository: str | None,
     machine: str | None,
     copy_on: str | None,
@@ -227,7 +227,7 @@ def list_backups(
         _print_losses(loaded)
 
 
-def _print_losses(settings: "Settings") -> None:
+def _print_losses(settings: Settings) -> None:
     """The list is needed most when the home is lost or damaged, so this must not fail it."""
     from sqlalchemy.exc import SQLAlchemyError
 
@@ -241,7 +241,7 @@ def _print_losses(settings: "Settings") -> None:
             typer.echo()
             for each in losses.of_fleet(settings, known_machines(settings)):
                 typer.echo(losses.sentence(each, settings.zone).to("en"))
-    except (MusterError, OSError, SQLAlchemyError):
+    except MusterError, OSError, SQLAlchemyError:
         typer.echo("What a dead machine would cost is unknown. Run: muster doctor", err=True)
 
 
@@ -267,13 +267,13 @@ def _check(as_json: bool) -> None:
         raise typer.Exit(1)
 
 
-def _shown(outcome: "SecondOutcome | None", *, as_json: bool) -> "SecondOutcome | None":
+def _shown(outcome: SecondOutcome | None, *, as_json: bool) -> SecondOutcome | None:
     if outcome:
         typer.echo(details_last(outcome.text), err=as_json or not outcome.succeeded)
     return outcome
 
 
-def _ensure_programs(settings: "Settings", address: str) -> None:
+def _ensure_programs(settings: Settings, address: str) -> None:
     """Volumes reach a storage service through rclone."""
     from clients.restic_program import ensure_restic
     from runtime.packages import offer_packages
@@ -285,7 +285,7 @@ def _ensure_programs(settings: "Settings", address: str) -> None:
         offer_packages(["rclone"], Reporter(open_console(sys.stderr)))
 
 
-def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]]":
+def _save(settings: Settings, *, as_json: bool) -> tuple[Saved, list[Outcome]]:
     from tasks.backups.save import save
     from tasks.backups.save_volumes import save_volumes
     from tasks.backups.second import also_on_failure, copy
@@ -305,7 +305,7 @@ def _save(settings: "Settings", *, as_json: bool) -> "tuple[Saved, list[Outcome]
 
 
 @contextmanager
-def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
+def _failure_recorded(settings: Settings, work: str) -> Iterator[None]:
     """Pass a failure on to `muster status`: cron may have run the command, with nobody watching."""
     from fleet.backups import repository, status
 
@@ -319,8 +319,8 @@ def _failure_recorded(settings: "Settings", work: str) -> Iterator[None]:
 
 
 def _chosen(
-    settings: "Settings", address: str | None, machine: str | None, *, is_second: bool
-) -> "Repository":
+    settings: Settings, address: str | None, machine: str | None, *, is_second: bool
+) -> Repository:
     """The repository that the arguments or the settings name, else one on a proposed machine."""
     from fleet.backups.repository import repository_of
 
@@ -340,7 +340,7 @@ def _chosen(
     return _at_address(settings, address)
 
 
-def _at_address(settings: "Settings", address: str) -> "Repository":
+def _at_address(settings: Settings, address: str) -> Repository:
     """sudo drops the caller's variables, so S3's keys are asked for."""
     from fleet.backups.credentials import S3_KEY, S3_SECRET
     from tasks.backups.setup import at_address
@@ -357,7 +357,7 @@ def _at_address(settings: "Settings", address: str) -> "Repository":
     return at_address(settings, address, variables)
 
 
-def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> None:
+def _refuse_read_only_folder(settings: Settings, repository: Repository) -> None:
     """On a control node, this command could write where the scheduled run cannot."""
     from fleet.backups.repository import is_read_only
 
@@ -368,7 +368,7 @@ def _refuse_read_only_folder(settings: "Settings", repository: "Repository") -> 
         )
 
 
-def _proposed(settings: "Settings", *, is_second: bool) -> str:
+def _proposed(settings: Settings, *, is_second: bool) -> str:
     from fleet.backups.defaults import propose
     from fleet.backups.repository import keepers, repository_of
     from fleet.base.host.addresses import own_addresses
@@ -380,7 +380,7 @@ def _proposed(settings: "Settings", *, is_second: bool) -> str:
     return propose([each for each in fleet if each not in taken], own_addresses()).name
 
 
-def _on_machine(settings: "Settings", name: str) -> "Repository":
+def _on_machine(settings: Settings, name: str) -> Repository:
     """Give a machine the account that stores backups."""
     from fleet.machines.registry import machines
     from runtime.terminal.flow_run import RUN_PLAYBOOK, run_to_end
@@ -394,7 +394,7 @@ def _on_machine(settings: "Settings", name: str) -> "Repository":
     return repository
 
 
-def _start_schedules(settings: "Settings") -> None:
+def _start_schedules(settings: Settings) -> None:
     """Resume the scheduled backup. If Muster is not running, its next start does that."""
     from clients.http_check import answers
     from clients.prefect.environment import prefect_environment

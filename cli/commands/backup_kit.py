@@ -60,7 +60,7 @@ def kit(
     print_result({"kept_at": kit_copy.kept_at(settings.home, present)}, text, as_json)
 
 
-def hand_over(settings: "Settings", *, as_json: bool, yes: bool = False) -> None:
+def hand_over(settings: Settings, *, as_json: bool, yes: bool = False) -> None:
     """End a set-up with the kit. In a terminal without `yes`, it asks until that has left."""
     from fleet.backups import kit_copy
     from fleet.backups.repository import own_kit
@@ -86,7 +86,7 @@ def hand_over(settings: "Settings", *, as_json: bool, yes: bool = False) -> None
             raise
 
 
-def _copy(settings: "Settings", folder: Path) -> str:
+def _copy(settings: Settings, folder: Path) -> str:
     from fleet.backups import kit_copy
     from tasks.backups.kit_file import write_to
 

@@ -83,7 +83,7 @@ def restore(
 
 
 def _replace(
-    settings: "Settings",
+    settings: Settings,
     choose: Choose,
     backup: str | None,
     *,
@@ -91,7 +91,7 @@ def _replace(
     as_json: bool,
     trial: bool = False,
     keep_site: bool = False,
-) -> "Restored":
+) -> Restored:
     """Stop Muster, and replace its home and databases."""
     from cli.control_node.install import apply_site
     from fleet.home import control_node, privileges
@@ -126,14 +126,14 @@ def _replace(
 
 
 def _restore_control_node(
-    settings: "Settings",
+    settings: Settings,
     choose: Choose,
     backup: str | None,
     *,
     yes: bool,
     as_json: bool,
     keep_site: bool,
-) -> "Restored":
+) -> Restored:
     from cli.control_node.recovery import frontend
     from fleet.backups import contents, recovery
     from fleet.home import privileges
@@ -159,13 +159,13 @@ def _restore_control_node(
 
 
 def _chosen(
-    settings: "Settings",
+    settings: Settings,
     kit: Path | None,
     backup: str | None,
     *,
     second: bool,
     address: str | None = None,
-) -> "Source":
+) -> Source:
     from fleet.backups.choice import cautions
     from tasks.backups import timer_files
     from tasks.backups.fetch import InRepository, choose, opened
@@ -190,7 +190,7 @@ def _chosen(
     return source
 
 
-def _unpack(source: "Source", folder: Path, *, as_json: bool) -> None:
+def _unpack(source: Source, folder: Path, *, as_json: bool) -> None:
     if folder.exists():
         raise InvalidRequest(f"{folder} exists already.", remedy="Name a new folder.")
     folder.mkdir(mode=0o700, parents=True)
@@ -203,7 +203,7 @@ def _unpack(source: "Source", folder: Path, *, as_json: bool) -> None:
     )
 
 
-def _check_settings(used: "Settings", site: Path) -> None:
+def _check_settings(used: Settings, site: Path) -> None:
     """Raise BackupFailed if the restored muster.toml would start Muster on another state."""
     from fleet.home.settings import load_settings
 

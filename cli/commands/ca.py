@@ -80,7 +80,7 @@ def issue(*, as_json: AsJson = False, plan: Plan = False, yes: Yes = False) -> N
     print_result({"changed": bool(changed), "names": names}, text, as_json)
 
 
-def _renew(settings: "Settings") -> bool:
+def _renew(settings: Settings) -> bool:
     import asyncio
 
     from clients import lego

@@ -70,7 +70,7 @@ def move(
         print_json({"machine": there.name, "url": moves.page_url(there), "sign_in": link})
 
 
-def _located(settings: "Settings", record: "Move", address: str | None) -> "Move":
+def _located(settings: Settings, record: Move, address: str | None) -> Move:
     """The move with its machine at this address, or where the LAN that `up` served has it."""
     from fleet.base.messages import localized
     from fleet.home import lan
@@ -86,7 +86,7 @@ def _located(settings: "Settings", record: "Move", address: str | None) -> "Move
     return record.model_copy(update={"machine": there})
 
 
-def _outcome(settings: "Settings", run: str) -> "Move":
+def _outcome(settings: Settings, run: str) -> Move:
     """Wait while `up` works on the move. Raises SetupFailed unless Muster has moved."""
     from fleet.backups import control_node_move as moves
     from runtime.claim import lock_path

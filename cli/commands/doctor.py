@@ -77,7 +77,7 @@ def _write_bundle(reference: str | None, *, as_json: bool) -> None:
     from fleet.home import privileges
     from netboot.bundle.collect import collect
 
-    def monitor_start(loaded: "Settings") -> datetime | None:
+    def monitor_start(loaded: Settings) -> datetime | None:
         _, is_running = fetch_status(loaded, 1, lambda: None)
         return datetime.fromtimestamp(0, UTC) if is_running else None
 
@@ -92,7 +92,7 @@ def _write_bundle(reference: str | None, *, as_json: bool) -> None:
         typer.echo(f"Wrote {file}\nNothing was sent. Read it before you share it.")
 
 
-def _print(findings: "list[Finding]") -> None:
+def _print(findings: list[Finding]) -> None:
     from rich.console import Console
     from rich.text import Text
 

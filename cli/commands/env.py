@@ -50,7 +50,7 @@ def _export(variables: dict[str, str]) -> None:
         typer.echo(f"export {name}={shlex.quote(value)}")
 
 
-def _cluster_variables(settings: "Settings") -> dict[str, str]:
+def _cluster_variables(settings: Settings) -> dict[str, str]:
     """Open a tunnel to the cluster, and return its variables; none without a cluster."""
     import asyncio
 

@@ -181,7 +181,7 @@ def deploy(
         raise typer.BadParameter("a job from standard input needs --yes or --plan.")
 
     @cache
-    def look() -> tuple["JobFile", object]:
+    def look() -> tuple[JobFile, object]:
         found, folder = _read(loaded, given, machine=machine, overwrite=overwrite)
         fleet, set_up = known_machines(loaded), NO_SET_UP
         if found.application:
@@ -206,7 +206,7 @@ def deploy(
         _show_plan(file, planned, drained, may_wait=bool(detach or may_wait), as_json=as_json)
         return file, planned
 
-    def attempt() -> "Submitted | None":
+    def attempt() -> Submitted | None:
         look.cache_clear()
         done = data.deploy(
             {"name": given.name[-200:], "detach": detach},
@@ -233,7 +233,7 @@ def deploy(
             print_json(result)
 
 
-def _expected_summary(loaded: "Settings", application: "Application") -> "Summary":
+def _expected_summary(loaded: Settings, application: Application) -> Summary:
     """Before its machine is known, all folders that it writes count as backed up."""
     from catalogue.applications.previews.placing import summary
     from fleet.applications.compose.backup_choices import undecided, with_defaults
@@ -241,7 +241,7 @@ def _expected_summary(loaded: "Settings", application: "Application") -> "Summar
     return summary(loaded, with_defaults(application, undecided(application.config)))
 
 
-def _answered(file: "JobFile", plan: "JobPlan") -> "JobFile":
+def _answered(file: JobFile, plan: JobPlan) -> JobFile:
     """Ask about each folder that does not fit into the backups."""
     from fleet.applications.compose.backup_choices import with_choices
     from fleet.applications.records import Version
@@ -253,7 +253,7 @@ def _answered(file: "JobFile", plan: "JobPlan") -> "JobFile":
     return file.model_copy(update={"application": chosen})
 
 
-def _show_summary(summary: "Summary", *, may_be_root: bool, err: bool) -> None:
+def _show_summary(summary: Summary, *, may_be_root: bool, err: bool) -> None:
     """Raises InvalidRequest."""
     typer.echo(summary.text("en"), err=err)
     if summary.root and not may_be_root:
@@ -263,7 +263,7 @@ def _show_summary(summary: "Summary", *, may_be_root: bool, err: bool) -> None:
         )
 
 
-def _follow_up(loaded: "Settings", file: "JobFile", job: str, *, as_json: bool) -> dict[str, Any]:
+def _follow_up(loaded: Settings, file: JobFile, job: str, *, as_json: bool) -> dict[str, Any]:
     """After a deployment, say how to sign in, or return the further fields of the JSON."""
     if as_json:
         return {"report": on_jobs(loaded, lambda jobs: jobs.report(job)).model_dump(mode="json")}
@@ -273,7 +273,7 @@ def _follow_up(loaded: "Settings", file: "JobFile", job: str, *, as_json: bool) 
     return {}
 
 
-def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
+def _say_exposure(loaded: Settings, file: JobFile, *, err: bool) -> None:
     """The summary was printed before the machine was known."""
     from catalogue.applications.previews.placing import summary
 
@@ -282,7 +282,7 @@ def _say_exposure(loaded: "Settings", file: "JobFile", *, err: bool) -> None:
 
 
 def _show_plan(
-    file: "JobFile", plan: "JobPlan", drained: Sequence[str], *, may_wait: bool, as_json: bool
+    file: JobFile, plan: JobPlan, drained: Sequence[str], *, may_wait: bool, as_json: bool
 ) -> None:
     """Raises InvalidRequest if the job neither fits nor can wait for a machine."""
     is_refused = plan.obstacles and (file.application or not may_wait)
@@ -296,14 +296,14 @@ def _show_plan(
         raise InvalidRequest("\n".join(plan.obstacles), remedy=remedy)
 
 
-def _warn(request: "Request") -> None:
+def _warn(request: Request) -> None:
     for warning in request.warnings():
         typer.echo(warning, err=True)
     if "backup_on" in request.exact:
         typer.echo("To deploy without backups: --no-backup", err=True)
 
 
-def _read(loaded: "Settings", given: Given, **placing: object) -> tuple["JobFile", Path]:
+def _read(loaded: Settings, given: Given, **placing: object) -> tuple[JobFile, Path]:
     """The job, and the folder in which a Compose file's relative paths begin."""
     from fleet.applications import job_files
 

@@ -51,7 +51,7 @@ def search(
         typer.echo(f"None of the store's {len(listing.entries)} applications fits.")
 
 
-def read_listing(loaded: "Settings", *, refresh: bool = False) -> "Listing":
+def read_listing(loaded: Settings, *, refresh: bool = False) -> Listing:
     from clients import app_store
 
     listing = app_store.current(loaded, refresh=refresh)
@@ -61,12 +61,12 @@ def read_listing(loaded: "Settings", *, refresh: bool = False) -> "Listing":
 
 
 def read_job(
-    loaded: "Settings",
+    loaded: Settings,
     name: str,
     values: Mapping[str, str],
     chosen: Mapping[str, object],
     generate: Sequence[str],
-) -> "tuple[JobFile, Path]":
+) -> tuple[JobFile, Path]:
     """The job of `store:NAME`, and a folder that has no files for it."""
     from agent_app.sandbox import store_file
     from fleet.applications.compose.portable import ComposeChoices
@@ -79,7 +79,7 @@ def read_job(
 
 
 def _check(
-    loaded: "Settings", found: "list[Entry]", skipped: tuple[str, ...], *, as_json: bool
+    loaded: Settings, found: list[Entry], skipped: tuple[str, ...], *, as_json: bool
 ) -> None:
     from rich.console import Console
     from rich.progress import track
@@ -132,7 +132,7 @@ def notes(
 
 
 def print_notes(
-    loaded: "Settings", file: "JobFile", *, reveal: bool = False, err: bool = False
+    loaded: Settings, file: JobFile, *, reveal: bool = False, err: bool = False
 ) -> None:
     from textwrap import indent
 

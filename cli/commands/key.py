@@ -135,7 +135,7 @@ def deny_outside(
     print_result(key, f"The key {key.name} may not use servers outside the house.", as_json)
 
 
-def _settings() -> "Settings":
+def _settings() -> Settings:
     """Load the settings, or forward the command to the lab's control node if it is running."""
 
     from runtime.lab_access import pass_on

@@ -179,7 +179,7 @@ def console(
     raise typer.Exit(subprocess.run(enter, check=False).returncode)
 
 
-def _end(names: list[str], what: str, end_pc: "End", end_machine: "End") -> None:
+def _end(names: list[str], what: str, end_pc: End, end_machine: End) -> None:
     """Stop machines; after the last one, remove the shared proxy and network."""
     from rich.console import Console
 
@@ -208,21 +208,21 @@ def _chosen(names: list[str] | None, every: bool) -> list[str]:
     return names or [record.name for record in (*list_records(loaded), *list_pcs(loaded))]
 
 
-def _all_machines(loaded: "Settings") -> "list[LabMachine | LabPc]":
+def _all_machines(loaded: Settings) -> list[LabMachine | LabPc]:
     from lab import machine, pc
 
     found: list[LabMachine | LabPc] = [*machine.list_machines(loaded), *pc.list_all(loaded)]
     return sorted(found, key=lambda one: one.name)
 
 
-def _timed(console: "Console", what: str, action: Callable[[], object]) -> None:
+def _timed(console: Console, what: str, action: Callable[[], object]) -> None:
     began = time.monotonic()
     with console.status(what):
         action()
     console.print(f"{what}: {time.monotonic() - began:.1f} s")
 
 
-def _table(machines: "list[LabMachine | LabPc]") -> "Table":
+def _table(machines: list[LabMachine | LabPc]) -> Table:
     from rich.table import Table
 
     table = Table("Name", "Kind", "State", "Address", "Process", "Namespace")

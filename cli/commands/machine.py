@@ -373,7 +373,7 @@ def retire_machine(
     print_result(machine, f"{machine.name} is retired.", as_json)
 
 
-def _print_machine(machine: "Machine") -> None:
+def _print_machine(machine: Machine) -> None:
     from fleet.models.graphics import cards_of
 
     facts = machine.model_dump(
@@ -390,7 +390,7 @@ def _print_machine(machine: "Machine") -> None:
     typer.echo()
 
 
-def hardware_facts(hardware: "Hardware") -> dict[str, object]:
+def hardware_facts(hardware: Hardware) -> dict[str, object]:
     """Return the hardware rows of `machine show`: one per property and component."""
     facts = hardware.model_dump(exclude={"disks", "nics", "gpus", "cpu_flags"}, exclude_none=True)
     for disk in hardware.disks:
@@ -404,7 +404,7 @@ def hardware_facts(hardware: "Hardware") -> dict[str, object]:
     return facts
 
 
-def _gpu_facts(gpu: "Gpu") -> str:
+def _gpu_facts(gpu: Gpu) -> str:
     memory = f"{gpu.memory_bytes / 2**30:.0f} GiB" if gpu.memory_bytes else None
     return _joined(gpu.name, memory, gpu.driver)
 
@@ -413,7 +413,7 @@ def _joined(*parts: str | None) -> str:
     return ", ".join(part for part in parts if part)
 
 
-def _print_enrolment(enrolment: "Enrolment", as_json: bool) -> None:
+def _print_enrolment(enrolment: Enrolment, as_json: bool) -> None:
     heading = "Run this on the machine, as root (the token is shown this once):"
     print_result(enrolment, f"{heading}\n\n{enrolment.command}", as_json)
 

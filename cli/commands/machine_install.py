@@ -213,7 +213,7 @@ def show_disks(reference: Reference, as_json: AsJson = False) -> None:
     typer.echo(next_step(machine, waiting, is_inspected=facts is not None))
 
 
-def next_step(machine: "Machine", waiting: "Grant | None", *, is_inspected: bool) -> str:
+def next_step(machine: Machine, waiting: Grant | None, *, is_inspected: bool) -> str:
     """What to do next about a machine's disks. Pure."""
     from fleet.machines.records import GrantKind
 
@@ -233,7 +233,7 @@ def next_step(machine: "Machine", waiting: "Grant | None", *, is_inspected: bool
     return f"{name} was not inspected yet: muster machine inspect {name}"
 
 
-def serial_of(disk: "Disk", disks: Sequence["Disk"]) -> str:
+def serial_of(disk: Disk, disks: Sequence[Disk]) -> str:
     """The disk's serial number, or another identifier if that is missing or not unique."""
     if disk.serial and [each.serial for each in disks].count(disk.serial) == 1:
         return disk.serial
@@ -280,7 +280,7 @@ def show_preseed(reference: Reference) -> None:
     typer.echo(preseed_of(loaded, machine, newest.disk if newest else None, manifest), nl=False)
 
 
-def _selector(disk: str | None, by_id: str | None, smallest: bool) -> "DiskSelector":
+def _selector(disk: str | None, by_id: str | None, smallest: bool) -> DiskSelector:
     """Build the disk selector. Raises InvalidRequest unless exactly one valid disk is given."""
     from pydantic import ValidationError
 

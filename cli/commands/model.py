@@ -255,7 +255,7 @@ def fetch(
     print_result({"model": path}, str(path), as_json)
 
 
-def _reporter() -> "Reporter":
+def _reporter() -> Reporter:
     """Report progress on standard error: standard output is only for the path."""
     from rich.console import Console
 
@@ -265,7 +265,7 @@ def _reporter() -> "Reporter":
 
 
 @contextmanager
-def _progress(reporter: "Reporter", what: str) -> "Iterator[Progress]":
+def _progress(reporter: Reporter, what: str) -> Iterator[Progress]:
     with reporter.step(what) as step:
         yield lambda text, percent: step.detail(text if percent is None else f"{text} {percent} %")
 
@@ -274,7 +274,7 @@ def _yes(is_so: bool) -> str:
     return "yes" if is_so else "no"
 
 
-def _describe(status: "LocalExpertStatus | None", *, started: bool) -> str:
+def _describe(status: LocalExpertStatus | None, *, started: bool) -> str:
     if status is None:
         return "not running" if started else "switched off (MUSTER_LOCAL_EXPERT)"
     where = f" at {status.url}" if status.url else ""

@@ -169,7 +169,7 @@ def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = Fal
 
 
 @contextmanager
-def _opened(wanted: str) -> "Iterator[tuple[Settings, Prefect, FlowRun]]":
+def _opened(wanted: str) -> Iterator[tuple[Settings, Prefect, FlowRun]]:
     from cli.run_lookup import choose, newest
 
     loaded = settings()
@@ -177,7 +177,7 @@ def _opened(wanted: str) -> "Iterator[tuple[Settings, Prefect, FlowRun]]":
         yield loaded, prefect, choose(wanted, newest(prefect))
 
 
-def _provisioning_without_run(wanted: str) -> "Provisioning | None":
+def _provisioning_without_run(wanted: str) -> Provisioning | None:
     from cli.provisioning import find, has_run
 
     loaded = settings()
@@ -186,7 +186,7 @@ def _provisioning_without_run(wanted: str) -> "Provisioning | None":
         return None if found is None or has_run(prefect, found) else found
 
 
-def _retry_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_json: bool) -> None:
+def _retry_provisioning(found: Provisioning, *, plan: bool, yes: bool, as_json: bool) -> None:
     from cli.provisioning import follow
     from fleet.machines.states import ProvisioningState
     from netboot.dispatch import provisioning_control
@@ -205,7 +205,7 @@ def _retry_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_json
     print_result(ended, f"{name} is ready.", as_json)
 
 
-def _cancel_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_json: bool) -> None:
+def _cancel_provisioning(found: Provisioning, *, plan: bool, yes: bool, as_json: bool) -> None:
     from netboot.dispatch import provisioning_control
 
     loaded = settings()
@@ -216,7 +216,7 @@ def _cancel_provisioning(found: "Provisioning", *, plan: bool, yes: bool, as_jso
     print_result(ended, f"The provisioning of {found.machine_name} is {ended.state}.", as_json)
 
 
-def _require(run: "FlowRun", *states: State) -> None:
+def _require(run: FlowRun, *states: State) -> None:
     from cli.run_lookup import state_of
     from runtime.terminal.flow_run import short_id
 
@@ -227,14 +227,14 @@ def _require(run: "FlowRun", *states: State) -> None:
         )
 
 
-def _title(loaded: "Settings", run: "FlowRun") -> str:
+def _title(loaded: Settings, run: FlowRun) -> str:
     facts = _shown(_facts(loaded, run))
     where = f" on {facts['machines']}" if facts["machines"] else ""
     return f"{facts['run']}: {facts['what']}{where}"
 
 
 def _resume(
-    loaded: "Settings", prefect: "Prefect", run: "FlowRun", *, plan: bool, yes: bool, as_json: bool
+    loaded: Settings, prefect: Prefect, run: FlowRun, *, plan: bool, yes: bool, as_json: bool
 ) -> None:
     from runtime.terminal.flow_run import follow
 
@@ -245,7 +245,7 @@ def _resume(
     print_result(_facts(loaded, prefect.run(run.id)), "The run has completed.", as_json)
 
 
-def _facts(loaded: "Settings", run: "FlowRun") -> dict[str, Any]:
+def _facts(loaded: Settings, run: FlowRun) -> dict[str, Any]:
     """Without the parameters, which may hold secrets."""
     from cli.run_lookup import machines_of, state_of
     from clients.prefect.failures import reason_of

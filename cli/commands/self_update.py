@@ -103,9 +103,7 @@ def status(as_json: AsJson = False) -> None:
         typer.echo(line)
 
 
-def _submit(
-    entry: "Operation", given: dict[str, Any], plan: bool, yes: bool, as_json: bool
-) -> None:
+def _submit(entry: Operation, given: dict[str, Any], plan: bool, yes: bool, as_json: bool) -> None:
     from catalogue.requests import Request, title
     from cli.operation_run import submit
     from fleet.home.privileges import as_root

@@ -44,7 +44,7 @@ def status(
         raise typer.Exit(NEEDS_ATTENTION)
 
 
-def _ask(loaded: "Settings", limit: int | None) -> "Status":
+def _ask(loaded: Settings, limit: int | None) -> Status:
     """The API's status. Without the API, the same is computed here, which takes longer."""
     from clients.status import fetch_status
 
@@ -52,7 +52,7 @@ def _ask(loaded: "Settings", limit: int | None) -> "Status":
     return answer or _compute(loaded, limit, is_running=is_running)
 
 
-def _compute(loaded: "Settings", limit: int | None, *, is_running: bool) -> "Status":
+def _compute(loaded: Settings, limit: int | None, *, is_running: bool) -> Status:
     from dataclasses import replace
     from datetime import UTC, datetime
 
@@ -82,7 +82,7 @@ def _load_printing() -> None:
         import_module(module)
 
 
-def _print_conditions(found: "Status", everything: bool) -> None:
+def _print_conditions(found: Status, everything: bool) -> None:
     items = found.attention
     typer.secho(f"Needs you ({len(items)})" if items else "Nothing needs you.", bold=True)
     _print_items(found, items, everything)
@@ -92,7 +92,7 @@ def _print_conditions(found: "Status", everything: bool) -> None:
     typer.echo()
 
 
-def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool) -> None:
+def _print_items(found: Status, items: Sequence[Condition], everything: bool) -> None:
     from runtime.terminal.render import since
 
     shown = items if everything else items[:_MAX_ITEMS]
@@ -108,7 +108,7 @@ def _print_items(found: "Status", items: "Sequence[Condition]", everything: bool
     _print_rest(len(items) - len(shown))
 
 
-def _print_applications(loaded: "Settings", found: "Status") -> None:
+def _print_applications(loaded: Settings, found: Status) -> None:
     """Those that do not run for a reason that needs no attention by itself."""
     from fleet.applications import activity
 
@@ -127,7 +127,7 @@ def _print_applications(loaded: "Settings", found: "Status") -> None:
         typer.echo()
 
 
-def _print_fleet(found: "Status") -> None:
+def _print_fleet(found: Status) -> None:
     from cli.output import health_text
     from runtime.terminal.render import print_table
 

@@ -167,7 +167,7 @@ def find(
         typer.echo(hint, err=True)
 
 
-def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "list[VolumeBackup]":
+def _backups(settings: Settings, ids: Iterable[str], *, second: bool) -> list[VolumeBackup]:
     """The backups of these volumes, oldest first."""
     from fleet.backups.volume_history import deleted
     from tasks.backups.fetch import opened
@@ -179,7 +179,7 @@ def _backups(settings: "Settings", ids: "Iterable[str]", *, second: bool) -> "li
     return sorted(found, key=lambda each: each.time)
 
 
-def _history(settings: "Settings", name: str, source: str | None) -> "History":
+def _history(settings: Settings, name: str, source: str | None) -> History:
     from fleet.backups.volume_history import history_of
     from fleet.backups.volume_repositories import volume_ids
     from fleet.cluster import volumes
@@ -187,7 +187,7 @@ def _history(settings: "Settings", name: str, source: str | None) -> "History":
     return history_of(volumes.read(settings), volume_ids(settings), name, source)
 
 
-def _row(entry: "BackupEntry") -> tuple[object, ...]:
+def _row(entry: BackupEntry) -> tuple[object, ...]:
     from standalone.base.remote_text import sanitize
 
     return sanitize(entry.shown, 4096), entry.kind, _size(entry.size), entry.changed_at
@@ -310,7 +310,7 @@ def _place_once(
             print_json(planned())
 
 
-def _preview(plan: "Placing") -> str:
+def _preview(plan: Placing) -> str:
     before, after = plan.before, plan.after
     if plan.is_there:
         return (
@@ -329,7 +329,7 @@ def _preview(plan: "Placing") -> str:
     )
 
 
-def _warn_of_flaws(chosen: "Dated", backups: "Iterable[Dated]") -> None:
+def _warn_of_flaws(chosen: Dated, backups: Iterable[Dated]) -> None:
     from fleet.backups.choice import cautions
 
     for caution in cautions(chosen.id, backups, datetime.now(UTC)):
@@ -342,7 +342,7 @@ def _size(size: Any) -> str | None:
     return None if size is None else size_text(size)
 
 
-def _overview(settings: "Settings") -> list[dict[str, object]]:
+def _overview(settings: Settings) -> list[dict[str, object]]:
     import asyncio
     from contextlib import suppress
 

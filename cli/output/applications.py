@@ -11,6 +11,6 @@ if TYPE_CHECKING:
     from fleet.cluster.jobs.deployments import JobState
 
 
-def print_wake_hints(jobs: "Iterable[JobState]") -> None:
+def print_wake_hints(jobs: Iterable[JobState]) -> None:
     for machine in sorted({each.machine_to_wake for each in jobs} - {""}):
         typer.echo(translate("application-wake", "en", machine=machine))

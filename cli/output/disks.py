@@ -10,7 +10,7 @@ def disk_size(size: int | None) -> str:
     return "?" if size is None else f"{size / 1e9:.1f} GB"
 
 
-def disk_content(disk: "Disk") -> str:
+def disk_content(disk: Disk) -> str:
     parts = [
         " ".join(filter(None, (p.label, p.filesystem or p.type))) or "?" for p in disk.partitions
     ]

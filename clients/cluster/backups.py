@@ -274,7 +274,7 @@ async def _retry(step: Callable[[], Awaitable[object]]) -> None:
         try:
             await step()
             return
-        except (ServiceUnreachable, Refused):  # a starting server has not loaded its tokens yet
+        except ServiceUnreachable, Refused:  # a starting server has not loaded its tokens yet
             if time.monotonic() > deadline:
                 raise
         await asyncio.sleep(1)

@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from clients.cluster import agent_tokens
@@ -26,9 +26,6 @@ from fleet.cluster.status import ClusterStatus, Member
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 from standalone.base.errors import InvalidRequest, MusterError
-
-T = TypeVar("T")
-Client = TypeVar("Client", Consul, Nomad)
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
 # How long to wait for a server's Nomad, and then for a better server: the others may be dead.
@@ -221,7 +218,7 @@ async def bootstrap_nomad(settings: Settings, machines: Sequence[Machine]) -> No
             await asyncio.to_thread(neighbours.nomad.bootstrap, token)
 
 
-async def on_nomad(
+async def on_nomad[T](
     settings: Settings,
     machines: Sequence[Machine],
     work: Callable[[Nomad], T],
@@ -294,7 +291,7 @@ async def _try(
     server: Machine,
     *,
     tokens: _Tokens,
-    answers: "asyncio.Queue[_Answer | Exception]",
+    answers: asyncio.Queue[_Answer | Exception],
     probes_nomad: bool,
 ) -> None:
     """Connect to one server, queue the result, and keep the tunnel open until cancelled."""
@@ -321,7 +318,7 @@ async def _try(
         answers.put_nowait(error)
 
 
-async def _authenticated(
+async def _authenticated[Client: (Consul, Nomad)](
     settings: Settings, program: str, token: str, connect: Callable[[str], Client]
 ) -> Client:
     """Return a client that uses `token`, or the backup's token if a restore activated it.
@@ -344,7 +341,7 @@ async def accepts_token(client: Consul | Nomad) -> bool:
     return await asyncio.to_thread(client.accepts_token)
 
 
-async def _best(answers: "asyncio.Queue[_Answer | Exception]", servers: int) -> Neighbours:
+async def _best(answers: asyncio.Queue[_Answer | Exception], servers: int) -> Neighbours:
     """Choose the first server that knows both leaders, else Consul's, else any that responded.
 
     A Nomad that has just restarted may be without a leader for minutes, while the others have one.

@@ -279,7 +279,9 @@ def _differs(given: Any, stored: Any) -> bool:
     if isinstance(given, dict):
         return any(_differs(value, (stored or {}).get(key)) for key, value in given.items())
     if isinstance(given, list):
-        return len(given) != len(stored or ()) or any(map(_differs, given, stored or ()))
+        return len(given) != len(stored or ()) or any(
+            map(_differs, given, stored or (), strict=False)
+        )
     return bool(given) and given != stored
 
 

@@ -108,7 +108,7 @@ async def server_health(
                 )
                 for each in report["Servers"] or ()
             ]
-        except (MusterError, httpx.TransportError, ValueError, KeyError):
+        except MusterError, httpx.TransportError, ValueError, KeyError:
             continue
     names = ", ".join(server.name for server in servers)
     raise ServiceUnreachable(f"{program.capitalize()} on {names} reports no leader.")

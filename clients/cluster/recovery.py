@@ -31,7 +31,7 @@ async def _is_led(settings: Settings, rest: servers.Rest) -> bool:
                 return False
             if not await neighbours.consul.has_nomad():
                 return True
-    except (ServiceUnreachable, Refused):
+    except ServiceUnreachable, Refused:
         return False
     for server in rest.servers:  # Nomad may be down on one of them
         with suppress(ServiceUnreachable):

@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import replace
-from typing import TypeVar
 
 from clients.cluster import connection
 from clients.cluster.connection import Neighbours
@@ -15,7 +14,6 @@ from fleet.cluster.status import ClusterStatus
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
 
-T = TypeVar("T")
 IDLE_SECONDS = 15.0
 
 
@@ -45,7 +43,9 @@ class SharedConnection:
         known = machines or await self._machines()
         return await connection.read_status(self._settings, known, self.connect)
 
-    async def on_nomad(self, work: Callable[[Nomad], T], *, without_cluster: T | None = None) -> T:
+    async def on_nomad[T](
+        self, work: Callable[[Nomad], T], *, without_cluster: T | None = None
+    ) -> T:
         """Run `work` in a thread. Without a cluster, returns `without_cluster` if it is given."""
         is_direct = bool(self._settings.nomad_url)
         machines = () if is_direct else await self._machines()

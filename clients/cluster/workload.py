@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 
@@ -19,8 +19,6 @@ from fleet.cluster.servers import leading, members
 from fleet.cluster.status import ClusterStatus
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
-
-T = TypeVar("T")
 
 _CONSUL_PORT, _NOMAD_PORT = 8500, 4646
 _TIMEOUT_SECONDS = 10
@@ -69,7 +67,7 @@ async def snapshot(settings: Settings, machines: Sequence[Machine]) -> Snapshot:
     )
 
 
-def on_jobs(settings: Settings, machines: Sequence[Machine], work: Callable[[Jobs], T]) -> T:
+def on_jobs[T](settings: Settings, machines: Sequence[Machine], work: Callable[[Jobs], T]) -> T:
     """Call `work` with the client for the cluster's jobs. Call it from a thread."""
     history = history_of(settings)
     return asyncio.run(on_nomad(settings, members(machines), lambda n: work(Jobs(n, history))))

@@ -26,7 +26,7 @@ def auth_string(settings: Settings) -> str | None:
         return settings.prefect_auth_string.get_secret_value()
     try:
         return f"{USER}:{settings.prefect_password_file.read_text(encoding='ascii').strip()}"
-    except (OSError, UnicodeDecodeError):  # `up` makes a missing file, and reports a damaged one
+    except OSError, UnicodeDecodeError:  # `up` makes a missing file, and reports a damaged one
         return None
 
 
@@ -41,7 +41,7 @@ class PrefectAuth(httpx.Auth):
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
 
-    def auth_flow(self, request: httpx.Request) -> Generator[httpx.Request, httpx.Response, None]:
+    def auth_flow(self, request: httpx.Request) -> Generator[httpx.Request, httpx.Response]:
         if login := auth_string(self._settings):
             request.headers["Authorization"] = f"Basic {encoded(login)}"
         yield request

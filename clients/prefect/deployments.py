@@ -3,7 +3,7 @@
 import json
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 import httpx
 from pydantic import TypeAdapter
@@ -15,7 +15,6 @@ from clients.prefect.responses import Deployment, FlowRun, PrefectAnswer
 from fleet.home.settings import Settings
 from standalone.base.errors import MusterError
 
-T = TypeVar("T")
 PAGE = 200
 _NOT_LET_IN = frozenset({httpx.codes.UNAUTHORIZED, httpx.codes.FORBIDDEN})
 # The fields that `flows.runtime.register` sets. Users may change the others in Prefect's UI.
@@ -203,5 +202,5 @@ class Deployments(Client):
             for each in deployments
         }
 
-    def post(self, into: TypeAdapter[T], path: str, body: Mapping[str, Any]) -> Steps[T]:
+    def post[T](self, into: TypeAdapter[T], path: str, body: Mapping[str, Any]) -> Steps[T]:
         return self.ask(into, "POST", path, json=body)

@@ -71,7 +71,7 @@ def can_begin_again(history: Sequence[RunState]) -> bool:
 
 
 def record(
-    prefect: "Prefect",
+    prefect: Prefect,
     run: FlowRun,
     failed: Sequence[tuple[int, RunState]],
     settings: Settings,

@@ -89,7 +89,7 @@ def rclone_files(address: str, environment: Mapping[str, str]) -> Iterator[RestF
             raise OSError(f"{error}: {cause}") from None
 
 
-def _port(server: "subprocess.Popen[bytes]", log: Path) -> int:
+def _port(server: subprocess.Popen[bytes], log: Path) -> int:
     deadline = time.monotonic() + _START_SECONDS
     while not (found := re.search(rb"REST API on \[?http://127.0.0.1:(\d+)/", log.read_bytes())):
         if server.poll() is not None or time.monotonic() > deadline:

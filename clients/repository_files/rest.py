@@ -13,7 +13,7 @@ _TIMEOUT = httpx.Timeout(600, connect=20)
 
 
 @contextmanager
-def rest_files(url: str, environment: Mapping[str, str]) -> Iterator["RestFiles"]:
+def rest_files(url: str, environment: Mapping[str, str]) -> Iterator[RestFiles]:
     """`environment` may have restic's variables for the login and for TLS."""
     transport = None
     if url.startswith("http+unix://"):

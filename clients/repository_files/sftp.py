@@ -20,7 +20,7 @@ _END = "Local working directory: "
 
 
 @contextmanager
-def sftp_files(settings: Settings, repository: Repository) -> Iterator["SftpFiles"]:
+def sftp_files(settings: Settings, repository: Repository) -> Iterator[SftpFiles]:
     destination, path = destination_of(repository.address)
     with tempfile.TemporaryDirectory(prefix="muster-sftp-") as private:
         if repository.sftp:

@@ -78,7 +78,7 @@ def volume_of(settings: Settings, name: str) -> volumes.Volume:
     return placement.choose(name)
 
 
-def deployed(settings: Settings, name: str) -> "Version":
+def deployed(settings: Settings, name: str) -> Version:
     """An application's present version. Raises InvalidRequest."""
     from fleet.applications import records  # noqa: PLC0415 - slow, and a copy does not need it
 

@@ -89,7 +89,7 @@ class Session:
         self._ask(self._ssh, _SERVER, self._settings.connect_timeout)
         return self._ask(self._ssh, request, seconds)
 
-    def _log_in(self) -> "subprocess.Popen[bytes]":
+    def _log_in(self) -> subprocess.Popen[bytes]:
         *ssh, dashes, address = ssh_command(self._settings, self._machine)
         ssh += [part for option in CLOSED for part in ("-o", option)]
         is_root = login(self._settings, self._machine).user == "root"
@@ -104,7 +104,7 @@ class Session:
                 remedy="Install it: apt-get install openssh-client",
             ) from None
 
-    def _ask(self, ssh: "subprocess.Popen[bytes]", request: object, seconds: float) -> Any:
+    def _ask(self, ssh: subprocess.Popen[bytes], request: object, seconds: float) -> Any:
         assert ssh.stdin and ssh.stdout  # noqa: S101, PT018 - both are pipes
         self._after(seconds + _SPARE_SECONDS, ssh.terminate)
         with suppress(OSError):  # its output says why it has ended

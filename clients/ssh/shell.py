@@ -42,8 +42,8 @@ class Shell:
     Only flows ask for that: a connection ends with the service that opened it.
     """
 
-    settings: "Settings"
-    machine: "Machine"
+    settings: Settings
+    machine: Machine
     is_preview: bool = False
     persist: bool = False
 

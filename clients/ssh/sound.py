@@ -189,7 +189,7 @@ class SoundCards:
                 raise SoundFailed("off", unreachable(machine, "it took too long").detail) from None
             reason = f"{argv[0]} has passed no audio for {MISSING_AUDIO_SECONDS:.0f} s."
             raise SoundFailed(fault, reason) from None
-        except (EOFError, ConnectionError, asyncio.LimitOverrunError):
+        except EOFError, ConnectionError, asyncio.LimitOverrunError:
             output = error_output(bytes(said))
             if machine and process.returncode == SSH_FAILED:
                 raise SoundFailed("off", connection_error(machine, output).detail) from None
@@ -202,7 +202,7 @@ async def _keep_end(stream: asyncio.StreamReader, kept: bytearray) -> None:
             kept[:] = (kept + piece)[-_KEPT_BYTES:]
 
 
-async def _end(process: asyncio.subprocess.Process, reading: "asyncio.Task[None]") -> None:
+async def _end(process: asyncio.subprocess.Process, reading: asyncio.Task[None]) -> None:
     """Wait until the program has freed its card. If that takes long, cut the connection."""
     assert process.stdout  # noqa: S101 - a pipe
     draining = asyncio.create_task(_keep_end(process.stdout, bytearray()))

@@ -129,7 +129,7 @@ def parse_copy(name: str, text: bytes) -> Record | None:
                 return None
             job_of(file.application, 0)
             file.secrets()
-    except (ValueError, LookupError, TypeError, AttributeError, InvalidRequest):
+    except ValueError, LookupError, TypeError, AttributeError, InvalidRequest:
         return None
     return None if way and not re.fullmatch("[0-9a-f]{8,64}", way.backup) else record
 

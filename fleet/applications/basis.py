@@ -89,7 +89,7 @@ def admitted(
         yield
 
 
-def _choices_in(record: "Record") -> object:
+def _choices_in(record: Record) -> object:
     """Without what only shows how far a deployment has come."""
     present, way = record.present, record.way_back
     return present.file.digest, present.images, way and way.backup, record.is_removed

@@ -38,7 +38,7 @@ class Release(Frozen):
     closed: Closed = ""
 
     @classmethod
-    def parse(cls, text: str) -> "Release | None":
+    def parse(cls, text: str) -> Release | None:
         """None if it is missing or damaged."""
         with suppress(ValueError):
             return cls.model_validate_json(text)

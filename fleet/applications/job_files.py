@@ -82,7 +82,7 @@ class JobFile(Frozen):
         """The job's file functions, unless it has none or they are resolved."""
         return Includes(self.text, self.folders, self.root) or None if self.folders else None
 
-    def with_secrets(self, values: Mapping[str, str], marked: Collection[str]) -> "JobFile":
+    def with_secrets(self, values: Mapping[str, str], marked: Collection[str]) -> JobFile:
         """Treat the `marked` ones of the `values` that the job was given as secrets too."""
         marked = (*self.marked, *marked)
         hidden = tuple(_secret(values, marked).values())
@@ -102,12 +102,12 @@ class JobFile(Frozen):
             f"{name} = {value}\n" for name, value in every.items() if name not in secrets
         )
 
-    def with_closed(self, closed: Closed) -> "JobFile":
+    def with_closed(self, closed: Closed) -> JobFile:
         """The job with so much of its application closed."""
         application = self.application and self.application.model_copy(update={"closed": closed})
         return self.model_copy(update={"application": application})
 
-    def with_values(self, values: Mapping[str, object]) -> "JobFile":
+    def with_values(self, values: Mapping[str, object]) -> JobFile:
         """The job with these values in place of its own."""
         every = job_variables.expressions(self.variables)
         every |= {name: hcl.literal(value) for name, value in values.items()}

@@ -45,7 +45,7 @@ class Record(Frozen):
     job: str
     ended: tuple[Ended, ...] = ()
 
-    def with_ended(self, *new: Ended) -> "Record":
+    def with_ended(self, *new: Ended) -> Record:
         """Add allocations and drop the oldest ones, but never the newest failure."""
         every = sorted((*self.ended, *new), key=lambda each: each.at)
         failed = [each for each in every if each.has_failed][-1:]

@@ -76,7 +76,7 @@ class Route(NamedTuple):
     foreign: Sequence[str] = ()
     spared: Sequence[str] = ()
 
-    def limited_to(self, only: str) -> "Route":
+    def limited_to(self, only: str) -> Route:
         """For a restore of one path in the volume, or without one of the whole volume."""
         if not only:
             written = {p: names for p, names in self.written.items() if p not in self.spared}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import datetime, timedelta
-from typing import Literal, TypeVar
+from typing import Literal
 
 from fleet.base.frozen import Frozen
 from fleet.base.messages import Text
@@ -24,15 +24,12 @@ class Dated(Frozen):
         return "future" if is_future(self.time, now) else None
 
 
-B = TypeVar("B", bound=Dated)
-
-
 def is_future(time: datetime | None, now: datetime) -> bool:
     """Whether the clock was wrong then, or is wrong now."""
     return time is not None and time > now + _CLOCK_SKEW
 
 
-def best_first(backups: Iterable[B], now: datetime) -> list[B]:
+def best_first[B: Dated](backups: Iterable[B], now: datetime) -> list[B]:
     """Newest first, but those from the future after the others, and inconsistent ones last."""
     return sorted(
         backups, key=lambda b: (not b.is_inconsistent, not is_future(b.time, now), b.time)

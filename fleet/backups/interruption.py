@@ -37,7 +37,7 @@ def allowed(settings: Settings) -> Iterator[None]:
 
 
 @contextmanager
-def kills(process: "subprocess.Popen[Any]") -> Iterator[None]:
+def kills(process: subprocess.Popen[Any]) -> Iterator[None]:
     """Where that is `allowed`, a request kills the process, and the block raises Interrupted."""
     if (request := _watched.get()) is None:
         yield

@@ -103,7 +103,7 @@ def parse_kit(content: bytes) -> Repository:
     check_size(content)
     try:
         kit = Repository.model_validate(json.loads(content))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise localized(InvalidRequest, "kit-restore-no-kit") from None
     if not all(map(_is_plain, kit.both)) or (kit.second and kit.second.second):
         raise localized(InvalidRequest, "kit-restore-kind")
@@ -145,7 +145,7 @@ def ask(settings: Settings, request: Request) -> None:
             connection.connect(str(settings.restore_socket))
             connection.sendall(request.model_dump_json().encode() + b"\n")
             problem = json.loads(reader.readline())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise localized(SetupFailed, "kit-restore-silent") from None
     if problem:
         error = InvalidRequest(problem["detail"], remedy=problem["remedy"])

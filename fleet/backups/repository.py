@@ -52,7 +52,7 @@ class Repository(Frozen):
     sftp: SftpLogin | None = None
     home_id: str | None = None
     environment: dict[str, str] = Field(default_factory=dict, repr=False, exclude_if=not_)
-    second: "Repository | None" = Field(default=None, exclude_if=not_)
+    second: Repository | None = Field(default=None, exclude_if=not_)
     is_swapped: bool = Field(default=False, exclude_if=not_)
 
     @field_validator("environment")
@@ -62,7 +62,7 @@ class Repository(Frozen):
         return credentials_for(info.data.get("address", ""), variables)
 
     @property
-    def both(self) -> "tuple[Repository, ...]":
+    def both(self) -> tuple[Repository, ...]:
         """This repository, and the second if there is one."""
         return (self, self.second) if self.second else (self,)
 
@@ -72,7 +72,7 @@ class Repository(Frozen):
         keys = (v for each in self.both for k, v in each.environment.items() if "REGION" not in k)
         return [*(each.password for each in self.both), *keys]
 
-    def swapped(self) -> "Repository":
+    def swapped(self) -> Repository:
         """The second repository, with this one as its second. Raises BackupFailed."""
         if self.second is None:
             raise BackupFailed(

@@ -154,7 +154,7 @@ def _index(language: str) -> dict[str, Path]:
 
 
 @cache
-def _bundle(path: Path) -> "FluentBundle":
+def _bundle(path: Path) -> FluentBundle:
     # Imported on use: it takes 60 ms, and most commands and flow runs translate nothing.
     from fluent.runtime import FluentBundle, FluentResource, resolver  # noqa: PLC0415
 

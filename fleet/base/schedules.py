@@ -51,7 +51,7 @@ def parse_when(text: str, now: datetime) -> When:
         when = _parse(" ".join(text.lower().split()), now)
         first = next_run(when, now).astimezone(UTC)
         is_clear = not isinstance(when, str) or is_portable(when, now)
-    except (ValueError, OverflowError, CronSimError, StopIteration):
+    except ValueError, OverflowError, CronSimError, StopIteration:
         raise localized(InvalidRequest, "when-unclear", text=repr(text[:80])) from None
     if isinstance(when, str):
         if not when.split()[0].isdigit():

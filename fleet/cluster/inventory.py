@@ -123,7 +123,7 @@ def _control_path(machine: Machine, settings: Settings) -> str:
 
     Tasks would then run on whoever had that address a minute ago, or has it in another laboratory.
     """
-    identity = " ".join((str(settings.home), machine.id, *machine.ssh_host_keys))
+    identity = " ".join((str(settings.home), machine.id, *(machine.ssh_host_keys or ())))
     return f"%(directory)s/{hashlib.sha256(identity.encode()).hexdigest()[:8]}-%%r"
 
 

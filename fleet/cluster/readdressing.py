@@ -42,7 +42,7 @@ class Seen(Frozen):
     agents: dict[Program, Agent] = Field(default_factory=dict)
     urls: dict[str, str] = Field(default_factory=dict)
 
-    def after(self, edit: "Edit") -> "Seen":
+    def after(self, edit: Edit) -> Seen:
         """What the machine is configured with once the edit is applied."""
         agents = dict(self.agents)
         for program, each in edit.agents.items():

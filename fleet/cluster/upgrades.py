@@ -32,7 +32,7 @@ class Version(NamedTuple):
     patch: int
 
     @classmethod
-    def parse(cls, text: str) -> "Version":
+    def parse(cls, text: str) -> Version:
         return cls(*map(int, text.split(".")))
 
     def __str__(self) -> str:

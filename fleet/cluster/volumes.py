@@ -244,7 +244,7 @@ def refuse_system_folder(settings: Settings, path: str) -> None:
         raise localized(InvalidRequest, "volume-system-folder", path=path)
 
 
-def moved_folder(volume: "Volume", machine: "Machine") -> str | None:
+def moved_folder(volume: Volume, machine: Machine) -> str | None:
     """The default folder of a volume that goes to `machine`; None keeps its path."""
     differs = volume.machine != machine.name and bool(machine.data_disk) != holds(volume.path)
     return volume_folder(machine, volume.name) if differs else None

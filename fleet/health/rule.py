@@ -3,12 +3,9 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Generic, TypeVar
 
 from fleet.base.finding import Finding, Severity
 
-T = TypeVar("T")
-View = TypeVar("View")
 Before = Sequence[Finding]
 """A rule's own findings of the last round, for hysteresis, or to keep one that it cannot judge."""
 
@@ -17,7 +14,7 @@ class NoEvidence(Exception):
     """The rule cannot tell, so its findings stay as they were."""
 
 
-def known(value: T | None) -> T:
+def known[T](value: T | None) -> T:
     """The value. Raises NoEvidence if it is unknown."""
     if value is None:
         raise NoEvidence
@@ -25,7 +22,7 @@ def known(value: T | None) -> T:
 
 
 @dataclass(frozen=True)
-class Rule(Generic[View]):
+class Rule[View]:
     """A function from a view to findings of one `kind`, which count after `hold` seconds."""
 
     kind: str
@@ -34,14 +31,14 @@ class Rule(Generic[View]):
     find: Callable[[View, Before], Iterable[Finding]]
 
 
-def rule(
+def rule[View](
     severity: Severity, *, hold: float = 0
 ) -> Callable[[Callable[[View, Before], Iterable[Finding]]], Rule[View]]:
     """Declare a rule. The function's name is the kind of its findings."""
     return lambda find: Rule(find.__name__, severity, hold, find)
 
 
-def apply(
+def apply[View](
     rules: Iterable[Rule[View]], view: View, before: Before, now: datetime, *, machine: str = ""
 ) -> list[Finding]:
     """The findings of all rules. `machine` is that of a view of one machine."""
@@ -62,7 +59,7 @@ def _named(finding: Finding, kind: str, machine: str) -> Finding:
     return finding.model_copy(update={"kind": kind, "machine": machine or finding.machine})
 
 
-def _dated(rule: Rule[View], new: Finding, old: Finding | None, now: datetime) -> Finding:
+def _dated[View](rule: Rule[View], new: Finding, old: Finding | None, now: datetime) -> Finding:
     # What a cause took down needs time to come back, so the hold starts again when that ends.
     is_new = old is None or (old.causes and not new.causes)
     due = now + timedelta(seconds=rule.hold) if old is None or is_new else old.due

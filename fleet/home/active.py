@@ -55,7 +55,7 @@ class Standing(Frozen):
     def is_active(self) -> bool:
         return self.successor is None and not (self.is_trial or self.is_damaged)
 
-    def after(self, seen: Term, holder: str) -> "Standing":
+    def after(self, seen: Term, holder: str) -> Standing:
         """The standing of the home `holder` once it has seen a term. Pure."""
         if self.is_trial or self.is_damaged or seen.rank <= (self.successor or self.term).rank:
             return self

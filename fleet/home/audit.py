@@ -40,7 +40,7 @@ class Requester(Frozen):
     def __str__(self) -> str:
         return f"{self.who} ({self.entrance})"
 
-    def asks(self, action: str, what: str | Mapping[str, str]) -> "AuditReport":
+    def asks(self, action: str, what: str | Mapping[str, str]) -> AuditReport:
         """The report that a change begins. `what` is its title, in English or by language."""
         titles = {"en": what} if isinstance(what, str) else dict(what)
         return AuditReport(**self.model_dump(), action=action, what=titles["en"], titles=titles)

@@ -33,19 +33,19 @@ class ConsoleLink(Frozen):
     def is_asked(self) -> bool:
         return self.phase in {"notifying", "waiting", "ready"}
 
-    def at(self, now: datetime) -> "ConsoleLink":
+    def at(self, now: datetime) -> ConsoleLink:
         """What time has made of this state. Pure."""
         if self.until is None or now < self.until:
             return self
         return self.allowed(self.until).at(now) if self.phase == "waiting" else ConsoleLink()
 
-    def notified(self, due: datetime) -> "ConsoleLink":
+    def notified(self, due: datetime) -> ConsoleLink:
         return ConsoleLink(phase="waiting", until=due, asked_at=self.asked_at)
 
-    def allowed(self, now: datetime) -> "ConsoleLink":
+    def allowed(self, now: datetime) -> ConsoleLink:
         return ConsoleLink(phase="ready", until=now + _READY_FOR, asked_at=self.asked_at)
 
-    def refused(self, now: datetime) -> "ConsoleLink":
+    def refused(self, now: datetime) -> ConsoleLink:
         return ConsoleLink(phase="refused", until=now + _REFUSED_FOR, asked_at=self.asked_at)
 
 

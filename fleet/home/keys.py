@@ -55,7 +55,7 @@ class KeyRole(StrEnum):
     VIEWER = "viewer"
     OPERATOR = "operator"
 
-    def includes(self, other: "KeyRole") -> bool:
+    def includes(self, other: KeyRole) -> bool:
         roles = list(KeyRole)
         return roles.index(self) >= roles.index(other)
 
@@ -187,7 +187,7 @@ def _owners_digest(settings: Settings) -> str | None:
     """The digest of the home's own key, which `muster sign-in` and `muster chat` use."""
     try:
         return digest_of(settings.chat_key_file.read_text(encoding="ascii").strip())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 

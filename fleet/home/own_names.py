@@ -76,7 +76,7 @@ def record_mdns_name(settings: Settings, name: str | None) -> None:
 def _announced(settings: Settings) -> str | None:
     try:
         name = _record(settings).read_text(encoding="ascii")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return name if settings.mdns and name in mdns_choices(settings) else None
 

@@ -14,7 +14,7 @@ VARIABLE = "common_data_disk"
 """The remembered variable: the filesystem's `uuid`, the disk's `serial`, and its `ids` in by-id."""
 
 
-def volume_folder(machine: "Machine", volume: str) -> str:
+def volume_folder(machine: Machine, volume: str) -> str:
     """The default folder of a new volume."""
     return f"{MOUNT}/volumes/{volume}" if machine.data_disk else f"/srv/{volume}"
 
@@ -29,7 +29,7 @@ def names(variables: Mapping[str, Any]) -> set[str]:
     return {disk["serial"], *disk["ids"]} if disk else set()
 
 
-def protected(facts: "Hardware | None", variables: Mapping[str, Any]) -> "Hardware | None":
+def protected(facts: Hardware | None, variables: Mapping[str, Any]) -> Hardware | None:
     """An inspection in which the data disk is unfit for an installation."""
     if facts is None or not (own := names(variables)):
         return facts

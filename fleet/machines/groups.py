@@ -6,7 +6,7 @@ groups follow from a machine's hardware. Ansible's inventory has both kinds of g
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from fleet.base.names import RESERVED_NAMES
 from fleet.machines.hardware import Gpu, Hardware
@@ -105,10 +105,7 @@ class Member(Protocol):
     def can_be_managed(self) -> bool: ...
 
 
-M = TypeVar("M", bound=Member)
-
-
-def members(group: str, machines: Iterable[M]) -> list[M]:
+def members[M: Member](group: str, machines: Iterable[M]) -> list[M]:
     """The machines in a group."""
     return [machine for machine in machines if group in machine.groups]
 

@@ -84,7 +84,7 @@ def _variables(
             check=True,
         )
         found = json.loads(asked.stdout)
-    except (OSError, subprocess.SubprocessError, ValueError):
+    except OSError, subprocess.SubprocessError, ValueError:
         return {}
     return found if isinstance(found, dict) else {}
 

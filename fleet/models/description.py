@@ -29,7 +29,7 @@ class HubFile(Frozen):
     sha256: str | None = None
 
     @classmethod
-    def from_url(cls, url: str, sha256: str | None = None) -> "HubFile | None":
+    def from_url(cls, url: str, sha256: str | None = None) -> HubFile | None:
         """Parse the URL of a file or of its page on the hub; None for any other URL."""
         if (found := _FILE_URL.fullmatch(url)) is None:
             return None
@@ -132,7 +132,7 @@ class Model(Frozen):
         return [str(word).lower() for word in words] if isinstance(words, list) else words
 
     @model_validator(mode="after")
-    def _one_source(self) -> "Model":
+    def _one_source(self) -> Model:
         if sum(map(bool, (self.weights, self.url, self.file))) > 1:
             raise ValueError(f"{self.name} may have only one source: weights, url or file")
         if not self.url and self.size is None:
@@ -142,7 +142,7 @@ class Model(Frozen):
         return self
 
     @property
-    def files(self) -> "tuple[Model, ...]":
+    def files(self) -> tuple[Model, ...]:
         """The model, then a copy that describes its projector's file, if it has one."""
         return (self, self.model_copy(update=dict(self.projector))) if self.projector else (self,)
 

@@ -75,7 +75,7 @@ def read_model(folder: Path) -> ModelFiles | None:
         with (folder / MANIFEST).open("rb") as file:
             content = file.read(LARGEST_MANIFEST)
         found = ModelFiles(folder, Manifest.model_validate_json(content))
-    except (OSError, ValidationError):
+    except OSError, ValidationError:
         return None
     return found if hashlib.sha256(content).hexdigest() == folder.name else None
 

@@ -36,7 +36,7 @@ class Place(Frozen):
     model: Model | None
     why: str
     seconds: float = 0.0
-    quick: "Place | None" = None
+    quick: Place | None = None
     cards: tuple[str, ...] = ()
     is_chosen: bool = False
 

@@ -40,20 +40,20 @@ class House:
         self._opened_at = -math.inf
         self._winner: Gate | None = None
 
-    def bid(self, gate: "Gate", loudness: float) -> None:
+    def bid(self, gate: Gate, loudness: float) -> None:
         """Note a wake word. One that comes just after the decision is the same, and has lost."""
         if self.clock() - self._opened_at > _SAME_WAKE_SECONDS or gate is self._winner:
             self._bids, self._opened_at, self._winner = {}, self.clock(), None
         self._bids[gate] = loudness
 
-    def winner(self) -> "Gate | None":
+    def winner(self) -> Gate | None:
         """The room that heard the wake word loudest; None while others may still bid."""
         is_complete = len(self._bids) >= len(self.audible_until)
         if not self._winner and (is_complete or self.clock() - self._opened_at >= CONTEST_SECONDS):
             self._winner = max(self._bids, key=self._bids.__getitem__)
         return self._winner
 
-    def speaks_besides(self, gate: "Gate") -> bool:
+    def speaks_besides(self, gate: Gate) -> bool:
         now = self.clock()
         return any(until > now for each, until in self.audible_until.items() if each is not gate)
 

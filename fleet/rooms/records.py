@@ -51,7 +51,7 @@ class Room(RoomRights):
         start, end = self.quiet_hours
         return start <= now < end if start <= end else not end <= now < start
 
-    def limited_to(self, later: "Room | None") -> "Room":
+    def limited_to(self, later: Room | None) -> Room:
         """This room with no more rights than its later state. One that was removed is muted."""
         if later is None:
             return self.model_copy(update={"muted": True})

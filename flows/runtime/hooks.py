@@ -7,7 +7,7 @@ the flow's process has ended.
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 import prefect
 from prefect.client.orchestration import get_client
@@ -28,15 +28,12 @@ from flows.runtime.runs import entered, flow_run_id, now
 from standalone.base.errors import MusterError
 from tasks.machines.ansible import playbook_runs
 
-P = ParamSpec("P")
-R = TypeVar("R")
-
 _ENDING_SECONDS = 5.0
 _FLUSH_SECONDS = 5.0
 _CANCELLED = frozenset({"CANCELLING", "CANCELLED"})
 
 
-def lifecycle_flow(
+def lifecycle_flow[**P, R](
     *, name: str, flow_run_name: str | None = None, is_fenced: bool = True
 ) -> Callable[[Callable[P, R]], Flow[P, R]]:
     """Create a flow that holds its run lock while running and records every outcome.

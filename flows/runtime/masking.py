@@ -6,14 +6,12 @@ A run has a process of its own, so one redactor can serve all its code, and Pref
 import logging
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import TypeVar, cast
+from typing import cast
 
 from fleet.applications import known_secrets
 from fleet.home.settings import Settings
 from standalone.base import redaction
 from standalone.base.errors import MusterError
-
-T = TypeVar("T")
 
 _redact = redaction.Redactor()
 
@@ -26,7 +24,7 @@ def mask_process(settings: Settings) -> None:
             handler.addFilter(_mask_record)
 
 
-def masked(value: T) -> T:
+def masked[T](value: T) -> T:
     """A text redacted; any other value as it is."""
     return cast("T", _redact(value)) if type(value) is str else value
 

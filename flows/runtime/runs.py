@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 
 _LEFTOVER_SECONDS = 5.0
 _MOST_TAGS = 8
-_current: ContextVar["Run"] = ContextVar("current_run")
+_current: ContextVar[Run] = ContextVar("current_run")
 # Never released by us: Prefect records a run's end after the flow's body has returned, and without
 # its lock such a run would look dead. The kernel releases the lock with the process.
 _held_for_life = ExitStack()
@@ -42,7 +42,7 @@ class Run:
 
     id: str
     settings: Settings
-    records: "Records"
+    records: Records
     step: int = 0
     """In a plan, the number of the step under way."""
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import wraps
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from prefect import task
 from prefect.client.schemas.objects import State
@@ -17,13 +17,12 @@ from flows.runtime.runs import current_run
 from standalone.base import progress
 from tasks.base.retry import LONGEST_DELAY, TRANSIENT, retry_transient
 
-P = ParamSpec("P")
-R = TypeVar("R")
-
 _MAX_DELAYS = 50  # Prefect's limit; later retries use the last one
 
 
-def run_step(name: str, call: Callable[[], R], *, retry: bool = False, as_task: bool = True) -> R:
+def run_step[R](
+    name: str, call: Callable[[], R], *, retry: bool = False, as_task: bool = True
+) -> R:
     """Run `call`, by default as a task. With `retry`, transient errors are retried with backoff.
 
     The result is not stored: it may hold secrets, and a retried run must check the state again.
@@ -69,7 +68,7 @@ def logged_as_step(name: str) -> Iterator[None]:
         raise
 
 
-def step(name: str, *, retry: bool = False) -> Callable[[Callable[P, R]], Callable[P, R]]:
+def step[**P, R](name: str, *, retry: bool = False) -> Callable[[Callable[P, R]], Callable[P, R]]:
     """Decorate a function so that each call of it is a step."""
 
     def decorate(function: Callable[P, R]) -> Callable[P, R]:

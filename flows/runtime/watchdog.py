@@ -51,7 +51,7 @@ class _LogAsProgress(logging.Handler):
     def emit(self, record: logging.LogRecord) -> None:
         try:
             progress.report(record.getMessage(), is_logged=True)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             self.handleError(record)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 from clients.cluster.workload import Snapshot
 from clients.ssh.shell import Shell
@@ -11,8 +11,6 @@ from fleet.machines.operations.results import MachineResult, Status
 from fleet.machines.records import Machine
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -66,7 +64,7 @@ class Target:
         health = self.machine.health
         return health.status not in {"off", "offline"} and health.downtime is None
 
-    def step(self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
+    def step[T](self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
         """Run `call` as a named step of this machine."""
         self.steps.append(name)
         return run_step(f"{self.name}: {name}", call, retry=retry, as_task=self.has_tasks)

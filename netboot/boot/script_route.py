@@ -12,7 +12,7 @@ import logging
 from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from fastapi import APIRouter, Request
 from fastapi.routing import APIRoute
@@ -44,7 +44,6 @@ NEEDS_64_BITS = render("needs_64_bits")
 # How often the PC of a grant may get Muster's own iPXE before it boots its own disk.
 _MOST_REPLACED = 3
 _REPLACED = "ipxe-replaced"
-T = TypeVar("T")
 
 
 class PlainRoute(APIRoute):
@@ -253,7 +252,7 @@ def _note(
     return True
 
 
-async def soon(services: Services, action: Callable[[Session], T]) -> T:
+async def soon[T](services: Services, action: Callable[[Session], T]) -> T:
     """Run and commit `action`; return its result. Raises TimeoutError after LOOK_SECONDS."""
     clock = asyncio.get_running_loop().time
     deadline = clock() + LOOK_SECONDS

@@ -338,7 +338,7 @@ class Reconciler(WorkerThread):
         try:
             told = datetime.fromisoformat(self._told_file.read_text(encoding="ascii"))
             return min(told, datetime.now(UTC))  # the clock may have been set back
-        except (OSError, ValueError, TypeError):  # a time that is cut short has no zone
+        except OSError, ValueError, TypeError:  # a time that is cut short has no zone
             if self._told_file.exists():
                 warn_once(f"{self._told_file} cannot be read. Deleted TODO entries may return.")
             return datetime.min.replace(tzinfo=UTC)

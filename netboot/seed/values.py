@@ -77,7 +77,7 @@ class DiskSelector:
             raise _refused("disk id", value, "Give a name from /dev/disk/by-id, without folder.")
 
     @classmethod
-    def parse(cls, data: Mapping[str, object]) -> "DiskSelector":
+    def parse(cls, data: Mapping[str, object]) -> DiskSelector:
         """Parse `{"by": …, "value": …}`, as stored in a boot grant. Raises InvalidRequest."""
         by, value = data.get("by"), data.get("value") or ""
         if by not in ("serial", "id", "smallest") or not isinstance(value, str):

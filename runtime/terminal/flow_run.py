@@ -8,7 +8,7 @@ from contextlib import closing
 from datetime import datetime
 from functools import partial
 from itertools import islice
-from typing import Any, TypeVar
+from typing import Any
 
 import httpx
 import typer
@@ -21,8 +21,6 @@ from fleet.base.error_details import details_last, without_details
 from fleet.home.settings import Settings
 from fleet.machines.operations.results import read_results
 from standalone.base.errors import MusterError, PreviewOutdated
-
-T = TypeVar("T")
 
 BOOTSTRAP_AGENT = "bootstrap-agent/bootstrap-agent"
 BUILD_CLUSTER = "build-cluster/build-cluster"
@@ -164,7 +162,7 @@ def start(prefect: Prefect, deployment: str, parameters: Mapping[str, Any]) -> F
     )
 
 
-def _retried(request: Callable[[], T], *, only_timeouts: bool = False) -> T:
+def _retried[T](request: Callable[[], T], *, only_timeouts: bool = False) -> T:
     """Repeat an idempotent request during an outage of Prefect. Raises ServiceUnreachable."""
     began, pause = time.monotonic(), 0.0
     while True:

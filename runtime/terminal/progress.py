@@ -71,7 +71,7 @@ class Reporter:
         self.console.file.flush()
 
     @contextmanager
-    def step(self, what: str) -> Iterator["Step"]:
+    def step(self, what: str) -> Iterator[Step]:
         """Report a step: `✓ what (1.2 s)` when it is done, `✗ …` if it raises."""
         step = Step(self, what)
         began = time.monotonic()
@@ -85,7 +85,7 @@ class Reporter:
         self.say(f"{sign} {step.what} ({time.monotonic() - began:.1f} s)", style)
 
     @contextmanager
-    def _shown(self, step: "Step") -> Iterator[None]:
+    def _shown(self, step: Step) -> Iterator[None]:
         if self.console.is_terminal:
             with self.console.status(step):
                 yield

@@ -73,7 +73,7 @@ def table_lines(
     widths = [max(map(len, column)) for column in zip(*texts, strict=True)]
     if sum(widths) + len(_GAP) * (len(widths) - 1) > width:
         return None
-    return [_GAP.join(map(str.ljust, row, widths)) for row in texts]
+    return [_GAP.join(map(str.ljust, row, widths, strict=False)) for row in texts]
 
 
 def _in_words(value: object) -> str:

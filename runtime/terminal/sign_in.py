@@ -18,7 +18,7 @@ _UNENCRYPTED = "  This address is not encrypted. For HTTPS: ./muster up --phone,
 _INK, _PLAIN = "\x1b[30;107m", "\x1b[0m"
 
 
-def sign_in_lines(settings: "Settings", key: str = "") -> list[str]:
+def sign_in_lines(settings: Settings, key: str = "") -> list[str]:
     """Return lines with a sign-in link, plus a second link and QR code if phones can connect.
 
     Print the lines verbatim, not through rich. Empty if the agent is disabled. Raises SetupFailed
@@ -42,7 +42,7 @@ def sign_in_lines(settings: "Settings", key: str = "") -> list[str]:
     return [*lines, *phone_lines(made, code=sys.stdout.isatty())]
 
 
-def prefect_lines(settings: "Settings") -> list[str]:
+def prefect_lines(settings: Settings) -> list[str]:
     """Return lines with a link that signs a browser in to Prefect's UI."""
     from clients.prefect.access import TICKET_SECONDS, sign_in_link
 
@@ -115,7 +115,7 @@ def _half_blocks(upper: Sequence[int], lower: Sequence[int]) -> str:
     return "".join(blocks[bool(a), bool(b)] for a, b in zip(upper, lower, strict=True))
 
 
-def new_link(settings: "Settings", key: str = "") -> dict[str, Any]:
+def new_link(settings: Settings, key: str = "") -> dict[str, Any]:
     """Request a sign-in link for the owner, or for a named key. Raises SetupFailed."""
     import httpx
 

@@ -10,14 +10,14 @@ if TYPE_CHECKING:
     from tasks.backups.work import Steps
 
 
-def shown_steps(*, as_json: bool) -> "Steps":
+def shown_steps(*, as_json: bool) -> Steps:
     """A function that shows a named step while it runs; beside JSON, on standard error."""
     from runtime.terminal.progress import Reporter, open_console
 
     return steps_of(Reporter(open_console(sys.stderr) if as_json else None))
 
 
-def steps_of(reporter: "Reporter") -> "Steps":
+def steps_of(reporter: Reporter) -> Steps:
     @contextmanager
     def step(name: str) -> Iterator[Callable[[str], None]]:
         with reporter.step(name) as running:

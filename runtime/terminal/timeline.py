@@ -8,7 +8,7 @@ if TYPE_CHECKING:
     from fleet.machines.records import Event, Machine
 
 
-def print_timeline(machine: "Machine", timeline: "list[Event]") -> None:
+def print_timeline(machine: Machine, timeline: list[Event]) -> None:
     """Print a machine's events, each with the seconds elapsed since the first."""
     if not timeline:
         return

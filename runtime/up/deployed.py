@@ -48,7 +48,7 @@ def fingerprint(settings: Settings) -> str | None:
     with closing(Prefect(settings)) as prefect:
         try:
             known = prefect.deployed_state()
-        except (ServiceUnreachable, Refused):
+        except ServiceUnreachable, Refused:
             return None
     ours = (
         sys.executable,

@@ -115,5 +115,5 @@ def _fetch_machines(settings: Settings) -> list[Machine] | None:
             f"{settings.own_api_url}/api/v1/machines", headers={"Authorization": f"Bearer {key}"}
         )
         return _MACHINES.validate_json(answer.raise_for_status().content)
-    except (OSError, ValueError, httpx.HTTPError):
+    except OSError, ValueError, httpx.HTTPError:
         return None

@@ -42,7 +42,7 @@ def make_registry(settings: Settings) -> Path | None:
     try:
         told = json.loads(output)
         error = SetupFailed(told["detail"], remedy=told["remedy"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         error = SetupFailed(f"The registry could not be opened: {cause_in(errors)}")
     raise error
 

@@ -217,7 +217,7 @@ class Session:
 
 def _laboratory(
     settings: Settings, request: LabRequest, reporter: Reporter
-) -> "Laboratory | PcLaboratory | ControlNodeLaboratory":
+) -> Laboratory | PcLaboratory | ControlNodeLaboratory:
     # Imported here, because SQLAlchemy would cost memory in an `up` without a laboratory.
     from runtime.up.laboratory.control_node import ControlNodeLaboratory
     from runtime.up.laboratory.machines import Laboratory
@@ -252,7 +252,7 @@ def run(settings: Settings, *, lab: LabRequest, check: bool, accept_unsigned: bo
                     return _start_and_stay(session, check=check)
                 finally:
                     _stop(session, signals)
-    except (Interrupted, ForcedShutdown):
+    except Interrupted, ForcedShutdown:
         return _left_early(check)
     # Raised outside of `claim`, since there is nothing for the next `up` to clean up.
     raise taken

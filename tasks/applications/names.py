@@ -59,7 +59,7 @@ def _wrong_record(host: str, machine: Machine) -> list[str]:
 def _addresses_of(host: str) -> set[str]:
     try:
         return {str(each[4][0]) for each in socket.getaddrinfo(host, None, socket.AF_INET)}
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return set()
 
 

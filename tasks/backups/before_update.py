@@ -197,7 +197,7 @@ def _audit_since(settings: Settings, folder: Path) -> list[Spooled]:
     try:  # `open_registry` would refuse the schema of a newer version
         with Session(create_engine(registry.url, poolclass=NullPool)) as session:
             entries = audit.listing(session, limit=2 * audit.MOST_KEPT)
-    except (SQLAlchemyError, ValueError):
+    except SQLAlchemyError, ValueError:
         return []
     found = list[Spooled]()
     for each in reversed(entries):

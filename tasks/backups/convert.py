@@ -73,7 +73,7 @@ def load(url: URL, copy: Path, afterwards: Sequence[str], *, commit: bool) -> No
         ) from None
 
 
-def _replace_rows(source: sqlite3.Connection, target: "psycopg.Connection[Any]") -> None:
+def _replace_rows(source: sqlite3.Connection, target: psycopg.Connection[Any]) -> None:
     target.execute("SET LOCAL TIME ZONE 'UTC'")  # SQLite's times are UTC, and have no zone
     columns = target.execute(_COLUMNS).fetchall()
     tables = sorted({table for table, *_ in columns})
@@ -99,7 +99,7 @@ def _replace_rows(source: sqlite3.Connection, target: "psycopg.Connection[Any]")
 
 
 def _copy_table(
-    source: sqlite3.Connection, target: "psycopg.Connection[Any]", table: str, types: dict[str, str]
+    source: sqlite3.Connection, target: psycopg.Connection[Any], table: str, types: dict[str, str]
 ) -> None:
     found = source.execute("SELECT name FROM pragma_table_info(?)", (table,))
     names = [name for (name,) in found if name in types]

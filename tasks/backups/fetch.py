@@ -174,7 +174,7 @@ def fetch(restic: Restic, snapshot: Snapshot, folder: Path, step: work.Steps) ->
 def _verified(snapshot: Snapshot, folder: Path, step: work.Steps) -> Manifest:
     try:
         manifest = Manifest.model_validate_json((folder / contents.MANIFEST).read_bytes())
-    except (FileNotFoundError, ValidationError):
+    except FileNotFoundError, ValidationError:
         raise BackupFailed(
             f"Backup {snapshot.id} is incomplete, or from a newer Muster.", remedy=_OLDER
         ) from None

@@ -8,7 +8,6 @@ import logging
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TypeVar
 
 from clients.repository_files.files import FolderFiles
 from clients.repository_files.opening import open_files
@@ -26,7 +25,6 @@ from tasks.backups.waking import wake_keepers
 
 logger = logging.getLogger(__name__)
 
-T = TypeVar("T")
 _RESERVE, _RESERVE_ID, _RESERVE_BYTES = "reserve", "0" * 64, 16 * 2**20
 
 
@@ -44,7 +42,7 @@ def prune(settings: Settings, step: work.Steps = work.quietly) -> list[str]:
     return work.resumable(settings, act)
 
 
-def with_room(settings: Settings, repository: Repository, store: Callable[[], T]) -> T:
+def with_room[T](settings: Settings, repository: Repository, store: Callable[[], T]) -> T:
     """Store something. If the repository is full, prune it and try once more."""
     try:
         return store()
@@ -53,7 +51,7 @@ def with_room(settings: Settings, repository: Repository, store: Callable[[], T]
         return store()
 
 
-def in_either(settings: Settings, repository: Repository, store: Callable[[Repository], T]) -> T:
+def in_either[T](settings: Settings, repository: Repository, store: Callable[[Repository], T]) -> T:
     """Store something in the repository or, if that is full, in its second."""
     try:
         return store(repository)

@@ -69,7 +69,7 @@ class Plan(Frozen):
     """The volume has no record, and `before` is already its new place."""
     is_beside_backup: bool = False
     choices: tuple[VolumeBackup, ...] = Field(default=(), exclude=True)
-    along: tuple["Plan", ...] = ()
+    along: tuple[Plan, ...] = ()
 
 
 def plan(settings: Settings, fleet: Sequence[Machine], request: Request) -> Plan:

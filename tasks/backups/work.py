@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager, nullcontext, suppress
 from datetime import datetime
 from pathlib import Path
-from typing import TypeVar
 
 from fleet.backups import contents, interruption, status
 from fleet.home import todo
@@ -16,7 +15,6 @@ from standalone.base.polling import wait_until
 
 logger = logging.getLogger(__name__)
 
-T = TypeVar("T")
 _LOCK = "The backup lock"
 _INTERRUPTED = "A restore or a replacement goes first. This continues afterwards."
 Steps = Callable[[str], AbstractContextManager[Callable[[str], None]]]
@@ -45,7 +43,7 @@ def urgently(settings: Settings) -> Iterator[None]:
         yield
 
 
-def resumable(settings: Settings, act: Callable[[], T], *, timeout: float | None = None) -> T:
+def resumable[T](settings: Settings, act: Callable[[], T], *, timeout: float | None = None) -> T:
     """Call `act` under the lock. If urgent work interrupts it, call it again after that work.
 
     If this process holds the lock already, the outer holder decides about interruptions.

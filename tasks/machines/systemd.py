@@ -66,7 +66,7 @@ def inhibitors_in(output: str) -> list[str]:
             for what, who, why, mode in locks
             if "shutdown" in what.split(":") and mode == "block"
         ]
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return []
 
 

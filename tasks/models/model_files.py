@@ -53,7 +53,7 @@ class Catalogue(Frozen):
     """The fallback model to serve until the chosen model is downloaded."""
 
     @model_validator(mode="after")
-    def _unique(self) -> "Catalogue":
+    def _unique(self) -> Catalogue:
         names = [model.name for model in self.models]
         if len(set(names)) != len(names):
             raise ValueError("two models have the same name")

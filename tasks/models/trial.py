@@ -78,7 +78,7 @@ def try_model(url: str, key: str, name: str, *, tools: bool, calls: bool = True)
             reason = f"it gave no answer in {_SECONDS / 60:.0f} minutes"
         except httpx.HTTPError as error:
             reason = f"the connection to its server was lost ({type(error).__name__})"
-        except (ValueError, LookupError, TypeError, AttributeError, ArithmeticError):
+        except ValueError, LookupError, TypeError, AttributeError, ArithmeticError:
             reason = "its server does not answer like llama.cpp"
     return Outcome.model_validate(found | {"verdict": "broken", "reason": reason})
 
@@ -186,7 +186,7 @@ def _ask(http: httpx.Client, path: str, body: dict[str, Any] | None = None) -> A
 def _message(response: httpx.Response) -> str:
     try:
         return str(response.json()["error"]["message"])
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return f"HTTP {response.status_code}"
 
 

@@ -50,7 +50,7 @@ class Caller:
             connection.request("POST", "/api/v1/call-home", json.dumps(body), headers)
             answer = connection.getresponse()
             content = answer.read()
-        except (OSError, SetupFailed, http.client.HTTPException):
+        except OSError, SetupFailed, http.client.HTTPException:
             return None
         finally:
             connection.close()

@@ -31,7 +31,7 @@ class CommandLines:
         self._ended = threading.Event()
         self._thread = threading.Thread(target=self._watch, name="command lines", daemon=True)
 
-    def __enter__(self) -> "CommandLines":
+    def __enter__(self) -> CommandLines:
         self._thread.start()
         return self
 

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from agent_app.assembly import assembled
 from agent_app.records import Message, Role, Signal
@@ -13,7 +13,6 @@ from fleet.home.keys import KeyRole
 from fleet.home.settings import Settings
 from tests.conftest import free_port
 
-T = TypeVar("T")
 TURN_SECONDS = 60.0
 
 
@@ -30,7 +29,7 @@ def agent_settings(home: Path, *experts: str, **values: Any) -> Settings:
     return Settings(**(chosen | values))
 
 
-def run_agent(settings: Settings, scene: Callable[["Stage"], Awaitable[T]]) -> T:
+def run_agent[T](settings: Settings, scene: Callable[[Stage], Awaitable[T]]) -> T:
     """Start an agent, play a scene with it, and stop it."""
 
     async def play() -> T:
@@ -41,7 +40,7 @@ def run_agent(settings: Settings, scene: Callable[["Stage"], Awaitable[T]]) -> T
 
 
 @asynccontextmanager
-async def staged(settings: Settings) -> AsyncIterator["Stage"]:
+async def staged(settings: Settings) -> AsyncIterator[Stage]:
     async with assembled(settings) as services:
         yield Stage(services)
 

@@ -42,7 +42,7 @@ class PrefectStage:
 
     settings: Settings
     environment: dict[str, str]
-    server: "subprocess.Popen[bytes] | None" = field(default=None)
+    server: subprocess.Popen[bytes] | None = field(default=None)
 
     def start(self) -> None:
         """Start the server, again after `stop` with what it had."""

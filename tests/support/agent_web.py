@@ -10,7 +10,7 @@ from collections.abc import Coroutine, Iterator
 from contextlib import contextmanager
 from datetime import datetime
 from pathlib import Path
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 from unittest.mock import patch
 
 import httpx
@@ -46,7 +46,6 @@ from fleet.home.settings import Settings
 from standalone.base.redaction import Redactor
 from tests.conftest import free_port
 
-T = TypeVar("T")
 DIFF = "--- before\n+++ after\n@@ -1 +1 @@\n-muster_motd: old\n+muster_motd: new"
 
 
@@ -107,7 +106,7 @@ class QuickSession:
     `remind NAME` asks for the same as before.
     """
 
-    def __init__(self, conversation: str, stage: "WebStage") -> None:
+    def __init__(self, conversation: str, stage: WebStage) -> None:
         self._conversation = conversation
         self._stage = stage
 
@@ -152,7 +151,7 @@ class WebStage:
     def url(self) -> str:
         return self.settings.agent_url
 
-    def do(self, work: Coroutine[Any, Any, T], seconds: float = 20.0) -> T:
+    def do[T](self, work: Coroutine[Any, Any, T], seconds: float = 20.0) -> T:
         """Await something on the agent's loop, from the test."""
         return asyncio.run_coroutine_threadsafe(work, self._loop).result(seconds)
 

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 from subprocess import PIPE
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 import yaml
 
@@ -52,7 +52,6 @@ from tests.support.waiting import wait_for
 if TYPE_CHECKING:
     from tests.support.cluster_flows import Flows
 
-T = TypeVar("T")
 
 _VARIABLE = "muster/test"
 # Until its input ends: `read` returns more than 128 after its timeout.
@@ -84,7 +83,7 @@ class Cluster:
             self.machines[name] = ready_machine(name, booted.address, shown.splitlines())
             pin_host_keys(self.settings, self.machines[name])
 
-    def _flows(self) -> "Flows":
+    def _flows(self) -> Flows:
         # Prefect is slow to import, and most users of this module run no flow.
         from tests.support.cluster_flows import Flows  # noqa: PLC0415
 
@@ -211,7 +210,7 @@ class Cluster:
     def _web(self, variables: Mapping[str, object]) -> str:
         return templates.render(self.settings.site, "web", variables)
 
-    def on_nomad(self, work: Callable[[Jobs], T]) -> T:
+    def on_nomad[T](self, work: Callable[[Jobs], T]) -> T:
         return self.ask_nomad(lambda nomad: work(Jobs(nomad)))
 
     def keep(self, word: str) -> None:
@@ -228,7 +227,7 @@ class Cluster:
         told = str(self.ask_nomad(lambda nomad: nomad.api.status.leader.get_leader()))
         return next(n for n, m in self.machines.items() if m.address == told.partition(":")[0])
 
-    def ask_nomad(self, work: Callable[[Nomad], T]) -> T:
+    def ask_nomad[T](self, work: Callable[[Nomad], T]) -> T:
         """Ask as retry_transient as the flows: on a busy host servers elect a new leader now and
         then."""
         machines = list(self.machines.values())
@@ -243,14 +242,14 @@ class Cluster:
         """Whether a leader answers."""
         try:
             return self.look().leader is not None
-        except (ServiceUnreachable, Refused):
+        except ServiceUnreachable, Refused:
             return False
 
     def is_whole(self) -> bool:
         """Whether somebody leads and every member does its part."""
         try:
             status = self.look()
-        except (ServiceUnreachable, Refused):
+        except ServiceUnreachable, Refused:
             return False
         return status.leader is not None and all(member.is_in for member in status.members)
 

@@ -82,7 +82,7 @@ def muster_up(
             wait_for("`up`", lambda: _is_up(up, said), 2400)
             _pause_hourly_check(settings)
 
-            def run(*arguments: str) -> "subprocess.CompletedProcess[str]":
+            def run(*arguments: str) -> subprocess.CompletedProcess[str]:
                 return subprocess.run(
                     [*command, *arguments],
                     capture_output=True,
@@ -120,7 +120,7 @@ def _pause_hourly_check(settings: Settings) -> None:
     wait_for("its last run", lambda: 0 == prefect.api("POST", "/flow_runs/count", query), 900)
 
 
-def _is_up(up: "subprocess.Popen[bytes]", said: Path) -> bool:
+def _is_up(up: subprocess.Popen[bytes], said: Path) -> bool:
     text = said.read_text()
     assert up.poll() is None, text
     assert "✗" not in text, text

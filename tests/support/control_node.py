@@ -84,7 +84,7 @@ class Node:
         assert done.returncode == 0, done.stdout + done.stderr
         return done.stdout
 
-    def attempt(self, *command: str, timeout: float = 120) -> "subprocess.CompletedProcess[str]":
+    def attempt(self, *command: str, timeout: float = 120) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             console_command(self.settings, self.machine.name, command),
             capture_output=True,

@@ -86,7 +86,7 @@ class FakeDisks:
         self._run(f"mkdir -p {root}/block; {smartctl}; chmod +x {root}/bin/smartctl")
 
     @classmethod
-    def on_machine(cls, inside: Callable[..., object]) -> "FakeDisks":
+    def on_machine(cls, inside: Callable[..., object]) -> FakeDisks:
         """Install the real collector, which the role skips in containers. It survives a reboot."""
         root, units = Path("/var/lib/fake-disks"), Path("/etc/systemd/system")
         disks = cls(root, lambda script: inside("sh", "-ec", script))

@@ -149,7 +149,7 @@ def fake_house(settings: Settings, echoes: Mapping[str, Sequence[str]]) -> Itera
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="muster-house-")))
         house = FakeHouse(list(echoes), folder)
 
-        def start(command: Sequence[str], **streams: object) -> "subprocess.Popen[bytes]":
+        def start(command: Sequence[str], **streams: object) -> subprocess.Popen[bytes]:
             variables = os.environ | house.environment | {"XDG_RUNTIME_DIR": str(folder)}
             # Real air does not stutter on a busy host.
             urgent = ["nice", "-n", "-20", *command]
@@ -191,7 +191,7 @@ def _modules(house: FakeHouse, echoes: Mapping[str, Sequence[str]], address: str
     yield f"native-protocol-unix socket={house.tape.with_name('socket')} auth-anonymous=1"
 
 
-def _hiss(house: FakeHouse, player: "subprocess.Popen[bytes]") -> None:
+def _hiss(house: FakeHouse, player: subprocess.Popen[bytes]) -> None:
     """No real microphone is perfectly silent."""
     samples = np.random.default_rng(0).normal(0, _HISS, 5 * INPUT_RATE).astype(np.int16)
     sound = house.spread(samples, {f"{room}_microphone": 1.0 for room in house.rooms})

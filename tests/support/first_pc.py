@@ -6,7 +6,6 @@ import shutil
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
 import yaml
 from playwright.sync_api import Page, expect
@@ -30,7 +29,6 @@ from tests.support.control_node import NAME, Node, _copy_checkout
 from tests.support.pcs import built_assets
 from tests.support.waiting import wait_for
 
-T = TypeVar("T")
 SECONDS = 3600
 _PAGE_MS = 900_000
 _SOURCE = "usr/local/src/muster"
@@ -124,7 +122,7 @@ class FirstPc:
         self.press(b"\x1b")
         return link
 
-    def on_page(self, work: Callable[[Page], T]) -> T:
+    def on_page[T](self, work: Callable[[Page], T]) -> T:
         """Call `work` with a browser on another computer, which has opened the screen's link."""
         link, address = self.link(), self.node.address
         flags = [f"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE {address}"]

@@ -256,7 +256,7 @@ class Stage:
 @contextmanager
 def running(
     command: Sequence[str], environment: dict[str, str], log: Path
-) -> Iterator["subprocess.Popen[bytes]"]:
+) -> Iterator[subprocess.Popen[bytes]]:
     """A child process with its output in `log`; ended on leaving."""
     with log.open("ab") as output:
         child = subprocess.Popen(
@@ -293,9 +293,7 @@ def stage_environment(settings: Settings) -> dict[str, str]:
 
 
 @contextmanager
-def engine_of(
-    settings: Settings, environment: dict[str, str]
-) -> Iterator["subprocess.Popen[bytes]"]:
+def engine_of(settings: Settings, environment: dict[str, str]) -> Iterator[subprocess.Popen[bytes]]:
     """The pre-imported engine, once it listens."""
     path = engine_socket(settings)
     path.parent.mkdir(exist_ok=True)
@@ -306,9 +304,7 @@ def engine_of(
 
 
 @contextmanager
-def worker_of(
-    settings: Settings, environment: dict[str, str]
-) -> Iterator["subprocess.Popen[bytes]"]:
+def worker_of(settings: Settings, environment: dict[str, str]) -> Iterator[subprocess.Popen[bytes]]:
     """A stock worker on the pool, once it polls."""
     command = [
         sys.executable,

@@ -9,7 +9,6 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
-from typing import TypeVar
 from unittest.mock import patch
 
 from fleet.base.host.namespaces import namespace_path, run_in_namespace
@@ -33,8 +32,6 @@ from tests.support.flows import running
 from tests.support.laboratory import inside, laboratory
 from tests.support.muster_up import _plain_environment
 from tests.support.waiting import wait_for
-
-T = TypeVar("T")
 
 DHCP_CLIENT = InjectedFile(
     "/etc/systemd/system/dhcp-client.service",
@@ -131,7 +128,7 @@ class HomeNetwork:
     def on(self, name: str, script: str, *arguments: str) -> str:
         return inside(self.settings, name, "sh", "-ec", script, "sh", *arguments)
 
-    def here(self, action: Callable[[], T]) -> T:
+    def here[T](self, action: Callable[[], T]) -> T:
         """Call `action` on Muster's computer."""
         return run_in_namespace(self._netns, action)
 

@@ -82,7 +82,7 @@ class Laptop:
     def boot_machine(self) -> None:
         self.node = Node(self.stand.settings, machine.boot(self.stand.settings, NAME), self.folder)
 
-    def start(self, *arguments: str) -> "subprocess.Popen[bytes]":
+    def start(self, *arguments: str) -> subprocess.Popen[bytes]:
         """Start a command. `said` has its output."""
         with (self.folder / f"{arguments[0]}.out").open("wb") as out:
             command = self._command(*arguments)
@@ -98,7 +98,7 @@ class Laptop:
         assert 0 == done.returncode, done.stdout + done.stderr
         return json.loads(done.stdout) if "--json" in arguments else done.stdout
 
-    def attempt(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+    def attempt(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         command = self._command(*arguments)
         return subprocess.run(command, capture_output=True, text=True, check=False, timeout=SECONDS)
 
@@ -106,7 +106,7 @@ class Laptop:
         self.up = self.start("up", "--lan", "--lan-interface", network.BRIDGE)
         self.wait("`up`", lambda: "Everything runs." in self.said(), self.up)
 
-    def wait(self, what: str, done: Callable[[], Any], by: "subprocess.Popen[bytes]") -> None:
+    def wait(self, what: str, done: Callable[[], Any], by: subprocess.Popen[bytes]) -> None:
         """Wait for something that this process must bring about."""
         wait_until(lambda: done() or by.poll() is not None, what, SECONDS, self.said)
         assert done(), "\n".join(file.read_text() for file in self.folder.glob("*.out"))

@@ -35,7 +35,7 @@ def api_and_agent(settings: Settings) -> Iterator[None]:
     environment = os.environ | settings.model_copy(update=changes).to_environment()
     log = settings.home / "servers.log"
 
-    def answers(url: str, process: "subprocess.Popen[bytes]") -> bool:
+    def answers(url: str, process: subprocess.Popen[bytes]) -> bool:
         assert process.poll() is None, log.read_text()[-3000:]
         with suppress(httpx.TransportError):
             return httpx.get(f"{url}/healthz", trust_env=False).is_success

@@ -5,7 +5,6 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import TypeVar
 
 import pytest
 
@@ -25,8 +24,6 @@ from tasks.machines.ssh import ensure_operator_key, pin_host_keys
 from tests.support.flows import Stage
 from tests.support.laboratory import inside
 from tests.support.waiting import wait_for
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -86,7 +83,7 @@ class Operations:
         return [each.machine for each in entries if each.open and each.flow_run_id == run_id]
 
 
-def _retried(request: Callable[[], T]) -> T:
+def _retried[T](request: Callable[[], T]) -> T:
     """Prefect may be restarting, or its SQLite busy."""
 
     def attempt() -> tuple[T] | None:

@@ -72,7 +72,7 @@ class ScriptedExpert:
     begun: int = 0
     ended: int = 0
     left: int = 0
-    connections: set["asyncio.Task[None]"] = field(default_factory=set)
+    connections: set[asyncio.Task[None]] = field(default_factory=set)
 
     def __post_init__(self) -> None:
         self._loop: asyncio.AbstractEventLoop | None = None
@@ -84,7 +84,7 @@ class ScriptedExpert:
     def url(self) -> str:
         return f"http://127.0.0.1:{self.port}/v1"
 
-    def __enter__(self) -> "ScriptedExpert":
+    def __enter__(self) -> ScriptedExpert:
         ready = threading.Event()
         self._thread = threading.Thread(target=self._serve, args=(ready,), daemon=True)
         self._thread.start()
@@ -193,7 +193,7 @@ class ScriptedExpert:
                 await writer.drain()
                 self.ended += 1
                 return True
-        except (_ClientLeft, ConnectionError):
+        except _ClientLeft, ConnectionError:
             self.left += 1
             raise
         return False

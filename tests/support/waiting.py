@@ -4,12 +4,9 @@ import asyncio
 import time
 from collections.abc import Callable, Iterator
 from itertools import accumulate, repeat
-from typing import TypeVar
-
-T = TypeVar("T")
 
 
-def wait_for(what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:
+def wait_for[T](what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:
     """The first truthy value of `look`; fails, naming `what`, after `seconds`.
 
     A slow look, such as a command, is followed by a pause as long, up to five seconds: it takes
@@ -25,7 +22,7 @@ def wait_for(what: str, look: Callable[[], T | None], seconds: float = 120.0) ->
         time.sleep(max(next(pauses), min(took, 5), min(4 * took, waited / 5, 10)))
 
 
-async def until(what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:
+async def until[T](what: str, look: Callable[[], T | None], seconds: float = 120.0) -> T:
     """As `wait_for`, while the event loop goes on."""
     deadline, pauses = time.monotonic() + seconds, _pauses()
     while not (seen := look()):

@@ -26,7 +26,7 @@ NAMES = {
 def exists(name: str) -> bool:
     try:
         resolve_name(name)
-    except (ImportError, AttributeError):
+    except ImportError, AttributeError:
         return False
     return True
 

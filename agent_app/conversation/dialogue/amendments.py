@@ -30,7 +30,7 @@ class Phrase:
     when: str | None = None
     words: Tokens = ()
     text: str = ""
-    rejected: "Phrase | None" = None
+    rejected: Phrase | None = None
 
     @property
     def names(self) -> list[str]:

@@ -49,7 +49,7 @@ class Clauses:
     """A verb or particle that each clause is taken to end with."""
 
     @classmethod
-    def of(cls, text: str, site: Site | None = None) -> "Clauses":
+    def of(cls, text: str, site: Site | None = None) -> Clauses:
         """With a `site`, a list of its machines stays whole."""
         tokens = tag(split(text), site) if site else ()
         lists = [t for t in tokens if t.kind in {Kind.SELECTION, Kind.EXCLUSION}]

@@ -70,7 +70,7 @@ class Reviser:
         scores = await reader.model.acts([*map(self._masked, tokens)])
         if scores is None:
             return None
-        parts = [*map(_Part, texts, tokens, scores)]
+        parts = [*map(_Part, texts, tokens, scores, strict=True)]
         old = _terms(self._steps) | {ALL}
         new = tuple(t for t in parts[0].tokens if _is_value(t) and not {*terms(t.value)} <= old)
         if self.pending:

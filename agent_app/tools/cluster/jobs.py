@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from agent_app.approvals.tool import APPLICATION, MACHINE, Arguments, ToolSet, takes, tool
 from agent_app.records import Caller, ToolResult
@@ -18,7 +17,6 @@ from fleet.base.messages import translate
 from fleet.cluster.jobs.deployments import EXPLAINED, Capacity, JobState
 from fleet.home.settings import Settings
 
-T = TypeVar("T")
 _SECONDS = 60.0
 _LINES = 20
 _COUNT = {"type": "integer", "minimum": 1, "maximum": 1000, "description": f"Default: {_LINES}"}
@@ -34,7 +32,7 @@ class JobTools(ToolSet):
     async def _history(self) -> History:
         return History(self._settings.home, await asyncio.to_thread(AgentRedactor, self._settings))
 
-    async def _on_nomad(self, work: Callable[[Nomad], T]) -> T:
+    async def _on_nomad[T](self, work: Callable[[Nomad], T]) -> T:
         return await on_nomad(self._settings, await self._api.machines(), work)
 
     @tool(takes({"job": APPLICATION, "machine": MACHINE}), timeout=_SECONDS)

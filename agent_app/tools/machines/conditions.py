@@ -55,7 +55,7 @@ class Conditions:
     is_whole: bool
 
     @classmethod
-    def of(cls, status: Status, caller: Caller, names: Collection[str] = ()) -> "Conditions":
+    def of(cls, status: Status, caller: Caller, names: Collection[str] = ()) -> Conditions:
         """With `names`, only the conditions of these machines."""
 
         def wanted(condition: Condition) -> bool:

@@ -93,7 +93,11 @@ class FactTools:
         data = {each.machine: _data(fact, each) for each in answers}
         cells = table(fact, answers, self.settings.zone)
         widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-        details = ["  ".join(map(str.ljust, row, widths)).rstrip() for row in cells if cells[1:]]
+        details = [
+            "  ".join(map(str.ljust, row, widths, strict=False)).rstrip()
+            for row in cells
+            if cells[1:]
+        ]
         details += contents(fact, answers)
         details += [translate("fact-cut", language, machine=a.machine) for a in answers if a.cut]
         # Of several machines, each has one line.

@@ -5,7 +5,7 @@ import math
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from datetime import datetime, timedelta
-from typing import TypeVar, get_args
+from typing import get_args
 
 from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.errors import ToolRefused
@@ -28,7 +28,6 @@ from fleet.machines.records import Machine
 from fleet.machines.selection import ALL, select
 from fleet.models.graphics import cards_of
 
-T = TypeVar("T")
 MOST_HISTORIES = 200
 _PARALLEL = 8
 TIMELINE_PAGE = 1000
@@ -217,7 +216,7 @@ def _overview(machines: Sequence[Machine], language: str, said: Said) -> ToolRes
     return ToolResult(ok=True, text=text, details=details, data={"status": dict(counts)})
 
 
-async def of_each(
+async def of_each[T](
     machines: Sequence[Machine], fetch: Callable[[str], Awaitable[T]]
 ) -> dict[str, T]:
     if len(machines) > MOST_HISTORIES:

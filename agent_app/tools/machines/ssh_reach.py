@@ -31,7 +31,7 @@ def make_tools(api: MusterApi, settings: Settings) -> list[Tool]:
             try:
                 async with asyncio.timeout(_SECONDS):
                     await run_on_machine(settings, machine, ["true"], seconds=_SECONDS)
-            except (TimeoutError, Unreachable):
+            except TimeoutError, Unreachable:
                 return False
             except MusterError:
                 return True  # it answers, if only to refuse us

@@ -47,7 +47,7 @@ class Condition(Frozen):
     def is_at_limit(self) -> bool:
         return self.attribute in _WITH_LIMIT and (self.operator, self.value) == (">=", FULL)
 
-    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> "Condition":
+    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> Condition:
         if not self.is_at_limit:
             return self
         limits = {
@@ -100,7 +100,7 @@ class Query(Frozen):
     def has_period(self) -> bool:
         return bool(self.since or self.until)
 
-    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> "Query":
+    def with_limits(self, settings: Settings, machines: Sequence[Machine]) -> Query:
         """Return the query with these machines' limits in place of FULL."""
         where = tuple(each.with_limits(settings, machines) for each in self.where)
         return self.model_copy(update={"where": where})

@@ -54,7 +54,7 @@ def time_of(text: str, now: datetime) -> datetime:
             return datetime.fromtimestamp(now.timestamp() - seconds, now.tzinfo)
         found = datetime.fromisoformat(word.upper())
         return found.replace(tzinfo=found.tzinfo or now.tzinfo).astimezone(now.tzinfo)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         raise localized(ToolRefused, "query-bad-time", text=one_line(text, 40)) from None
 
 
@@ -166,5 +166,5 @@ def answer_events(
 def _result(event: Event) -> MachineResult | None:
     try:
         return MachineResult.model_validate((event.data or {})["result"])
-    except (KeyError, ValidationError):
+    except KeyError, ValidationError:
         return None

@@ -127,7 +127,7 @@ class _Investigation:
                 report, machines = await self._job(name)
                 reports.append(report)
                 hosts |= machines
-        except (NotFound, InvalidRequest):
+        except NotFound, InvalidRequest:
             near = near_names(target, [*(machine.name for machine in self.known), *jobs])
             raise localized(
                 ToolRefused,

@@ -7,7 +7,7 @@ import asyncio
 import posixpath
 from collections.abc import Coroutine, Iterator
 from contextlib import ExitStack, contextmanager
-from typing import Annotated, Any, TypeVar
+from typing import Annotated, Any
 from urllib.parse import quote
 
 from anyio import from_thread
@@ -34,7 +34,6 @@ from standalone.member.application_files import MOST_ENTRIES
 
 router = APIRouter(tags=["cluster"])
 
-T = TypeVar("T")
 _STALL_SECONDS = 120
 _Text = Annotated[str, Query(max_length=4096, pattern=r"^[^\x00]*$")]
 
@@ -47,7 +46,7 @@ class ContainerCommand(Frozen):
     services: list[str]
 
 
-def _on_main(services: Use, work: Coroutine[Any, Any, T]) -> T:
+def _on_main[T](services: Use, work: Coroutine[Any, Any, T]) -> T:
     async def wait() -> T:
         return await services.on_main(work)
 
@@ -132,7 +131,7 @@ def upload_file(
         try:
             async with asyncio.timeout(_STALL_SECONDS):
                 return await anext(body, b"")
-        except (ClientDisconnect, TimeoutError):
+        except ClientDisconnect, TimeoutError:
             raise localized(InvalidRequest, "access-upload-cut") from None
 
     title = translations("access-title-copy-in", path=str(remote))

@@ -111,7 +111,7 @@ async def runs(
         found = await services.on_main(
             services.prefect.recent_runs(limit=limit, offset=offset, tags=tags)
         )
-    except (ServiceUnreachable, Refused):
+    except ServiceUnreachable, Refused:
         if strict:
             raise
         return []

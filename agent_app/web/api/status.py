@@ -184,7 +184,7 @@ async def _answers(question: Awaitable[bool]) -> bool:
 async def _needs_you(services: Services) -> int | None:
     try:
         return len((await asyncio.wait_for(services.api.status(), _NEIGHBOUR_SECONDS)).attention)
-    except (MusterError, TimeoutError):
+    except MusterError, TimeoutError:
         return None
 
 

@@ -78,7 +78,7 @@ async def _refused(prefect: AsyncPrefect, shown: list[TodoEntry]) -> set[str]:
             for run in (await prefect.runs(valid)).values():
                 if run.has_ended and may_retry(await prefect.deployment_of(run)):
                     ids.discard(run.id)
-    except (MusterError, TimeoutError):
+    except MusterError, TimeoutError:
         return set()
     return ids
 

@@ -160,7 +160,7 @@ def read_body(raw: bytes, experts: Sequence[Expert], *, with_agent: bool = False
     """Parse the request body and validate the fields that the gateway uses. Raises Unfit."""
     try:
         body = json.loads(raw)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise _unfit("The body is not valid JSON.") from None
     if not isinstance(body, dict):
         raise _unfit("The body is not a JSON object.")

@@ -210,7 +210,7 @@ def _is_reading(tool: OurTool) -> bool | None:
     """Whether a tool only reads; None if that depends on its arguments."""
     try:
         return False if tool.name in _WRITE_UNASKED else tool.risk({}) is Risk.READ or None
-    except (KeyError, TypeError, ValueError, MusterError):
+    except KeyError, TypeError, ValueError, MusterError:
         return None
 
 

@@ -80,7 +80,7 @@ class Placing:
     @classmethod
     def of(
         cls, settings: Settings, volume: Volume, target: str, *, only: str, is_move: bool
-    ) -> "Placing":
+    ) -> Placing:
         """A move takes the volume's companions along."""
         users = folder_users.read(settings)
         companions = sharing.companions(users, volume.name) if is_move else ()

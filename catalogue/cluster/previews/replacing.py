@@ -94,7 +94,7 @@ def _answers(settings: Settings, machine: Machine) -> bool:
     try:
         with suppress(VerificationFailed):  # it has its host key, and refuses the login
             asyncio.run(log_in())
-    except (Unreachable, HostKeysChanged):  # another device may have its address
+    except Unreachable, HostKeysChanged:  # another device may have its address
         return False
     return True
 

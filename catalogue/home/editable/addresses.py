@@ -39,7 +39,7 @@ _SERVER = re.compile(
 _REST = re.compile(r"rest:https?://[^\s/]\S*")
 
 
-def plugin_of(url: str) -> "NotifyBase | None":
+def plugin_of(url: str) -> NotifyBase | None:
     """Apprise's sender for a URL; None if the URL is invalid."""
     from apprise import Apprise, AppriseAsset  # noqa: PLC0415 - large, and rarely needed
 

@@ -37,7 +37,7 @@ class StoredData:
     """The mounts that a volume's last backup lacks."""
 
 
-def stored_on(settings: "Settings", machine: "Machine") -> list[StoredData]:
+def stored_on(settings: Settings, machine: Machine) -> list[StoredData]:
     """It does not ask the machine. Raises SetupFailed if a record of volumes is damaged."""
     from fleet.applications.compose.left_out import shown  # noqa: PLC0415
     from fleet.backups import losses, places, volume_status  # noqa: PLC0415 - slow
@@ -77,7 +77,7 @@ def refuse_mounts_in(shell: Shell, path: str) -> None:
         )
 
 
-def repositories_on(settings: "Settings", machine: "Machine") -> Iterator[StoredData]:
+def repositories_on(settings: Settings, machine: Machine) -> Iterator[StoredData]:
     """The backup repositories that the machine holds."""
     from fleet.backups import places, status  # noqa: PLC0415 - slow
     from fleet.backups.repository import is_on, repository_of  # noqa: PLC0415

@@ -69,7 +69,7 @@ def with_known_policies(text: str) -> str:
     """A Compose file without the pull policies that the parser rejects. Muster sets its own."""
     try:
         root = written.yaml_node(text) if "pull_policy" in text else None
-    except (written.UndecodableText, RecursionError):
+    except written.UndecodableText, RecursionError:
         return text  # Compose names the mistake
     services = (x for key, each in _pairs(root) if key.value == "services" for _, x in _pairs(each))
     policies = {

@@ -87,7 +87,7 @@ def loaded(file: str, text: str) -> Config:
         for service in found["services"].values():
             for key in service.keys() & {"environment", "labels"}:
                 service[key] = _mapping(service[key])
-    except (yaml.YAMLError, ValueError, TypeError, LookupError, AttributeError):
+    except yaml.YAMLError, ValueError, TypeError, LookupError, AttributeError:
         raise refusal("store-no-compose", file=file) from None
     return found
 

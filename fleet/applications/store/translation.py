@@ -60,7 +60,7 @@ def translate(entry: Entry, zone: str, deployed: Config | None = None) -> Transl
         _mark_web_port(entry, services)
         _drop_database_ports(services, deployed)
         generated, kept = passwords.replace(config, deployed)
-    except (AttributeError, KeyError, TypeError, ValueError):  # such as a value of a wrong type
+    except AttributeError, KeyError, TypeError, ValueError:  # such as a value of a wrong type
         raise refusal("store-no-compose", file=entry.name) from None
     text = yaml.dump({"name": entry.name} | config, Dumper=_Dumper, sort_keys=False, width=1000)
     origin = Origin(

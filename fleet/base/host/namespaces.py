@@ -17,7 +17,6 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
 from standalone.base.errors import SetupFailed
 
@@ -25,8 +24,6 @@ NETNS_DIR = Path("/run/netns")
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,127}")
 _BACKLOG = 2048
 _HIGHEST_PORT = 65_535
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -61,7 +58,7 @@ def namespace_path(netns: str) -> Path:
     return NETNS_DIR / netns
 
 
-def run_in_namespace(netns: str, action: Callable[[], T]) -> T:
+def run_in_namespace[T](netns: str, action: Callable[[], T]) -> T:
     """Call `action` in a short-lived thread inside the namespace and return its result.
 
     The calling thread stays in its own namespace. Raises SetupFailed if the namespace does not

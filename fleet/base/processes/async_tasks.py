@@ -4,12 +4,10 @@ import asyncio
 from collections.abc import Coroutine
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, TypeVar
-
-T = TypeVar("T")
+from typing import Any
 
 
-async def cancel_all(*tasks: "asyncio.Future[Any] | None") -> list[Any]:
+async def cancel_all(*tasks: asyncio.Future[Any] | None) -> list[Any]:
     """Cancel the tasks and wait for their end; return their results or exceptions."""
     started = [task for task in tasks if task is not None]
     for task in started:
@@ -24,7 +22,7 @@ async def wait_at_most(event: asyncio.Event, seconds: float | None) -> None:
             await event.wait()
 
 
-def run_blocking(coroutine: Coroutine[Any, Any, T]) -> T:
+def run_blocking[T](coroutine: Coroutine[Any, Any, T]) -> T:
     """Like `asyncio.run`, but also where this thread has a running loop, as under Playwright."""
     try:
         asyncio.get_running_loop()

@@ -13,7 +13,7 @@ _EXIT_SECONDS = 5.0
 @contextmanager
 def dialogue(
     command: Sequence[str], timeout: float, errors: IO[bytes], **popen: Any
-) -> Iterator[tuple["subprocess.Popen[Any]", BufferedRWPair]]:
+) -> Iterator[tuple[subprocess.Popen[Any], BufferedRWPair]]:
     """Yield the child and its stream, which raises TimeoutError after `timeout` silent seconds.
 
     Afterwards the stream is closed, and the child is killed unless that ends it.

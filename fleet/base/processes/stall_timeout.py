@@ -44,7 +44,7 @@ class Traffic:
 
 
 @contextmanager
-def killed_when_stalled(process: "subprocess.Popen[Any]", seconds: float) -> Iterator[None]:
+def killed_when_stalled(process: subprocess.Popen[Any], seconds: float) -> Iterator[None]:
     """During the block, kill the process once it and its children move no data for `seconds`."""
     done, traffic = threading.Event(), Traffic(process.pid)
 

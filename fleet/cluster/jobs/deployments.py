@@ -92,7 +92,7 @@ class Plan(Frozen):
     diff: tuple[str, ...] = Field(default=(), exclude=True)
     updates: Mapping[str, int] = Field(default={}, exclude=True)
     volumes: tuple[str, ...] = Field(default=(), exclude=True)
-    translations: Mapping[str, "Plan"] = Field(default={}, exclude=True)
+    translations: Mapping[str, Plan] = Field(default={}, exclude=True)
 
     @property
     def sentences(self) -> list[str]:

@@ -37,7 +37,7 @@ class Secrets(Frozen):
     values: Mapping[str, str] = {}
     texts: tuple[str, ...] = ()
 
-    def then(self, newer: "Secrets") -> "Secrets":
+    def then(self, newer: Secrets) -> Secrets:
         texts = tuple(dict.fromkeys((*newer.texts, *self.texts)))
         return Secrets(values={**self.values, **newer.values}, texts=texts[:_KEPT_TEXTS])
 
@@ -78,7 +78,7 @@ def differences(real: Any, other: Any) -> Iterator[str]:
 
 def _shared(one: str, other: str) -> int:
     """How many characters both texts begin with."""
-    return sum(1 for _ in takewhile(bool, map(str.__eq__, one, other)))
+    return sum(1 for _ in takewhile(bool, map(str.__eq__, one, other, strict=False)))
 
 
 def masked(source: str, hide: Hide, redact: Hide) -> str:

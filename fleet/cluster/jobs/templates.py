@@ -105,7 +105,7 @@ def render_file(path: Path, variables: Mapping[str, object]) -> str:
         ) from error
 
 
-def _environment() -> "Environment":
+def _environment() -> Environment:
     from jinja2 import Environment, StrictUndefined  # noqa: PLC0415
 
     return Environment(
@@ -121,7 +121,7 @@ def _environment() -> "Environment":
     )
 
 
-def _refuse_foreign_brackets(environment: "Environment", text: str) -> None:
+def _refuse_foreign_brackets(environment: Environment, text: str) -> None:
     """Raise a syntax error for brackets of another language that Jinja would silently evaluate."""
     from jinja2 import TemplateSyntaxError  # noqa: PLC0415
 
@@ -137,7 +137,7 @@ def _refuse_foreign_brackets(environment: "Environment", text: str) -> None:
             )
 
 
-def _is_foreign(environment: "Environment", expression: str) -> bool:
+def _is_foreign(environment: Environment, expression: str) -> bool:
     """Whether the text between `[[` and `]]` is a shell's test or a nested list."""
     from jinja2 import TemplateSyntaxError, nodes  # noqa: PLC0415
 

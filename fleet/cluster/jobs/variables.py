@@ -44,7 +44,7 @@ class Variable(Frozen):
     value: str | None = None
     is_kept: bool = False
 
-    def set_to(self, values: Mapping[str, str], secrets: Collection[str]) -> "Variable":
+    def set_to(self, values: Mapping[str, str], secrets: Collection[str]) -> Variable:
         """The variable of a deployed job, which has these expressions and secrets."""
         if self.name in secrets:
             return self.model_copy(update={"is_secret": True, "is_kept": True, "default": ""})

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from fleet.base.finding import Finding
 from fleet.base.frozen import Frozen
-from fleet.health.rule import Rule, View, apply
+from fleet.health.rule import Rule, apply
 from fleet.machines.registry.database import Registry
 from fleet.machines.registry.tables import WatchRow
 
@@ -57,7 +57,7 @@ def save(registry: Registry, watch: Watch) -> None:
     pending.pop(watch.name, None)
 
 
-def record(
+def record[View](
     session: Session,
     name: str,
     rules: Iterable[Rule[View]],

@@ -77,7 +77,7 @@ def time_zone(value: str) -> str:
     text = value.strip().replace(" ", "_")
     try:
         return zoneinfo.ZoneInfo(text).key
-    except (OSError, ValueError, zoneinfo.ZoneInfoNotFoundError):
+    except OSError, ValueError, zoneinfo.ZoneInfoNotFoundError:
         pass
     if same := _zones().get(text.lower()):
         return same

@@ -41,7 +41,7 @@ def read(home: Path) -> dict[str, Any]:
     """The stored values, as written. Raises SetupFailed if the file is damaged."""
     try:
         found = json.loads(path_in(home).read_bytes())
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return {}
     except OSError as error:
         raise damaged(home, f"{error.strerror}.") from None

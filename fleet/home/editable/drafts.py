@@ -32,7 +32,7 @@ def read(settings: Settings, draft: str) -> list[Edit]:
     """The draft's edits. Raises InvalidRequest if it is used, expired or unknown."""
     try:
         return _EDITS.validate_json((_folder(settings) / str(uuid.UUID(draft))).read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         raise localized(InvalidRequest, "setting-draft-gone") from None
 
 

@@ -288,7 +288,7 @@ def _facts_or_none(authority: Authority, pair: Pair) -> CertificateFacts | None:
         certificate.verify_directly_issued_by(load_certificate(authority.certificate))
         served = certificate.public_key()
         return read_facts(pair.certificate) if served == _load_key(pair.key).public_key() else None
-    except (SetupFailed, ValueError, InvalidSignature):
+    except SetupFailed, ValueError, InvalidSignature:
         return None  # damaged, or from the CA that a restore replaced: it is reissued
 
 

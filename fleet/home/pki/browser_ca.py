@@ -73,7 +73,7 @@ def _has_signed(authority: Authority, machines: x509.Certificate) -> bool:
         cross.verify_directly_issued_by(root)
     except FileNotFoundError:
         return False
-    except (ValueError, InvalidSignature):
+    except ValueError, InvalidSignature:
         warn_once(
             f"{authority.browser_certificate} cannot be read or does not match its "
             "cross-certificate. Muster makes a new one, which your devices must trust again."

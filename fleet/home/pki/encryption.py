@@ -42,7 +42,7 @@ def unseal(sealed: bytes, key: Path) -> bytes:
     start = len(_MAGIC) + _NONCE_BYTES
     try:
         return AESGCM(_read(key)).decrypt(sealed[len(_MAGIC) : start], sealed[start:], _MAGIC)
-    except (InvalidTag, ValueError):
+    except InvalidTag, ValueError:
         raise InvalidRequest(
             f"The key in {key} does not open this file, or the file is damaged.",
             remedy="Pass the key that the file was encrypted with: --key FILE",

@@ -44,7 +44,7 @@ def current(settings: Settings, now: datetime) -> PublicCertificate | None:
         content = file.read_bytes()
         certificate = x509.load_pem_x509_certificate(content)
         load_pem_private_key(content, password=None)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     begins, ends = certificate.not_valid_before_utc, certificate.not_valid_after_utc
     return PublicCertificate(file, ends - (ends - begins) / 3) if now < ends else None

@@ -478,6 +478,6 @@ def declaration_of(name: PurePath) -> StoredFile | None:
     """The declaration of a path that is relative to the home. Pure."""
     parts = name.parts
     for pattern, each in _PATTERNS:
-        if len(parts) >= len(pattern) and all(map(fnmatchcase, parts, pattern)):
+        if len(parts) >= len(pattern) and all(map(fnmatchcase, parts, pattern, strict=False)):
             return each
     return None

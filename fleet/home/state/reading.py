@@ -4,7 +4,7 @@ import logging
 import os
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import TypeAdapter
 
@@ -14,7 +14,6 @@ from fleet.home.state.survey import is_damaged, is_empty, lacks_end
 from standalone.base.errors import MusterError, SetupFailed
 
 logger = logging.getLogger(__name__)
-T = TypeVar("T")
 
 
 class DamagedFile(SetupFailed):
@@ -39,19 +38,19 @@ def intact(home: Path, path: Path) -> Path:
     return path
 
 
-def read_json(home: Path, path: Path, kind: type[T]) -> T | None:
+def read_json[T](home: Path, path: Path, kind: type[T]) -> T | None:
     """The file's value; None if it is missing. Raises DamagedFile."""
     try:
         return _adapter(kind).validate_json(path.read_bytes())
     except FileNotFoundError:
         return None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         if not os.path.exists(path):  # the home is another user's, or no folder
             return None
         raise damage(home, path) from None
 
 
-def read_or_warn(home: Path, path: Path, kind: type[T]) -> T | None:
+def read_or_warn[T](home: Path, path: Path, kind: type[T]) -> T | None:
     """Like `read_json`, for work that must go on without the file: damage is only logged."""
     try:
         return read_json(home, path, kind)
@@ -85,7 +84,7 @@ def warn_of_loss(path: Path) -> None:
     logger.warning("%s cannot be read, so Muster makes a new one. What it held is lost.", path)
 
 
-def read_existing(home: Path, path: Path, kind: type[T]) -> T:
+def read_existing[T](home: Path, path: Path, kind: type[T]) -> T:
     """Like `read_json`, but raises FileNotFoundError."""
     if (found := read_json(home, path, kind)) is None:
         raise FileNotFoundError(path)

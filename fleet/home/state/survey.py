@@ -17,7 +17,7 @@ def is_damaged(home: Path, name: Path) -> bool:
             declared.format.check(home / name)
     except FileNotFoundError:
         return False
-    except (OSError, ValueError, MusterError):
+    except OSError, ValueError, MusterError:
         return os.path.exists(home / name)
     return False
 
@@ -40,7 +40,7 @@ def lacks_end(path: Path) -> bool:
     """Whether a YAML file announces a last line that it does not have."""
     try:
         text = read_written(path) if path.match("*.y*ml*") else ""
-    except (OSError, MusterError):
+    except OSError, MusterError:
         return False
     return bool(text) and YAML_START.startswith(text[: len(YAML_START)]) and YAML_END not in text
 

@@ -82,7 +82,7 @@ def _cached(settings: Settings, files: list[Path], *, with_view: bool) -> Parent
             env=ansible_environment(settings.site, home, os.environ),
             timeout=_SECONDS,
         )
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return {}
     parents = _parents_in(asked.stdout)
     with suppress(OSError):

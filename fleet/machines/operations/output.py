@@ -14,15 +14,13 @@ Logs have two forms too: the fields `log`, `evidence` and `details`, and the res
 import json
 import re
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel
 
 from fleet.base.messages import translations
 from fleet.home.keys import KeyRole
 from standalone.base.redaction import MASK
-
-M = TypeVar("M", bound=BaseModel)
 
 _STREAMS = frozenset({"stdout", "stderr"})
 # After a machine name such as `vault-token:`, redaction masks the word "Exit".
@@ -36,7 +34,7 @@ _LOGS = frozenset({"log", "evidence", "details"})
 _AFTER_OUTPUT = re.compile(r" Output: .*")
 
 
-def visible_to(role: KeyRole, model: M, *, logs: bool = True) -> M:
+def visible_to[M: BaseModel](role: KeyRole, model: M, *, logs: bool = True) -> M:
     """The model as a key with this role may see it."""
     if role is KeyRole.OPERATOR:
         return model

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from itertools import islice
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from pydantic import BaseModel
 
@@ -17,7 +17,6 @@ from fleet.machines.readings.exporter import (
 )
 from fleet.machines.readings.graphics import Graphics, read_graphics
 
-T = TypeVar("T")
 _TABLES = {
     "conntrack": ("node_nf_conntrack_entries", "node_nf_conntrack_entries_limit"),
     "files": ("node_filefd_allocated", "node_filefd_maximum"),
@@ -153,7 +152,7 @@ def _is_on_battery(metrics: Metrics) -> bool:
     return bool(draining.keys() - {"Device"}) and not has_mains
 
 
-def _bounded(items: Iterable[tuple[str, T]]) -> dict[str, T]:
+def _bounded[T](items: Iterable[tuple[str, T]]) -> dict[str, T]:
     return {clean(name): value for name, value in islice(items, MAX_ITEMS)}
 
 

@@ -54,7 +54,7 @@ class Reading:
     optional: bool = False
     sign: Literal[-1, 0, 1] = 0
 
-    def limit(self, settings: "Settings", own: Mapping[str, float] | None = None) -> float | None:
+    def limit(self, settings: Settings, own: Mapping[str, float] | None = None) -> float | None:
         """The threshold that applies with these settings, and a machine's `health.limits`."""
         if own and self.name in own:
             return own[self.name]

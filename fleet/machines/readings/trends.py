@@ -54,7 +54,7 @@ class Trends(BaseModel, frozen=True):
     incidents: dict[str, int] = {}
     """When each of the machine's incidents was first seen."""
 
-    def after(self, before: Readings, new: Readings, now: float) -> "Trends":
+    def after(self, before: Readings, new: Readings, now: float) -> Trends:
         system, restarts = new.system or System(), self.restarts
         if before.at and before.failed_units is not None and new.failed_units is not None:
             old = (before.system or System()).restarts

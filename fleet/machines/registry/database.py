@@ -83,7 +83,7 @@ def open_registry(url: str) -> Registry:
     engine: Engine | None = None
     try:
         parsed = make_url(url)
-    except (ArgumentError, ValueError):
+    except ArgumentError, ValueError:
         # Leave out the error's text: it may quote a part of the password.
         raise SetupFailed(
             "MUSTER_DATABASE_URL is not a valid database URL.", remedy=_REMEDY
@@ -198,7 +198,7 @@ def _revision(engine: Engine) -> str | None:
         return connection.scalar(text("SELECT version_num FROM alembic_version"))
 
 
-def _upgrade(config: "Config", connection: Connection) -> None:
+def _upgrade(config: Config, connection: Connection) -> None:
     from alembic import command  # noqa: PLC0415
 
     config.attributes["connection"] = connection

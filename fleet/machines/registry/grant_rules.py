@@ -69,7 +69,7 @@ def stale_line(found: Grant | None, after: float, *, now: datetime) -> str | Non
     return found.last_line or ""
 
 
-def check_request(row: "MachineRow", kind: GrantKind, selector: DiskSelector | None) -> None:
+def check_request(row: MachineRow, kind: GrantKind, selector: DiskSelector | None) -> None:
     """Raise InvalidRequest or IllegalTransition unless the machine may get this boot grant."""
     if row.smbios_uuid is None or row.mac is None:
         raise InvalidRequest(
@@ -103,7 +103,7 @@ def check_request(row: "MachineRow", kind: GrantKind, selector: DiskSelector | N
     _check_disk(row.name, selector, data_disk.protected(row.inspection, row.variables))
 
 
-def _spare_data_disk(row: "MachineRow", selector: DiskSelector) -> None:
+def _spare_data_disk(row: MachineRow, selector: DiskSelector) -> None:
     """The smallest disk is the data disk once the system disk has died."""
     if row.data_disk and selector.value in {"", *data_disk.names(row.variables)}:
         raise InvalidRequest(

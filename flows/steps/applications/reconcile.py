@@ -60,7 +60,7 @@ def adopt(run: Run, members: Sequence[Machine], log: Log) -> list[Finding]:
             try:
                 with locks.hold(lock_path(run.settings, volume.name), what=volume.name, timeout=0):
                     findings += _compare_records(run, machine, volume, log)
-            except (DeadlineExceeded, Unreachable):
+            except DeadlineExceeded, Unreachable:
                 log.info("%s is busy or unreachable; the next check compares it", volume)
             except MusterError as error:
                 where = (machine.name, volume.name)

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
-from typing import Annotated, TypeVar
+from typing import Annotated
 
 from pydantic import Field
 
@@ -17,21 +17,19 @@ from standalone.base.errors import StillStarting
 from standalone.base.redaction import Redactor
 from tasks.base.retry import Log
 
-T = TypeVar("T")
-
 JobName = Annotated[str, Field(pattern=r"^[^\x00-\x1f\x7f]+$", max_length=200)]
 
 
-def ask_nomad(run: Run, work: Callable[[Nomad], T]) -> T:
+def ask_nomad[T](run: Run, work: Callable[[Nomad], T]) -> T:
     return asyncio.run(connection.on_nomad(run.settings, run.records.fleet(), work))
 
 
-def on_jobs(run: Run, work: Callable[[Jobs], T]) -> T:
+def on_jobs[T](run: Run, work: Callable[[Jobs], T]) -> T:
     """Call `work` with the cluster's Nomad jobs client, and return its result."""
     return workload.on_jobs(run.settings, run.records.fleet(), work)
 
 
-def waiting_step(name: str, wait: Callable[[], T], *, retry: bool = True) -> T:
+def waiting_step[T](name: str, wait: Callable[[], T], *, retry: bool = True) -> T:
     """A step that waits for a job. It has not failed if it raises StillStarting."""
 
     def outcome() -> tuple[T] | tuple[None, StillStarting]:

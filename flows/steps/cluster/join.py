@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable, Coroutine, Sequence
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import urlsplit
 
 from clients.cluster import connection as asked
@@ -26,8 +26,6 @@ from flows.runtime.step import logged_as_step, run_step
 from flows.steps.machines.configure import unless_lost
 from standalone.base.errors import DeadlineExceeded
 from tasks.base.retry import Log
-
-T = TypeVar("T")
 
 PLAYBOOK = "cluster.yaml"
 RECOVERY = "cluster_recovery.yaml"
@@ -178,12 +176,12 @@ async def _complete(run: Run, members: Sequence[Machine], names: Sequence[str]) 
     return status
 
 
-def polled_step(name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
+def polled_step[T](name: str, call: Callable[[], Coroutine[Any, Any, T]]) -> T:
     """A step that is retried while the cluster elects a leader. Raises DeadlineExceeded."""
     return run_step(name, lambda: _poll(call))
 
 
-def _poll(call: Callable[[], Coroutine[Any, Any, T]]) -> T:
+def _poll[T](call: Callable[[], Coroutine[Any, Any, T]]) -> T:
     deadline = time.monotonic() + _JOINING_SECONDS
     while True:
         try:

@@ -1,14 +1,11 @@
 """Configure a machine that has called home: the steps that several flows share."""
 
 from collections.abc import Callable
-from typing import TypeVar
 
 from fleet.machines.records import Machine
 from flows.run_playbook import run_playbook
 from flows.runtime.runs import Run
 from tasks.machines import provisioning as steps
-
-T = TypeVar("T")
 
 
 def configure(run: Run, machine_id: str) -> Machine:
@@ -27,7 +24,7 @@ def configure(run: Run, machine_id: str) -> Machine:
     return machine
 
 
-def unless_lost(step: Callable[[], T], again: Callable[[], T]) -> T:
+def unless_lost[T](step: Callable[[], T], again: Callable[[], T]) -> T:
     """The result of `step`, or of `again` if Prefect has lost the stored result.
 
     Prefect does not flush results to the disk, so a power cut can leave an empty file, or none, for

@@ -92,7 +92,7 @@ def _place_approved(run: Run, machines: Sequence[Machine], log: Log) -> None:
         if approved:
             place()
         will_retry = False
-    except (InvalidRequest, DeploymentFailed):
+    except InvalidRequest, DeploymentFailed:
         will_retry = False
         raise
     finally:

@@ -67,7 +67,7 @@ class MachineProgress:
     def is_ready(self) -> bool:
         return self.is_final and self.state is MachineState.READY
 
-    def with_log(self, line: str) -> "MachineProgress":
+    def with_log(self, line: str) -> MachineProgress:
         return replace(self, log=line)
 
 

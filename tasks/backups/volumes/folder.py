@@ -10,7 +10,7 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import IO, Literal, TypeVar
+from typing import IO, Literal
 
 from clients.ssh.client import error_output
 from fleet.backups import interruption
@@ -44,7 +44,6 @@ _REMEDIES = {
     "install": "Install restic there. If it has only the frozen mirror, first: muster assets build",
 }
 
-T = TypeVar("T")
 Answers = Callable[[Message, bytes], tuple[Message, bytes]]
 
 
@@ -96,7 +95,7 @@ class RemoteFolder:
         request: Message = {"action": "space", "needed": needed}
         return self.run_restic(request, _no_answers, Space.model_validate)
 
-    def run_restic(self, request: Message, answers: Answers, parse: Callable[[Message], T]) -> T:
+    def run_restic[T](self, request: Message, answers: Answers, parse: Callable[[Message], T]) -> T:
         """Run the package `volume_backup` on the machine, answer its questions, and parse its
         result.
         """
@@ -162,7 +161,7 @@ class RemoteFolder:
     @contextmanager
     def _started(
         self, action: str, stdin: int, stdout: int, *arguments: str
-    ) -> Iterator["subprocess.Popen[bytes]"]:
+    ) -> Iterator[subprocess.Popen[bytes]]:
         with (
             tempfile.TemporaryFile() as errors,
             subprocess.Popen(
@@ -221,7 +220,7 @@ def _converse(stream: io.BufferedRWPair, request: Message, answers: Answers) -> 
             question, body = receive(stream)
         except TimeoutError:
             return {"text": "it made no progress for too long (MUSTER_RUN_TIMEOUT)"}
-        except (EOFError, ConnectionError):
+        except EOFError, ConnectionError:
             return {}
         if question.get("what") in ("done", "failed"):
             return question

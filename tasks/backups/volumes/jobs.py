@@ -10,7 +10,6 @@ import time
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
-from typing import TypeVar
 
 from clients.cluster import volume_jobs, workload
 from clients.cluster.connection import on_nomad
@@ -27,8 +26,6 @@ from standalone.base.errors import BackupFailed, DeadlineExceeded, MusterError
 from standalone.base.failure_output import cause_in
 from tasks.cluster.deployment import STAYS_UP_SECONDS, wait_until_stable
 
-T = TypeVar("T")
-
 _WAIT_SECONDS = 300.0
 _POLL_SECONDS = 1.0
 
@@ -41,7 +38,7 @@ class VolumeJobs:
     fleet: Sequence[Machine]
     volume: Volume
 
-    def ask(self, work: Callable[[Nomad], T]) -> T:
+    def ask[T](self, work: Callable[[Nomad], T]) -> T:
         return asyncio.run(on_nomad(self.settings, self.fleet, work))
 
     def mounts(self) -> list[Mount]:

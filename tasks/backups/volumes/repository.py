@@ -330,7 +330,7 @@ class VolumeRepository(VolumeBackups):
         with self.own(backup.volume).open() as files:
             return self._transfer(backup.volume, folder, Reading(files, lambda _: None), request)
 
-    def _other_with(self, backup: VolumeBackup) -> "VolumeRepository | None":
+    def _other_with(self, backup: VolumeBackup) -> VolumeRepository | None:
         """The other repository, if it has this backup too."""
         with suppress(BackupFailed):
             other = VolumeRepository(self._settings, self.repository.swapped())

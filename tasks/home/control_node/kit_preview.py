@@ -104,7 +104,7 @@ def _predecessor(restic: Restic, backup: str, ports: Collection[int]) -> str | N
         server = restic.text_of(backup, "home/ca/server.crt").encode()
         extensions = x509.load_pem_x509_certificate(server).extensions
         names = extensions.get_extension_for_class(x509.SubjectAlternativeName).value
-    except (BackupFailed, ValueError, ssl.SSLError, x509.ExtensionNotFound):
+    except BackupFailed, ValueError, ssl.SSLError, x509.ExtensionNotFound:
         return None  # it has never served the network
     listed = {str(each) for each in names.get_values_for_type(x509.IPAddress)} - own_addresses()
     addresses = sorted(each for each in listed if ip_address(each).is_private)[:_MOST_ADDRESSES]

@@ -51,7 +51,7 @@ def written_variables(site: Path, name: str) -> dict[str, Any]:
     try:
         content = yaml.safe_load(file.read_bytes())
         found = dict(content["control_nodes"]["hosts"][name])
-    except (yaml.YAMLError, LookupError, TypeError, ValueError):
+    except yaml.YAMLError, LookupError, TypeError, ValueError:
         content, found = None, {}
     if content != _entry(name, found):
         raise SetupFailed(

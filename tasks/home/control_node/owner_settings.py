@@ -25,7 +25,7 @@ def read(file: Path = OWNER_SETTINGS) -> dict[str, Any]:
         return found
     try:
         moved = dict(json.loads(legacy.read_bytes()))
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise SetupFailed(f"{legacy} is damaged.", remedy="Correct it or delete it.") from None
     is_newer = not file.exists() or legacy.stat().st_mtime > file.stat().st_mtime
     return found | moved if is_newer else moved | found

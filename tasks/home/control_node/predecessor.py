@@ -85,7 +85,7 @@ def _moved_variables(site: Path) -> dict[str, Any]:
         try:
             (entry,) = yaml.safe_load(file.read_bytes())["control_nodes"]["hosts"].values()
             ports = {name: entry[name] for name in (HTTPS_PORTS, _HTTP_PORTS) if name in entry}
-        except (yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError):
+        except yaml.YAMLError, AttributeError, LookupError, TypeError, ValueError:
             raise BackupFailed(f"The backup's inventory/{file.name} is damaged.") from None
         if ports:
             return ports | ({MOVED: {}} if MOVED in entry else {})

@@ -135,7 +135,7 @@ class Target:
             )
 
 
-def _send(files: Files | None, ssh: "subprocess.Popen[bytes]") -> None:
+def _send(files: Files | None, ssh: subprocess.Popen[bytes]) -> None:
     """Write an archive to the standard input. If the step has failed, its output says why."""
     with suppress(BrokenPipeError), cast("IO[bytes]", ssh.stdin) as stream:
         if files is None:

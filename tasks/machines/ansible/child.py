@@ -76,7 +76,7 @@ def main() -> NoReturn:
     os._exit(0)
 
 
-def _run(order: Order, lines: "queue.SimpleQueue[str | None]") -> Ended:
+def _run(order: Order, lines: queue.SimpleQueue[str | None]) -> Ended:
     import ansible_runner  # noqa: PLC0415 - its import is slow and only this process needs it
 
     order = _without_short_secrets(order)
@@ -185,7 +185,7 @@ def _write_vault(order: Order) -> list[Path]:
     return paths
 
 
-def _write(lines: "queue.SimpleQueue[str | None]", output: TextIO) -> None:
+def _write(lines: queue.SimpleQueue[str | None], output: TextIO) -> None:
     """Write the queued lines in a thread of its own, so that a slow reader never blocks Ansible."""
     try:
         while (line := lines.get()) is not None:

@@ -207,7 +207,7 @@ def _private_dir(settings: Settings) -> Iterator[Path]:
 @contextmanager
 def _child(
     settings: Settings, request: PlaybookRun, order: Order
-) -> Iterator["subprocess.Popen[str]"]:
+) -> Iterator[subprocess.Popen[str]]:
     with (order.private_dir / "stderr").open("w", encoding="utf-8") as stderr:
         child = subprocess.Popen(
             [sys.executable, "-m", "tasks.machines.ansible.child"],
@@ -229,7 +229,7 @@ def _child(
         _end(child, order.private_dir)
 
 
-def _end(child: "subprocess.Popen[str]", private_dir: Path) -> None:
+def _end(child: subprocess.Popen[str], private_dir: Path) -> None:
     """Stop the child process, Ansible, its workers and their persistent ssh connections.
 
     Processes are found by an environment tag; ssh masters overwrite it, so match their socket path.
@@ -245,7 +245,7 @@ def _end(child: "subprocess.Popen[str]", private_dir: Path) -> None:
 
 
 def _follow(
-    child: "subprocess.Popen[str]",
+    child: subprocess.Popen[str],
     events: list[Event],
     deadline: float,
     on_event: Callable[[Event], None],
@@ -269,7 +269,7 @@ def _follow(
     return Ended(end=End.TIMEOUT, status=None)
 
 
-def _read(stream: IO[str], lines: "queue.SimpleQueue[str | None]") -> None:
+def _read(stream: IO[str], lines: queue.SimpleQueue[str | None]) -> None:
     try:
         for line in stream:
             if line.endswith("\n"):  # otherwise the child was killed while it wrote the line

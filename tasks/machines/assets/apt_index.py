@@ -101,7 +101,7 @@ def firmware(folder: Path, mirror: str, keyring: Path = KEYRING) -> tuple[Packag
     try:
         apt.update()
         index = apt.packages()
-    except (AptFailed, ValueError):
+    except AptFailed, ValueError:
         return ()
     return tuple(found for name in FIRMWARE_PACKAGES if (found := index.find(name)))
 

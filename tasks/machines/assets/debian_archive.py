@@ -6,7 +6,6 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
-from typing import TypeVar
 
 import httpx
 from pydantic import Field
@@ -21,8 +20,6 @@ from standalone.base.errors import SetupFailed
 from standalone.base.redaction import Redactor
 from tasks.base.cache import Progress
 from tasks.machines.assets.content_store import ContentStore
-
-T = TypeVar("T")
 
 _PARALLEL = 4
 _ATTEMPTS = 4
@@ -80,7 +77,7 @@ class DebianArchive:
             follow_redirects=True,
         )
 
-    def __enter__(self) -> "DebianArchive":
+    def __enter__(self) -> DebianArchive:
         return self
 
     def __exit__(self, *_: object) -> None:
@@ -131,7 +128,7 @@ class DebianArchive:
         return meter.total
 
     def _download(
-        self, file: ArchiveFile, store: ContentStore, meter: "_Meter", stop: threading.Event
+        self, file: ArchiveFile, store: ContentStore, meter: _Meter, stop: threading.Event
     ) -> None:
         def note(done: int, _total: int | None) -> None:
             if stop.is_set():
@@ -230,7 +227,7 @@ def describe_transfer(done: int, total: int, seconds: float) -> str:
     return f"packages: {done / _MEBIBYTE:.1f} of {total / _MEBIBYTE:.1f} MiB, {rate:.1f} MiB/s"
 
 
-def _patiently(call: Callable[[], T]) -> T:
+def _patiently[T](call: Callable[[], T]) -> T:
     return Retrying(
         retry=retry_if_exception_type(_Transient),
         stop=stop_after_attempt(_ATTEMPTS),

@@ -77,7 +77,7 @@ class PrivateApt:
         self._lay_out()
         self._run(["apt-get", "--error-on=any", "update"], "Updating the index")
 
-    def packages(self) -> "PackageIndex":
+    def packages(self) -> PackageIndex:
         """Return the verified package index."""
         (index,) = self._targets("Packages")
         return PackageIndex(index.read_text(encoding="utf-8"))

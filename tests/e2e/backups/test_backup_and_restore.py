@@ -48,7 +48,7 @@ class Restored:
 
 
 @contextmanager
-def running(settings: Settings) -> Iterator["subprocess.Popen[bytes]"]:
+def running(settings: Settings) -> Iterator[subprocess.Popen[bytes]]:
     log, command = settings.home.with_name("up.out"), [sys.executable, "-P", "-m", "cli", "up"]
     with log.open("wb") as output:
         environment = os.environ | settings.to_environment()

@@ -35,7 +35,7 @@ class Answer:
 
 @dataclass
 class HomeAssistant:
-    process: "subprocess.Popen[str]"
+    process: subprocess.Popen[str]
     muster: Settings
     chat: str = ""
 

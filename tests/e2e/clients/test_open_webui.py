@@ -47,7 +47,7 @@ def page(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Page]:
                 server.kill()
 
 
-def is_up(server: "subprocess.Popen[bytes]") -> bool:
+def is_up(server: subprocess.Popen[bytes]) -> bool:
     assert server.poll() is None, "Open WebUI has ended"
     with suppress(httpx.TransportError):
         return httpx.get(f"{URL}/health", trust_env=False).is_success

@@ -95,7 +95,7 @@ def publish_broken(source: Path) -> str:
     return publish(source, "Break", files | broken)[:7]
 
 
-def install(node: Node) -> "subprocess.CompletedProcess[str]":
+def install(node: Node) -> subprocess.CompletedProcess[str]:
     command = ("/root/muster/muster", "control-node", "install", "--no-boot-files", "--yes")
     return node.attempt("env", *map("=".join, _PIP.items()), *command, timeout=_SECONDS)
 

@@ -8,7 +8,6 @@ import tomllib
 from collections.abc import Awaitable, Callable
 from contextlib import closing, nullcontext
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 
@@ -30,7 +29,6 @@ from tasks.backups.fetch import InRepository
 from tasks.backups.save import save
 from tests.support.backups import create_cheap_repository, settings_below
 
-T = TypeVar("T")
 KEPT, LOST = (f"ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI{letter * 43}" for letter in "AB")
 GRANTED = {"keys": {"lost": False, "tv": True}, "muted": [], "cameras": ["den"]}
 SCRIPT, RETIRED_SCRIPT = "a" * 64, "b" * 64
@@ -39,7 +37,7 @@ WITHDRAWN = {"keys": {"tv": False}, "muted": ["kitchen", "hall"], "cameras": [],
 WITHDRAWN |= {"configured": [SCRIPT, "0" * 64]}
 
 
-def with_sessions(settings: Settings, act: Callable[[SignIns], Awaitable[T]]) -> T:
+def with_sessions[T](settings: Settings, act: Callable[[SignIns], Awaitable[T]]) -> T:
     async def run(store: Store) -> T:
         await (sessions := SignIns(store, 3600)).load()
         return await act(sessions)

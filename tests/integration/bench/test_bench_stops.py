@@ -31,7 +31,7 @@ def folder() -> Iterator[Path]:
     shutil.rmtree(path, ignore_errors=True)
 
 
-def begin(folder: Path) -> tuple["subprocess.Popen[bytes]", str]:
+def begin(folder: Path) -> tuple[subprocess.Popen[bytes], str]:
     """`muster bench memory`, once its control plane has begun, and that one's home."""
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("MUSTER_", "PREFECT_"))}
     bench = subprocess.Popen(

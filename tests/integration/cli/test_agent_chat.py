@@ -45,7 +45,7 @@ def environment(stage: WebStage, **more: str) -> dict[str, str]:
 
 def chat(
     stage: WebStage, *arguments: str, typed: str = "", **more: str
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     return subprocess.run(
         [sys.executable, "-m", "cli", "chat", *arguments],
         input=typed,

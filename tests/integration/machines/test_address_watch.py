@@ -9,7 +9,6 @@ from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
 from ipaddress import ip_address
 from pathlib import Path
-from typing import TypeVar
 from unittest.mock import patch
 
 import psutil
@@ -40,7 +39,6 @@ from tests.support.laboratory import inside, laboratory
 from tests.support.waiting import wait_for
 
 pytestmark = [pytest.mark.root, pytest.mark.timeout(900)]
-T = TypeVar("T")
 # The second has no Avahi, like a careful machine or one that an earlier release configured.
 ANNOUNCING, SILENT = role.NAME, "node-2"
 
@@ -71,7 +69,7 @@ class Lan:
     def address(self, number: int) -> str:
         return str(lab_subnet(self.lab).address(number))
 
-    def here(self, action: Callable[[], T]) -> T:
+    def here[T](self, action: Callable[[], T]) -> T:
         return run_in_namespace(lab_names(self.lab.home).netns, action)
 
     def on(self, name: str, script: str) -> str:

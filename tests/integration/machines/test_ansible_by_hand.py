@@ -23,7 +23,7 @@ PROGRAMS = Path(sys.executable).parent
 
 def run_by_hand(
     home: Path, program: str, *arguments: str, **more: str
-) -> "subprocess.CompletedProcess[str]":
+) -> subprocess.CompletedProcess[str]:
     """Run one of Ansible's programs in the checkout, as somebody whose MUSTER_HOME is `home`."""
     kept = {name: value for name, value in os.environ.items() if not name.startswith("ANSIBLE_")}
     environment = {

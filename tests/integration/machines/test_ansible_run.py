@@ -86,10 +86,10 @@ class Bench:
         )
         return done.stdout.strip()
 
-    def with_settings(self, **changes: object) -> "Bench":
+    def with_settings(self, **changes: object) -> Bench:
         return Bench(self.settings.model_copy(update=changes), self.machine)
 
-    def with_machine(self, **changes: object) -> "Bench":
+    def with_machine(self, **changes: object) -> Bench:
         return Bench(self.settings, self.machine.model_copy(update=changes))
 
 

@@ -214,7 +214,7 @@ def canaries_in_processes() -> list[str]:
     for process in psutil.process_iter():
         try:
             shown = [*process.cmdline(), *process.environ().values()]
-        except (psutil.Error, OSError):
+        except psutil.Error, OSError:
             continue
         found += [part for part in shown if CANARY in part and process.pid != os.getpid()]
     return found

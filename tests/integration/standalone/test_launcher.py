@@ -50,7 +50,7 @@ def checkout() -> Iterator[Path]:
         yield made
 
 
-def start(checkout: Path, *words: str, **variables: str) -> "subprocess.Popen[str]":
+def start(checkout: Path, *words: str, **variables: str) -> subprocess.Popen[str]:
     """As an ordinary user, whose home is beside the checkout."""
     as_user = _AS_NOBODY if os.geteuid() == 0 else ()
     if as_user:

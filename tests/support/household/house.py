@@ -102,7 +102,7 @@ class House:
         self.applications[name] = Application(client, machine, port)
         return self.applications[name]
 
-    def attempt(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+    def attempt(self, *arguments: str) -> subprocess.CompletedProcess[str]:
         if not self.control:
             return self.laptop.attempt(*arguments)
         return self.node.attempt("muster", *arguments, timeout=2 * SECONDS)

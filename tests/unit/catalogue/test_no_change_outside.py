@@ -89,7 +89,7 @@ def only_reads(found):
     try:
         is_memory = found.name in {"remember", "amend_memory", "forget"}
         return found.risk(None) is Risk.READ and not is_memory
-    except (TypeError, AttributeError):  # it depends on the arguments
+    except TypeError, AttributeError:  # it depends on the arguments
         return False
 
 

@@ -86,7 +86,7 @@ class HealthSettings(BaseModel, defer_build=True):
 
         try:
             return ZoneInfo(self.time_zone or get_localzone_name() or "UTC")
-        except (LookupError, ValueError, OSError):
+        except LookupError, ValueError, OSError:
             return ZoneInfo("UTC")
 
     def wake_command(self, name: str) -> str | None:

@@ -106,7 +106,7 @@ def in_db(lab: ComposeLab, script: str) -> str:
     return lab.shell(f"docker exec muster-shop-db-1 sh -ec '{script}'")
 
 
-def refusal(text: str) -> "pytest.RaisesExc[AssertionError]":
+def refusal(text: str) -> pytest.RaisesExc[AssertionError]:
     return pytest.raises(AssertionError, match=text.replace(" ", r"\s+"))
 
 

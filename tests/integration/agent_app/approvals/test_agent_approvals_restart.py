@@ -21,7 +21,7 @@ State = ApprovalState
 
 
 @contextmanager
-def agent(home: Path, how: str, kind: str = "plain") -> Iterator["subprocess.Popen[str]"]:
+def agent(home: Path, how: str, kind: str = "plain") -> Iterator[subprocess.Popen[str]]:
     """The process to be killed; dead on leaving."""
     command = [sys.executable, "-m", "tests.support.agent_crash", str(home), how, kind]
     child = subprocess.Popen(
@@ -40,7 +40,7 @@ def agent(home: Path, how: str, kind: str = "plain") -> Iterator["subprocess.Pop
         child.stdout.close()
 
 
-def heard(child: "subprocess.Popen[str]", *until_words: str) -> str:
+def heard(child: subprocess.Popen[str], *until_words: str) -> str:
     """The approval's id, once the process has said the words."""
     assert child.stdout is not None
     first = child.stdout.readline().strip()

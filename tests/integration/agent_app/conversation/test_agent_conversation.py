@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from pathlib import Path
-from typing import TypeVar
 
 import pytest
 
@@ -13,7 +12,6 @@ from agent_app.memory.conversation import ConversationLog
 from agent_app.records import Role
 from agent_app.storage.store import Store
 
-T = TypeVar("T")
 BUDGET = 300
 
 
@@ -21,7 +19,7 @@ def count(text: str) -> int:
     return len(text.split())
 
 
-def on_log(folder: Path, work: Callable[[ConversationLog], Awaitable[T]]) -> T:
+def on_log[T](folder: Path, work: Callable[[ConversationLog], Awaitable[T]]) -> T:
     async def scenario() -> T:
         store = Store(folder / "agent.db")
         try:

@@ -35,10 +35,10 @@ class State:
     memories: frozenset[tuple[int, str]] = frozenset()
     lines: tuple[str, ...] = ()
 
-    def with_memory(self, number: int, text: str) -> "State":
+    def with_memory(self, number: int, text: str) -> State:
         return State(self.memories | {(number, text)}, self.lines)
 
-    def without(self, number: int) -> "State":
+    def without(self, number: int) -> State:
         return State(frozenset(m for m in self.memories if m[0] != number), self.lines)
 
 

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from enum import Enum
 from pathlib import Path
-from typing import Any, Literal, Optional
+from typing import Any, Literal
 
 import httpx
 import pytest
@@ -22,7 +22,7 @@ class Colour(Enum):
 
 class Disk(BaseModel):
     path: Path
-    spare: Optional["Disk"] = None
+    spare: Disk | None = None
     label: str = Field(default="", pattern=r"^[a-z]+$")
 
 

@@ -16,7 +16,7 @@ areas:
   models: ["*/models/", flows/steps/models/, flows/*_model.py, flows/bootstrap_agent.py, flows/build_llama_cpp.py,
            flows/place_experts.py, nomad/, playbooks/experts.yaml, roles/bootstrap_agent/, roles/expert/,
            standalone/member/llama_serve.py]
-  rooms: ["agent_app/rooms/, catalogue/rooms/, fleet/rooms/", clients/voice/, fleet/rooms/gate.py]
+  rooms: ["*/rooms/", clients/voice/]
 
   # Parts of a subject that have entries of their own.
   addresses: [flows/follow_addresses.py, monitor/address_*.py, "*/*/*address*.py", tasks/backups/locate.py]
@@ -30,7 +30,7 @@ areas:
   fencing: [clients/*fencing.py, clients/ssh/fencing.py, fleet/home/active.py, monitor/fence.py]
   first-boot: [netboot/first_boot/, standalone/member/muster_*.py]
   generic-stick: [cli/commands/*stick.py, netboot/seed/, netboot/stick.py, tasks/home/public_source.py]
-  local-model: [runtime/local_model/, standalone/member/llama_serve.py, fleet/models/choice.py, fleet/models/description.py, fleet/models/engines.py, fleet/models/placement.py, fleet/models/pool_offer.py, fleet/models/pooling.py, fleet/models/speed.py, fleet/models/splitting.py, fleet/models/toolchain.py, tasks/models/]
+  local-model: [runtime/local_model/, standalone/member/llama_serve.py, fleet/models/, tasks/models/]
   move: ["*/*/*move.py", flows/move_control_node.py, runtime/up/moving.py, tasks/home/move/]
   operations: [catalogue/*.py, catalogue/machines/, fleet/machines/operations/, flows/operations.py, flows/steps/*.py,
                flows/steps/operations/, standalone/member/probes/, tasks/machines/*.py]
@@ -59,16 +59,7 @@ areas:
 pins: [tests/runner/programs.py, constraints.txt, standalone/launcher/python-x86_64.lock]
 
 # What `./muster test full` tests, so that no entry needs to. A new folder is in neither until you add it.
-ci: [agent_app/, catalogue/, cli/, clients/, fleet/rooms/gate.py, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/, flows/,
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/choice.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/description.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/engines.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/placement.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/pool_offer.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/pooling.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/speed.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/splitting.py
-     inventory/, netboot/, playbooks/, runtime/, standalone/, fleet/models/toolchain.py
+ci: [agent_app/, catalogue/, cli/, clients/, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/, flows/,
      inventory/, netboot/, playbooks/, runtime/, standalone/, tasks/, ansible.cfg]
 
 # Each entry is named by its file below tests/, unless `files` lists several that share servers.

@@ -73,7 +73,7 @@ class Snapshots:
         async with self._alone:
             return await asyncio.to_thread(self._write, path, name)
 
-    async def list(self) -> list[Snapshot]:
+    async def list(self) -> Sequence[Snapshot]:
         """List the snapshots, newest first, ignoring other files."""
         return [*await asyncio.to_thread(self._read_all)]
 

@@ -18,16 +18,16 @@ def test_the_command_line_changes_the_keys_of_a_running_agent(tmp_path: Path) ->
         return done.stderr if done.returncode else done.stdout
 
     agent, file = Keyring(Settings(home=tmp_path)), tmp_path / "agent" / "keys.json"
-    secret = json.loads(muster("new", "Anna", "--json"))["key"]
+    secret = json.loads(muster("create", "Anna", "--json"))["key"]
     key = agent.authenticate(secret)
     assert key is not None
     assert ("viewer:anna", False) == (key.requester, is_operator(key.requester))
-    assert "models key webui" in muster("new", "webui", "--role", "Models")
+    assert "models key webui" in muster("create", "webui", "--role", "Models")
     assert ["anna", "webui"] == [each["name"] for each in json.loads(muster("list", "--json"))]
     assert secret not in file.read_text() + muster("list")
     assert 0o600 == file.stat().st_mode & 0o777
-    assert "already exists" in muster("new", "anna")
-    assert "needs a name" in muster("new", "--role", "viewer")
+    assert "already exists" in muster("create", "anna")
+    assert "needs a name" in muster("create", "--role", "viewer")
     assert "Revoked" in muster("revoke", "anna")
     assert agent.authenticate(secret) is None
     assert "no key 'anna'" in muster("revoke", "anna")

@@ -18,13 +18,12 @@ _USABLE = 0.96
 
 
 def test_trust_page_names_every_source() -> None:
-    """Each account on the hub and each package that a model or llama.cpp comes from."""
+    """Each account that a model comes from, and each package of llama.cpp."""
     engine = read_catalogue().engine
     names = {each.package for each in (engine, *engine.wheels)}
     names |= {each.repo.split("/")[0] for each in SOURCES.values()}
     names |= {each.weights.repo.split("/")[0] for each in MODELS if each.weights}
     names |= {each.url.split("/")[3] for each in MODELS if each.url}
-    names |= {each.parts[0].package for each in MODELS if each.parts}
     page = (PRODUCT / "docs/design/trust.md").read_text()
     assert [] == [name for name in names if f"`{name}`" not in page]
 

@@ -93,7 +93,7 @@ def test_a_rollback_brings_back_no_dead_source(tmp_path, old, kept) -> None:
 def test_the_guides_url_names_a_host_and_leads_to_the_clone() -> None:
     """Debian 12's pipx refuses a git URL without a host."""
     guide = (PRODUCT / "docs/guides/update.md").read_text().replace("$PWD", "/clone")
-    [url] = re.findall(r'pipx install "git\+(.*)"', guide)
+    [url] = re.findall(r'pipx install .* "git\+(.*)"', guide)
     assert ("localhost", "/clone") == (urlsplit(url).hostname, plain_url(url))
 
 

@@ -17,6 +17,26 @@
 - name: Remove the nightly timer
   when: provisioning_api_nightly.stat.exists
   block:
+    # A rollback restores the timer's files, but starts only muster.target. It leaves this folder alone.
+    - name: Make a folder for additions to muster.target
+      ansible.builtin.file:
+        path: /usr/local/lib/systemd/system/muster.target.d
+        state: directory
+        owner: root
+        group: root
+        mode: "0755"
+
+    - name: Have a rollback start the timer again
+      ansible.builtin.copy:
+        content: |
+          # Made by Muster's role provisioning_api, for a rollback to 0.7.0.
+          [Unit]
+          Wants=muster-backup.timer
+        dest: /usr/local/lib/systemd/system/muster.target.d/nightly-backup.conf
+        owner: root
+        group: root
+        mode: "0644"
+
     - name: Stop the timer
       ansible.builtin.systemd_service:
         name: muster-backup.timer

@@ -34,7 +34,7 @@ _NAMES = {
     "agent_app.app": "agent",
     "fork_server": "engine",
     "worker start": "worker",
-    "local_expert.serve": "expert",
+    "local_model.serve": "expert",
     "llama": "llama.cpp",
 }
 

@@ -21,6 +21,7 @@ from fleet.home.settings import Settings
 from fleet.machines.registry.database import Registry
 from monitor import delivery
 from monitor.sender import Sender
+from standalone.base.errors import MusterError
 
 logger = logging.getLogger(__name__)
 
@@ -109,7 +110,7 @@ class Notifier(WorkerThread):
             new, staying = alerts.todo_entries(listed, shown, now, self._timing)
             gone = todo.no_longer_found(alerts.HEALTH, staying, now)
             todo.update(self._settings.todo_file, new, gone, redact)
-        except OSError as error:
+        except (OSError, MusterError) as error:
             logger.warning("cannot update TODO.md: %s", error)
         self._worked_at = None if muster.is_blind(found.findings, now) else time.monotonic()
 

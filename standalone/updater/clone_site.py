@@ -115,10 +115,12 @@ def _copy_to_site(product: Path) -> None:
         names += owners_names(present, shipped)
     if "playbook.yaml" not in names and set(names) & set(_BESIDE_PLAYBOOK):
         names.append("playbook.yaml")
+    (product / WORK).mkdir(exist_ok=True)
+    _give_to_owner(product / WORK, product)
     remove(new := product / WORK / "new-site")
-    _make_folder(new, product)
+    _make_parents(new / SITE_JOURNAL, product / SITE_JOURNAL, product)
     for name in names:
-        _make_folder((new / name).parent, product)
+        _make_parents(new / name, product / name, product)
         mirror(product / name, new / name)
     for name in _files(new, names):
         _keep_target(product, name, new / name, names)
@@ -147,11 +149,14 @@ def _link_the_rest(clone: Path, new: Path, moved: Collection[str]) -> None:
     """Other untracked files may be in use, so they stay. Playbooks and backups follow a link."""
     if not _is_clone(clone):
         return
-    untracked = ("--others", "--exclude-standard", "--directory", "--no-empty-directory")
-    listed = _ask(clone / ".git", "ls-files", "-z", *untracked)
+    # Not the owner's own patterns: those hide files such as a vault's password.
+    untracked = ("--others", "--exclude-per-directory=.gitignore")
+    listed = _ask(
+        clone / ".git", "ls-files", "-z", *untracked, "--directory", "--no-empty-directory"
+    )
     for name in map(Path, _names_in(listed)):
         if name.parts[0] not in {WORK, *_FOLDERS, *moved}:
-            _make_folder((new / name).parent, clone)
+            _make_parents(new / name, clone / name, clone)
             (new / name).symlink_to(Path(*[".."] * len(name.parts), name))
 
 
@@ -169,7 +174,7 @@ def _withdraw(product: Path, name: str, kept: Path) -> None:
         _unstage(product, name)
     elif name in _EDITABLE:
         if not os.path.lexists(kept):
-            _make_folder(kept.parent, product)
+            _make_parents(kept, original, product)
             mirror(original, kept)
             _sync(product)
         if _is_same(original, kept):
@@ -179,7 +184,7 @@ def _withdraw(product: Path, name: str, kept: Path) -> None:
 
 def _set_aside(original: Path, kept: Path, product: Path) -> None:
     if os.path.lexists(original) and not os.path.lexists(kept):
-        _make_folder(kept.parent, product)
+        _make_parents(kept, original, product)
         original.rename(kept)
 
 
@@ -210,7 +215,7 @@ def _put_back(clone: Path, name: str) -> None:
     is_owners = target.is_file() and target.read_bytes() != shipped
     if is_owners and not _is_same(source, target):
         target.rename(f"{_dated(str(target))}.orig")
-    _make_folder(target.parent, clone)
+    _make_parents(target, source, clone)
     mirror(source, target)
 
 
@@ -275,12 +280,13 @@ def _write(file: Path, content: str | bytes, product: Path) -> None:
     _give_to_owner(file, product)
 
 
-def _make_folder(folder: Path, product: Path) -> None:
-    if not folder.is_dir():
-        _make_folder(folder.parent, product)
-        folder.mkdir()
-        folder.chmod(0o755)  # a control node's services read it
-        _give_to_owner(folder, product)
+def _make_parents(copy: Path, original: Path, product: Path) -> None:
+    """Each new folder gets the mode of the original's, which may keep its files private."""
+    if not copy.parent.is_dir():
+        _make_parents(copy.parent, original.parent, product)
+        copy.parent.mkdir()
+        shutil.copymode(original.parent, copy.parent)
+        _give_to_owner(copy.parent, product)
 
 
 def _give_to_owner(path: Path, product: Path) -> None:

@@ -181,7 +181,7 @@ def console(node: Node, lines: int) -> list[str]:
 
 
 def explain(node: Node) -> str:
-    commands = (("machine", "show", CALLED), ("todo",))
+    commands = (("machine", "show", CALLED), ("todo", "list"))
     return "\n".join([*console(node, 30), *(node.attempt("muster", *c).stdout for c in commands)])
 
 

@@ -42,7 +42,9 @@
           - --exclude=./.*
           - --exclude=./muster.toml
           - --exclude=./secrets.yaml
-          - "--exclude=./{{ lookup('ansible.builtin.env', 'MUSTER_HOME') | relpath(__provisioning_api_site) }}"
+          - >-
+            --exclude=./{{ (lookup('ansible.builtin.env', 'MUSTER_HOME') or provisioning_api_source ~ '/var')
+            | relpath(__provisioning_api_site) }}
           - --transform=flags=r;s,^\.,site,
           - "--directory={{ __provisioning_api_site }}"
           - .

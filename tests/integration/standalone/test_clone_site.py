@@ -88,6 +88,16 @@ def test_the_files_move_once(edited: Path) -> None:
     assert "a developer's" == (edited / "playbook.yaml").read_text()
 
 
+def test_private_folders_stay_private_and_hidden_files_in_reach(clone: Path) -> None:
+    write(clone, {"inventory/host_vars/attic.yml": "secret", ".vault_pass": "secret"})
+    write(clone, {".git/info/exclude": ".vault_pass\n"})
+    (clone / "inventory/host_vars").chmod(0o700)
+    clone_site.move_in(clone)
+    copies = [clone / "site/inventory/host_vars", *clone.glob(".update/*/inventory/host_vars")]
+    assert [0o700, 0o700] == [stat.S_IMODE(each.stat().st_mode) for each in copies]
+    assert (clone / "site/.vault_pass").samefile(clone / ".vault_pass")
+
+
 def test_an_interrupted_move_is_finished(edited: Path, tmp_path: Path, monkeypatch) -> None:
     """It is interrupted before each of its renames in turn."""
     monkeypatch.setattr(clone_site, "_sync", lambda _: None)  # the whole disk, a hundred times

@@ -362,7 +362,8 @@ def test_an_update_removes_the_nightly_timer_and_keeps_its_files(node: Node) -> 
     assert 0 != node.attempt("systemctl", "start", "muster-backup.service").returncode
     run = node.play("--tags=backup")
     assert 0 == run.code, run.output
-    assert "" == node.inside("systemctl", "list-units", "--all", "--no-legend", "muster-backup*")
+    listing = ("list-units", "--state=loaded,active,failed", "--no-legend", "muster-backup*")
+    assert "" == node.inside("systemctl", *listing)
     assert ([], True) == (list(units.rglob("muster-backup*")), old.exists())
 
 

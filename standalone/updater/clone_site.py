@@ -10,7 +10,6 @@ import json
 import os
 import re
 import shutil
-import subprocess
 import zipfile
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
@@ -19,7 +18,7 @@ from pathlib import Path
 
 from standalone.base.atomic_files import atomic_write, sync_paths
 from standalone.base.product import SITE_JOURNAL
-from standalone.base.programs import run_checked
+from standalone.base.programs import captured, run_checked
 from standalone.updater import git
 from standalone.updater.files import mirror, remove
 from standalone.updater.source import WORK, source_of
@@ -237,7 +236,7 @@ def _ask(data: Path, *words: str) -> bytes:
     """git's exact output; empty if it fails."""
     command = ["git", "-c", "safe.directory=*", f"--git-dir={data}", *words]
     with suppress(FileNotFoundError):
-        return subprocess.run(command, cwd=data.parent, capture_output=True, check=False).stdout
+        return captured(command, cwd=data.parent, text=False).stdout
     return b""
 
 

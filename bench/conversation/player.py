@@ -45,7 +45,17 @@ _SECONDS = 60
 _MOST_CHOICES = 5
 _MODEL_SECONDS = 3600
 # What the gate adds to a call, and what a step has in another form.
-_NOT_ARGUMENTS = ("machine", "machines", "machine_id", "exclude", "force", "accept", "when", "tool")
+_NOT_ARGUMENTS = (
+    "basis",
+    "machine",
+    "machines",
+    "machine_id",
+    "exclude",
+    "force",
+    "accept",
+    "when",
+    "tool",
+)
 
 
 class Player:

@@ -42,7 +42,7 @@ class Loaded(BaseModel):
 @router.get("/api/state")
 async def snapshots(services: Use) -> list[Snapshot]:
     """All snapshots, newest first."""
-    return await services.on_main(services.snapshots.list())
+    return list(await services.on_main(services.snapshots.list()))
 
 
 @router.post("/api/state/save")

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterator
 from contextlib import AsyncExitStack
 from datetime import UTC, datetime
 from itertools import takewhile
-from pathlib import Path
 from statistics import median
 from typing import Any
 
@@ -19,6 +18,7 @@ from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.scoring import Reply
 from fleet.models import speed
+from standalone.base.product import PRODUCT
 from tests.conftest import free_port
 from tests.support.llama_server import SMALL_MODEL, llama_server
 from tests.support.scripted_expert import Script, ScriptedExpert
@@ -88,7 +88,7 @@ def owner(request: pytest.FixtureRequest) -> Iterator[Owner]:
 @pytest.fixture(scope="module")
 def tokens() -> Iterator[Callable[[Body], list[int]]]:
     """A request in SmolLM3's template, as tokens of SmolLM2, which needs a few more."""
-    template = jinja2.Template(Path(speed.__file__).with_name("smollm3.jinja").read_text())
+    template = jinja2.Template((PRODUCT / "tasks/models/smollm3.jinja").read_text())
 
     def of(body: Body) -> list[int]:
         content = template.render(**body).replace("<think>\n\n</think>", "think\n\nthink")

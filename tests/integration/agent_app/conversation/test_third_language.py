@@ -37,7 +37,7 @@ def add_french(product: Path) -> None:
 
 def test_the_agent_answers_in_a_language_added_by_files(tmp_path: Path) -> None:
     # `python -c` imports these copies, because its working directory comes first on the path.
-    for package in ("agent_app", "fleet"):
+    for package in ("agent_app", "fleet", "standalone"):
         shutil.copytree(PRODUCT / package, tmp_path / package)
     add_french(tmp_path)
     said = ["Bonjour", "retiens que la clé est ici", "les détails", "ouvre une porte", "hallo"]

@@ -75,7 +75,8 @@ CORE = (
     "integration/home/test_stored_homes.py",
     "integration/standalone/test_debians_python.py",
 )
-# A journey through each subject. CI runs it, even if an entry of the shard `slow` runs it too.
+# CI always runs the next two sets, even if an entry of the shard `slow` runs them too.
+# A journey through each subject.
 JOURNEYS = {
     "home": "e2e/backups/test_backup_and_restore.py",
     "machines": "e2e/test_journey.py",
@@ -88,7 +89,16 @@ JOURNEYS = {
     "agent": "integration/agent_app/conversation/test_agent_turns.py",
     "page": "integration/agent_app/web/test_mission_control.py",
 }
+# The browser tests that guard against strangers and the loss of data.
+GUARDS = (
+    "integration/agent_app/web/test_agent_page.py",
+    "integration/agent_app/web/test_console_screen.py",
+    "integration/agent_app/web/test_kit_restore.py",
+)
 TESTS = Path(__file__).parent
+ALWAYS_IN_CI = frozenset(TESTS / file for file in (*JOURNEYS.values(), *GUARDS))
+# It checks what the other browser tests have done, so it runs after them.
+PRESSES = TESTS / "integration/agent_app/web/test_all_pressed.py"
 
 # Files that share a server run in one process, in this order.
 SHARED = {
@@ -193,7 +203,7 @@ def _is_core_file(path: Path) -> bool:
 
 
 def _is_slow_file(path: Path, config: pytest.Config) -> bool:
-    if any(path == TESTS / name for name in JOURNEYS.values()):
+    if path in ALWAYS_IN_CI:
         return config.getoption("markexpr") == "long" and path in slow_files()
     return not _is_core_file(path) and path in slow_files()
 
@@ -246,6 +256,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     groups = {group: at for at, group in enumerate(longest_first(paths))}
     order = {path: (groups[_group(path)], _place(str(path)), at) for at, path in enumerate(paths)}
     items.sort(key=lambda i: (order[i.path][0], bool(i.get_closest_marker("last")), order[i.path]))
+    items.sort(key=lambda item: item.path == PRESSES)
 
 
 def longest_first(paths: list[Path]) -> list[str]:

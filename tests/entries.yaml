@@ -8,7 +8,8 @@
 areas:
   # The subjects.
   applications: ["*/applications/", flows/steps/applications/, flows/deploy_job.py, flows/first_application.py,
-                 cli/commands/job_deploy.py, clients/ssh/, monitor/application_watch.py, playbooks/compose.yaml, roles/compose/]
+                 cli/commands/job_deploy.py, clients/ssh/, monitor/application_watch.py, playbooks/compose.yaml,
+                 roles/compose/]
   backups: ["*/backups/", fleet/home/state/, flows/*backup*.py, flows/place_volume.py, cli/commands/backup.py,
             cli/commands/backup_restore.py, clients/*backup*.py, clients/restic*.py]
   cluster: ["*/cluster/", flows/steps/cluster/, flows/*_cluster.py, playbooks/cluster*.yaml]
@@ -22,8 +23,8 @@ areas:
   addresses: [flows/follow_addresses.py, monitor/address_*.py, "*/*/*address*.py", tasks/backups/locate.py]
   boot: [fleet/machines/installation/, fleet/machines/registry/grant*.py, lab/pc*.py, lab/pxe.py, lab/qemu.py,
          netboot/boot/, netboot/boot_lookups.py, netboot/moved_machines.py, netboot/seed/]
-  call-home: [flows/handle_call_home.py, flows/steps/machines/, netboot/dispatch/, netboot/first_boot/, netboot/writer.py,
-              standalone/member/muster_*.py, tasks/machines/ssh.py]
+  call-home: [flows/handle_call_home.py, flows/steps/machines/, netboot/dispatch/, netboot/first_boot/,
+              netboot/writer.py, standalone/member/muster_*.py, tasks/machines/ssh.py]
   cluster-roles: [roles/consul/, roles/hashicorp/, roles/nomad/]
   control-node: [inventory/control_nodes.yaml, roles/provisioning_api/, roles/pxe_server/, roles/skip_self/]
   control-node-install: [cli/control_node/, runtime/console/, standalone/first_boot/, tasks/home/]
@@ -36,11 +37,13 @@ areas:
                flows/steps/operations/, standalone/member/probes/, tasks/machines/*.py]
   recovery: [clients/cluster/backups.py, clients/cluster/recovery.py, flows/backup_cluster.py, flows/re*_cluster.py,
              playbooks/cluster_recovery.yaml]
-  replacement: [flows/replace_machine.py, fleet/backups/replacement.py, flows/steps/applications/, flows/steps/cluster/rebuild.py]
+  replacement: [flows/replace_machine.py, fleet/backups/replacement.py, flows/steps/applications/,
+                flows/steps/cluster/rebuild.py]
   updater: ["*/*/self_update.py", cli/self_update/, playbooks/self_update.yaml, standalone/updater/]
-  volumes: ["*/*/*volume*.py", flows/*_volume.py, clients/repository_files/, clients/volume_backups.py, roles/backup_target/,
-            standalone/member/volume_backup/, tasks/applications/, tasks/backups/volumes/]
-  votes: ["*/cluster/*voters.py", flows/steps/cluster/leave.py, flows/steps/cluster/stray_voters.py, roles/consul/files/]
+  volumes: ["*/*/*volume*.py", flows/*_volume.py, clients/repository_files/, clients/volume_backups.py,
+            roles/backup_target/, standalone/member/volume_backup/, tasks/applications/, tasks/backups/volumes/]
+  votes: [clients/cluster/voters.py, flows/steps/cluster/leave.py, flows/steps/cluster/stray_voters.py,
+          roles/consul/files/]
 
   # What serves all subjects.
   agent: [agent_app/*.py, agent_app/memory/, agent_app/pipeline/, agent_app/storage/]
@@ -59,13 +62,13 @@ areas:
 pins: [tests/runner/programs.py, constraints.txt, standalone/launcher/python-x86_64.lock]
 
 # What `./muster test full` tests, so that no entry needs to. A new folder is in neither until you add it.
-ci: [agent_app/, catalogue/, cli/, clients/, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/, flows/,
-     inventory/, netboot/, playbooks/, runtime/, standalone/, tasks/, ansible.cfg]
+ci: [agent_app/, catalogue/, cli/, clients/, fleet/*.py, fleet/base/, fleet/home/, fleet/locales/, fleet/machines/,
+     flows/, inventory/, netboot/, playbooks/, runtime/, standalone/, tasks/, ansible.cfg]
 
 # Each entry is named by its file below tests/, unless `files` lists several that share servers.
 # `estimate` is its wall time in minutes (by default 10), until tests/passes.json has a measured one.
 # `alone` entries need all cores: emulated PCs, and real models.
-# An entry runs the tests that are marked `long`. In the shard `slow`, all tests count as `long`.
+# An entry runs the tests that are marked `long`.
 entries:
   e2e/applications/test_application_data.py:
     shard: replace
@@ -223,10 +226,7 @@ entries:
     covers: [agent-protocols]
   integration/agent_app/web/test_firefox.py:
     shard: agent
-    covers: [page]
-  integration/agent_app/web/test_mission_control.py:
-    shard: agent
-    covers: [page]
+    covers: [agent_app/ui/*, agent_app/ui/audio/, agent_app/ui/styles/, agent_app/ui/vendor/]
   integration/backups/test_dead_disks.py:
     shard: backups
     covers: [fleet/backups/, tasks/backups/*.py, fleet/base/host/disks.py, agent_app/ui/views/*backup*.js,
@@ -249,14 +249,6 @@ entries:
   integration/cluster/test_retired_votes.py:
     shard: recovery
     covers: [votes, flows/recover_cluster.py, flows/replace_machine.py]
-  integration/flows:
-    files: [integration/machines/test_flow*.py, integration/machines/test_administration.py,
-            integration/machines/test_operations.py]
-    shard: flows
-    covers: [runs, operations, call-home]
-  integration/health/test_role_health.py:
-    shard: roles
-    covers: [roles/common/, monitor/collector.py, monitor/probe.*]
   integration/home/test_control_node.py:
     shard: control-node
     covers: [control-node]
@@ -278,9 +270,6 @@ entries:
   integration/machines/test_role_common_faults.py:
     shard: roles
     covers: [roles/common/]
-  integration/machines/test_role_drivers.py:
-    shard: roles
-    covers: [roles/common/]
   integration/machines/test_role_pxe_gateway_machines.py:
     shard: roles
     covers: [roles/pxe_server/]
@@ -299,9 +288,6 @@ entries:
   integration/runner/test_long_queue.py:
     shard: queue
     covers: [cli/commands/test.py, tests/runner/]
-  integration/runtime/test_up.py:
-    shard: flows
-    covers: [up]
   integration/standalone/test_updater.py:
     shard: update
     covers: [standalone/updater/]
@@ -336,3 +322,109 @@ entries:
   metal/test_stick.py:
     alone: true
     covers: [boot, tasks/machines/assets/, cli/commands/stick.py, netboot/lan/, netboot/stick.py]
+
+  # All tests of these files count as `long`. CI runs only those in JOURNEYS and GUARDS of tests/conftest.py.
+  e2e/machines/test_stick_boot.py:
+    shard: slow
+    estimate: 5
+    covers: [netboot/stick.py, netboot/seed/]
+  integration/agent_app/memory/test_agent_embedder.py:
+    shard: slow
+    estimate: 1
+    covers: [agent_app/memory/embed*.py]
+  integration/ansible:
+    files: [integration/machines/test_ansible_run.py, integration/machines/test_ansible_by_hand.py,
+            integration/machines/test_ansible_patches.py]
+    shard: slow
+    estimate: 6
+    covers: [tasks/machines/ansible/, tasks/machines/ssh.py, standalone/member/module_server.py, ansible.cfg,
+             inventory/]
+  integration/cli:
+    files: [integration/cli/test_agent_chat.py, integration/cli/test_talk_session.py]
+    shard: slow
+    estimate: 3
+    covers: [cli/chat/, cli/commands/talk.py, clients/voice/]
+  integration/conversation:
+    files: [integration/agent_app/conversation/test_dialogue.py,
+            integration/agent_app/conversation/test_understanding.py, integration/agent_app/conversation/test_lanes.py,
+            integration/agent_app/conversation/test_big_model.py, integration/agent_app/conversation/test_planner.py,
+            integration/agent_app/conversation/test_third_language.py]
+    shard: slow
+    estimate: 7
+    covers: [agent_app/conversation/, agent_app/intents/, fleet/locales/]
+  integration/flows:
+    files: [integration/machines/test_flow*.py, integration/machines/test_administration.py,
+            integration/machines/test_apt_and_systemd.py, integration/machines/test_operations.py]
+    shard: slow
+    covers: [runs, operations, call-home]
+  integration/health/test_role_health.py:
+    shard: slow
+    covers: [roles/common/, monitor/collector.py, monitor/probe.*]
+  integration/lab:
+    files: [integration/lab/test_lab_base.py, integration/lab/test_lab_machines.py, integration/lab/test_lab_pcs.py,
+            integration/lab/test_lab_remains.py, integration/cli/test_lab_command.py]
+    shard: slow
+    estimate: 6
+    covers: [lab/]
+  integration/machines:
+    files: [integration/machines/test_address_watch.py, integration/machines/test_facts_on_a_machine.py]
+    shard: slow
+    estimate: 3
+    covers: [monitor/address_*.py, standalone/member/probes/]
+  integration/machines/test_role_drivers.py:
+    shard: slow
+    covers: [roles/common/]
+  integration/models:
+    files: [integration/models/test_llama_build.py, integration/models/test_local_expert.py,
+            integration/models/test_role_expert.py]
+    shard: slow
+    estimate: 4
+    covers: [runtime/local_model/, tasks/models/llama_cpp/, tasks/models/local/, roles/expert/]
+  integration/nomad:
+    files: [integration/cluster/test_job_validate.py, integration/cluster/test_nomad_jobs.py,
+            integration/cluster/test_nomad_logs.py]
+    shard: slow
+    estimate: 3
+    covers: [fleet/cluster/jobs/, agent_app/sandbox/]
+  integration/page:
+    files: [integration/agent_app/web/test_page_*.py, integration/agent_app/web/test_mission_control.py,
+            integration/agent_app/web/test_agent_page.py, integration/agent_app/web/test_browser_zone.py,
+            integration/agent_app/web/test_console_screen.py, integration/agent_app/web/test_https.py,
+            integration/agent_app/web/test_kit_restore.py, integration/agent_app/web/test_mcp_jobs.py,
+            integration/agent_app/web/test_reminder_restart.py, integration/agent_app/web/test_all_pressed.py,
+            integration/agent_app/voice/test_voice_clients.py, integration/applications/test_application_names.py,
+            e2e/rooms/test_voice.py]
+    shard: slow
+    estimate: 30
+    covers: [page, agent_app/voice/]
+  integration/prefect:
+    files: [integration/runtime/test_prefect_database.py, integration/runtime/test_prefect_patches.py,
+            integration/netboot/test_prefect_on_postgresql.py, integration/flows/test_fork_server.py,
+            integration/flows/test_stalled_runs.py]
+    shard: slow
+    estimate: 4
+    covers: [runtime/prefect/, flows/runtime/]
+  integration/routing:
+    files: [integration/agent_app/routing/test_agent_routing_real.py,
+            integration/agent_app/routing/test_abandoned_work.py, integration/agent_app/routing/test_prefix_cache.py,
+            integration/agent_app/routing/test_slots.py, integration/agent_app/conversation/test_drafts.py]
+    shard: slow
+    estimate: 4
+    covers: [agent-models]
+  integration/runtime/test_up.py:
+    shard: slow
+    covers: [up]
+  integration/standalone/test_launcher.py:
+    shard: slow
+    estimate: 1
+    covers: [muster, standalone/launcher/]
+  integration/tools:
+    files: [integration/bench/test_bench_stops.py, integration/runner/test_ansible_lint.py]
+    shard: slow
+    estimate: 2
+    covers: [cli/commands/bench.py, tests/runner/ansible_lint.py, .ansible-lint]
+  integration/voice:
+    files: [integration/agent_app/voice/test_voice_calls.py, integration/agent_app/voice/test_speech_engines.py]
+    shard: slow
+    estimate: 3
+    covers: [voice]

@@ -7,9 +7,9 @@ such kill loses the time since the last sample.
 
 import ctypes
 import os
+import resource
 import signal
 import sys
-import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
@@ -22,17 +22,37 @@ _SAMPLE_SECONDS = 1.0
 
 
 class Meter:
-    """The CPU seconds of this process and its descendants, from one reading to the next."""
+    """The CPU seconds of this process and its descendants, from one reading to the next.
+
+    A detached descendant is known by a mark that it inherits: our process id as its limit of file
+    locks, which Linux ignores. If it ends, its time since the last reading is lost.
+    """
 
     def __init__(self) -> None:
         self._last = 0.0
+        self._mark = (os.getpid(), resource.getrlimit(psutil.RLIMIT_LOCKS)[1])
+        resource.setrlimit(psutil.RLIMIT_LOCKS, self._mark)
 
     def read(self) -> float:
         """This looks at all of the host's processes, which is too slow to follow each test."""
-        while True:
-            with suppress(psutil.NoSuchProcess):  # a process ended during the sample
-                last, self._last = self._last, _sample() + time.process_time()
-                return max(0.0, self._last - last)
+        marked = set(filter(self._is_marked, psutil.pids()))
+        family, seconds = set(marked), 0.0
+        for pid in marked:
+            with suppress(psutil.NoSuchProcess):
+                # A machine's processes get new limits, so follow each tree from its top.
+                if (process := psutil.Process(pid)).ppid() not in marked:
+                    family.update(each.pid for each in process.children(recursive=True))
+        for pid in family:
+            with suppress(psutil.NoSuchProcess):
+                seconds += sum(psutil.Process(pid).cpu_times()[:4])
+        last, self._last = self._last, seconds
+        return max(0.0, seconds - last)
+
+    def _is_marked(self, pid: int) -> bool:
+        try:
+            return resource.prlimit(pid, psutil.RLIMIT_LOCKS) == self._mark
+        except OSError:  # it has ended, or is another user's
+            return False
 
 
 def measure(command: Sequence[str]) -> tuple[int, float]:

@@ -1,5 +1,4 @@
-"""Check the page: `python -m tests.runner.page_checks typescript | biome [--write] | presses |
-vendor`.
+"""Check the page: `python -m tests.runner.page_checks typescript | biome [--write] | vendor`.
 
 The npm packages are installed into .venv on first use.
 """
@@ -20,7 +19,6 @@ from filelock import FileLock
 from fleet.home.settings import Settings, load_settings
 from standalone.base.errors import MusterError
 from standalone.base.product import PRODUCT
-from tests.runner import presses
 from tests.runner.programs import node_folder
 
 PAGE = PRODUCT / "agent_app/ui"
@@ -113,10 +111,6 @@ def main(arguments: list[str]) -> int | str | None:
             return _generate_types() or _run("typescript-7/bin/tsc")
         case ["biome", *options]:
             return _run("@biomejs/biome/bin/biome", "check", "--error-on-warnings", *options)
-        case ["presses"]:
-            is_complete, text = presses.report()
-            sys.stdout.write(f"{text}\n")
-            return 0 if is_complete else 1
         case ["vendor"]:
             for path, text in vendored_files().items():
                 path.write_text(text, encoding="utf-8")

@@ -1,22 +1,18 @@
 """Which of the page's buttons and forms no browser test has pressed.
 
-The controls are found in the source, so one that no test renders is listed too. Each process of
-the browser tests appends what it presses to a file (tests/support/presses.js). A call in the source
-counts once, however many buttons a loop makes of it.
+The controls are found in the source, so one that no test renders is listed too. The browser
+reports what is pressed (tests/support/presses.js). A call in the source counts once, however many
+buttons a loop makes of it.
 """
 
-import os
 import re
-import shutil
-from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
 from standalone.base.product import PRODUCT
 
 PAGE = PRODUCT / "agent_app/ui"
-RECORDS = PRODUCT / ".venv/test-reports/presses"
 # Each match starts where V8's stack traces place the call.
 _CALL = re.compile(
     r"(?<![\w.])(?<!function )(?:(?P<button>button|iconButton|action)|(?P<form>formAction))\("
@@ -30,24 +26,18 @@ _QUOTED = 70
 
 @dataclass(frozen=True)
 class Control:
-    """A call that makes a button or a form. `key` stays the same when other lines are edited."""
+    """A call that makes a button or a form."""
 
     kind: str
     file: str
     line: int
     column: int
     code: str
-    number: int
-
-    @property
-    def key(self) -> str:
-        return f"{self.kind} {self.file} {self.number} {self.code}"
 
 
 def controls_in(file: str, source: str) -> Iterator[Control]:
     """The controls of one module. A form's submit button counts as the form. Pure."""
     source = _COMMENT.sub(lambda comment: re.sub(r".", " ", comment[0]), source)
-    seen = Counter[str]()
     for match in _CALL.finditer(source):
         group, at = str(match.lastgroup), match.start()
         call = _call_at(source, at)
@@ -55,11 +45,10 @@ def controls_in(file: str, source: str) -> Iterator[Control]:
         if handler.startswith("on") and handler not in call:
             continue
         code = " ".join(call.split())[:_QUOTED].strip()
-        seen[code] += 1
         kind = "button" if handler in {"button", "onClick"} else "form"
         # V8 counts UTF-16 code units.
         column = len(source[source.rfind("\n", 0, at) + 1 : at].encode("utf-16-le")) // 2 + 1
-        yield Control(kind, file, source.count("\n", 0, at) + 1, column, code, seen[code])
+        yield Control(kind, file, source.count("\n", 0, at) + 1, column, code)
 
 
 def _call_at(source: str, start: int) -> str:
@@ -81,21 +70,10 @@ def controls(page: Path = PAGE) -> list[Control]:
     ]
 
 
-def record(pressed: Iterable[Control], records: Path = RECORDS) -> None:
-    records.mkdir(parents=True, exist_ok=True)
-    with (records / f"{os.getpid()}.txt").open("a", encoding="utf-8") as file:
-        file.writelines(f"{control.key}\n" for control in pressed)
-
-
-def forget(records: Path = RECORDS) -> None:
-    shutil.rmtree(records, ignore_errors=True)
-
-
-def report(page: Path = PAGE, records: Path = RECORDS) -> tuple[bool, str]:
-    """Whether every control was pressed since `forget`, and a list of those that were not."""
-    keys = {key for path in records.glob("*.txt") for key in path.read_text("utf-8").splitlines()}
+def report(pressed: Collection[Control], page: Path = PAGE) -> tuple[bool, str]:
+    """Whether these are all of the page's controls, and a list of the others."""
     found = controls(page)
-    missed = [each for each in found if each.key not in keys]
+    missed = [each for each in found if each not in pressed]
     lines = [f"{each.file}:{each.line}: {each.kind} not pressed: {each.code}" for each in missed]
     lines.append(f"Tests pressed {len(found) - len(missed)} of {len(found)} buttons and forms.")
     return bool(found) and not missed, "\n".join(lines)

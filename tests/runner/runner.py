@@ -15,7 +15,7 @@ from fleet.home.settings import load_settings
 from runtime.terminal.render import print_table
 from standalone.base.errors import InvalidRequest
 from standalone.base.product import PRODUCT
-from tests.runner import entries, long_options, long_run, prerequisites, presses, stages, times
+from tests.runner import entries, long_options, long_run, prerequisites, stages, times
 from tests.runner.junit import read_failures, read_passes, read_skips, read_unretried
 from tests.runner.long_options import LongOptions
 from tests.runner.long_queue import LongQueue, deferred_interrupt
@@ -42,14 +42,10 @@ def run(arguments: Sequence[str]) -> int:
         raise InvalidRequest("`./muster test times` runs whole files, and takes no arguments.")
     if direct:
         prerequisites.prepare(direct)
-    if whole and stages.REST in names:
-        presses.forget()
     files = [file for entry in options.entries for file in entry.files]
     outcomes = run_stages(stages.make_stages(direct, options.pytest, files), REPORTS)
     if stages.TIMES in names:
         times.record(PRODUCT, (REPORTS / f"{name}.xml" for name in (stages.CORE, stages.REST)))
-    if whole and stages.has_all_presses(outcomes):
-        outcomes += run_stages([stages.PRESSES], REPORTS)
     for mode in queued:
         outcomes += _run_queue(mode, options.entries or declared.entries, options)
     if not outcomes:

@@ -57,10 +57,6 @@ class Stage:
     paths: tuple[str, ...] = ()
 
 
-# Runs last, and only after `rest` without arguments for pytest.
-PRESSES = Stage("presses", (sys.executable, "-m", "tests.runner.page_checks", "presses"))
-
-
 @dataclass(frozen=True)
 class Outcome:
     """The result of a stage: `flaky` tests passed only on retry; `empty` if it had no test."""
@@ -121,11 +117,6 @@ def verdict(outcomes: Sequence[Outcome], *, ci: bool, filtered: bool = False) ->
     if skips:
         return True, f"PASSED, but {skips} tests could not run here.{retried}"
     return True, f"PASSED: everything ran.{retried}"
-
-
-def has_all_presses(outcomes: Sequence[Outcome]) -> bool:
-    """Whether all the tests that must press the page's buttons ran to their end. Pure."""
-    return any(each.stage.name == REST and each.passed and not each.skips for each in outcomes)
 
 
 def may_retry(stage: Stage, failures: Sequence[str], retries: int) -> bool:

@@ -1,7 +1,7 @@
 """The time of each test file, in `tests/times.json`. `./muster test times` writes it.
 
-CPU time counts pytest's process and its descendants, but no process that has detached itself, such
-as PostgreSQL. A shared server's start counts for the first file that uses it.
+CPU time counts pytest's process and its descendants, also laboratory machines. A shared server's
+start counts for the first file that uses it.
 """
 
 import json

@@ -12,6 +12,8 @@ from tests.runner import presses
 from tests.runner.presses import Control
 
 _FRAME = re.compile(r"/static/\w+/([\w/]+\.js):(\d+):(\d+)")
+# What the browsers of this process have pressed.
+PRESSED: set[Control] = set()
 
 
 def record_presses(browser: Browser) -> None:
@@ -21,7 +23,7 @@ def record_presses(browser: Browser) -> None:
     def watching(make: Callable[..., Any]) -> Callable[..., Any]:
         def watched(**options: Any) -> Any:
             made = make(**options)
-            watch(made.context if isinstance(made, Page) else made, presses.record)
+            watch(made.context if isinstance(made, Page) else made, PRESSED.update)
             return made
 
         return watched

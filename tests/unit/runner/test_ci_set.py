@@ -10,7 +10,6 @@ from tests.runner import times
 
 # With the linters and the imports, that is 25 minutes on two cores.
 CPU_MINUTES = 40
-JOURNEYS = {conftest.TESTS / file for file in conftest.JOURNEYS.values()}
 
 
 def test_each_subject_has_a_journey():
@@ -18,8 +17,8 @@ def test_each_subject_has_a_journey():
     assert (folders - {"base"}) | {"agent", "page"} == conftest.JOURNEYS.keys()
 
 
-@pytest.mark.parametrize("file", conftest.JOURNEYS.values())
-def test_a_journey_is_not_left_to_the_long_tests(file: str):
+@pytest.mark.parametrize("file", [*conftest.JOURNEYS.values(), *conftest.GUARDS])
+def test_a_journey_or_guard_is_not_left_to_the_long_tests(file: str):
     body = ast.parse((conftest.TESTS / file).read_bytes()).body
     assigned = [ast.unparse(each) for each in body if isinstance(each, ast.Assign)]
     assert [] == [each for each in assigned if each.startswith("pytestmark") and "long" in each]
@@ -33,6 +32,6 @@ def test_no_core_file_is_in_the_shard_slow():
 
 def test_the_recorded_times_fit():
     """After `./muster test times`, make files cheaper, or add them to the shard `slow`."""
-    left_out = conftest.slow_files() - JOURNEYS
+    left_out = conftest.slow_files() - conftest.ALWAYS_IN_CI
     recorded = {conftest.TESTS / file: each.cpu for file, each in times.read(PRODUCT).items()}
     assert sum(cpu for path, cpu in recorded.items() if path not in left_out) <= CPU_MINUTES * 60

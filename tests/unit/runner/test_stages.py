@@ -77,6 +77,7 @@ def test_the_default_stages_need_no_database_compiler_emulator_or_model():
 def test_the_lists_of_test_files_name_files_that_exist():
     """A renamed file would silently leave the quick stage, or start a server of its own."""
     assert [] == [name for name in conftest.CORE if not (conftest.TESTS / name).is_file()]
+    assert conftest.PRESSES.is_file()
     names = [name for group in conftest.SHARED.values() for name in group]
     assert [] == [name for name in names if not any(conftest.TESTS.rglob(f"{name}.py"))]
 

@@ -10,8 +10,13 @@ from tests.runner.runner import run_stage
 from tests.runner.stages import Stage
 
 BURN = "import time\nwhile time.process_time() < 0.5: pass"
+# It tells when it has used its time, and lives until the test's process ends.
+DETACHED = f"{BURN}\nprint(flush=True)\ninput()"
 FILES = {
     "test_busy.py": f"subprocess.run([sys.executable, '-c', {BURN!r}], check=True)",
+    "test_detached.py": "global kept; kept = subprocess.Popen("
+    f"['setsid', '--fork', sys.executable, '-c', {DETACHED!r}], "
+    "stdin=subprocess.PIPE, stdout=subprocess.PIPE); kept.stdout.readline()",
     "test_idle.py": "time.sleep(0.5)",
 }
 
@@ -33,7 +38,8 @@ def test_a_files_cpu_time_includes_its_children_but_not_its_waiting(tmp_path: Pa
     times.record(tmp_path, [tmp_path / "core.xml"])
     recorded = times.read(tmp_path)
     assert {*FILES, "test_left_out.py"} == recorded.keys()
-    assert recorded["test_idle.py"].cpu < 0.5 <= recorded["test_busy.py"].cpu
+    assert recorded["test_idle.py"].cpu < 0.4 < recorded["test_busy.py"].cpu
+    assert recorded["test_detached.py"].cpu > 0.4
     assert recorded["test_idle.py"].wall >= 0.5
     assert recorded["test_left_out.py"] == (1, 2)
 

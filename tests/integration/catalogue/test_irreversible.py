@@ -25,6 +25,7 @@ from fleet.cluster import upgrades, volumes
 from fleet.cluster.credentials import folder_of
 from fleet.cluster.jobs.plan_digest import DIGEST_ARTIFACT, digest_of
 from fleet.machines.cluster_label import LABEL
+from standalone.base.errors import InvalidRequest
 from tasks.backups.save_volumes import store
 from tests.integration.agent_app.tools.test_operation_tools import (
     approval_when,
@@ -168,7 +169,7 @@ def test_every_entrance_agrees(tool, own, site, sqlite_api, prefect, request):  
     async def scene(stage):
         gate, queue, api = stage.services.gate, stage.services.approval_queue, stage.services.api
         for caller in callers:
-            with pytest.raises(ToolRefused):
+            with pytest.raises(InvalidRequest):
                 await gate.call(tool, case.arguments, caller)
         await gate.outbox.send(api)
         shown = await asyncio.to_thread(at_the_terminal)

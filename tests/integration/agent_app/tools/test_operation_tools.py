@@ -27,7 +27,6 @@ from fleet.machines.registry.machines import locked
 from flows.runtime.records import Records
 from flows.runtime.runs import Run
 from flows.steps.guarding import check
-from flows.steps.operations import perform
 from standalone.base.errors import InvalidRequest, MusterError
 from tests.integration.conftest import OPERATOR_KEY
 from tests.support.agent import agent_settings, meta_of, run_agent
@@ -156,7 +155,9 @@ def test_a_reboot_of_the_control_node_waits_for_other_runs(site, sqlite_api, pre
         for each in client.live_runs():
             prefect.set_state(each.id, "COMPLETED")
 
-    monkeypatch.setattr(perform, "get_run_logger", lambda: SimpleNamespace(info=end_other_runs))
+    monkeypatch.setattr(
+        "flows.steps.guarding.get_run_logger", lambda: SimpleNamespace(info=end_other_runs)
+    )
     with closing(Prefect(site)) as client:
         other = client.create_run("run-playbook/run-playbook", {}, idempotency_key="w", name="busy")
         prefect.set_state(other.id, "RUNNING")

@@ -80,18 +80,17 @@ CORE = (
 JOURNEYS = {
     "home": "e2e/backups/test_backup_and_restore.py",
     "machines": "e2e/test_journey.py",
-    "cluster": "integration/cluster/test_cluster.py",
+    "cluster": "integration/cluster/test_job_operations.py",
     "applications": "integration/applications/test_place_application.py",
     "models": "integration/models/test_model_trials.py",
     "rooms": "integration/agent_app/voice/test_room_calls.py",
     "backups": "integration/backups/test_volume_backups.py",
     "health": "integration/health/test_monitoring.py",
     "agent": "integration/agent_app/conversation/test_agent_turns.py",
-    "page": "integration/agent_app/web/test_mission_control.py",
+    "page": "integration/agent_app/web/test_agent_page.py",
 }
 # The browser tests that guard against strangers and the loss of data.
 GUARDS = (
-    "integration/agent_app/web/test_agent_page.py",
     "integration/agent_app/web/test_console_screen.py",
     "integration/agent_app/web/test_kit_restore.py",
 )

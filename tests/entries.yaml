@@ -237,9 +237,6 @@ entries:
   integration/cli/test_completion.py:
     shard: queue
     covers: [cli/completion.py]
-  integration/cluster/test_cluster.py:
-    shard: members
-    covers: [cluster, cluster-roles]
   integration/cluster/test_cluster_recovery.py:
     shard: recovery
     covers: [recovery, cluster, flows/replace_machine.py]
@@ -334,7 +331,7 @@ entries:
     covers: [agent_app/memory/embed*.py]
   integration/ansible:
     files: [integration/machines/test_ansible_run.py, integration/machines/test_ansible_by_hand.py,
-            integration/machines/test_ansible_patches.py]
+            integration/machines/test_ansible_patches.py, integration/machines/test_owed_handlers.py]
     shard: slow
     estimate: 6
     covers: [tasks/machines/ansible/, tasks/machines/ssh.py, standalone/member/module_server.py, ansible.cfg,
@@ -348,7 +345,8 @@ entries:
     files: [integration/agent_app/conversation/test_dialogue.py,
             integration/agent_app/conversation/test_understanding.py, integration/agent_app/conversation/test_lanes.py,
             integration/agent_app/conversation/test_big_model.py, integration/agent_app/conversation/test_planner.py,
-            integration/agent_app/conversation/test_third_language.py]
+            integration/agent_app/conversation/test_third_language.py,
+            integration/agent_app/conversation/test_decisions.py]
     shard: slow
     estimate: 7
     covers: [agent_app/conversation/, agent_app/intents/, fleet/locales/]
@@ -419,7 +417,8 @@ entries:
     estimate: 1
     covers: [muster, standalone/launcher/]
   integration/tools:
-    files: [integration/bench/test_bench_stops.py, integration/runner/test_ansible_lint.py]
+    files: [integration/bench/test_bench_stops.py, integration/runner/test_ansible_lint.py,
+            integration/test_manual_site.py]
     shard: slow
     estimate: 2
     covers: [cli/commands/bench.py, tests/runner/ansible_lint.py, .ansible-lint]
@@ -428,3 +427,35 @@ entries:
     shard: slow
     estimate: 3
     covers: [voice]
+  integration/applications:
+    files: [integration/applications/test_access.py, integration/applications/test_changing_files.py,
+            integration/applications/test_default_folder.py, integration/applications/test_differences.py,
+            integration/applications/test_known_images.py, integration/applications/test_left_out_folder.py,
+            integration/applications/test_shared_folder.py]
+    shard: slow
+    estimate: 5
+    covers: [applications]
+  integration/backups:
+    files: [integration/backups/test_backup.py, integration/backups/test_backup_elsewhere.py,
+            integration/backups/test_full_repository.py, integration/backups/test_local_repository.py,
+            integration/backups/test_lost_files.py, integration/backups/test_volume_pause.py]
+    shard: slow
+    estimate: 6
+    covers: [backups, volumes]
+  integration/agent_app:
+    files: [integration/agent_app/tools/test_manual_meaning.py, integration/agent_app/tools/test_agent_ansible.py,
+            integration/agent_app/tools/test_agent_flows.py, integration/agent_app/conversation/test_tasks.py,
+            integration/agent_app/memory/test_agent_memory_chaos.py]
+    shard: slow
+    estimate: 5
+    covers: [agent, agent-actions]
+  integration/runs:
+    files: [integration/home/test_stored_schedule.py, integration/netboot/test_runs_kept.py,
+            integration/netboot/test_api_serve.py]
+    shard: slow
+    estimate: 4
+    covers: [runs, api]
+  integration/cluster/test_cluster.py:
+    shard: slow
+    estimate: 15
+    covers: [cluster, cluster-roles]

@@ -3,17 +3,17 @@
 import socket
 from collections.abc import Sequence
 
-from fleet.home.control_node import addresses, has_agent
+from fleet.home import control_node
 from fleet.machines.records import Machine
 
 
 def own_member(members: Sequence[Machine]) -> Machine | None:
     """Find this host among the members; None unless it is a control node with an agent."""
-    own = addresses() if has_agent() else ()
+    own = control_node.addresses() if control_node.has_agent() else ()
     return next((machine for machine in members if machine.address in own), None)
 
 
 def own_machine(fleet: Sequence[Machine]) -> Machine | None:
     """Find this control node by its name, since a replacement may have another address."""
-    name = socket.gethostname() if addresses() else None
+    name = socket.gethostname() if control_node.addresses() else None
     return next((machine for machine in fleet if machine.name == name), None)

@@ -35,6 +35,8 @@ class Meter:
 
     def read(self) -> float:
         """This looks at all of the host's processes, which is too slow to follow each test."""
+        if psutil.PROCFS_PATH != "/proc":  # a test has changed it; the next reading has its time
+            return 0.0
         marked = set(filter(self._is_marked, psutil.pids()))
         family, seconds = set(marked), 0.0
         for pid in marked:

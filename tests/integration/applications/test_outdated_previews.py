@@ -90,6 +90,7 @@ def house(tmp_path, monkeypatch):
         "run_step": lambda _, work, **__: work(),
         "machines_held": lambda *_: nullcontext(),
         "ask_nomad": lambda *_: True,
+        "first_application": MagicMock(),
         "_read": inspect.unwrap(deploy_job._read),
     }
     unused = "get_run_logger report_job label_run skip_if_missed publish log_result check"

@@ -255,7 +255,7 @@ def test_a_full_repository_is_reported_and_still_restores(home, template, tmp_pa
     assert template[1] == state_of(home)
 
 
-@pytest.mark.parametrize("command", ["prune", "now"])
+@pytest.mark.parametrize("command", ["prune", "create"])
 def test_a_repository_without_a_free_byte_is_pruned(home, tmp_path: Path, command: str) -> None:
     with small_disk(tmp_path / "disk", "24m") as disk:
         shutil.copytree(tmp_path / "repository", disk, dirs_exist_ok=True)

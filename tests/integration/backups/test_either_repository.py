@@ -73,8 +73,8 @@ def home(template: Path, tmp_path: Path, monkeypatch) -> Settings:
     settings = settings_below(tmp_path, backup_repository=None, lock_timeout=120)
     pair(settings, at(tmp_path / "a"), at(tmp_path / "b"))
     add_volume(settings, "notes")
-    for module in "backup", "restore":
-        monkeypatch.setattr(f"tasks.backups.volumes.{module}.RemoteFolder", FolderWithoutSsh)
+    for module in "save_volumes", "restore_volumes":
+        monkeypatch.setattr(f"tasks.backups.{module}.RemoteFolder", FolderWithoutSsh)
     monkeypatch.setattr("tasks.backups.save_volumes.VolumeJobs.mounts", lambda _: [])
     return settings
 

@@ -155,7 +155,7 @@ def test_a_version_that_would_show_a_viewer_more_does_not_know_its_key(home, tmp
     packed = subprocess.check_output(["git", "-C", PRODUCT, "archive", "d33fccc1", "fleet"])
     subprocess.run(["tar", "-x", "-C", tmp_path], input=packed, check=True)
     script = (
-        "import sys; from fleet.home.keys import Keyring, Settings; "
+        "import sys; from fleet.keys import Keyring, Settings; "
         "print(*(key.name for key in Keyring(Settings(home=sys.argv[1])).listing()))"
     )
     known = subprocess.check_output([sys.executable, "-c", script, home.home], cwd=tmp_path)

@@ -388,7 +388,8 @@ def test_a_missing_or_read_only_inner_disk_is_refused_early(home, repository, vo
 
 def test_a_volume_with_a_mount_is_not_deleted(home, data, monkeypatch) -> None:
     monkeypatch.setattr(
-        "catalogue.probes.output", lambda _, *words: subprocess.check_output(words, text=True)
+        "catalogue.machines.probes.output",
+        lambda _, *words: subprocess.check_output(words, text=True),
     )
     shell = Mock(settings=home, machine=at(home, data).machine, user="root")
     refuse_mounts_in(shell, str(data))

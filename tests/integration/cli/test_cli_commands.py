@@ -141,7 +141,7 @@ def test_a_damaged_settings_file_is_named(home: Path, tmp_path: Path):
     assert "Traceback" not in result.stderr
 
 
-@pytest.mark.parametrize("command", [("machine", "list"), ("todo",)])
+@pytest.mark.parametrize("command", [("machine", "list"), ("todo", "list")])
 def test_a_home_that_cannot_be_one_is_told(tmp_path: Path, command: tuple[str, ...]):
     """No traceback, but the path and what to look at."""
     (tmp_path / "file").touch()

@@ -194,7 +194,7 @@ def test_revoking_for_a_machine_in_use_says_how_it_goes_on(
 
 def test_a_log_that_is_not_there_is_said(muster: Callable[..., Any], opened: Registry) -> None:
     """Before an installer has spoken there is nothing to show."""
-    assert "logged nothing" in muster("log", NAME).stdout
+    assert "logged nothing" in muster("install-log", NAME).stdout
 
 
 def test_waiting_pcs_are_approved_together(

@@ -30,9 +30,10 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.intents.results import Match
 from agent_app.records import Caller, ToolResult
-from bench.conversation import report
+from bench.conversation import report, stages
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import add_fake_flow_tools
+from bench.conversation.recording import record
 from bench.figures import Figure, markdown, percentile
 from bench.talk import read_talk
 from catalogue.operation import Risk
@@ -317,8 +318,26 @@ def main() -> None:
         help="store those of bench/talk.yaml before each dialogue",
     )
     parser.add_argument("--transcript", type=Path, help="write each dialogue and its verdict here")
+    parser.add_argument(
+        "--record",
+        type=Path,
+        help="write each turn's calls and reply here instead, for a comparison with diff",
+    )
+    parser.add_argument(
+        "--without", action="append", default=[], choices=stages.NAMES, help="switch a stage off"
+    )
     given = parser.parse_args()
+    with stages.without(given.without):
+        _run(given)
+
+
+def _run(given: argparse.Namespace) -> None:
     memories = read_talk().memories if given.memories else ()
+    if given.record:
+        logger.disable("pipecat")
+        with given.record.open("w", encoding="utf-8") as out:
+            asyncio.run(record(read_dialogues(given.file), out, memories))
+        return
     with given.transcript.open("w", encoding="utf-8") if given.transcript else nullcontext() as out:
         figures = measure_file(
             given.file, given.kind, given.model_asked, memories=memories, transcript=out

@@ -54,12 +54,10 @@ def address(nomad: DevNomad) -> str:
 
 def test_the_command_line_shows_addresses_and_logs(nomad: DevNomad, tmp_path: Path) -> None:
     def muster(*arguments: str) -> subprocess.CompletedProcess[str]:
-        return run_muster(
-            "cluster", *arguments, MUSTER_HOME=str(tmp_path), MUSTER_NOMAD_URL=nomad.url
-        )
+        return run_muster("job", *arguments, MUSTER_HOME=str(tmp_path), MUSTER_NOMAD_URL=nomad.url)
 
-    assert f"lab-1 (http {address(nomad)})" in muster("jobs", "web").stdout
-    assert address(nomad) in muster("jobs").stdout
+    assert f"lab-1 (http {address(nomad)})" in muster("status", "web").stdout
+    assert address(nomad) in muster("status").stdout
     lines = muster("logs", "Web", "-n", "2").stdout.splitlines()
     assert ["3", f"at {address(nomad)}", "oops"] == [line.split(" | ")[1] for line in lines[:3]]
     assert 4 == len(json.loads(muster("logs", "web", "--json").stdout))

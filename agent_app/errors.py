@@ -7,6 +7,7 @@ MusterError
 ├── AlreadyDecided    an approval is decided once
 ├── ApprovalsOpen     not while an approval is open
 ├── ChallengeFailed   the name typed is not the machine's
+├── NeedsConfirmation several things would be deleted
 ├── NoExpert          no language model can answer
 ├── NoEmbedder        meaning cannot be computed here: text search stands in
 └── BadSnapshot       an archive is damaged, foreign or hostile
@@ -70,6 +71,11 @@ class ApprovalsOpen(MusterError):
 class ChallengeFailed(MusterError):
     slug = "challenge-failed"
     title = "The name does not fit"
+
+
+class NeedsConfirmation(MusterError):
+    slug = "needs-confirmation"
+    title = "This would delete several things"
 
 
 class NoExpert(MusterError):

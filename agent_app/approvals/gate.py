@@ -70,13 +70,16 @@ VIEWER_TOOLS = frozenset(
         "list_rooms",
         # A viewer's timers and reminders are that key's own.
         *("set_timer", "set_reminder", "list_reminders", "change_reminder", "cancel_reminder"),
+        *("pause_timer", "resume_timer", "skip_reminder", "agenda"),
+        # Both reach only what the same key asked for.
+        *("undo_household", "confirm_deletion"),
     }
 )
 # What a room may do besides, without an operator's role.
 ROOM_TOOLS = frozenset(
     {
         *("add_to_list", "read_list", "find_on_list", "tick_off", "untick", "remove_from_list"),
-        *("clear_list", "show_lists", "calculate", "tell_room", "vision"),
+        *("replace_on_list", "clear_list", "show_lists", "calculate", "tell_room", "vision"),
     }
 )
 

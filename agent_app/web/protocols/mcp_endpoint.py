@@ -44,6 +44,8 @@ SAY = "say"
 _UNLISTED = frozenset(
     {
         *("set_timer", "set_reminder", "list_reminders", "change_reminder", "cancel_reminder"),
+        *("pause_timer", "resume_timer", "skip_reminder", "agenda"),
+        *("undo_household", "confirm_deletion", "replace_on_list"),
         *("add_to_list", "read_list", "show_lists", "find_on_list", "tick_off", "untick"),
         *("remove_from_list", "clear_list", "amend_memory", "tell_room"),
         *("read_attachment", "convert_units", "count_days", "add_to_date"),

@@ -21,6 +21,8 @@ lists-overview = { $count ->
     [0] Es gibt noch keine Liste. Sag „setz Milch auf die Einkaufsliste“.
    *[other] Deine Listen:
   }
+lists-item-ticked = { $item } (abgehakt)
+lists-items-on = { $items } auf der { $list }
 lists-line = { $list }: { $count } offen
 
 lists-clear-which = Ich habe nichts entfernt. Sag „leere die { $list }“, um sie zu leeren.

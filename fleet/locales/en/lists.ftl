@@ -21,6 +21,8 @@ lists-overview = { $count ->
     [0] There is no list yet. Say “put milk on the shopping list”.
    *[other] Your lists:
   }
+lists-item-ticked = { $item } (ticked off)
+lists-items-on = { $items } on the { $list }
 lists-line = { $list }: { $count } open
 
 lists-clear-which = Nothing was removed. To empty the { $list }, say “clear the { $list }”.

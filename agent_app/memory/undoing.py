@@ -1,0 +1,47 @@
+"""The memories as a subject of the journal."""
+
+import sqlite3
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agent_app.memory.facts import Memory
+from agent_app.undo.changes import Change, Row, Subject
+from fleet.base.messages import Text, join_and, translate
+
+
+@dataclass(frozen=True)
+class Memories(Subject):
+    """The journal keeps no vectors. A memory that comes back is embedded again."""
+
+    memory: Memory
+    table = "memories"
+    is_private = True
+
+    def kind(self, row: Row) -> str:
+        return "memory"
+
+    def is_visible(self, row: Row) -> bool:
+        return row["valid_to"] is None
+
+    def describe(self, rows: Sequence[Row], language: str) -> str:
+        texts = join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
+        return translate("undo-memories", language, count=len(rows), texts=texts)
+
+    def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
+        """A fact that has been told again does not come back a second time."""
+        if change.before is not None or not self.is_visible(change.row):
+            return change
+        query = "SELECT 1 FROM memories WHERE valid_to IS NULL AND text = ?"
+        is_there = db.execute(query, [change.row["text"]]).fetchall()
+        return Text("undo-there-again") if is_there else change
+
+    def mend(self, db: sqlite3.Connection, change: Change) -> None:
+        db.execute("DELETE FROM memory_text WHERE rowid = ?", [change.id])
+        if change.after and self.is_visible(change.after):
+            query = "INSERT INTO memory_text (rowid, text) VALUES (?, ?)"
+            db.execute(query, [change.id, change.after["text"]])
+        elif change.after is None:  # the index only marks rows as deleted until it is merged
+            db.execute("INSERT INTO memory_text (memory_text) VALUES ('optimize')")
+
+    async def announce(self, changes: Sequence[Change]) -> None:
+        await self.memory.reload()

@@ -1,0 +1,73 @@
+"""The SQL of the table `journal`. Every function works inside a transaction of the store."""
+
+import json
+import sqlite3
+from collections.abc import Iterator, Sequence
+from datetime import UTC, datetime
+from typing import NamedTuple
+
+from agent_app.undo.changes import Change, merged
+
+
+class Step(NamedTuple):
+    """All changes of one request. `asker` is the requester of its key."""
+
+    asker: str
+    request: str
+
+
+class Recorded(NamedTuple):
+    step: Step
+    at: datetime
+    changes: list[Change]
+
+
+def add(db: sqlite3.Connection, step: Step, at: datetime, changes: Sequence[Change]) -> None:
+    db.executemany(
+        "INSERT INTO journal (asker, request, at, subject, row, before, after) "
+        "VALUES (?, ?, ?, ?, ?, nullif(?, 'null'), nullif(?, 'null'))",
+        [(*step, at.timestamp(), *c.key, json.dumps(c.before), json.dumps(c.after)) for c in changes],
+    )
+
+
+def changes_of(db: sqlite3.Connection, step: Step) -> list[Change]:
+    rows = db.execute(
+        "SELECT subject, row, coalesce(before, 'null'), coalesce(after, 'null') FROM journal "
+        "WHERE asker = ? AND request = ? ORDER BY id",
+        step,
+    )
+    return merged(Change(table, n, json.loads(old), json.loads(new)) for table, n, old, new in rows)
+
+
+def recent(db: sqlite3.Connection, asker: str, since: datetime) -> Iterator[Recorded]:
+    """The asker's steps that began after a time and changed something, newest first."""
+    steps = db.execute(
+        "SELECT request, max(at) FROM journal WHERE asker = ? GROUP BY request "
+        "HAVING min(at) > ? ORDER BY max(id) DESC",
+        [asker, since.timestamp()],
+    )
+    for request, at in steps.fetchall():
+        if changes := changes_of(db, step := Step(asker, request)):
+            yield Recorded(step, datetime.fromtimestamp(at, UTC), changes)
+
+
+def touched_later(db: sqlite3.Connection, step: Step) -> set[tuple[str, int]]:
+    """The rows of a step that another one has changed since."""
+    rows = db.execute(
+        "SELECT subject, row FROM journal own JOIN journal later USING (subject, row) "
+        "WHERE own.asker = ? AND own.request = ? AND later.id > own.id "
+        "AND (later.asker, later.request) != (own.asker, own.request)",
+        step,
+    )
+    return {(table, number) for table, number in rows}
+
+
+def remove(db: sqlite3.Connection, step: Step) -> None:
+    db.execute("DELETE FROM journal WHERE asker = ? AND request = ?", step)
+
+
+def expire(db: sqlite3.Connection, until: datetime) -> bool:
+    """Delete the steps that began by a time; return whether there were any."""
+    old = "SELECT asker, request FROM journal WHERE at <= ?"
+    query = f"DELETE FROM journal WHERE (asker, request) IN ({old})"  # noqa: S608 - ours
+    return db.execute(query, [until.timestamp()]).rowcount > 0

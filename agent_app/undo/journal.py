@@ -1,0 +1,150 @@
+"""The journal: records each request's changes, asks before several deletions, and undoes."""
+
+import asyncio
+import sqlite3
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import AbstractContextManager, closing
+from datetime import UTC, datetime, timedelta
+from enum import Enum, auto
+from functools import partial
+from itertools import islice
+
+from agent_app.errors import NeedsConfirmation
+from agent_app.records import Caller
+from agent_app.storage.store import Store
+from agent_app.undo import entries, wording
+from agent_app.undo.changes import Change, Subject
+from agent_app.undo.entries import Recorded, Step
+from agent_app.undo.recording import Work, recorded_by
+from agent_app.undo.reverting import Undone, revert
+from agent_app.undo.tables import Tripwire
+from fleet.base.messages import localized
+
+KEPT_FOR = timedelta(days=1)
+_KEPT_QUESTIONS = 100
+
+
+class Consent(Enum):
+    """Whether a request may delete several things."""
+
+    NEEDED = auto()
+    GIVEN = auto()
+    """For those that the same step was asked about."""
+    IMPLIED = auto()
+    """A program's request, or one that has been approved."""
+
+
+class Journal:
+    """Used on the agent's event loop, after `start`."""
+
+    def __init__(
+        self,
+        store: Store,
+        subjects: Iterable[Subject],
+        now: Callable[[], datetime] = lambda: datetime.now(UTC),
+    ) -> None:
+        self.subjects = {subject.table: subject for subject in subjects}
+        self.now = now
+        self._store = store
+        # Only the store's thread uses these two.
+        self._tripwire = Tripwire()
+        self._asked_about = defaultdict[Step, set[tuple[str, int]]](set)
+
+    async def start(self) -> None:
+        def prepare(db: sqlite3.Connection) -> None:
+            # An expired entry may hold what was forgotten, so freed space is overwritten.
+            db.execute("PRAGMA secure_delete = ON")
+            self._tripwire.install(db, self.subjects)
+
+        await self._store.run(prepare)
+        await self.expire()
+
+    def recording(self, step: Step, consent: Consent) -> AbstractContextManager[None]:
+        """Within it, all `undoable` and `deleting` work belongs to this step. Any thread."""
+        return recorded_by(partial(self._record, step, consent))
+
+    def step(self, caller: Caller) -> AbstractContextManager[None]:
+        """Like `recording`, with the caller's turn as the step."""
+        consent = Consent.IMPLIED if caller.approval else Consent.NEEDED
+        return self.recording(Step(caller.requester, caller.turn), consent)
+
+    async def recent(self, asker: str, limit: int) -> list[Recorded]:
+        """The steps that the asker can undo, newest first."""
+        since = self.now() - KEPT_FOR
+        return await self._store.run(lambda db: [*islice(entries.recent(db, asker, since), limit)])
+
+    async def last_change(self, asker: str) -> datetime | None:
+        """The time of the step that the asker's "undo" would take back."""
+        return next((each.at for each in await self.recent(asker, 1)), None)
+
+    async def undo(
+        self, asker: str, *, request: str | None = None, kind: str | None = None
+    ) -> Undone | None:
+        """Undo the asker's latest step, of that request or kind if given; None if there is none.
+
+        The step then leaves the journal, even if a part of it had to stay.
+        """
+        since = self.now() - KEPT_FOR
+
+        def is_meant(found: Recorded) -> bool:
+            kinds = {self.subjects[each.table].kind(each.row) for each in found.changes}
+            return request in {None, found.step.request} and kind in {None, *kinds}
+
+        def work(db: sqlite3.Connection) -> Undone | None:
+            if not (found := next(filter(is_meant, entries.recent(db, asker, since)), None)):
+                return None
+            undone = revert(db, self.subjects, found.changes, entries.touched_later(db, found.step))
+            entries.remove(db, found.step)
+            return undone
+
+        undone = await self._store.run(work)
+        for table, subject in self.subjects.items():
+            if undone and (made := [each for each in undone.made if each.table == table]):
+                await subject.announce(made)
+        return undone
+
+    async def expire(self) -> None:
+        """Erase the steps that are a day old, also from the write-ahead log."""
+        if await self._store.run(partial(entries.expire, until=self.now() - KEPT_FOR)):
+            await asyncio.to_thread(self._empty_log)
+
+    def _empty_log(self) -> None:
+        with closing(sqlite3.connect(self._store.path, timeout=10)) as connection:
+            connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
+
+    def _record[T](
+        self,
+        step: Step,
+        consent: Consent,
+        work: Work[T],
+        db: sqlite3.Connection,
+        *,
+        asks_first: bool,
+    ) -> T:
+        result, changes = self._tripwire.watch(db, work)
+        if asks_first and consent is not Consent.IMPLIED:
+            self._require_consent(step, consent, entries.changes_of(db, step), changes)
+        entries.add(db, step, self.now(), changes)
+        return result
+
+    def _require_consent(
+        self, step: Step, consent: Consent, earlier: Sequence[Change], changes: Sequence[Change]
+    ) -> None:
+        """Raises NeedsConfirmation. Deleting one thing after the other is deleting several."""
+        allowed = self._asked_about.get(step, set()) if consent is Consent.GIVEN else set()
+        for subject in self.subjects.values():
+            doomed = _deleted(subject, changes)
+            keys = {each.key for each in doomed}
+            if len(doomed) + len(_deleted(subject, earlier)) > 1 and not keys <= allowed:
+                self._asked_about[step] |= keys
+                if len(self._asked_about) > _KEPT_QUESTIONS:
+                    del self._asked_about[next(iter(self._asked_about))]
+                asked = wording.question(subject, [each.row for each in doomed])
+                raise localized(NeedsConfirmation, asked.key, **asked.values)
+
+
+def _deleted(subject: Subject, changes: Iterable[Change]) -> list[Change]:
+    """The deletions that count towards "several"."""
+    own = (each for each in changes if each.table == subject.table and subject.asks_first)
+    return [each for each in own if each.after is None and subject.is_visible(each.row)]

@@ -1,0 +1,64 @@
+"""Says in plain text what a step did, what an undo did, and what would be deleted. Pure."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+
+from agent_app.undo.changes import Change, Row, Subject
+from agent_app.undo.reverting import Undone
+from fleet.base.messages import Text, Worded, translate
+
+_MOST_NAMED = 10
+Subjects = Mapping[str, Subject]
+
+
+def summary(subjects: Subjects, changes: Sequence[Change], language: str) -> str:
+    """A step's line in the list of recent changes."""
+    sentences = []
+    for (table, effect), rows in _by_effect(subjects, changes).items():
+        subject = subjects[table]
+        if subject.is_private:
+            what = translate(f"undo-some-{table}", language, count=len(rows))
+        else:
+            what = _first_few(subject, rows, language)
+        sentences.append(translate(f"undo-step-{effect}", language, what=what))
+    return " ".join(sentences)
+
+
+def report(subjects: Subjects, undone: Undone, language: str) -> str:
+    """All that an undo changed, and all that it left."""
+    sentences = [
+        translate(f"undo-{effect}", language, what=subjects[table].describe(rows, language))
+        for (table, effect), rows in _by_effect(subjects, undone.made).items()
+    ]
+    left = defaultdict[tuple[str, str], list[Change]](list)
+    for change, reason in undone.left:
+        left[change.table, reason.to(language)].append(change)
+    for (table, why), changes in left.items():
+        subject = subjects[table]
+        rows = [each.row for each in changes if subject.is_visible(each.row)]
+        what = subject.describe(rows or [changes[0].row], language)
+        sentences.append(translate("undo-left", language, what=what, why=why))
+    return " ".join(sentences) or translate("undo-done", language)
+
+
+def question(subject: Subject, rows: Sequence[Row]) -> Text:
+    what = Worded(lambda language: _first_few(subject, rows, language))
+    return Text("undo-question", count=len(rows), what=what)
+
+
+def _first_few(subject: Subject, rows: Sequence[Row], language: str) -> str:
+    what, more = subject.describe(rows[:_MOST_NAMED], language), len(rows) - _MOST_NAMED
+    return translate("undo-and-more", language, what=what, count=more) if more > 0 else what
+
+
+def _by_effect(subjects: Subjects, changes: Iterable[Change]) -> dict[tuple[str, str], list[Row]]:
+    """The rows that were added, changed or deleted in the owner's eyes, by table."""
+    found = defaultdict[tuple[str, str], list[Row]](list)
+    for change in changes:
+        is_visible = subjects[change.table].is_visible
+        old, new = (row if row and is_visible(row) else None for row in (change.before, change.after))
+        if new:
+            found[change.table, "changed" if old else "added"].append(new)
+        elif old:
+            found[change.table, "deleted"].append(old)
+    return found

@@ -1,0 +1,35 @@
+# Änderungen im Haushalt zurücknehmen, und nachfragen, bevor mehreres gelöscht wird.
+undo-added = Wieder da: { $what }.
+undo-changed = Wieder wie vorher: { $what }.
+undo-deleted = Wieder entfernt: { $what }.
+undo-done = Das ist zurückgenommen.
+undo-left = Nicht zurückgenommen: { $what }, denn { $why }.
+undo-changed-since = seitdem gab es eine weitere Änderung
+undo-gone-since = das gibt es nicht mehr
+undo-there-again = das wurde inzwischen neu hinzugefügt
+undo-ran-out = die Zeit wäre inzwischen abgelaufen
+undo-nothing = Es gibt nichts zurückzunehmen. Deine eigenen Änderungen an Listen, Timern, Erinnerungen und am Gedächtnis hebe ich einen Tag lang auf.
+undo-tainted = Nichts wurde zurückgenommen, weil für diese Antwort fremder Text gelesen wurde.
+undo-tainted-remedy = Sag es selbst: „rückgängig“.
+
+undo-step-added = Hinzugefügt: { $what }.
+undo-step-changed = Geändert: { $what }.
+undo-step-deleted = Gelöscht: { $what }.
+undo-and-more = { $what } und { $count } weitere
+undo-memories = { $count ->
+    [one] die Notiz { $texts }
+   *[other] die Notizen { $texts }
+  }
+undo-some-memories = { $count ->
+    [one] eine Notiz im Gedächtnis
+   *[other] { $count } Notizen im Gedächtnis
+  }
+
+undo-question = { $count ->
+    [one] Das würde auch { $what } löschen.
+   *[other] Das würde { $count } Einträge löschen: { $what }.
+  }
+undo-no-question = Nichts wurde gelöscht: Dazu ist keine Frage offen. Sag es noch einmal.
+undo-only-owner = Nichts wurde gelöscht. Mehreres lösche ich nur nach deinem eigenen Ja.
+title-confirm-deletion = Löschen
+title-undo-household = Die letzte Änderung zurücknehmen

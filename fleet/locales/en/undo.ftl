@@ -1,0 +1,35 @@
+# Undoing the household's changes, and asking before several things are deleted.
+undo-added = Brought back { $what }.
+undo-changed = As it was before: { $what }.
+undo-deleted = Took away { $what }.
+undo-done = That is undone.
+undo-left = Not undone for { $what }: { $why }.
+undo-changed-since = there has been another change since
+undo-gone-since = that is no longer there
+undo-there-again = that has been added again since
+undo-ran-out = its time would have run out by now
+undo-nothing = There is nothing to undo. I keep your own changes to lists, timers, reminders and memories for a day.
+undo-tainted = Nothing was undone, because this turn has read text that others wrote.
+undo-tainted-remedy = Say it yourself: “undo”.
+
+undo-step-added = Added { $what }.
+undo-step-changed = Changed { $what }.
+undo-step-deleted = Deleted { $what }.
+undo-and-more = { $what }, and { $count } more
+undo-memories = { $count ->
+    [one] the memory { $texts }
+   *[other] the memories { $texts }
+  }
+undo-some-memories = { $count ->
+    [one] a memory
+   *[other] { $count } memories
+  }
+
+undo-question = { $count ->
+    [one] That would also delete { $what }.
+   *[other] That would delete { $count } things: { $what }.
+  }
+undo-no-question = Nothing was deleted: no question about that is open. Ask again.
+undo-only-owner = Nothing was deleted. Only the owner's own yes deletes several things.
+title-confirm-deletion = Delete them
+title-undo-household = Undo the last change

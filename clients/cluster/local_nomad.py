@@ -38,7 +38,8 @@ def validate(nomad: Path, file: JobFile) -> Summary:
             return done.stdout, done.stderr if done.returncode else ""
 
         error = ""
-        for folder in file.folders:  # its file functions may look in any of them
+        # Its file functions may look in any of them. A new site has no folder for jobs yet.
+        for folder in filter(Path.is_dir, file.folders):
             if not (error := run(folder, "validate")[1]):
                 summary = _summary(json.loads(run(folder, "run", "-output")[0])["Job"])
                 images = {task: hide(image) for task, image in summary.images.items()}

@@ -7,6 +7,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from functools import cached_property
 from typing import Any
 
 from agent_app.approvals.gate import Gate
@@ -28,6 +29,8 @@ from agent_app.storage.debug import DebugRecord
 from agent_app.storage.store import Store
 from agent_app.tools.backups import KitGrants
 from agent_app.tools.intercom import Speakers
+from agent_app.tools.undo_household import household_journal
+from agent_app.undo.journal import Journal
 from clients.muster_api import MusterApi
 from clients.prefect.client import AsyncPrefect
 from fleet.home.settings import Settings
@@ -63,6 +66,10 @@ class Services:
     """For each connected room, a function that plays a sound there at once."""
     kit_grants: KitGrants = field(default_factory=KitGrants)
     started_at: datetime = field(default_factory=lambda: datetime.now(UTC))
+
+    @cached_property
+    def journal(self) -> Journal:
+        return household_journal(self.reminders, self.memory)
 
     async def stop(self, conversation: str, *, by: str) -> None:
         """Interrupt a conversation's answer and deny approvals whose previews are pending."""

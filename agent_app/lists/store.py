@@ -9,6 +9,7 @@ from enum import StrEnum, auto
 from agent_app.events import Hub
 from agent_app.lists.words import SHOPPING, ListName, fitting, is_same
 from agent_app.storage.store import Store
+from agent_app.undo.recording import Work, deleting, undoable
 from clients.errors import NotFound
 from fleet.base.frozen import Frozen
 from fleet.base.messages import localized
@@ -17,6 +18,8 @@ from standalone.base.errors import InvalidRequest
 
 MOST_LISTS, MOST_ITEMS = 50, 200
 LONGEST_NAME, LONGEST_ITEM = 60, 200
+LONGEST_REQUEST = 20_000
+"""The characters of all items that are named at once."""
 _KEPT_MENTIONS = 500
 
 
@@ -42,6 +45,7 @@ class Outcome:
     missing: list[str] = field(default_factory=list)
     rivals: list[str] = field(default_factory=list)
     """Items that fit the same words, and were therefore left alone."""
+    replaced: str = ""
     items: list[Item] = field(default_factory=list)
 
 
@@ -67,40 +71,67 @@ class Lists:
         self, name: ListName | None, texts: Sequence[str], conversation: str = ""
     ) -> Outcome:
         """Add the items, or reopen those that are ticked off. Raises InvalidRequest at a limit."""
-        texts = [storable(self.redact(text)) for text in texts]
-        if not texts:
-            raise localized(InvalidRequest, "lists-no-items")
-        if max(map(len, texts)) > LONGEST_ITEM:
-            raise localized(InvalidRequest, "lists-long-item", most=LONGEST_ITEM)
+        texts = self._checked(texts)
         if name and len(name.name) > LONGEST_NAME:
             raise localized(InvalidRequest, "lists-long-name", most=LONGEST_NAME)
 
         def work(db: sqlite3.Connection) -> Outcome:
             outcome = Outcome(_meant(db, name, conversation))
-            for text in texts:
-                _add(db, outcome, text)
+            _add(db, outcome, texts)
             if len(_all(db)) > MOST_LISTS:
                 raise localized(InvalidRequest, "lists-too-many", most=MOST_LISTS)
             return _finished(db, outcome, conversation)
 
-        return await self._change(work)
+        return await self._change(undoable(work))
 
     async def edit(
-        self, edit: Edit, name: ListName | None, texts: Sequence[str], conversation: str = ""
+        self,
+        edit: Edit,
+        name: ListName | None,
+        texts: Sequence[str],
+        conversation: str = "",
+        language: str | None = None,
     ) -> Outcome:
         """Edit the items that the texts name. Without a name, the only list with them will do."""
         if not texts:
             raise localized(InvalidRequest, "lists-no-items")
 
         def work(db: sqlite3.Connection) -> Outcome:
-            meant, lists = _meant(db, name, conversation), _all(db)
-            having = [one for one in lists if any(_fitting(t, lists[one], edit) for t in texts)]
-            outcome = Outcome(having[0] if name is None and len(having) == 1 else meant)
+            outcome = Outcome(_holding(db, name, texts, conversation, language))
+            items = _items(db, outcome.name)
             for text in texts:
-                _edit_named(db, outcome, edit, text)
+                if item := _the_one(outcome, text, _fitting(text, items, edit, language)):
+                    _edit_named(db, outcome, edit, item)
             return _finished(db, outcome, conversation)
 
-        return await self._change(work)
+        return await self._change(deleting(work))
+
+    async def replace(
+        self,
+        name: ListName | None,
+        old: str,
+        new: Sequence[str],
+        conversation: str = "",
+        language: str | None = None,
+    ) -> Outcome:
+        """Put new items in the place of an old one. Without the old one, nothing changes."""
+        new = self._checked(new)
+
+        def work(db: sqlite3.Connection) -> Outcome:
+            outcome = Outcome(_holding(db, name, [old], conversation, language))
+            items = _items(db, outcome.name)
+            if item := _the_one(outcome, old, _fitting(old, items, Edit.REMOVE, language)):
+                outcome.replaced = item.text
+                if any(is_same(new[0], each.text) for each in items if each != item):
+                    _edit(db, Edit.REMOVE, item.id)
+                else:
+                    query = "UPDATE list_items SET text = ?, is_done = 0 WHERE id = ?"
+                    db.execute(query, [new[0], item.id])
+                    outcome.changed.append(new[0])
+                _add(db, outcome, new)
+            return _finished(db, outcome, conversation)
+
+        return await self._change(undoable(work))
 
     async def edit_item(self, edit: Edit, item: int) -> None:
         """Raises NotFound for an item that is gone, unless it was to be removed."""
@@ -109,7 +140,7 @@ class Lists:
             if not _edit(db, edit, item) and edit is not Edit.REMOVE:
                 raise localized(NotFound, "lists-item-gone")
 
-        await self._change(work)
+        await self._change(undoable(work))
 
     async def clear(
         self, name: ListName | None, conversation: str = "", *, only_ticked: bool = False
@@ -122,9 +153,17 @@ class Lists:
                     outcome.changed.append(item.text)
             return _finished(db, outcome, conversation)
 
-        return await self._change(work)
+        return await self._change(deleting(work))
 
-    async def _change[T](self, work: Callable[[sqlite3.Connection], T]) -> T:
+    def _checked(self, texts: Sequence[str]) -> list[str]:
+        texts = [storable(self.redact(text)) for text in texts]
+        if not texts:
+            raise localized(InvalidRequest, "lists-no-items")
+        if max(map(len, texts)) > LONGEST_ITEM:
+            raise localized(InvalidRequest, "lists-long-item", most=LONGEST_ITEM)
+        return texts
+
+    async def _change[T](self, work: Work[T]) -> T:
         result = await self.store.run(work)
         self.hub.publish("list", "")
         return result
@@ -155,6 +194,20 @@ def _meant(db: sqlite3.Connection, name: ListName | None, conversation: str) -> 
     return ListName(*stored) if stored else name
 
 
+def _holding(
+    db: sqlite3.Connection,
+    name: ListName | None,
+    texts: Sequence[str],
+    conversation: str,
+    language: str | None,
+) -> ListName:
+    """The named list, else the only one with such items, else the conversation's."""
+    lists = {} if name else _all(db)
+    stored = {one: [item.text for item in items] for one, items in lists.items()}
+    having = [one for one in stored if any(fitting(t, stored[one], language) for t in texts)]
+    return having[0] if len(having) == 1 else _meant(db, name, conversation)
+
+
 def _finished(db: sqlite3.Connection, outcome: Outcome, conversation: str) -> Outcome:
     """Read the list back, and note that the conversation spoke of it."""
     name, outcome.items = outcome.name, _items(db, outcome.name)
@@ -168,43 +221,49 @@ def _finished(db: sqlite3.Connection, outcome: Outcome, conversation: str) -> Ou
     return outcome
 
 
-def _add(db: sqlite3.Connection, outcome: Outcome, text: str) -> None:
+def _add(db: sqlite3.Connection, outcome: Outcome, texts: Sequence[str]) -> None:
     name, items = outcome.name, _items(db, outcome.name)
-    known = next((item for item in items if is_same(item.text, text)), None)
-    if known and not known.is_done:
-        outcome.unchanged += {known.text} - {*outcome.changed, *outcome.unchanged}
-        return
-    # A ticked item gives way to its own return, or to any item if the list is full.
-    oldest = next((item for item in items if item.is_done), None)
-    if gone := known or (oldest if len(items) >= MOST_ITEMS else None):
-        _edit(db, Edit.REMOVE, gone.id)
-    elif len(items) >= MOST_ITEMS:
-        raise localized(InvalidRequest, "lists-full", most=MOST_ITEMS)
-    query = "INSERT INTO list_items (key, name, text) VALUES (?, ?, ?)"
-    db.execute(query, [name.key, name.name, text])
-    outcome.changed.append(text)
+    for text in texts:
+        known = next((item for item in items if is_same(item.text, text)), None)
+        if known and not known.is_done:
+            outcome.unchanged += {known.text} - {*outcome.changed, *outcome.unchanged}
+            continue
+        # A ticked item gives way to its own return, or to any item if the list is full.
+        oldest = next((item for item in items if item.is_done), None)
+        if gone := known or (oldest if len(items) >= MOST_ITEMS else None):
+            _edit(db, Edit.REMOVE, gone.id)
+            items.remove(gone)
+        elif len(items) >= MOST_ITEMS:
+            raise localized(InvalidRequest, "lists-full", most=MOST_ITEMS)
+        query = "INSERT INTO list_items (key, name, text) VALUES (?, ?, ?) RETURNING *"
+        items += map(_item, db.execute(query, [name.key, name.name, text]))
+        outcome.changed.append(text)
 
 
 def _is_needless(edit: Edit, item: Item) -> bool:
     return edit is not Edit.REMOVE and item.is_done == (edit is Edit.TICK)
 
 
-def _fitting(text: str, items: Sequence[Item], edit: Edit) -> list[Item]:
-    found = [items[at] for at in fitting(text, [item.text for item in items])]
+def _fitting(text: str, items: Sequence[Item], edit: Edit, language: str | None) -> list[Item]:
+    found = [items[at] for at in fitting(text, [item.text for item in items], language)]
     return [item for item in found if not _is_needless(edit, item)] or found[:1]
 
 
-def _edit_named(db: sqlite3.Connection, outcome: Outcome, edit: Edit, text: str) -> None:
-    match _fitting(text, _items(db, outcome.name), edit):
-        case []:
-            outcome.missing.append(text)
-        case [item] if _is_needless(edit, item):
-            outcome.unchanged.append(item.text)
-        case [item]:
-            _edit(db, edit, item.id)
-            outcome.changed.append(item.text)
-        case several:
-            outcome.rivals += [item.text for item in several]
+def _the_one(outcome: Outcome, text: str, found: Sequence[Item]) -> Item | None:
+    """The only item that a text fits. Otherwise the outcome notes why there is none."""
+    if len(found) == 1:
+        return found[0]
+    outcome.rivals += [item.text for item in found]
+    outcome.missing += [] if found else [text]
+    return None
+
+
+def _edit_named(db: sqlite3.Connection, outcome: Outcome, edit: Edit, item: Item) -> None:
+    if _is_needless(edit, item):
+        outcome.unchanged.append(item.text)
+    elif item.text not in outcome.changed:
+        _edit(db, edit, item.id)
+        outcome.changed.append(item.text)
 
 
 def _edit(db: sqlite3.Connection, edit: Edit, item: int) -> bool:

@@ -4,6 +4,7 @@ import sqlite3
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import override
 
 from agent_app.events import Hub
 from agent_app.lists.words import ListName, is_same
@@ -16,9 +17,11 @@ class ListItems(Subject):
     hub: Hub
     table = "list_items"
 
+    @override
     def kind(self, row: Row) -> str:
         return "list"
 
+    @override
     def describe(self, rows: Sequence[Row], language: str) -> str:
         lists = defaultdict[str, list[str]](list)
         for row in rows:
@@ -31,6 +34,7 @@ class ListItems(Subject):
             for title, items in lists.items()
         )
 
+    @override
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
         """An item that somebody has added again does not come back a second time."""
         if (row := change.after) is None:
@@ -40,5 +44,6 @@ class ListItems(Subject):
         is_there = any(is_same(row["text"], text) for (text,) in others)
         return Text("undo-there-again") if is_there else change
 
+    @override
     async def announce(self, changes: Sequence[Change]) -> None:
         self.hub.publish("list", "")

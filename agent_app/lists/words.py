@@ -1,9 +1,9 @@
 """Reads the names of lists and items from the owner's words. Pure."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, lru_cache
 
 from agent_app.intents.normalize import phrase
 from agent_app.intents.tokens import QUOTED, clean, unquoted
@@ -13,6 +13,11 @@ SHOPPING, TODO = "shopping", "todo"
 _MOST_NAME_WORDS = 3
 _MOST_ITEM_WORDS = 12
 _SHORTEST_STEM = 3
+_SIGNED = re.compile(r"[A-Za-z][+#]")
+_WORD = re.compile(r"[0-9]+|[^\W0-9_]+[+#]*")
+# Two names with one possessive. At the start, a capital may only be the sentence's.
+_OWNERS = r"\b[A-Z][a-z]+ (?:and|&) [A-Z][a-z]+['’]s\b"
+_BRAND = rf"(?<!^){_OWNERS}|{_OWNERS}(?! *\w)"
 
 
 @dataclass(frozen=True)
@@ -51,6 +56,8 @@ def list_named(said: str) -> ListName | None:
     name = " ".join(words)
     stem = _noun().sub("", name)
     key = "".join(phrase(stem)) or stem.strip(" -")
+    if _SIGNED.search(name):  # "C++" is not "C#"
+        key += "+" * name.count("+") + "#" * name.count("#")
     if not key and fold(name) not in _words("nouns"):
         key = fold(name)  # "wishlist"
     for known in (SHOPPING, TODO):
@@ -108,16 +115,50 @@ def are_items(said: str, _language: str) -> bool:
     )
 
 
-def items_in(said: str) -> list[str]:
-    """Split "milk, eggs and some tea". Quotes, brackets and "mac and cheese" keep an item whole."""
+def is_noise(name: ListName) -> bool:
+    """Whether a list's name has only words such as "out" or "that"."""
+    words = phrase(_noun().sub("", name.name))
+    return bool(words) and {*words} <= _words("vague") | _words("noise")
+
+
+def unclear_in(said: str, known: Collection[str] = ()) -> list[str]:
+    """The parts that only point to items ("those things"), or that begin another sentence.
+
+    What is in quotes, or among the `known` items, is always an item.
+    """
+
+    def is_unclear(part: str) -> bool:
+        words = phrase(part)
+        if not words or QUOTED.match(part) or any(is_same(part, item) for item in known):
+            return False
+        openings = _words("questions") | _words("clauses") | _words("openings")
+        return {*words} <= _words("vague") | _words("noise") or fold(_first(part)) in openings
+
+    return [*filter(is_unclear, _parts(said, known))]
+
+
+def _first(part: str) -> str:
+    """The first word, so "I" in "I'm out of tea", but "no-name" in "no-name cola"."""
+    return re.split(r"[\s'’]", part)[0]
+
+
+def items_in(said: str, known: Collection[str] = ()) -> list[str]:
+    """Split "milk, eggs and some tea".
+
+    Quotes and brackets keep an item whole. So do a pair such as "mac and cheese", a brand such as
+    "Ben and Jerry's", and being among the `known` items.
+    """
     articles = rf"^{word_pattern('lists-words-articles')} (?=\S)"
-    items = (p[1:-1] if QUOTED.fullmatch(p) else re.sub(articles, "", p) for p in _parts(said))
+    parts = _parts(said, known)
+    items = (p[1:-1] if QUOTED.fullmatch(p) else re.sub(articles, "", p) for p in parts)
     return [*filter(None, (" ".join(each.split()) for each in items))]
 
 
-def _parts(said: str) -> list[str]:
+def _parts(said: str, known: Collection[str] = ()) -> list[str]:
     text = clean(said, keep="\n")
-    whole = rf"(?i)\([^()]*\)|\b{word_pattern('lists-words-pairs')}\b"
+    pairs = sorted([*word_list("lists-words-pairs"), *known], key=len, reverse=True)
+    spelt = "|".join(re.sub("['’]", "['’]?", re.escape(pair)) for pair in pairs)
+    whole = rf"\([^()]*\)|(?i:(?<!\w)(?:{spelt})(?!\w))|{_BRAND}"
     masked = re.sub(whole, lambda hit: "_" * len(hit[0]), unquoted(text))
     joint = (
         rf"(?i)[;\n]|(?<!\d),|,(?!\d)|(?<=[\s,])(?<!-\s){word_pattern('lists-words-joints')}(?=\s)"
@@ -127,6 +168,7 @@ def _parts(said: str) -> list[str]:
     return [*filter(None, parts)]
 
 
+@lru_cache(maxsize=1024)
 def _essence(item: str) -> tuple[str, ...]:
     words = tuple(fold(item).rstrip(".!").split())
     return words[1:] if words[1:] and words[0] in _words("articles") else words
@@ -137,19 +179,28 @@ def is_same(one: str, other: str) -> bool:
     return _essence(one) == _essence(other)
 
 
-def fitting(said: str, items: Sequence[str]) -> list[int]:
-    """The positions of the items meant: the same, else its plural, else all that have its words."""
-    wanted = phrase(" ".join(_essence(said)))
+def fitting(said: str, items: Sequence[str], language: str | None = None) -> list[int]:
+    """The positions of the items meant: the same, else its plural, else all that have its words.
+
+    With a `language`, only its plurals count, so that "pine" is none of "pin".
+    """
+    if same := [at for at, item in enumerate(items) if is_same(said, item)]:
+        return same
+    wanted, plurals = _whole_words(said), word_list("lists-words-plurals", language)
 
     def has_words(item: str) -> bool:
-        return bool(wanted) and all(any(_is_alike(w, x) for x in phrase(item)) for w in wanted)
+        own = _whole_words(item)
+        return bool(wanted) and all(any(_is_alike(w, x, plurals) for x in own) for w in wanted)
 
     having = [at for at, item in enumerate(items) if has_words(item)]
-    same = [at for at, item in enumerate(items) if is_same(said, item)]
-    return same or [at for at in having if len(phrase(items[at])) == len(wanted)] or having
+    return [at for at in having if len(_whole_words(items[at])) == len(wanted)] or having
 
 
-def _is_alike(one: str, other: str) -> bool:
+def _whole_words(item: str) -> list[str]:
+    return _WORD.findall(" ".join(_essence(item)))
+
+
+def _is_alike(one: str, other: str, plurals: Collection[str]) -> bool:
     short, long = sorted((one, other), key=len)
-    is_plural = long.startswith(short) and long[len(short) :] in _words("plurals")
+    is_plural = long.startswith(short) and long[len(short) :] in plurals
     return one == other or (is_plural and len(short) >= _SHORTEST_STEM)

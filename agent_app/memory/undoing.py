@@ -3,6 +3,7 @@
 import sqlite3
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import override
 
 from agent_app.memory.facts import Memory
 from agent_app.undo.changes import Change, Row, Subject
@@ -17,16 +18,20 @@ class Memories(Subject):
     table = "memories"
     is_private = True
 
+    @override
     def kind(self, row: Row) -> str:
         return "memory"
 
+    @override
     def is_visible(self, row: Row) -> bool:
         return row["valid_to"] is None
 
+    @override
     def describe(self, rows: Sequence[Row], language: str) -> str:
         texts = join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
         return translate("undo-memories", language, count=len(rows), texts=texts)
 
+    @override
     def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
         """A fact that has been told again does not come back a second time."""
         if change.before is not None or not self.is_visible(change.row):
@@ -35,6 +40,7 @@ class Memories(Subject):
         is_there = db.execute(query, [change.row["text"]]).fetchall()
         return Text("undo-there-again") if is_there else change
 
+    @override
     def mend(self, db: sqlite3.Connection, change: Change) -> None:
         db.execute("DELETE FROM memory_text WHERE rowid = ?", [change.id])
         if change.after and self.is_visible(change.after):
@@ -43,5 +49,29 @@ class Memories(Subject):
         elif change.after is None:  # the index only marks rows as deleted until it is merged
             db.execute("INSERT INTO memory_text (memory_text) VALUES ('optimize')")
 
+    @override
     async def announce(self, changes: Sequence[Change]) -> None:
         await self.memory.reload()
+
+
+class Messages(Subject):
+    """The messages of conversations that "forget" has changed."""
+
+    table = "messages"
+    is_private = True
+
+    @override
+    def kind(self, row: Row) -> str:
+        return "memory"
+
+    @override
+    def is_loss(self, row: Row) -> bool:
+        return False
+
+    @override
+    def describe(self, rows: Sequence[Row], language: str) -> str:
+        return translate("undo-some-messages", language, count=len(rows))
+
+    @override
+    async def announce(self, changes: Sequence[Change]) -> None:
+        """Messages are read from the database whenever they are needed."""

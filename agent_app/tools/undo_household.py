@@ -7,8 +7,12 @@ from functools import partial
 
 from agent_app.approvals.tool import Arguments, Tool, ToolSet, takes, tool
 from agent_app.errors import NeedsConfirmation, ToolRefused, translated
+from agent_app.lists.undoing import ListItems
 from agent_app.markdown_text import literal
+from agent_app.memory.facts import Memory
+from agent_app.memory.undoing import Memories, Messages
 from agent_app.records import Caller, ToolResult
+from agent_app.reminders.book import Reminders
 from agent_app.undo.entries import Step
 from agent_app.undo.journal import Consent, Journal
 from agent_app.undo.wording import report
@@ -17,6 +21,12 @@ from fleet.base.messages import localized, translate
 _QUESTION_LIFETIME = timedelta(minutes=10)
 _WHAT = {"type": "string", "enum": ["list", "timer", "reminder", "memory"]}
 Call = Callable[[Caller], Awaitable[ToolResult]]
+
+
+def household_journal(reminders: Reminders, memory: Memory) -> Journal:
+    """The journal of all that can be undone."""
+    subjects = ListItems(reminders.hub), Memories(memory), Messages()
+    return Journal(reminders.store, subjects)
 
 
 @dataclass(frozen=True)

@@ -46,8 +46,6 @@ class Subject(ABC):
     """The columns that change without anybody asking, such as the time of the next ring."""
     is_private: ClassVar[bool] = False
     """Whether a list of recent changes must not quote its rows."""
-    asks_first: ClassVar[bool] = True
-    """Whether deleting several of its rows needs a yes."""
 
     @abstractmethod
     def kind(self, row: Row) -> str:
@@ -61,11 +59,15 @@ class Subject(ABC):
     async def announce(self, changes: Sequence[Change]) -> None:
         """Tell whoever shows or caches the rows that an undo has changed them."""
 
-    def is_visible(self, row: Row) -> bool:
+    def is_visible(self, row: Row) -> bool:  # noqa: ARG002 - for subclasses
         """Whether the owner knows of the row, unlike a memory's earlier version."""
         return True
 
-    def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:
+    def is_loss(self, row: Row) -> bool:
+        """Whether deleting the row counts towards "several"."""
+        return self.is_visible(row)
+
+    def revised(self, db: sqlite3.Connection, change: Change) -> Change | Text:  # noqa: ARG002
         """The change that an undo may make now, or the reason against it."""
         return change
 

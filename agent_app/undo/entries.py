@@ -26,7 +26,10 @@ def add(db: sqlite3.Connection, step: Step, at: datetime, changes: Sequence[Chan
     db.executemany(
         "INSERT INTO journal (asker, request, at, subject, row, before, after) "
         "VALUES (?, ?, ?, ?, ?, nullif(?, 'null'), nullif(?, 'null'))",
-        [(*step, at.timestamp(), *c.key, json.dumps(c.before), json.dumps(c.after)) for c in changes],
+        [
+            (*step, at.timestamp(), *c.key, json.dumps(c.before), json.dumps(c.after))
+            for c in changes
+        ],
     )
 
 

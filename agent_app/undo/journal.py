@@ -145,6 +145,5 @@ class Journal:
 
 
 def _deleted(subject: Subject, changes: Iterable[Change]) -> list[Change]:
-    """The deletions that count towards "several"."""
-    own = (each for each in changes if each.table == subject.table and subject.asks_first)
-    return [each for each in own if each.after is None and subject.is_visible(each.row)]
+    own = (each for each in changes if each.table == subject.table)
+    return [each for each in own if each.after is None and subject.is_loss(each.row)]

@@ -56,7 +56,9 @@ def _by_effect(subjects: Subjects, changes: Iterable[Change]) -> dict[tuple[str,
     found = defaultdict[tuple[str, str], list[Row]](list)
     for change in changes:
         is_visible = subjects[change.table].is_visible
-        old, new = (row if row and is_visible(row) else None for row in (change.before, change.after))
+        old, new = (
+            row if row and is_visible(row) else None for row in (change.before, change.after)
+        )
         if new:
             found[change.table, "changed" if old else "added"].append(new)
         elif old:

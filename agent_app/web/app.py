@@ -5,7 +5,7 @@ from contextlib import asynccontextmanager
 from functools import partial
 
 import httpx
-from fastapi import FastAPI
+from fastapi import Depends, FastAPI
 from starlette.middleware.cors import CORSMiddleware
 
 from agent_app.web import page, problems, socket, voice_socket
@@ -49,6 +49,7 @@ from agent_app.web.api import (
     time_zone,
     todo,
     tools,
+    undo,
 )
 from agent_app.web.auth.access import Access
 from agent_app.web.auth.output_filter import OutputFilter
@@ -104,6 +105,7 @@ ROUTE_MODULES = (
     memory,
     reminders,
     lists,
+    undo,
     model_servers,
     saved_states,
     files,
@@ -119,6 +121,8 @@ ROUTE_MODULES = (
     embeddings,
     manual,
 )
+# Each request to their routes is a step that can be undone.
+HOUSEHOLD_MODULES = (memory, reminders, lists)
 
 
 def create_app(services: Services) -> FastAPI:
@@ -154,7 +158,8 @@ def create_app(services: Services) -> FastAPI:
     app.state.services = services
     app.state.redact = services.gate.redact
     for module in ROUTE_MODULES:
-        app.include_router(module.router)
+        recorded = [Depends(undo.as_one_step)] if module in HOUSEHOLD_MODULES else []
+        app.include_router(module.router, dependencies=recorded)
     app.include_router(gateway.routes(services.router, partial(gateway_agent.answer, web)))
     app.router.routes.extend(mcp_routes(web))
     problems.PROBLEMS.install(app)

@@ -39,7 +39,8 @@ class Database:
         copy = copy_path(backup, self.name, self.engine)
         copy.parent.mkdir(parents=True, exist_ok=True)
         if self.files:
-            sqlite.dump(self.files[-1], copy)
+            # What the agent was told to forget stays in its journal for a day, and nowhere else.
+            sqlite.dump(self.files[-1], copy, without=["journal"] if self.name == "agent" else [])
         else:
             postgresql.dump(self.url, copy)
 

@@ -15,13 +15,21 @@ def files_of(database: Path) -> list[Path]:
     return [Path(f"{database}{end}") for end in ("-wal", "-shm", "-journal", "")]
 
 
-def dump(database: Path, copy: Path) -> None:
-    """Write a consistent copy as one file, while others go on writing to the database."""
+def dump(database: Path, copy: Path, *, without: Sequence[str] = ()) -> None:
+    """Write a consistent copy as one file, while others go on writing to the database.
+
+    The copy has no trace of the rows of the tables `without`.
+    """
     copy.touch(mode=0o600)
     with _opened(database) as source, closing(sqlite3.connect(copy)) as target:
         target.execute("PRAGMA synchronous = OFF")  # the copy is temporary
         source.backup(target)
         target.execute("PRAGMA journal_mode = DELETE")
+        target.execute("PRAGMA secure_delete = ON")
+        tables = {name for (name,) in target.execute("SELECT name FROM sqlite_schema")}
+        with target:
+            for table in tables.intersection(without):
+                target.execute(f"DELETE FROM {table}")  # noqa: S608 - ours
 
 
 def verify(copy: Path) -> None:

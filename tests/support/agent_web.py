@@ -214,6 +214,7 @@ class WebStage:
         self.memory = Memory(self.store, embedder, settings.agent_dir / "memory")
         await self.memory.start()
         self.services = self._services()
+        await self.services.journal.start()
 
     def _services(self) -> Services:
         settings = self.settings

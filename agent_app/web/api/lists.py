@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 from pydantic import BaseModel, Field
 
-from agent_app.lists.store import Edit, Item
+from agent_app.lists.store import LONGEST_REQUEST, Edit, Item
 from agent_app.lists.words import SHOPPING, ListName, items_in, list_named
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import Use
@@ -27,7 +27,7 @@ class ShownList(BaseModel):
 class NewItems(StrictBody):
     """Items as in a sentence: "milk, eggs and tea". A list that does not exist yet is created."""
 
-    items: str = Field(min_length=1, max_length=4_000)
+    items: str = Field(min_length=1, max_length=LONGEST_REQUEST)
     list: str = Field(default=SHOPPING, max_length=100)
 
 

@@ -24,6 +24,11 @@ undo-some-memories = { $count ->
     [one] eine Notiz im Gedächtnis
    *[other] { $count } Notizen im Gedächtnis
   }
+undo-some-messages = { $count ->
+    [one] eine frühere Nachricht
+   *[other] { $count } frühere Nachrichten
+  }
+undo-reminder = { $what }, { $when }
 
 undo-question = { $count ->
     [one] Das würde auch { $what } löschen.

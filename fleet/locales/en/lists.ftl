@@ -10,6 +10,7 @@ lists-tick-needless = Already ticked off on the { $list }: { $items }.
 lists-untick = Put { $items } back on the { $list }.
 lists-untick-needless = Still open on the { $list }: { $items }.
 lists-remove = Removed { $items } from the { $list }.
+lists-replace = Replaced “{ $old }” with { $items } on the { $list }.
 lists-missing = I did not find { $items } on the { $list }.
 lists-rivals = The { $list } has { $items }. I left them as they are: say it again with the whole name.
 lists-found = On the { $list }: { $items }.
@@ -28,6 +29,11 @@ lists-line = { $list }: { $count } open
 lists-clear-which = Nothing was removed. To empty the { $list }, say “clear the { $list }”.
 lists-no-items = No item was named, so nothing was changed.
 lists-no-items-remedy = Say, for example, “put milk on the shopping list”.
+lists-unclear-item = No list was changed: I cannot tell which item “{ $words }” means.
+lists-unclear-item-remedy = Name each item. If one is really called that, put it in quotes.
+lists-unclear-name = No list was changed: I cannot tell which list “{ $name }” means.
+lists-unclear-name-remedy = Name it, such as “the shopping list”.
+lists-replace-one = No list was changed: I replace one item at a time.
 lists-long-item = Nothing was added: an item has at most { $most } characters.
 lists-long-item-remedy = Shorten it, or separate several items with commas.
 lists-long-name = Nothing was added: a list's name has at most { $most } characters.
@@ -55,9 +61,13 @@ lists-words-possessive = my, our
 lists-words-indefinite = a, an, new
 lists-words-articles = the, some
 lists-words-joints = and also, and, &, as well as
-lists-words-pairs = mac and cheese, macaroni and cheese, fish and chips, half and half, salt and vinegar, sweet and sour, cheese and onion, gin and tonic
+lists-words-pairs = mac and cheese, macaroni and cheese, fish and chips, half and half, salt and vinegar, sweet and sour, cheese and onion, gin and tonic, ben and jerry's, ben & jerry's, head and shoulders, head & shoulders, m & m's
 lists-words-plurals = s, es
-lists-words-vague = it, that, this, them, these, those, something, anything, everything, all, both, of, some, one, the, items, things, ingredients, what, me, last, first, rest, back
+lists-words-vague = it, that, this, them, these, those, something, anything, everything, all, both, of, some, one, the, items, things, ingredients, what, me, last, first, rest, back, item, thing, stuff, ones, other, others, same
+# These alone are neither an item nor a list's name.
+lists-words-noise = a, an, my, our, out, off, on, in, to, up, down, for, from, with, and, or, there, here, too, also, more, again, now, please, yes, ok, okay, thanks, got, need, is, are, list, above, two, three
+# These begin another request, or an exception.
+lists-words-openings = remind, except, but, instead, then, unless
 # No item begins with a question word or a word for unnamed things, or contains a word that makes it a clause.
 lists-words-questions = no, what, which, how, why, whatever, who, when, should, does, did, if, maybe, ingredients, everything, duplicates
 lists-words-clauses = not, nothing, don, dont, never, i, we, you

@@ -24,6 +24,11 @@ undo-some-memories = { $count ->
     [one] a memory
    *[other] { $count } memories
   }
+undo-some-messages = { $count ->
+    [one] an earlier message
+   *[other] { $count } earlier messages
+  }
+undo-reminder = { $what }, { $when }
 
 undo-question = { $count ->
     [one] That would also delete { $what }.

@@ -37,6 +37,11 @@ def say(lists: Lists, text: str, **caller: object) -> str:
     return asyncio.run(called.run(found.arguments, by)).text
 
 
+def call(lists: Lists, name: str, **arguments: str) -> ToolResult:
+    [called] = [each for each in ListTools(lists).tools() if each.name == name]
+    return asyncio.run(called.run(arguments, OWNER))
+
+
 def stored(lists: Lists) -> dict[str, list[str]]:
     found = asyncio.run(lists.all()).items()
     return {name.key: ["✓" * i.is_done + i.text for i in items] for name, items in found}
@@ -85,6 +90,70 @@ def test_a_ticked_item_returns_and_an_unclear_one_stays(lists: Lists) -> None:
     say(lists, "add Tea to the list")
     assert "I left them as they are" in say(lists, "remove the juice from the list")
     assert {"shopping": ["apple juice", "orange juice", "Tea"]} == stored(lists)
+
+
+@pytest.mark.parametrize(
+    ("said", "items"),
+    [
+        ("Ben and Jerry's", ["Ben and Jerry's"]),
+        ("milk, ben and jerrys and tea", ["milk", "ben and jerrys", "tea"]),
+        ("tea and Green & Black’s chocolate", ["tea", "Green & Black’s chocolate"]),
+        ("Milk and Anna's cake", ["Milk", "Anna's cake"]),
+        ("no-name cola and thank you cards", ["no-name cola", "thank you cards"]),
+        ("ask Tom if we may borrow the ladder", ["ask Tom if we may borrow the ladder"]),
+        ('"those things"', ["those things"]),
+    ],
+)
+def test_an_item_stays_whole(lists: Lists, said: str, items: list[str]) -> None:
+    call(lists, "add_to_list", items=said)
+    assert {"shopping": items} == stored(lists)
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        {"items": "those things"},
+        {"items": "jam and the other stuff"},
+        {"items": "what I need for that"},
+        {"items": "we're out of jam"},
+        {"items": "jam and remind me to call Anna"},
+        {"items": "die Sachen dafür"},
+        {"items": "jam", "list": "out"},
+        {"items": "jam", "list": "that list"},
+    ],
+)
+def test_pointers_and_noise_are_refused(lists: Lists, arguments: dict[str, str]) -> None:
+    assert "I cannot tell which" in call(lists, "add_to_list", **arguments).text
+    assert {} == stored(lists)
+
+
+def test_what_is_stored_can_be_named_however_it_reads(lists: Lists) -> None:
+    asyncio.run(lists.add(ListName("out", "out"), ["those things", "salt and pepper", "salt"]))
+    call(lists, "tick_off", items="salt and pepper and those things", list="out")
+    assert {"out": ["✓those things", "✓salt and pepper", "salt"]} == stored(lists)
+
+
+def test_names_and_items_match_whole_words(lists: Lists) -> None:
+    call(lists, "add_to_list", items="toaster, pine, buttermilk, C++ primer", list="C++")
+    call(lists, "add_to_list", items="LINQ", list="the c# list")
+    assert not call(lists, "remove_from_list", items="toast, pin, milk, C#", list="C++").ok
+    assert {"c++": ["toaster", "pine", "buttermilk", "C++ primer"], "c#": ["LINQ"]} == stored(lists)
+
+
+def test_an_item_is_replaced_in_its_place(lists: Lists) -> None:
+    call(lists, "add_to_list", items="leeks, rice, tea")
+    replaced = call(lists, "replace_on_list", old="leek", new="onions and garlic")
+    assert "Replaced “leeks” with “onions” and “garlic” on the shopping list." == replaced.text
+    assert call(lists, "replace_on_list", old="rice", new="Tea").ok
+    assert not call(lists, "replace_on_list", old="ham", new="jam").ok
+    assert {"shopping": ["onions", "tea", "garlic"]} == stored(lists)
+
+
+def test_one_call_fills_a_list_and_another_ticks_it_off(lists: Lists) -> None:
+    items = [f"a large jar of preserve number {n}" for n in range(MOST_ITEMS)]
+    call(lists, "add_to_list", items=", ".join(items))
+    call(lists, "tick_off", items=", ".join(items))
+    assert {"shopping": [f"✓{item}" for item in items]} == stored(lists)
 
 
 def test_an_item_is_no_markup(lists: Lists) -> None:

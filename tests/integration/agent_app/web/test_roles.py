@@ -51,7 +51,8 @@ ROUTES = {
         GET /api/new-pcs | POST /mcp/v2 | GET /api/manual-images/{}
         GET /api/backups | GET /api/backups/runs | GET /api/backups/{}
         GET /api/reminders | POST /api/reminders | PATCH /api/reminders/{}
-        DELETE /api/reminders/{} | POST /api/reminders/{}/dismiss
+        DELETE /api/reminders/{} | POST /api/reminders/{}/dismiss | POST /api/undo
+        POST /api/reminders/{}/pause | POST /api/reminders/{}/resume | POST /api/reminders/{}/skip
         WEBSOCKET /ws | WEBSOCKET /ws/voice?language=none""",
     "operator": """
         GET /api/approvals | GET /api/approvals/{} | POST /api/approvals/{}/approve
@@ -78,7 +79,7 @@ ROUTES = {
         GET /api/settings | POST /api/settings/proposals | GET /api/limits
         POST /api/cluster/logs/reveal | POST /api/keys/{}/invitation
         GET /api/lists | POST /api/lists/items | DELETE /api/lists/items
-        PATCH /api/lists/items/{} | DELETE /api/lists/items/{}
+        PATCH /api/lists/items/{} | DELETE /api/lists/items/{} | GET /api/changes
         POST /api/notifications/test | GET /api/a-route-of-the-future""",
 }
 TABLE = {

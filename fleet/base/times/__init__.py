@@ -1,0 +1,1 @@
+"""The one grammar of times, for every language: lengths, moments, periods and repetitions."""

@@ -1,0 +1,45 @@
+---
+# Places that neither the zone data nor CLDR names, under their zones. Model-written.
+UTC: [UTC, GMT, Greenwich, Greenwich mean, universal, coordinated universal, Zulu]
+America/New_York:
+  [eastern, eastern standard, EST, EDT, east coast, NYC, New York City, Washington DC, DC, Boston, Philadelphia, Atlanta, Miami, Orlando, Pittsburgh, Baltimore,
+   Charlotte, Cleveland, Connecticut, Delaware, Maine, Maryland, Massachusetts, Michigan, New Hampshire, New Jersey, North Carolina, South Carolina, Ohio,
+   Pennsylvania, Rhode Island, Vermont, Virginia, West Virginia, Indiana]
+America/Chicago:
+  [central, central standard, CST, CDT, Dallas, Houston, Austin, San Antonio, New Orleans, Minneapolis, Nashville, Memphis, St Louis, Kansas City, Milwaukee,
+   Alabama, Arkansas, Illinois, Iowa, Kansas, Louisiana, Minnesota, Mississippi, Missouri, Nebraska, North Dakota, Oklahoma, Texas, Wisconsin]
+America/Denver: [mountain, mountain standard, MST, MDT, Salt Lake City, Albuquerque, Colorado, Idaho, Montana, New Mexico, Utah, Wyoming]
+America/Phoenix: [Arizona, Tucson]
+America/Los_Angeles:
+  [Pacific, Pacific standard, PST, PDT, west coast, LA, San Francisco, San Diego, Sacramento, Seattle, Las Vegas, Vegas, California, Nevada, Oregon, Washington state]
+America/New_York America/Chicago: [Florida, Kentucky, Tennessee]
+America/Chicago America/Denver: [South Dakota]
+America/New_York America/Los_Angeles: [Washington, Portland]
+America/New_York Asia/Tbilisi: [Georgia]
+America/New_York America/Chicago America/Denver America/Los_Angeles America/Anchorage Pacific/Honolulu: [US, USA, America, United States]
+America/Anchorage: [Alaska]
+Pacific/Honolulu: [Hawaii]
+America/Toronto: [Ottawa, Montreal, Quebec, Ontario]
+America/Edmonton: [Calgary, Alberta]
+America/Vancouver: [British Columbia]
+America/Sao_Paulo: [Rio, Rio de Janeiro, Brasilia]
+Europe/London: [UK, British, Britain, Great Britain, England, Scotland, Wales, BST, Manchester, Liverpool, Edinburgh, Glasgow, Cardiff, Belfast]
+Europe/Berlin: [German, central European, CET, CEST, Munich, Hamburg, Frankfurt, Cologne, Stuttgart]
+Europe/Amsterdam: [Holland, Rotterdam]
+Europe/Madrid: [Barcelona, Mallorca]
+Europe/Rome: [Milan, Venice, Naples, Florence]
+Europe/Zurich: [Geneva, Bern, Basel]
+Europe/Prague: [Czech Republic]
+Europe/Istanbul: [Turkey, Ankara]
+Europe/Moscow: [St Petersburg]
+Africa/Johannesburg: [Cape Town]
+Asia/Jerusalem: [Tel Aviv]
+Asia/Dubai: [Abu Dhabi, UAE]
+Asia/Kolkata: [Delhi, New Delhi, Mumbai, Bangalore, Bengaluru, Chennai, Hyderabad]
+Asia/Shanghai: [China, Beijing, Shenzhen, Guangzhou]
+Asia/Tokyo: [Osaka, Kyoto]
+Asia/Seoul: [Korea]
+Asia/Ho_Chi_Minh: [Hanoi, Saigon]
+Asia/Makassar: [Bali]
+Australia/Sydney: [Canberra]
+Pacific/Auckland: [New Zealand, Wellington]

@@ -328,4 +328,6 @@ def _is_misspelt(word: str, language: str) -> bool:
 @cache
 def _days(language: str) -> list[str]:
     days = {*WEEKDAYS, "tomorrow", "overmorrow", "today overnight", "workdays"}
-    return [words[0] for words, kind in vocabulary(language).items() if kind in days and not words[1:]]
+    return [
+        words[0] for words, kind in vocabulary(language).items() if kind in days and not words[1:]
+    ]

@@ -183,7 +183,9 @@ def shorter(found: re.Match[str]) -> Said:
 
 
 @part(f"{_LENGTH}(?P<way>before|beforehand|after|afterwards|from) ")
-@part("(?:(?<= the )|(?<= on ))(?P<length>days |weeks )(?P<way>before|beforehand|after|afterwards) ")
+@part(
+    "(?:(?<= the )|(?<= on ))(?P<length>days |weeks )(?P<way>before|beforehand|after|afterwards) "
+)
 def shift(found: re.Match[str]) -> Said:
     length = _length(found["length"])
     return Said(shift=-length if found["way"].startswith("before") else length)
@@ -332,7 +334,7 @@ def _amount(text: str) -> tuple[Fraction, str]:
 
 
 def _offset(text: str) -> int:
-    amount, way = text.split()[0], text.split()[-1]
+    amount, way = text.split(maxsplit=1)[0], text.rsplit(maxsplit=1)[-1]
     minutes = {"quarter": 15, "half": 30, "halfto": 30}.get(amount) or int(amount)
     if minutes >= HOUR:
         raise ValueError(text)

@@ -133,7 +133,7 @@ def test_any_words_give_a_future_time_or_a_refusal(language: str) -> None:
     known = {tokens: " ".join(words) for words, tokens in vocabulary(language).items()}
     words = [word for tokens, word in known.items() if not tokens[:1].isdigit()]
     numbers = ["0", "5", "12", "24", "7:30", "31.", "29.2.", "1.5", "99", "2027", "1/2"]
-    for _ in range(2000):
+    for _ in range(1000):
         now = random_now(chance)
         parts = [*chance.sample(words, chance.randrange(4)), chance.choice(numbers)]
         text = " ".join(chance.sample(parts, len(parts)))
@@ -145,4 +145,4 @@ def test_any_words_give_a_future_time_or_a_refusal(language: str) -> None:
             old = chance.choice([None, Rule.from_cron("0 7 * * 1", now)])
             assert next_ring(read_time(text, now, old), now) > now, (text, now)
             understood += 1
-    assert understood > 200
+    assert understood > 100

@@ -4,96 +4,57 @@ import re
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import date, datetime
-from functools import partial
 
 from babel.dates import format_date
-from dateutil.easter import easter
 from dateutil.relativedelta import relativedelta
 
 from agent_app.approvals.tool import Arguments, Tool, takes, tool
-from agent_app.intents.normalize import phrase, with_digits
 from agent_app.records import Caller, ToolResult
-from agent_app.reminders.times import read_day
-from fleet.base.messages import LANGUAGES, Text, fold, join_and, translate, word_list
+from fleet.base.messages import Text, join_and, translate
+from fleet.base.times.periods import read_day, said_day
+from fleet.base.times.reading import read
 from fleet.home.settings import Settings
 
 UNITS = ("days", "weeks", "months", "years")
 _DAY = {"type": "string", "maxLength": 100, "description": "Such as 24 December; by default today"}
 _YEAR = re.compile(r"[12]\d{3}")
-_HOLIDAYS: dict[str, Callable[[int], date]] = {
-    "christmas": partial(date, month=12, day=25),
-    "christmas-eve": partial(date, month=12, day=24),
-    "new-year": partial(date, month=1, day=1),
-    "new-years-eve": partial(date, month=12, day=31),
-    "halloween": partial(date, month=10, day=31),
-    "easter": easter,
-}
 
 
-def day_named(text: str, today: date, *, past: bool = False) -> date:
-    """A date or a holiday; without a year the next one, or the last. Pure. Raises ValueError."""
-    day_in, year = _holiday(text)
-    if day_in is None:
-        # A slot loses the last point of "24.12.", without which it is a time of day.
-        return read_day(re.sub(r"(?<![\d.])\d\d?\.\d\d?$", r"\g<0>.", text), today, past=past)
-    day = day_in(year or today.year)
-    is_wanted = year or (day <= today if past else day >= today)
-    return day if is_wanted else day_in(today.year + (-1 if past else 1))
-
-
-def _holiday(text: str) -> tuple[Callable[[int], date] | None, int | None]:
-    """The function that gives a holiday's date in a year, and the year if the text has one."""
-    words = [word for word in phrase(text) if word not in word_list("dates-words-skipped")]
-    year = int(words.pop()) if words and _YEAR.fullmatch(words[-1]) else None
-    names = {phrase(w): name for name in _HOLIDAYS for w in word_list(f"dates-words-{name}")}
-    return _HOLIDAYS.get(names.get(tuple(words), "")), year
-
-
-def span_named(text: str, language: str) -> relativedelta:
+def span_named(text: str) -> relativedelta:
     """Read "six weeks" or "a year and 3 days". Pure. Raises ValueError."""
-    units = {fold(word): unit for unit in UNITS for word in word_list(f"dates-words-{unit}")}
-    for code in (language, *LANGUAGES):
-        words = (
-            w for w in with_digits(phrase(text), code) if w not in word_list("units-words-and")
-        )
-        said = " ".join(
-            "1" if w in word_list("units-words-one") else units.get(w, w) for w in words
-        )
-        # The words of "1.5 weeks" and "-3 days" lack the signs.
-        if re.fullmatch(rf"(\d{{1,6}} ({'|'.join(UNITS)}) ?)+", said) and text[0] not in "-.,":
-            parts = [(unit, int(number)) for number, unit in re.findall(r"(\d+) (\w+)", said)]
-            days, weeks, months, years = (sum(n for u, n in parts if u == unit) for unit in UNITS)
-            return relativedelta(days=days, weeks=weeks, months=months, years=years)
-    raise ValueError(text)
+    said = read(text)
+    span = said.delay if said and said.is_length else None
+    if span is None or span.seconds or min(span.months, span.days) < 0:
+        raise ValueError(text)
+    return span.on_calendar
 
 
 def is_day(text: str, _language: str) -> bool:
-    with suppress(ValueError):
-        return bool(day_named(text, date.today()))
+    with suppress(ValueError, OverflowError):
+        return bool(read_day(text, date.today())) and not said_day(text).is_length
     return False
 
 
-def is_holiday(text: str, _language: str) -> bool:
-    return _holiday(text)[0] is not None
+def is_holiday(text: str, language: str) -> bool:
+    return is_day(text, language) and bool(said_day(text).holiday)
 
 
-def is_span(text: str, language: str) -> bool:
+def is_span(text: str, _language: str) -> bool:
     with suppress(ValueError):
-        return span_named(text, language) is not None
+        return span_named(text) is not None
     return False
 
 
 def count(arguments: Arguments, today: date, language: str) -> str:
     """The time between two days, in words. Pure. Raises ValueError."""
-    start, end, unit = (arguments.get(key) for key in ("start", "end", "unit"))
+    start, end, unit = (arguments.get(key, "") for key in ("start", "end", "unit"))
     if start and not end and _YEAR.fullmatch(start) and int(start) < today.year:
         age = today.year - int(start)
         return translate("dates-age", language, year=start, before=age - 1, age=age)
-    if not (start or end):
-        raise ValueError("no day")
-    first = day_named(start, today, past=not end) if start else today
-    last = day_named(end, first) if end else today
-    first, last = sorted((first, last))
+    if start and end:
+        first, last = sorted(_ends(start, end, today))
+    else:
+        first, last = sorted((today, read_day(start or end, today, past=not end)))
     key = "until" if first == today else "since" if last == today else "between"
     days = {"start": _written(first, language), "end": _written(last, language)}
     return translate(f"dates-{key}", language, span=_span(first, last, unit, language), **days)
@@ -102,10 +63,10 @@ def count(arguments: Arguments, today: date, language: str) -> str:
 def shift(arguments: Arguments, today: date, language: str) -> str:
     """The day that is meant, with its weekday. Pure. Raises ValueError or OverflowError."""
     start, amount, past = arguments.get("start"), arguments.get("amount"), arguments.get("past")
-    first = day_named(start, today, past=bool(past and not amount)) if start else today
+    first = read_day(start, today, past=bool(past and not amount)) if start else today
     if not amount:
         return translate("dates-day", language, day=_written(first, language))
-    span = span_named(amount, language)
+    span = span_named(amount)
     days = {"start": first, "day": first - span if past else first + span}
     written = {key: _written(day, language) for key, day in days.items()}
     return translate("dates-shifted", language, **written)
@@ -135,6 +96,17 @@ def make_tools(settings: Settings) -> list[Tool]:
         return answer(shift, arguments, caller)
 
     return [count_days, add_to_date]
+
+
+def _ends(start: str, end: str, today: date) -> tuple[date, date]:
+    """Words such as "today" and "Friday" count from the real day, and a date from the start."""
+    first, said = read_day(start, today), said_day(end)
+    if (said.days or said.holiday) and not said.is_relative:
+        return first, read_day(end, first)
+    if said.weekdays and not said.is_relative:
+        return first, read_day(end, max(first, today))
+    last = read_day(end, today)
+    return (first if first <= last else read_day(start, today, past=True)), last
 
 
 def _span(first: date, last: date, unit: str | None, language: str) -> str:

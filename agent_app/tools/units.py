@@ -22,6 +22,9 @@ from fleet.base.messages import LANGUAGES, LOCALES, fold, translate, word_list
 
 _TEXT = {"type": "string", "minLength": 1, "maxLength": 100}
 _DEFINITIONS = (
+    "butter_stick = 4 ounce",
+    "butter_stick_volume = 0.5 cup",
+    "dessert_spoon = 10 ml",
     "metric_cup = 250 ml",
     "metric_pound = 500 g",
     "metric_tablespoon = 15 ml",
@@ -70,6 +73,8 @@ def parse_quantity(text: str, language: str) -> Quantity | None:
 
 def convert(quantity: str, to: str, language: str) -> str | None:
     """An equation such as "350 °F ≈ 176.7 °C"; None unless both are known units of one kind."""
+    # A unit alone is one of it: "cups to litres".
+    quantity = f"1 {quantity}" if is_unit(quantity, language) else quantity
     given, targets = parse_quantity(quantity, language), _units_named(to, language)
     if given is None:
         return None

@@ -30,7 +30,7 @@ class Hours(Enum):
 def minutes_of(said: Said, earliest: int | None) -> list[int]:
     """The times of day, in minutes after the day's midnight. Raises ValueError.
 
-    An open hour lies in the twelve hours from `earliest`, or after the time before it: "at 8 and 6".
+    An open hour lies in the twelve hours from `earliest`, or after the one before: "at 8 and 6".
     """
     periods = [*said.periods]
     if len(said.clocks) == 1 and periods:

@@ -175,31 +175,31 @@ class _Scan(Tokens):
         return gap <= GLUE - {"about", "for"} and not has_length
 
     def _is_ordinary(self, part: Part, previous: Part | None) -> bool:
-        """Whether a part is an ordinary word here: "room 12", "movie night", "the first aid kit"."""
-        before, after = self.kind(part.start - 1), self.kind(part.end)
+        """Whether a part is no time here: "room 12", "movie night", "the first aid kit"."""
+        if part.kind == "clock" and part.said.is_bare:
+            return self._is_a_number(part, previous)
+        if part.said.given == {"days"} and self.kind(part.end) in {UNKNOWN, "alarm"}:
+            if "on" in {self.kind(part.start - 1), self.kind(part.start - 2)}:
+                self.loose.append(self._span(part.start, part.end))
+            return True
         is_next = previous is not None and previous.end == part.start
+        return not is_next and self._is_a_noun(part)
+
+    def _is_a_noun(self, part: Part) -> bool:
+        """Whether a part that is a time only after certain words lacks them."""
+        before, token = self.kind(part.start - 1), self.tokens[part.start]
         is_led = before in {"", "on", "at", "this", "every", "for", "by"}
-        is_single = part.end - part.start == 1
-        token = self.tokens[part.start]
         match part.kind:
-            case "clock" if part.said.is_bare:
-                return self._is_a_number(part, previous)
             case "period":
-                return self.kinds[part.start] not in {"in", "at"} and not is_next
-            case "weekday" if token.end - token.start <= _SHORT:
-                return not (is_led or is_next or before in JOINTS)
-            case "month":
-                return is_single and not is_next and before not in {"for", "of"}
+                return token.kind not in {"in", "at"}
+            case "weekday" if token.end - token.start <= _SHORT:  # "sat" and "sun"
+                return not (is_led or before in JOINTS)
+            case "month" if part.end - part.start == 1:
+                return before not in {"for", "of"}
             case "holiday" | "weekend":
                 is_led |= before == "the" and self.kind(part.start - 2) in {"on", "at", "for"}
-                return not (is_led or is_next or after in {"", "at"})
-            case "day_of_month" if part.said.given == {"days"} and after in {UNKNOWN, "alarm"}:
-                if "on" in {before, self.kind(part.start - 2)}:
-                    self.loose.append(self._span(part.start, part.end))
-                return True
-            case "emphasis" | "of_the_month" | "week_month_or_year" if is_single:
-                return not is_next and before != "the"
-        return False
+                return not (is_led or self.kind(part.end) in {"", "at"})
+        return part.kind == "emphasis"
 
     def _is_a_number(self, part: Part, previous: Part | None) -> bool:
         """Whether a number without "at" is no time of day."""

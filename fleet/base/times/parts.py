@@ -32,7 +32,8 @@ _AND = "(?:, and |and |, )"
 _MONTH = r"month(?P<month>\d+) "
 _YEAR = r"(?:(?:, )?(?P<year>[12]\d{3}) )?"
 _ON_WEEKDAY = f"(?P<weekday>{WEEKDAY}(?:, )?(?:on )?(?:the )?)?"
-_DAY_OF_MONTH = f"(?:{ORDINAL}(?:days )?|last days )"
+_END = "end (?=(?:of )?(?:the |this |next |every )?month)"
+_DAY_OF_MONTH = f"(?:{ORDINAL}(?:days )?|last days |{_END})"
 _DAYS = f"(?P<days>{_DAY_OF_MONTH}(?:{_AND}(?:on )?(?:the )?{_DAY_OF_MONTH})*)"
 _NTH = f"(?:{ORDINAL}|last |penultimate )"
 _TURNS = {"this": 0, "next": 1, "afternext": 2, "last": -1, "penultimate": -2}
@@ -68,7 +69,7 @@ def part(pattern: str) -> Callable[[Reader], Reader]:
 @part(rf"{_ON_WEEKDAY}{_DAYS}(?:of |in )?{_MONTH}{_YEAR}")
 @part(rf"{_ON_WEEKDAY}(?P<days>\d\d? )(?:of )?{_MONTH}{_YEAR}")
 @part(rf"{_ON_WEEKDAY}{_MONTH}(?:the )?(?P<days>{ORDINAL}|\d\d? {_UNCOUNTED}){_YEAR}")
-@part(rf"(?:(?<= the )|(?<= on )|(?<= every )|(?=\d\d? th |last days )){_DAYS}")
+@part(rf"(?:(?<= the )|(?<= on )|(?<= every )|(?=\d\d? th |last days |end )){_DAYS}")
 @part(rf"(?P<weekday>{WEEKDAY}(?:, )?(?:on )?the )(?P<days>{ORDINAL})(?!{WEEKDAY})")
 def day_of_month(found: re.Match[str]) -> Said:
     given = found.groupdict()
@@ -342,7 +343,7 @@ def _offset(text: str) -> int:
 
 
 def _ordinals(text: str) -> tuple[int, ...]:
-    named = {"20 second": 22, "second": 2, "last": LAST, "penultimate": -2}
+    named = {"20 second": 22, "second": 2, "last": LAST, "end": LAST, "penultimate": -2}
     return tuple(named.get(w) or int(w) for w in re.findall(rf"{'|'.join(named)}|\d+", text))
 
 

@@ -40,6 +40,7 @@ _HOURS = {
     "overnight": (17, 30),
 }
 _NOT_A_PERIOD = {"every", "step", "count", "exceptions", "zone", "is_added"}
+_NOT_A_DAY = _NOT_A_PERIOD | {"repeats", "clocks", "start", "until", "lasting", "is_bare"}
 
 
 class Period(NamedTuple):
@@ -59,15 +60,20 @@ def read_day(text: str, today: date, *, past: bool = False) -> date:
 
     Without a year, it is the next one from today on, or with `past` the latest.
     """
-    # A slot loses the last point of "24.12.", without which it is a time of day.
-    said = read(re.sub(r"(?<![\d.])\d\d?\.\d\d?$", r"\g<0>.", text))
-    if said is None or said.repeats or said.clocks or said.start or said.until:
-        raise ValueError(text)
-    if not (said.names_a_day or (said.is_length and not (said.is_bare or said.is_added))):
-        raise ValueError(text)
-    if said.given & {*_NOT_A_PERIOD, "lasting"}:
-        raise ValueError(text)
+    said = said_day(text)
     return _shifted(said, first_days(said, today, past=past)).first
+
+
+def said_day(text: str) -> Said:
+    """The parts of a text that names one day. Raises ValueError."""
+    # A slot loses the last point of "24.12." and "der 24.", without which they are times of day.
+    said = read(re.sub(r"(?<![\d.])\d\d?\.\d\d?$", r"\g<0>.", text))
+    said = read(f"{text}.") if said and said.is_bare and said.clocks else said
+    if said is None or said.given & _NOT_A_DAY:
+        raise ValueError(text)
+    if not (said.names_a_day or said.is_length):
+        raise ValueError(text)
+    return said
 
 
 def read_period(text: str, now: datetime) -> Period | None:
@@ -83,20 +89,24 @@ def fits(text: str, ring: datetime, now: datetime) -> bool:
     if (said := read(text)) is None or said.is_length or said.step:
         return False
     local = ring.astimezone(now.tzinfo)
+    if not _is_at(said, local):
+        return False
+    if not (said.is_relative or said.year):
+        return bool(said.has_day or said.clocks or said.periods) and _is_named(said, local.date())
+    with suppress(ValueError, OverflowError):
+        start, end = _period(replace(said, clocks=()), now)
+        is_midnight = said.clocks[:1] == ((DAY, True),)
+        return ring == end if is_midnight and not said.periods else start <= ring < end
+    return False
+
+
+def _is_at(said: Said, local: datetime) -> bool:
+    """Whether a time of day fits the first clock and the parts of the day, if any."""
     minutes = local.hour * HOUR + local.minute
     if any((minutes - c.minutes) % (DAY if c.is_exact else DAY // 2) for c in said.clocks[:1]):
         return False
     hours = [_HOURS[each] for each in said.periods]
-    if hours and not any((local.hour - a) % (DAY // HOUR) < b - a for a, b in hours):
-        return False
-    if not said.has_day:
-        return bool(said.clocks or said.periods)
-    with suppress(ValueError, OverflowError):
-        if said.given.isdisjoint({"ahead", "around", "turn", "delay", "year"}):
-            return _is_named(said, local.date())
-        start, end = _period(replace(said, clocks=()), now)
-        return start <= ring < end or (said.clocks[:1] == ((DAY, True),) and ring == end)
-    return False
+    return not hours or any((local.hour - a) % (DAY // HOUR) < b - a for a, b in hours)
 
 
 def first_days(said: Said, today: date, *, past: bool = False) -> Days:

@@ -20,7 +20,7 @@ LONGEST = 400
 JOINTS = frozenset({"and", ","})
 GLUE = JOINTS | {"on", "the", "of", "at", "for", "this", "about", "by"}
 """Tokens that may stand before a part without changing it."""
-_BOUNDS = {"from": "start", "between": "start", "until": "until", "till": "until"}
+_STARTS, _ENDS = frozenset({"from", "between"}), frozenset({"until", "till"})
 _EXCEPTING = frozenset({"except", "but", "not"})
 _OF_A_DAY = {"ahead", "around", "turn", "weekdays", "is_weekend", "places", "days", "months"}
 _OF_A_DAY |= {"is_of_month", "year", "holiday", "delay", "periods"}
@@ -96,21 +96,18 @@ class Tokens:
 
     def _bound(self, at: int, has_clock: bool) -> Part | None:
         """As in "from tomorrow", "until 3 March" and "between 9 and 5"."""
-        if (name := _BOUNDS.get(self.kind(at))) is None:
+        word = self.kind(at)
+        if word not in _ENDS | _STARTS or not (first := self._moment(at + 1, has_clock)):
             return None
-        if (first := self._moment(at + 1, has_clock)) is None:
+        if word in _ENDS:
+            return Part("bound", at, first.end, Said(until=first.said))
+        if self.kind(first.end) not in ({"and"} if word == "between" else {"to", "dash", *_ENDS}):
+            return Part("bound", at, first.end, Said(start=first.said)) if word == "from" else None
+        if (last := self._moment(first.end + 1, has_clock)) is None:
             return None
-        links = {"and"} if self.kind(at) == "between" else {"to", "dash", "till", "until"}
-        if name == "start" and self.kind(first.end) in links:
-            if (last := self._moment(first.end + 1, has_clock)) is None:
-                return None
-            if all(each.said.clocks and not each.said.has_day for each in (first, last)):
-                return Part("bound", at, last.end, Said(window=(first.said, last.said)))
-            return Part("bound", at, last.end, Said(start=first.said, until=last.said))
-        if self.kind(at) == "between":
-            return None
-        said = Said(start=first.said) if name == "start" else Said(until=first.said)
-        return Part("bound", at, first.end, said)
+        if all(each.said.clocks and not each.said.has_day for each in (first, last)):
+            return Part("bound", at, last.end, Said(window=(first.said, last.said)))
+        return Part("bound", at, last.end, Said(start=first.said, until=last.said))
 
     def _exceptions(self, at: int, has_clock: bool) -> Part | None:
         """As in "but not on Saturdays and Sundays"."""

@@ -211,8 +211,7 @@ def _end(said: Said, start: datetime, today: date, earliest: int | None) -> date
         first = start.hour * HOUR + start.minute
         [minutes] = minutes_of(said, None if earliest is None else first)
         return at(start.date(), minutes if minutes >= first else minutes + DAY)
-    is_relative = said.given & {"ahead", "around", "delay", "turn"}
-    days = first_days(said, today if is_relative else start.date())
+    days = first_days(said, today if said.is_relative else start.date())
     if said.clocks:
         return at(days.last, minutes_of(said, earliest)[0])
     is_included = said.names_a_day or said.delay

@@ -139,6 +139,11 @@ class Said:
         return self.picks_days or is_counted
 
     @property
+    def is_relative(self) -> bool:
+        """Whether its days are counted from today, as in "tomorrow" and "next week"."""
+        return not self.given.isdisjoint({"ahead", "around", "delay", "turn"})
+
+    @property
     def has_day(self) -> bool:
         is_wide = self.around or self.is_weekend or self.months or self.year
         return bool(self.names_a_day or self.repeats or is_wide)

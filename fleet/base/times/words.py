@@ -1,6 +1,6 @@
 """Turns a text into the tokens of the grammar, which are the same in every language. Pure.
 
-`locales/<language>/time_words.yaml` maps phrases to tokens. Numbers, ordinals and months come from CLDR.
+`locales/<language>/time_words.yaml` maps phrases to tokens. Numbers and months come from CLDR.
 """
 
 import re

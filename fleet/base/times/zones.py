@@ -43,7 +43,10 @@ def zones_named(text: str) -> tuple[str, ...]:
         within = zones_named(region.replace(",", " "))
         times = {*map(_offsets, within)}
         return tuple(each for each in zones_named(city) if _offsets(each) in times) or within
-    return tuple({_offsets(zone): zone for zone in reversed(zones or ())}.values())[::-1]
+    distinct: dict[tuple[timedelta | None, ...], str] = {}
+    for zone in zones or ():
+        distinct.setdefault(_offsets(zone), zone)
+    return tuple(distinct.values())
 
 
 def city_of(zone: str, language: str) -> str:

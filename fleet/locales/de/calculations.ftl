@@ -3,7 +3,7 @@ units-words-one = ein, eine, einen, einem, einer
 units-words-and = und
 units-words-of = an
 units-words-minus = minus
-units-words-factors = halbe=1/2, halbes=1/2, halber=1/2, halben=1/2, drittel=1/3, viertel=1/4, dreiviertel=3/4, anderthalb=3/2, eineinhalb=3/2, zweieinhalb=5/2, hundert=100, tausend=1000
+units-words-factors = halbe=1/2, halbes=1/2, halber=1/2, halben=1/2, drittel=1/3, viertel=1/4, achtel=1/8, dutzend=12, dreiviertel=3/4, anderthalb=3/2, eineinhalb=3/2, zweieinhalb=5/2, hundert=100, tausend=1000
 
 dates-unfit = Dieses Datum kann ich nicht berechnen. Nenne einen Tag wie „24. Dezember 2030“ oder eine Dauer wie „sechs Wochen“.
 dates-until = Noch { $span } bis { $end }.
@@ -28,15 +28,3 @@ dates-years = { $count } { $count ->
         [one] Jahr
        *[other] Jahre
     }
-dates-words-days = tag, tage, tagen
-dates-words-weeks = woche, wochen
-dates-words-months = monat, monate, monaten
-dates-words-years = jahr, jahre, jahren
-dates-words-skipped = an, zu, zum
-# In German, people count the days to the 24th.
-dates-words-christmas = erster weihnachtstag, ersten weihnachtstag
-dates-words-christmas-eve = weihnachten, heiligabend
-dates-words-new-year = neujahr
-dates-words-new-years-eve = silvester, jahresende
-dates-words-halloween = halloween
-dates-words-easter = ostern, ostersonntag

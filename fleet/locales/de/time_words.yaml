@@ -78,7 +78,7 @@ next: [nächsten, nächste, nächster, nächstes, kommenden, kommende, kommender
 afternext: [übernächsten, übernächste, übernächster, übernächstes]
 last: [letzten, letzte, letzter, letztes, vergangenen, vergangene, vorigen, vorige]
 penultimate: [vorletzten, vorletzte, vorletzter, vorletztes]
-last days: [ende]
+end: [ende]
 last days of the months: [monatsende, monatsletzten]
 1 th of the months: [monatsersten, monatsanfang]
 mon: [montag]

@@ -62,11 +62,12 @@ times-in-month = im { $month }
 
 ## The clock
 
-times-there = In { $place } ist es { $time } Uhr am { $day }.
-times-there-several = { $place } hat mehrere Zeitzonen: { $times }.
-times-in-city = { $time } Uhr am { $day } in { $city }
-times-here-is = { $time } Uhr hier ist { $times }.
-times-there-is = { $time } Uhr in { $place } ist hier { $here } Uhr am { $day }.
+times-there = Es ist { $times }.
+times-then = Das ist { $times }.
+times-equal = { $time } ist { $times }.
+times-here = { $time } Uhr hier am { $day }
+times-in-city = { $time } Uhr (Ortszeit { $city }) am { $day }
+times-no-moment = Ich kann „{ $text }“ nicht als einen Zeitpunkt lesen. Sag es etwa so: „15 Uhr“ oder „morgen um 9 Londoner Zeit“.
 times-unknown-place = Ich kenne die Zeitzone von „{ $place }“ nicht. Nenne das Land oder eine große Stadt in der Nähe.
 
 ## Comma-separated words that Muster recognises. They need not correspond between languages.

@@ -65,11 +65,12 @@ times-in-month = in { $month }
 
 ## The clock
 
-times-there = It is { $time } on { $day } in { $place }.
-times-there-several = { $place } has several time zones: { $times }.
-times-in-city = { $time } on { $day } in { $city }
-times-here-is = { $time } here is { $times }.
-times-there-is = { $time } in { $place } is { $here } on { $day } here.
+times-there = It is { $times }.
+times-then = That is { $times }.
+times-equal = { $time } is { $times }.
+times-here = { $time } here on { $day }
+times-in-city = { $time } ({ $city } time) on { $day }
+times-no-moment = I cannot read “{ $text }” as one time. Say it like “3 pm” or “tomorrow at 9 Chicago time”.
 times-unknown-place = I do not know the time zone of “{ $place }”. Name its country, or a large city nearby.
 
 ## Comma-separated words that Muster recognises. They need not correspond between languages.

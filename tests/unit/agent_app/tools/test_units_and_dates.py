@@ -1,10 +1,11 @@
 """Conversions and dates, from the sentence to the answer, without a model."""
 
-from datetime import date
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
 
 import pytest
 
-from agent_app.tools import dates, units
+from agent_app.tools import clock, dates, units
 from agent_app.voice.spoken_text import for_speech
 from fleet.base.messages import LANGUAGES
 from tests.support.agent_matcher import MATCHER
@@ -35,6 +36,11 @@ def answer(text: str) -> str | None:
         ("convert 1½ metric cups to ml", "1.5 metric cups = 375 ml"),
         ("how many litres is a gallon", "1 US gallon ≈ 3.785 litres"),
         ("2 UK gallons in litres", "2 imperial gallons ≈ 9.092 litres"),
+        ("how many teaspoons in a tablespoon", "1 US tablespoon = 3 US teaspoons"),
+        ("how many tablespoons in a quarter cup", "0.25 US cups = 4 US tablespoons"),
+        ("2 sticks of butter in grams", "2 sticks of butter ≈ 226.8 g"),
+        ("wie viele Teelöffel sind ein Esslöffel", "1 Esslöffel (15 ml) = 3 Teelöffel (je 5 ml)"),
+        ("wie viel ist ein achtel Liter in ml", "0,125 Liter = 125 ml"),
         ("8 oz in ml", "8 US fluid ounces ≈ 236.6 ml"),
         ("8 oz in grams", "8 ounces ≈ 226.8 g"),
         ("5 feet 10 inches in cm", "5 feet 10 inches = 177.8 cm"),
@@ -50,6 +56,8 @@ def answer(text: str) -> str | None:
         ("how many days since christmas", "10 days since Friday, 25 December 2026."),
         ("how many weeks until Easter", "11 weeks and 6 days until Sunday, 28 March 2027."),
         ("what day is 3 March", "That is Wednesday, 3 March 2027."),
+        ("what day is the 24th", "That is Sunday, 24 January 2027."),
+        ("what is the date tomorrow", "That is Tuesday, 5 January 2027."),
         ("what day is 29 February", "That is Tuesday, 29 February 2028."),
         ("what day was 3 March", "That is Tuesday, 3 March 2026."),
         ("wie viele Tage sind es noch bis 24.12.", "Noch 354 Tage bis Freitag, 24. Dezember 2027."),
@@ -96,6 +104,56 @@ def test_dates(text: str, start: str) -> None:
 )
 def test_what_only_looks_like_a_calculation_has_no_answer(text: str) -> None:
     assert answer(text) is None
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "days"),
+    [
+        ("1 January 2020", "today", 2560),
+        ("1. Januar 2020", "morgen", 2561),
+        ("1 January 2020", "Friday", 2564),
+        ("1 January", "today", 3),
+        ("Saturday", "Tuesday", 3),
+        ("Christmas", "6.1", 12),
+        ("heute", "zum 24", 20),
+    ],
+)
+def test_relative_words_count_from_the_real_day(start: str, end: str, days: int) -> None:
+    assert dates.count({"start": start, "end": end}, TODAY, "en").startswith(f"{days} days")
+
+
+def test_a_unit_alone_is_one_of_it() -> None:
+    assert "1 US cup = 16 US tablespoons" == units.convert("cups", "tbsp", "en")
+
+
+def told(language: str = "en", **arguments: str) -> str:
+    now = datetime(2027, 1, 4, 13, 30, tzinfo=ZoneInfo("Europe/Berlin"))
+    return clock.tell_time(arguments, now, language).text
+
+
+@pytest.mark.parametrize(
+    ("places", "time"),
+    [
+        (["New York", "new york city", "eastern time", "EST", "Boston, Massachusetts"], "07:30"),
+        (["Japan", "Tokio", "Asia/Tokyo", "UTC+9", "Südkorea"], "21:30"),
+        (["Kalifornien", "the Pacific time zone", "Portland, Oregon"], "04:30"),
+        (["Wien", "der Schweiz", "Central European Time", "Germany"], "13:30"),
+        (["India", "Kolkata"], "18:00"),
+        (["Sao Paulo", "São Paulo"], "09:30"),
+    ],
+)
+def test_the_clock_knows_other_places(places: list[str], time: str) -> None:
+    assert dict.fromkeys(places, f"It is {time}") == {p: told(place=p)[:11] for p in places}
+
+
+def test_the_clock_converts_and_says_what_it_does_not_know() -> None:
+    day = "on Monday, 4 January 2027"
+    assert f"15:00 here {day} is 23:00 (Tokyo time) {day}." == told(at="3 pm", place="Japan")
+    assert f"15:00 (Chicago time) {day} is 22:00 here {day}." == told(at="3 pm Chicago time")
+    assert "Es ist 21:30 Uhr (Ortszeit Tokio) am Montag" in told("de", place="Japan")
+    assert all(city in told(place="Australia") for city in ("Perth", "Sydney"))
+    assert told(place="Narnia").startswith("I do not know the time zone of “Narnia”")
+    assert told(at="every day").startswith("I cannot read")
 
 
 def test_a_result_is_spoken_in_words() -> None:

@@ -14,10 +14,10 @@ FOUND = """
     to feed the cat every day at 7am and at 6pm | every day at 7am and at 6pm | to feed the cat
     every day at 7am to feed the cat and at 6pm | every day at 7am and at 6pm | to feed the cat
     30 minutes before the concert at 8pm | 30 minutes before at 8pm | the concert
-    to give Leo his drops every 8 hours for 5 days | every 8 hours for 5 days | to give Leo his drops
+    to give drops every 8 hours for 5 days | every 8 hours for 5 days | to give drops
     every day at 7 to run for 30 minutes | every day at 7 | to run for 30 minutes
     to ring Sam at 3pm Chicago time | at 3pm Chicago time | to ring Sam
-    every day but Sunday at 6:30 to let the hens out | every day but Sunday at 6:30 | to let the hens out
+    every day but Sunday at 6:30 to get up | every day but Sunday at 6:30 | to get up
     at ten to two to leave | at ten to two | to leave
     to take bus 42 at 7 | at 7 | to take bus 42
     to restart lab-1 tonight at 8 | tonight at 8 | to restart lab-1
@@ -37,9 +37,9 @@ FOUND = """
     to check room 12 | | to check room 12
     eggs 6 min | 6 min | eggs
     set a second timer for 10 minutes | for 10 minutes | set a second timer
-    every other week to put the bins out on Tuesday at 7 | every other week on Tuesday at 7 | to put the bins out
+    every other week to mow on Tuesday at 7 | every other week on Tuesday at 7 | to mow
     übernächsten Montag um 9 an den TÜV | übernächsten Montag um 9 | an den TÜV
-    am vierten achten um dreizehn Uhr an die Impfung | am vierten achten um dreizehn Uhr | an die Impfung
+    am vierten achten um dreizehn Uhr an Jo | am vierten achten um dreizehn Uhr | an Jo
     um 17 Uhr am Spielplatz zu sein | um 17 Uhr | am Spielplatz zu sein
     um 5 am Bahnhof zu sein | um 5 | am Bahnhof zu sein
     in einer Stunde einen Kuchen zu backen | in einer Stunde | einen Kuchen zu backen

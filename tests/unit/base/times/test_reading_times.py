@@ -77,7 +77,8 @@ RULES = {
     "Monday to Friday at 06:45": """every weekday at 6:45 | werktags um 6:45 Uhr | 45 6 * * 1-5
         Mon-Fri at 6:45 | every day except weekends at 6:45 | von Montag bis Freitag um 6:45""",
     "every Tuesday at 07:30": """jeden Dienstag um halb acht | Tuesdays at half past seven
-        weekly on Tuesday at 7:30am | every week on Tuesday at 07:30 | once a week on Tuesday 7:30""",
+        weekly on Tuesday at 7:30am | every week on Tuesday at 07:30
+        once a week on Tuesday 7:30""",
     "every Monday and Thursday at 19:00": """every Monday and Thursday at 7 pm
         twice a week on Monday and Thursday at 7pm | montags und donnerstags um 19 Uhr""",
     "every Saturday at 00:00": "every Friday at midnight",
@@ -92,7 +93,8 @@ RULES = {
     "every day at 08:00, 12:00 and 18:00": "three times a day at 8, 12 and 6",
     "every 2 days at 09:00, from 5 January 2027": "every other day at 9 | jeden zweiten Tag um 9",
     "every 2 weeks on Tuesday at 07:00, from 5 January 2027": """every other Tuesday at 7
-        jeden zweiten Dienstag um 7 | alle 14 Tage dienstags um 7 | fortnightly from tomorrow at 7""",
+        jeden zweiten Dienstag um 7 | alle 14 Tage dienstags um 7
+        fortnightly from tomorrow at 7""",
     "every 2 weeks on Tuesday at 07:00, from 12 January 2027": """
         every other Tuesday at 7 starting next week""",
     "every month on the 1st at 09:00": """on the first of every month at 9
@@ -112,7 +114,8 @@ RULES = {
         every 2 hours until 6""",
     "every day every 2 hours from 09:00 to 17:00": """every two hours between 9 and 5
         alle 2 Stunden von 9 bis 17 Uhr""",
-    "every day at 08:00, until 8 January 2027": """every day at 8 until Friday | daily at 8 for 4 days
+    "every day at 08:00, until 8 January 2027": """every day at 8 until Friday
+        daily at 8 for 4 days
         every day until Friday at 8 | täglich um 8 bis zum 8. Januar""",
     "every day at 08:00, until 28 February 2027": """every day at 8 until March
         daily at 8 until the end of February""",
@@ -126,9 +129,11 @@ REFUSED = """
     yesterday at 9 | today at 9 am | in 0 minutes | in 2 minutes 3 minutes | 5 am pm
     at 15:00 in the morning | um 8 Uhr und um 20 Uhr | Monday and Tuesday at 9 | in -5 minutes
     every year on 30 February at 9 | in 999999 weeks | at 3pm Narnia time | at 3pm Australia time
-    every third Thursday at 9 | every day at 8 except Sunday at 10 | at 8 until Friday | 5-10 minutes
+    every third Thursday at 9 | every day at 8 except Sunday at 10 | at 8 until Friday
+    5-10 minutes | at the end at 9
     every Monday but Monday at 9 | every day at 8 until yesterday | on 3/4 at 9 | viertel zehn
-    every day at 8 and 6 in the evening | every Easter at 9 | in 1.5 months | every 7 days but Friday at 9"""
+    every day at 8 and 6 in the evening | every Easter at 9 | in 1.5 months
+    every 7 days but Friday at 9"""
 
 
 def texts(table: str) -> list[str]:

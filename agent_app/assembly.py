@@ -16,14 +16,15 @@ from agent_app.approvals.runner import ApprovalRunner
 from agent_app.approvals.tool import Tool
 from agent_app.background import cancel_denied_schedules, repeating, report_approvals
 from agent_app.conversation.briefing import Briefer
-from agent_app.conversation.commands import Commands, MachineNames
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.dialogue.planner import Dialogue
 from agent_app.conversation.drafts import Drafts
 from agent_app.conversation.follow_ups import FollowUps
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
+from agent_app.conversation.machine_names import MachineNames
 from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.sentence import Sources
 from agent_app.conversation.stopping import answer_stop
 from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.understanding import Understanding
@@ -165,51 +166,37 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         async def reload() -> None:
             await asyncio.gather(memory.reload(), thread_store.load())
 
-        commands = Commands(
-            matcher,
-            gate,
-            approval_queue,
-            names,
-            lambda conversation: _recent_replies(conversation_log, conversation),
-            model_answers=lambda: any(status.usable for status in router.experts()),
-            groups=lambda: group_names(known),
-            is_news=lambda text: memory_tools.is_news(memory, text),
-            threads=thread_store.threads,
-        )
         meaning = MeaningModel(
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
         site = partial(_site, names, known, settings)
+        undoer = partial(undo_steps, prefect, api=api)
+        sources = Sources(
+            matcher=matcher,
+            model=meaning,
+            memory=memory,
+            gate=gate,
+            approval_queue=approval_queue,
+            dialogue=Dialogue(
+                matcher, meaning, gate, approval_queue, memory, lambda: known, undoer
+            ),
+            site=site,
+            told=partial(_recent_replies, conversation_log),
+            status=api.status,
+            model_answers=lambda: any(status.usable for status in router.experts()),
+        )
+        briefer = Briefer(router, api, conversation_log, site, redact)
+        understanding = Understanding(sources, thread_store.threads, router, briefer, hub, debug)
         history = History(conversation_log, router)
-        lookahead = LookAhead(history, commands, memory)
+        lookahead = LookAhead(history, understanding.parse, memory)
         pipelines = PipelineBuilder(
             hub=hub,
             history=history,
             lookahead=lookahead,
-            understanding=Understanding(
-                commands,
-                matcher,
-                meaning,
-                memory,
-                gate,
-                router,
-                site,
-                Briefer(router, api, conversation_log, site, redact),
-                Dialogue(
-                    matcher,
-                    meaning,
-                    gate,
-                    approval_queue,
-                    memory,
-                    lambda: known,
-                    partial(undo_steps, prefect, api=api),
-                ),
-                hub,
-                debug,
-            ),
+            understanding=understanding,
             router=router,
-            tools=ModelTools(gate, conversation_log, commands, router=router),
+            tools=ModelTools(gate, conversation_log, thread_store.threads, approval_queue, router),
             debug=debug,
             tasks=tasks,
         )

@@ -12,8 +12,8 @@ from typing import Any
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
-from agent_app.conversation.commands import MachineNames
 from agent_app.conversation.conversations import Conversations
+from agent_app.conversation.machine_names import MachineNames
 from agent_app.events import Hub
 from agent_app.intents.matcher import Matcher
 from agent_app.lists.store import Lists

@@ -6,8 +6,7 @@ in the talk lane or the action lane, with notes and memories.
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterator, Sequence
-from functools import partial
+from collections.abc import Iterator, Sequence
 from typing import cast
 
 from pipecat.frames.frames import (
@@ -31,7 +30,7 @@ from agent_app.conversation.lanes import Action, Messages
 from agent_app.conversation.lookahead import LookAhead
 from agent_app.conversation.talk import Talk, keyword_in
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame, fold_details
-from agent_app.conversation.understanding import Reply, Understanding
+from agent_app.conversation.understanding import HandOver, Reply, Understanding
 from agent_app.records import Approval, Recalled
 from standalone.base.errors import MusterError
 
@@ -42,6 +41,34 @@ _OF_THE_LANE = frozenset(
     {"intent", "standing", "notes", "recalled", "link", "details", "aside", "choices"}
     | {"expert", "why", "model", "lane"}
 )
+
+
+class _Exit:
+    """The way out of a lane, for a model that will not or cannot answer the turn."""
+
+    def __init__(self, turn: Turn, lane: Talk | Action) -> None:
+        self._turn, self._lane = turn, lane
+        self._taken = asyncio.get_running_loop().create_future()
+        if isinstance(lane, Action):
+            turn.start_over = self._take
+        elif lane.from_manual or not lane.is_final:
+            turn.hand_over = self._take
+
+    def _take(self, answer: str = "") -> None:
+        turn = self._turn
+        turn.hand_over = turn.start_over = None
+        if not turn.answered.is_set():
+            turn.followup_pending = True  # the end of the model's answer is not that of the turn
+            self._taken.set_result(HandOver(self._lane, keyword_in(answer)))
+
+    async def taken(self) -> HandOver | None:
+        """Wait for the end of the model's answer; None if that is the end of the turn."""
+        answered = asyncio.create_task(self._turn.answered.wait())
+        try:
+            await asyncio.wait([self._taken, answered], return_when=asyncio.FIRST_COMPLETED)
+        finally:
+            answered.cancel()
+        return self._taken.result() if self._taken.done() else None
 
 
 class TwinService(FrameProcessor):
@@ -60,8 +87,7 @@ class TwinService(FrameProcessor):
         await super().process_frame(frame, direction)
         if isinstance(frame, TurnFrame):
             await self._cancel_work()
-            decide = self._resume if CONTINUES in frame.turn.meta else self._decide
-            self._work = self.create_task(self._think(frame, partial(decide, frame.turn)))
+            self._work = self.create_task(self._think(frame))
             return
         if isinstance(frame, LLMContextFrame):
             # Only logged turns may reach the model: see `Conversations.say`.
@@ -74,25 +100,15 @@ class TwinService(FrameProcessor):
         await self._cancel_work()
         await super().cleanup()
 
-    async def _decide(self, turn: Turn) -> Reply:
-        if turn.refusal:
-            return turn.refusal
-        understood = (await self._lookahead.results(turn)).understood
-        return await self._understanding.answer(turn, understood)
-
-    async def _resume(self, turn: Turn) -> Reply:
-        return await self._understanding.resumed(turn) or []
-
-    async def _think(self, frame: TurnFrame, decide: Callable[[], Awaitable[Reply]]) -> None:
+    async def _think(self, frame: TurnFrame) -> None:
         turn = frame.turn
         try:
-            said = await decide()
-            if not isinstance(said, str):
-                messages = await self._messages(frame, said)
-                # On the shared context, so that the requests after a tool call start the same way.
-                frame.context.set_messages(cast("list[LLMContextMessage]", messages))
-                await self.push_frame(LLMContextFrame(context=frame.context))
-                return
+            said = await self._reply(turn)
+            while not isinstance(said, str):
+                if (left := await self._ask_model(frame, said)) is None:
+                    return
+                sentence = (await self._lookahead.results(turn)).sentence
+                said = await self._understanding.answer_anew(sentence, left)
         except MusterError as error:
             said = str(error)
         except Exception:
@@ -102,41 +118,40 @@ class TwinService(FrameProcessor):
         said, turn.meta = fold_details(said, turn.meta)
         await self._push_answer(said)
 
+    async def _reply(self, turn: Turn) -> Reply:
+        if CONTINUES in turn.meta:
+            return await self._understanding.resumed(turn) or []
+        if turn.refusal:
+            return turn.refusal
+        return await self._understanding.answer((await self._lookahead.results(turn)).sentence)
+
+    async def _ask_model(self, frame: TurnFrame, said: Talk | Action | Briefing) -> HandOver | None:
+        """Pass the turn to a model. After a hand-over, the turn is as it was before."""
+        turn, tools, was_tainted = frame.turn, frame.context.tools, frame.turn.tainted
+        way_out = _Exit(turn, said) if isinstance(said, Talk | Action) else None
+        messages = await self._messages(frame, said)
+        # On the shared context, so that the requests after a tool call start the same way.
+        frame.context.set_messages(cast("list[LLMContextMessage]", messages))
+        await self.push_frame(LLMContextFrame(context=frame.context))
+        if left := await way_out.taken() if way_out else None:
+            turn.meta = {key: each for key, each in turn.meta.items() if key not in _OF_THE_LANE}
+            turn.tainted = was_tainted
+            frame.context.set_tools(tools)
+        return left
+
     async def _messages(self, frame: TurnFrame, said: Talk | Action | Briefing) -> Messages:
         turn, lanes, window = frame.turn, self._understanding.lanes, frame.context.messages
         if isinstance(said, Talk):
-            turn.hand_over = self._handing_over(frame, said.hand_over) if said.hand_over else None
             frame.context.set_tools()
             return await lanes.talk(turn, said, await self._memories(turn))
         notes, resumed = [], turn.meta.get(CONTINUES, "")
         if not resumed:
-            waiting = (await self._lookahead.results(turn)).understood.waiting
+            waiting = (await self._lookahead.results(turn)).sentence.waiting
             notes = [*_notes(asked_in(turn.conversation, waiting), await self._memories(turn))]
         if isinstance(said, Action):
-            turn.start_over = self._handing_over(frame, lambda _: self._decide(turn))
             return await lanes.action(turn, said, notes, resumed)
         note = "\n".join([*said, *notes])
         return with_note(window, len(window) - 1, note) if note else cast("Messages", window)
-
-    def _handing_over(
-        self, frame: TurnFrame, answer_anew: Callable[[str], Awaitable[Reply]]
-    ) -> Callable[..., None]:
-        turn, tools, was_tainted = frame.turn, frame.context.tools, frame.turn.tainted
-
-        async def decide(keyword: str) -> Reply:
-            turn.meta = {key: each for key, each in turn.meta.items() if key not in _OF_THE_LANE}
-            turn.tainted = was_tainted
-            frame.context.set_tools(tools)
-            return await answer_anew(keyword)
-
-        def hand_over(answer: str = "") -> None:
-            turn.hand_over = turn.start_over = None
-            if not turn.answered.is_set():
-                turn.followup_pending = True  # the end of the talk is not that of the turn
-                anew = partial(decide, keyword_in(answer))
-                self._work = self.create_task(self._think(frame, anew))
-
-        return hand_over
 
     async def _memories(self, turn: Turn) -> Sequence[Recalled]:
         memories = await self._lookahead.memories(turn)

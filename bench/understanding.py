@@ -134,7 +134,7 @@ class RecordingAgent:
 
     async def score_templates(self, sentence: Sentence) -> Score:
         turn = Turn(uuid.uuid4().hex, sentence.text, "test", role=KeyRole.OPERATOR)
-        found = (await self._stage.services.pipelines.understanding.commands.understand(turn)).found
+        found = (await self._stage.services.pipelines.understanding.parse(turn)).command
         if not isinstance(found, Match) or found.tool == "recall":
             return self._judge(sentence, None)
         call = Call(found.tool, found.arguments) if found.tool else _own(found.intent)
@@ -326,9 +326,12 @@ def main() -> None:
     parser.add_argument(
         "--without", action="append", default=[], choices=stages.NAMES, help="switch a stage off"
     )
+    parser.add_argument("--count", action="store_true", help="print how often each stage decides")
     given = parser.parse_args()
-    with stages.without(given.without):
+    with stages.without(given.without), stages.counted() as texts:
         _run(given)
+    for name in texts if given.count else ():
+        print(f"{len(texts[name]):5} {name}")
 
 
 def _run(given: argparse.Namespace) -> None:

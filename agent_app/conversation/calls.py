@@ -1,181 +1,289 @@
-"""Runs what a turn was understood to ask for, or offers it as a choice."""
+"""Acts on a checked candidate: makes its calls, asks for what they lack, or offers them."""
 
-from collections.abc import Awaitable, Callable, Sequence
+import re
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
-from datetime import timedelta
 from itertools import takewhile
 
-from agent_app.approvals.gate import Gate
 from agent_app.approvals.policy import Verdict as PolicyVerdict
 from agent_app.approvals.validation import validate_arguments
-from agent_app.conversation.approval_answers import asked_in
-from agent_app.conversation.commands import Commands, Understood
+from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in
+from agent_app.conversation.commit import Effects, Made
 from agent_app.conversation.decision import Candidate, Source
-from agent_app.conversation.dialogue.choices import CANNOT, WITHDRAW, buttons, call_of, menu, picked
+from agent_app.conversation.dialogue.choices import buttons, menu
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.reader import BLANK
 from agent_app.conversation.dialogue.references import HERE
-from agent_app.conversation.dialogue.thread import Choice, Offer, Pending
+from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Choice, Question
 from agent_app.conversation.dialogue.words import has, pattern
-from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.parsing import matched
+from agent_app.conversation.sentence import Sentence
 from agent_app.conversation.turns import Turn
-from agent_app.intents.matcher import Matcher
+from agent_app.errors import UnknownTool
+from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.results import Ambiguity, Match, Plan, edited
-from agent_app.intents.selections import Site
+from agent_app.memory.amendments import asks_for_memory
 from agent_app.records import Approval
 from catalogue.operation import Risk
-from fleet.base.messages import has_message, translate
+from fleet.base.messages import has_message, localized, word_pattern
 from standalone.base.errors import MusterError
+from standalone.base.errors import Unreachable as MachineUnreachable
 
-_OFFER_LIFETIME = timedelta(minutes=10)
 _ALL_OF_IT = r"(?<!\bat )(?<!after )(?:<both>|(?!<articles>)<heads>)(?: <glue>)*\W*$"
+_YES = re.compile(rf"{word_pattern('words-agreement')}\b[\s,.!–-]+(?=\w)", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
 class Calls:
-    """Every call passes `Commands` and the approval gate. Methods raise a tool's MusterError."""
+    """The calls of one turn, which all pass the approval gate. What they do is noted in `effects`.
 
-    commands: Commands
-    matcher: Matcher
-    model: MeaningModel
-    gate: Gate
-    site: Callable[[], Awaitable[Site]]
+    Methods raise a tool's MusterError. They return None where another reader or a model must
+    answer, as for a stray "yes".
+    """
 
-    async def act(self, turn: Turn, understood: Understood, candidate: Candidate) -> str | None:
-        """Act on a checked candidate; None if it has nothing to answer, such as a stray "yes"."""
-        thread, move = self.commands.thread(turn.conversation), candidate.move
-        thread.pending, before = move.pending, thread.last
-        turn.meta |= {"approval": move.shows.id} if move.shows else {}
-        if candidate.is_exact and not move.withdraws:
-            found = candidate.found if isinstance(candidate.found, Ambiguity) else candidate.call
-            return await self.run(turn, understood, found)
-        thread.asked, turn.meta["intent"] = None, "dialogue"
-        read = replace(turn, text=candidate.gist) if candidate.gist else turn
-        # Withdraw first: the old request must not wait on if the new one is refused.
-        call, taken = candidate.call, [move.withdraws] if move.withdraws else []
-        if taken and not call and has(_ALL_OF_IT, read.text):
-            taken = asked_in(turn.conversation, understood.waiting)
-        replies: list[str | None] = [await self.commands.withdraw(turn, each) for each in taken]
-        rest = Understood([each for each in understood.waiting if each not in taken])
-        try:
-            if call and move.is_guess:
-                replies.append(self.offer_call(turn, call))
-            elif call and is_incomplete(call):
-                replies += [candidate.label, await self.run(read, rest, call)]
-            elif call:
-                replies.append(await self._carry_out(read, rest, Plan.of(call)))
-        except MusterError as error:
-            replies.append(str(error))
+    sentence: Sentence
+    effects: Effects
+
+    @property
+    def turn(self) -> Turn:
+        return self.sentence.turn
+
+    async def act(self, candidate: Candidate) -> str | None:
+        turn, sentence, call = self.turn, self.sentence, candidate.call
+        if candidate.source is Source.CHOICE and call:
+            turn.language = call.language
+            sentence = replace(sentence, typed=None, instead=False)
+        if candidate.example and turn.by_operator:
+            await sentence.sources.model.learn(*candidate.example)
+        if candidate.is_exact and candidate.move == Move():
+            unclear = candidate.found if isinstance(candidate.found, Ambiguity) else None
+            return await replace(self, sentence=sentence)._exactly(unclear or call)
+        if call or candidate.source is not Source.CHOICE:
+            turn.meta["intent"] = "dialogue"
+        read = replace(turn, text=candidate.variant) if candidate.variant else turn
+        reply = await replace(self, sentence=replace(sentence, turn=read))._move(candidate)
         turn.tainted |= read.tainted
-        thread.last.is_vague |= move.is_vague and thread.last is not before
-        return "\n".join(filter(None, (*replies, move.text))) or None
-
-    async def run(
-        self, turn: Turn, understood: Understood, found: Match | Ambiguity | None
-    ) -> str | None:
-        """Make a call, or ask for what it lacks."""
-        if found is not None and has_message(f"meaning-reply-{found.intent}"):
-            turn.meta["intent"] = found.intent
-            return turn.translate(f"meaning-reply-{found.intent}")
-        if isinstance(found, Match):
-            is_update = any(step.tool == "update_machine" for step in Plan.of(found).steps)
-            if is_update and has("<security>", turn.text):
-                note = turn.translate("dialogue-all-updates")
-                if found.arguments.get("machine") == HERE:
-                    return f"{note} {await self.run(replace(turn, text=''), understood, found)}"
-                return f"{note} {self.offer_call(turn, found)}"
-            if key := _lacking(found, turn.text):
-                turn.meta["intent"] = found.intent
-                thread = self.commands.thread(turn.conversation)
-                thread.pending = Pending((edited(found, **{key: BLANK}),), key)
-                return thread.pending.question(turn.language)
-            if found.arguments.get("machine") == HERE:
-                machines = (await self.site()).machines
-                found = self.matcher.which(edited(found, machine=None), machines)
-        reply = await self.commands.answer(turn, replace(understood, found=found))
-        fix = turn.meta.pop("fix", None)
-        if fix and fix["tool"] in self.gate.tools:
-            self.offer_call(turn, call_of(turn, "fix", fix["tool"], fix["arguments"]))
         return reply
 
-    async def _carry_out(self, turn: Turn, understood: Understood, plan: Plan) -> str | None:
-        """Answer a plan's questions, or request one approval for all steps if any is a change.
+    async def _exactly(self, found: Match | Ambiguity | None) -> str | None:
+        """Run what the owner has said in so many words, which may answer the last question."""
+        sentence, asked = self.sentence, self.sentence.thread.question
+        if sentence.typed and (reply := await (await self._approvals()).by_name(sentence.typed)):
+            return reply
+        if found and asked.text and asked.names:
+            if found.intent == "no":
+                self.turn.meta["intent"] = found.intent
+                return self.turn.translate("command-dropped")
+            if found.intent == "yes" and asked.key != "number":  # a bare yes selects nothing
+                self.turn.meta["intent"], self.effects.question = found.intent, asked
+                return asked.text
+        reply = await self.run(found) if found else None
+        replaced = (await self._approvals()).requested if reply and sentence.instead else None
+        denials = [await self.withdraw(each) for each in sentence.waiting if each.id == replaced]
+        return reply and "\n".join([*denials, reply])
 
-        Returns the reply; None if a step is left to a model.
-        """
-        questions = [*takewhile(lambda step: not is_change(self.gate, step), plan.steps)]
-        replies = [await self.run(turn, understood, step) for step in questions]
+    async def _move(self, candidate: Candidate) -> str | None:
+        sentence, call, move = self.sentence, candidate.call, candidate.move
+        self.effects.question, self.effects.is_vague = move.question, move.is_vague
+        self.turn.meta |= {"approval": move.shows.id} if move.shows else {}
+        # Withdraw first: the old request must not wait on if the new one is refused.
+        taken = [move.withdraws] if move.withdraws else []
+        if taken and not call and has(_ALL_OF_IT, sentence.text):
+            taken = asked_in(self.turn.conversation, sentence.waiting)
+        replies: list[str | None] = [await self.withdraw(each) for each in taken]
+        waiting = [each for each in sentence.waiting if each not in taken]
+        rest = replace(self, sentence=replace(sentence, waiting=waiting))
+        try:
+            if move.question.choices:
+                replies.append(self.offer(move.question.choices))
+            elif call and move.is_guess:
+                replies.append(self._offer_call(call))
+            elif call and is_incomplete(call):
+                replies += [candidate.label, await rest.run(call)]
+            elif call:
+                replies.append(await rest._carry_out(Plan.of(call)))
+        except MusterError as error:
+            replies.append(str(error))
+        return "\n".join(filter(None, (*replies, move.text))) or None
+
+    async def _carry_out(self, plan: Plan) -> str | None:
+        """Answer a plan's questions, or request one approval for all steps if any is a change."""
+        gate = self.sentence.sources.gate
+        questions = [*takewhile(lambda step: not is_change(gate, step), plan.steps)]
+        replies = [await self.run(step) for step in questions]
         if rest := plan.steps[len(questions) :]:
             call = Plan(steps=rest).as_call()
             # A policy allows changes that were asked for. This one is inferred.
-            if await self.needs_no_approval(turn, call):
-                replies.append(self.offer_call(turn, call))
-            else:
-                replies.append(await self.run(turn, understood, call))
+            is_allowed = await self._needs_no_approval(call)
+            replies.append(self._offer_call(call) if is_allowed else await self.run(call))
         return "\n".join(filter(None, replies)) or None
 
-    def offer_call(self, turn: Turn, call: Match) -> str:
-        title = self.gate.tool(call.tool or "").title(call.arguments, turn.language)
-        return self.offer(turn, [Choice(title, call)])
+    async def run(self, found: Match | Ambiguity) -> str | None:
+        """Make a call, or ask for what it lacks."""
+        turn = self.turn
+        if has_message(f"meaning-reply-{found.intent}"):
+            turn.meta["intent"] = found.intent
+            return turn.translate(f"meaning-reply-{found.intent}")
+        if isinstance(found, Ambiguity):
+            return await self._answer(found)
+        is_update = any(step.tool == "update_machine" for step in Plan.of(found).steps)
+        lacks_machine = found.arguments.get("machine") == HERE
+        if is_update and has("<security>", turn.text):
+            reply = await self._which(found) if lacks_machine else self._offer_call(found)
+            return f"{turn.translate('dialogue-all-updates')} {reply}"
+        if key := _lacking(found, turn.text):
+            turn.meta["intent"] = found.intent
+            self.effects.question = Question((edited(found, **{key: BLANK}),), key)
+            return self.effects.question.for_the_value(turn.language)
+        return await (self._which(found) if lacks_machine else self._answer(found))
 
-    def offer(self, turn: Turn, choices: Sequence[Choice]) -> str:
+    async def _which(self, call: Match) -> str | None:
+        matcher, machines = self.sentence.sources.matcher, self.sentence.site.machines
+        return await self._answer(matcher.which(edited(call, machine=None), machines))
+
+    async def _answer(self, found: Match | Ambiguity) -> str | None:
+        turn, waiting = self.turn, self.sentence.waiting
+        if again := repeated(self.sentence, found)[1]:
+            # "Yes, restart it" approves the request. A plain repetition shows it again.
+            is_agreed = _YES.match(turn.text)
+            turn.meta |= {} if is_agreed else {"again": True}
+            found, waiting = self.sentence.call("yes" if is_agreed else "approvals", None), again
+        if await self._is_for_a_model(found):
+            return None
+        turn.meta["intent"] = found.intent
+        settled = self._settled(found)
+        said = await self._do(settled, waiting) if isinstance(settled, Match) else settled
+        if isinstance(said, Ambiguity):
+            self.effects.question = Question.about(said)
+            return said.question
+        return said
+
+    async def _is_for_a_model(self, found: Match | Ambiguity) -> bool:
+        """Whether a bare machine name or "no, lab-2" replies to the model's last message."""
+        if found.intent not in {"named", *INSTEAD}:
+            return False
+        reply = await self._approvals()
+        is_asked = reply.last is not None and reply.last.text.rstrip().endswith("?")
+        return (is_asked or found.intent in INSTEAD) and reply.answers_a_model
+
+    def _settled(self, found: Match | Ambiguity) -> Match | Ambiguity | None:
+        """Supply an implied machine. A follow-up with nothing to repeat asks for the status."""
+        thread, machines = self.sentence.thread, self.sentence.site.machines
+        if found.intent == "named" and thread.question.text and thread.question.key == "number":
+            intent = thread.question.steps[0].intent  # the machine says which approval is meant
+            return found.model_copy(update={"intent": intent, "tool": None})
+        if isinstance(found, Match):
+            if found.intent not in SAME:
+                return found
+            return found.model_copy(update={"tool": "machine"}) if found.arguments else None
+        if found.tool and not found.said and not is_change(self.sentence.sources.gate, found.step):
+            return thread.completed(found.step, machines, is_change=False) or found
+        if not found.tool or not found.said or machines:
+            return found
+        # No machine is known, perhaps because the API is unreachable. The tool's error says which.
+        return edited(found.step, **{found.slot: found.said})
+
+    async def _do(self, match: Match, waiting: Sequence[Approval]) -> str | Ambiguity | None:
+        turn, gate, matcher = self.turn, self.sentence.sources.gate, self.sentence.sources.matcher
+        noted = matcher.machine_in(match.arguments.get("text", ""), self.sentence.site.machines)
+        machine = match.arguments.get("machine") or noted
+        self.effects.made.append(made := Made(match, turn.text, is_change(gate, match), machine))
+        if match.tool is None:
+            return await self._without_tool(match, waiting)
+        texts, actions = [await self._call(match.tool, made)], matcher.actions
+        for name in actions[match.intent].also if match.intent in actions else ():
+            with suppress(MusterError):  # such as a fleet without a cluster
+                given = bind_arguments(actions[name], match.arguments)
+                result = await gate.call(actions[name].tool or "", given, turn.caller)
+                if any(result.data.values()):
+                    texts.append(result.text)
+                turn.tainted |= result.untrusted
+        return "\n".join(filter(None, texts)) or None
+
+    async def _call(self, tool: str, made: Made) -> str | None:
+        """What a tool cannot answer is left to a model, if there is one."""
+        turn, sources, arguments = self.turn, self.sentence.sources, made.call.arguments
+        if tool == "recall" and not turn.by_operator and sources.model_answers():
+            return None
+        try:
+            result = await sources.gate.call(tool, arguments, turn.caller)
+        except UnknownTool as error:  # its message lists the tools' names, for models
+            raise localized(UnknownTool, "call-unavailable") from error
+        except MachineUnreachable as error:
+            turn.meta["details"] = str(error)
+            return turn.translate("command-unreachable", machine=arguments.get("machine", "?"))
+        finally:
+            turn.tainted = sources.gate.is_tainted(turn.caller)
+        made.data = data = result.data
+        is_unknown = tool == "recall" and data.get("memories") == []
+        is_unfit = data.get("unfit") or (is_unknown and not asks_for_memory(turn.text))
+        if is_unfit and sources.model_answers():
+            return None
+        turn.meta |= {"link": result.link} if result.link else {}
+        turn.meta |= {"details": result.details} if result.details else {}
+        turn.meta |= {"approval": data["approval"]} if "approval" in data else {}
+        if (fix := data.get("fix")) and fix["tool"] in sources.gate.tools:
+            self._offer_call(self.sentence.call("fix", fix["tool"], **fix["arguments"]))
+        return result.text
+
+    async def _without_tool(
+        self, match: Match, waiting: Sequence[Approval]
+    ) -> str | Ambiguity | None:
+        """Answer small talk, a request for help or details, or a turn about approvals."""
+        sentence = self.sentence
+        language = sentence.sources.matcher.language(sentence.language)
+        if match.intent == "more":
+            return language.help
+        machine = match.arguments.get("machine") or sentence.thread.machine
+        if fixed := language.wordings[match.intent].fixed_reply(sentence.site.machines, machine):
+            return fixed
+        reply = await self._approvals()
+        if match.intent != "details":
+            return await reply.answer(match, waiting)
+        if shown := next(filter(None, (each.meta.get("details") for each in reply.told)), None):
+            return f"```\n{shown.replace('```', '´´´')}\n```"  # it must not close the code block
+        return self.turn.translate("command-no-details")
+
+    async def withdraw(self, approval: Approval) -> str:
+        """Deny an approval that the owner has corrected or taken back; return the reply."""
+        self.effects.withdrawn.add(approval.id)
+        return await (await self._approvals()).deny(approval)
+
+    async def _approvals(self) -> ApprovalAnswer:
+        sources = self.sentence.sources
+        if self.effects.shown is None:
+            self.effects.shown = [*self.sentence.thread.shown]
+        told = await sources.told(self.turn.conversation)
+        return ApprovalAnswer(sources.approval_queue, self.turn, told, self.effects.shown)
+
+    def offer(self, choices: Sequence[Choice]) -> str:
         """Keep choices for the next turn to pick from, and return their menu."""
+        turn = self.turn
         choices = choices[:1] if turn.is_by_ear else choices
-        self.commands.thread(turn.conversation).offer = Offer(tuple(choices))
-        turn.meta["choices"] = buttons(choices)
+        self.effects.question, turn.meta["choices"] = Question.offering(choices), buttons(choices)
         return menu(choices, turn.language, by_ear=turn.is_by_ear)
 
-    def offer_aside(self, turn: Turn, others: Sequence[Choice]) -> str:
-        """Add choices to those of the answer, if it has any, and return their short menu."""
+    def offer_aside(self, others: Sequence[Choice]) -> str:
+        """Add choices to the answer's own question, if it has one, and return their short menu."""
+        turn, asked = self.turn, self.effects.question
         if turn.is_by_ear:
             return ""
-        thread = self.commands.thread(turn.conversation)
-        choices = (*(thread.offer.choices if thread.offer else ()), *others)
-        thread.offer, turn.meta["choices"] = Offer(choices, asides=len(others)), buttons(choices)
-        return menu(choices, turn.language, "meaning-otherwise")
-
-    async def answer_to_offer(self, turn: Turn, understood: Understood) -> str | Candidate | None:
-        """The offered call that the user picks, or a reply. Offers expire after one turn."""
-        thread = self.commands.thread(turn.conversation)
-        offer, thread.offer = thread.offer, None
-        if offer is None or not timedelta(0) <= turn.said_at - offer.at <= _OFFER_LIFETIME:
-            return None
-        choices, language = offer.choices, offer.choices[0].match.language
-        choice = picked(turn.text, choices, self.matcher.language(language))
-        # A yes or no answers the newest question, which may be an approval's.
-        is_newest = all(approval.created_at < offer.at for approval in understood.waiting)
-        intent = understood.found.intent if understood.found and is_newest else None
-        offered = choices[: len(choices) - offer.asides]
-        if offered or understood.waiting:
-            choices = offered
-        if choice is None and (not choices or any(c.match.intent == WITHDRAW for c in choices)):
-            return None  # a bare yes or no shows the waiting request again
-        if choice is None:
-            if intent != "yes":
-                return translate("command-dropped", language) if intent == "no" else None
-            choice, *others = (each for each in choices if each.match.intent != CANNOT)
-            if others:
-                return self.offer(turn, choices)
-        turn.language = thread.language = language
-        approval = self.last_approval(turn, understood)
-        if choice.match.intent == WITHDRAW:
-            return await self.commands.withdraw(turn, approval) if approval else None
-        if choice.example and turn.by_operator:
-            await self.model.learn(*choice.example)
-        # Another choice replaces what the model guessed.
-        return Candidate(
-            Source.CHOICE, choice.match, move=Move(withdraws=approval if offer.asides else None)
+        offer = Question.offering([*asked.choices, *others])
+        self.effects.question = replace(
+            asked, choices=offer.choices, asides=len(others), at=offer.at
         )
+        turn.meta["choices"] = buttons(offer.choices)
+        return menu(offer.choices, turn.language, "meaning-otherwise")
 
-    def last_approval(self, turn: Turn, understood: Understood) -> Approval | None:
-        """The approval of the conversation's last request, if it still waits."""
-        asked = self.commands.thread(turn.conversation).last.data.get("approval")
-        return next((each for each in understood.waiting if each.id == asked), None)
+    def _offer_call(self, call: Match) -> str:
+        tool = self.sentence.sources.gate.tool(call.tool or "")
+        return self.offer([Choice(tool.title(call.arguments, self.turn.language), call)])
 
-    async def needs_no_approval(self, turn: Turn, match: Match) -> bool:
+    async def _needs_no_approval(self, match: Match) -> bool:
         """Whether the policy would let a call change something without asking."""
-        gate = self.gate
+        turn, gate = self.turn, self.sentence.sources.gate
         if not turn.by_operator:
             return False
         try:
@@ -186,6 +294,25 @@ class Calls:
         risk = tool.risk(given)
         verdict = gate.judged(tool, given, risk, turn.caller).verdict
         return risk is not Risk.READ and verdict is PolicyVerdict.ALLOW
+
+
+def repeated(
+    sentence: Sentence, found: Match | Ambiguity | None
+) -> tuple[Match | None, Sequence[Approval]]:
+    """The command `found`, or else the one after a yes, and the approvals that it repeats."""
+    here, agreed = asked_in(sentence.turn.conversation, sentence.waiting), _YES.match(sentence.text)
+    if here and found is None and agreed:
+        found = matched(sentence, sentence.text[agreed.end() :])
+    if not isinstance(found, Match):
+        return None, ()
+    return found, [
+        asked
+        for asked in here
+        if found.tool == asked.tool
+        and found.arguments.items() <= asked.arguments.items()
+        # "Restart lab-1" is a new request while "restart lab-1 tonight" waits.
+        and (agreed or not {"when", "reboot"} & (asked.arguments.keys() - found.arguments))
+    ]
 
 
 def is_incomplete(call: Match) -> bool:

@@ -1,7 +1,7 @@
 """Decides what becomes of a turn, from the candidates that its readers found. Pure."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum, auto
 from typing import Any, NamedTuple
 
@@ -16,36 +16,46 @@ from agent_app.intents.subjects import takes_text
 _CLEAR_TALK, _TYPICAL_TALK, _LIKELY_TASK, _CLEAR_TASK = 0.2, 0.5, 0.1, 0.4
 _LEAST_PROBABILITY = 0.1
 
-UNSURE, UNASKED = "the rules doubt the model's call", "the turn does not order this change"
+UNSURE, UNASKED = "the rules doubt the model's call", "unasked change"
 
 
 class Source(StrEnum):
+    """How a candidate was found. That decides which checks it needs, and how far it is trusted."""
+
+    CHOICE = auto()
+    LITERAL = auto()
+    """It takes the owner's words as they are: code, a sum, a note."""
     TEMPLATE = auto()
+    LOOSE_TEMPLATE = auto()
     PARSER = auto()
     DIALOGUE = auto()
     CLASSIFIER = auto()
     MODEL = auto()
-    CHOICE = auto()
+    LIKELIEST = auto()
 
 
-_GUESSING = frozenset({Source.CLASSIFIER, Source.MODEL})
+SECOND_OPINIONS = frozenset({Source.MODEL, Source.LIKELIEST})
+GUESSING = SECOND_OPINIONS | {Source.CLASSIFIER}
+_COMMANDING = frozenset({Source.CHOICE, Source.LITERAL, Source.TEMPLATE, Source.LOOSE_TEMPLATE})
 
 
 @dataclass(frozen=True)
 class Candidate:
     """One reading of a turn. With a `doubt`, it is at most offered.
 
-    `gist` is the text that was read, if not the whole turn. `move` is what goes with the call.
+    `variant` is the text that was read, if not the whole turn. `move` is what goes with the call.
+    `example` is a masked text with the intent that the owner has picked for it.
     """
 
     source: Source
     found: Match | Ambiguity | Talk | None = None
     doubt: str = ""
     score: float | None = None
-    gist: str = ""
+    variant: str = ""
     label: str = ""
     move: Move = field(default_factory=Move)
     meta: Mapping[str, Any] = field(default_factory=dict)
+    example: tuple[str, str] | None = None
 
     @property
     def call(self) -> Match | None:
@@ -54,7 +64,12 @@ class Candidate:
     @property
     def is_exact(self) -> bool:
         """Whether the owner said or picked just this, so that nothing was inferred."""
-        return self.source in {Source.TEMPLATE, Source.PARSER, Source.CHOICE} and not self.gist
+        return self.source in {*_COMMANDING, Source.PARSER} and not self.variant
+
+    @property
+    def is_sure(self) -> bool:
+        score = self.score if self.source is Source.MODEL and self.call else None
+        return not self.doubt and (score is None or score >= _LEAST_PROBABILITY)
 
 
 @dataclass(frozen=True)
@@ -85,70 +100,123 @@ class Circumstances:
     keyword: str = ""
 
 
-class Route(StrEnum):
-    ACT = auto()
-    TALK = auto()
-    MANUAL = auto()
-    STRONG_MODEL = auto()
-    SMALL_MODEL = auto()
-    LIKELIEST = auto()
-    OWNER = auto()
+@dataclass(frozen=True)
+class Act:
+    candidate: Candidate
+
+
+@dataclass(frozen=True)
+class Ask:
+    """Let the owner choose. If the turn `is_talk`, no model is there to answer it."""
+
+    is_talk: bool = False
+
+
+@dataclass(frozen=True)
+class UseTools:
+    """Let a model call tools. If the turn `is_talk`, no choices are shown while it thinks."""
+
+    is_talk: bool = False
+
+
+Outcome = Act | Ask | Talk | UseTools
 
 
 class Decision(NamedTuple):
-    route: Route
+    outcome: Outcome
     reason: str
-    candidate: Candidate | None = None
 
 
 def decide(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
     """Choose who answers. The candidates are in the order of trust."""
-    best = next(filter(_is_sure, candidates), None)
-    has_left_talk = now.keyword or any(each.source is Source.MODEL for each in candidates)
-    if not has_left_talk and (reason := _why_talk(best, topic, now)):
-        return Decision(Route.TALK, reason)
-    if best is None:
-        return _in_doubt(candidates, topic, now)
-    if isinstance(best.found, Talk) and not best.found.from_manual:
-        return Decision(Route.TALK, "the model takes it for talk", best)
-    is_lookup = best.call and best.call.tool == "search_manual"
-    if isinstance(best.found, Talk) or (is_lookup and now.talks):
-        return Decision(Route.MANUAL, "it asks about Muster", best)
-    return Decision(Route.ACT, f"the {best.source} is sure", best)
+    outcome, reason = _decided(candidates, topic, now)
+    if not isinstance(outcome, Talk):
+        return Decision(outcome, reason)
+    if not now.talks:
+        return Decision(UseTools(is_talk=True) if now.calls_tools else Ask(is_talk=True), reason)
+    is_final = outcome.from_manual or _has_second_opinion(candidates)
+    return Decision(replace(outcome, is_final=is_final), reason)
+
+
+def second_opinion(
+    candidates: Sequence[Candidate], topic: Topic, now: Circumstances
+) -> Source | None:
+    """Who else should read a turn before it is decided, since no candidate is sure."""
+    is_settled = _best(candidates) or _begins_as_talk(candidates, topic, now)
+    if is_settled or now.calls_tools or now.request_waits:
+        return None
+    asked = {each.source for each in candidates}
+    if now.plans and Source.MODEL not in asked:
+        return Source.MODEL
+    is_open = not _is_for_the_owner(candidates, now) and _is_about_the_fleet(topic, now)
+    return Source.LIKELIEST if is_open and Source.LIKELIEST not in asked else None
 
 
 def needs_topic(candidates: Sequence[Candidate], now: Circumstances) -> bool:
     """Whether to ask the classifier. An exact command does not wait for it."""
-    best = next(filter(_is_sure, candidates), None)
-    if best is None or now.follows_talk:
+    if (best := _best(candidates)) is None or now.follows_talk:
         return True
     if isinstance(best.found, Ambiguity):
         return bool(best.found.said)
-    return now.talks if best.source is Source.PARSER else best.source in _GUESSING
+    return now.talks if best.source is Source.PARSER else best.source in GUESSING
 
 
-def _is_sure(candidate: Candidate) -> bool:
-    score = candidate.score if candidate.source is Source.MODEL and candidate.call else None
-    return not candidate.doubt and (score is None or score >= _LEAST_PROBABILITY)
+def models_guess(candidates: Sequence[Candidate]) -> Candidate | None:
+    return next((each for each in candidates if each.source is Source.MODEL), None)
+
+
+def _decided(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
+    if reason := _begins_as_talk(candidates, topic, now):
+        return Decision(Talk(stands_alone=topic.stands_alone), reason)
+    if (best := _best(candidates)) is None:
+        return _in_doubt(candidates, topic, now)
+    if isinstance(best.found, Talk):
+        return Decision(best.found, "the model takes it for talk")
+    if best.call and best.call.tool == "search_manual" and now.talks:
+        manual = Talk(from_manual=True, stands_alone=topic.stands_alone)
+        return Decision(manual, "it asks about Muster")
+    return Decision(Act(best), f"the {best.source} is sure")
 
 
 def _in_doubt(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
-    guess = next((each for each in candidates if each.source is Source.MODEL), None)
     if now.calls_tools:
-        return Decision(Route.STRONG_MODEL, "no reader is sure")
+        return Decision(UseTools(), "no reader is sure")
     if now.request_waits:
-        return Decision(Route.OWNER, "it may object to the request that waits")
-    if now.plans and guess is None:
-        return Decision(Route.SMALL_MODEL, "no reader is sure")
-    # A change that the model suggests, and the rules doubt, is for the owner to pick.
-    if not now.talks or (guess and guess.doubt in {UNSURE, UNASKED} and not now.is_question):
-        return Decision(Route.OWNER, "no reader is sure", guess)
-    is_task = _resembles_task(topic, now) and now.keyword not in KEYWORDS.values()
-    if topic.names_fleet or is_task or now.keyword == OWN_COMPUTERS:
-        return Decision(Route.LIKELIEST, "no call is probable, but it is about the fleet", guess)
+        return Decision(Ask(), "it may object to the request that waits")
+    if _is_for_the_owner(candidates, now):
+        return Decision(Ask(), "no reader is sure")
+    if _is_about_the_fleet(topic, now):
+        is_general = now.is_question and not topic.names_fleet
+        outcome = Talk(from_manual=True) if is_general else Ask()
+        return Decision(outcome, "no call is probable, but it is about the fleet")
     is_own = now.is_question and topic.has_fleet_words and topic.talk < _CLEAR_TALK
-    route = Route.MANUAL if is_own and not now.keyword else Route.TALK
-    return Decision(route, "no call is probable", guess)
+    talk = Talk(from_manual=is_own and not now.keyword, stands_alone=topic.stands_alone)
+    return Decision(talk, "no call is probable")
+
+
+def _best(candidates: Sequence[Candidate]) -> Candidate | None:
+    return next((each for each in candidates if each.is_sure), None)
+
+
+def _has_second_opinion(candidates: Sequence[Candidate]) -> bool:
+    return any(each.source in SECOND_OPINIONS for each in candidates)
+
+
+def _begins_as_talk(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> str:
+    has_left_talk = now.keyword or _has_second_opinion(candidates)
+    return "" if has_left_talk else _why_talk(_best(candidates), topic, now)
+
+
+def _is_for_the_owner(candidates: Sequence[Candidate], now: Circumstances) -> bool:
+    """A change that the model suggests, and the rules doubt, is for the owner to pick."""
+    guess = models_guess(candidates)
+    is_doubted = guess is not None and guess.doubt in {UNSURE, UNASKED}
+    return not now.talks or (is_doubted and not now.is_question)
+
+
+def _is_about_the_fleet(topic: Topic, now: Circumstances) -> bool:
+    is_task = _resembles_task(topic, now) and now.keyword not in KEYWORDS.values()
+    return topic.names_fleet or is_task or now.keyword == OWN_COMPUTERS
 
 
 def _resembles_task(topic: Topic, now: Circumstances) -> bool:
@@ -161,10 +229,10 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
     if topic.names_fleet or (now.request_waits and not is_aside):
         return ""
     call, source = (best.call, best.source) if best else (None, None)
-    is_command = bool(call) and source in {Source.TEMPLATE, Source.CHOICE}
+    is_command = bool(call) and source in _COMMANDING
     if call and call.intent in SMALL_TALK:
         return "it is small talk" if call.intent == "chat" and now.talks else ""
-    if call and source not in _GUESSING and (is_household(call.tool) or takes_text(call.tool)):
+    if call and source not in GUESSING and (is_household(call.tool) or takes_text(call.tool)):
         return ""
     if now.follows_talk or (now.talks and best is None):
         is_task = is_command or topic.has_fleet_words or _resembles_task(topic, now)

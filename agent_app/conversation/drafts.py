@@ -69,21 +69,20 @@ class Drafts:
                 log.warning("A draft was not read (%s).", type(error).__name__)
 
     async def _read(self, draft: Turn) -> None:
-        planner, commands = self.understanding.planner, self.understanding.commands
+        planner, matcher = self.understanding.planner, self.understanding.sources.matcher
         if draft.reach.model or not (talkers := planner.talkers(draft.reach)):
             return
-        thread = commands.threads.get(draft.conversation)
-        before = thread.language if thread else draft.language
-        draft.language = commands.matcher.language_of(draft.text, before)
+        before = self.understanding.threads[draft.conversation].language
+        draft.language = matcher.language_of(draft.text, before)
         async with asyncio.TaskGroup() as both:
             both.create_task(self._read_words(draft, talkers))
             both.create_task(self._read_clauses(draft))
 
     async def _read_words(self, draft: Turn, talkers: Sequence[Expert]) -> None:
-        planner, commands = self.understanding.planner, self.understanding.commands
+        planner, gate = self.understanding.planner, self.understanding.sources.gate
         await self.router.read_draft(
             await self.understanding.lanes.unfinished(draft),
-            commands.gate.redact(draft.text),
+            gate.redact(draft.text),
             conversation=draft.conversation,
             reach=draft.reach,
             excluded=planner.all_but(talkers),
@@ -94,14 +93,14 @@ class Drafts:
         """Fill the matcher's and the classifier's caches. This calls no tool."""
         if not draft.text.endswith(_CLAUSE_ENDS) or len(draft.text) > LONGEST_TEXT:
             return
-        calls = self.understanding.calls
+        sources = self.understanding.sources
         reader = SentenceReader(
-            calls.matcher,
-            calls.model,
-            await calls.model.interpreter(),
-            Abilities(calls.matcher.actions),
-            partial(is_change, calls.gate),
-            await calls.site(),
+            sources.matcher,
+            sources.model,
+            await sources.model.interpreter(),
+            Abilities(sources.matcher.actions),
+            partial(is_change, sources.gate),
+            await sources.site(),
             draft.language,
         )
         await reader.sentence(clean(draft.text), ())

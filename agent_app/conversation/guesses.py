@@ -52,6 +52,7 @@ def is_question(text: str) -> bool:
 @dataclass(frozen=True)
 class Guesser:
     turn: Turn
+    tokens: Tokens
     meaning: Interpretation
     thread: Thread
     site: Site
@@ -59,6 +60,7 @@ class Guesser:
     gate: Gate
     conditions: Sequence[Condition]
     facts: Sequence[Recalled] = ()
+    vetoed: Match | None = None
     fuller: Sequence[Interpretation] = ()
     """The readings of `completions`."""
 
@@ -157,14 +159,10 @@ class Guesser:
         is_order = self.is_imperative or not (is_said or values(self.tokens[:1], Kind.SELECTION))
         is_order = is_order and not self.is_question
         is_reply = self.thread.last.next_steps and not self._is_named
-        return is_other and is_order and not (self.facts or is_reply or self.turn.guess)
+        return is_other and is_order and not (self.facts or is_reply or self.vetoed)
 
     def _reading(self, intent: str) -> Binding:
         return next(each for each in self.meaning.ranking if each.intent.name == intent)
-
-    @cached_property
-    def tokens(self) -> Tokens:
-        return self.words.tokens(self.turn.text[:LONGEST_TEXT], self.site)
 
     @property
     def _is_named(self) -> bool:

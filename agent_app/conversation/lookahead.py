@@ -2,11 +2,11 @@
 
 import asyncio
 import logging
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 
-from agent_app.conversation.commands import Commands, Understood
 from agent_app.conversation.history import History
+from agent_app.conversation.sentence import Sentence
 from agent_app.conversation.turns import Turn
 from agent_app.memory.facts import Memory
 from agent_app.memory.windows import Past
@@ -21,13 +21,13 @@ _RECALL_SECONDS = 2.0
 
 @dataclass(frozen=True)
 class Lookups:
-    """The results: earlier messages, the command if any, and relevant memories.
+    """The results: earlier messages, the parsed sentence, and relevant memories.
 
     `recalled` is None for a command, which needs no memories.
     """
 
     past: Past
-    understood: Understood
+    sentence: Sentence
     recalled: Sequence[Recalled] | None
 
 
@@ -36,7 +36,7 @@ class LookAhead:
     """Runs the lookups once per turn."""
 
     history: History
-    commands: Commands
+    parse: Callable[[Turn], Awaitable[Sentence]]
     memory: Memory
 
     def begin(self, turn: Turn) -> asyncio.Task[Lookups]:
@@ -72,8 +72,8 @@ class LookAhead:
     async def _look(self, turn: Turn) -> Lookups:
         past = asyncio.ensure_future(self.history.past(turn))
         try:
-            understood = await self.commands.understand(turn)
-            recalled = None if understood.is_command else await self._recall(turn)
-            return Lookups(await past, understood, recalled)
+            sentence = await self.parse(turn)
+            recalled = None if sentence.is_command else await self._recall(turn)
+            return Lookups(await past, sentence, recalled)
         finally:
             past.cancel()

@@ -10,13 +10,14 @@ from agent_app.records import Message, Role
 
 async def answer_stop(lookahead: LookAhead, turn: Turn) -> str | None:
     """Return the reply; None if the word answers an approval or another question of Muster's."""
-    commands, understood = lookahead.commands, (await lookahead.results(turn)).understood
-    told = await commands.told(turn.conversation) if commands.told else ()
-    is_waiting = bool(asked_in(turn.conversation, understood.waiting))
-    if understood.is_command and _is_reply(told, approval_waits=is_waiting):
+    sentence = (await lookahead.results(turn)).sentence
+    sources = sentence.sources
+    told = await sources.told(turn.conversation)
+    is_waiting = bool(asked_in(turn.conversation, sentence.waiting))
+    if sentence.is_command and _is_reply(told, approval_waits=is_waiting):
         return None
     if turn.by_operator:
-        await commands.approval_queue.deny_unprepared(turn.conversation, by=turn.requester)
+        await sources.approval_queue.deny_unprepared(turn.conversation, by=turn.requester)
     return turn.translate("unanswered-stopped")
 
 

@@ -1,8 +1,7 @@
 """The talk lane's fixed prompt, and the keywords with which a model leaves that lane."""
 
 import re
-from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
@@ -26,7 +25,7 @@ TALK_PROMPT, TALK_PREFIX = _PROMPT.instruction, tuple(_PROMPT.prefix)
 
 @dataclass(frozen=True)
 class Talk:
-    """The decision to let a model answer freely. `hand_over` answers the turn if it will not.
+    """The decision to let a model answer freely.
 
     It `is_final` if the action lane has had the turn already, or has nothing to add.
     """
@@ -34,7 +33,6 @@ class Talk:
     from_manual: bool = False
     stands_alone: bool = False
     is_final: bool = False
-    hand_over: Callable[[str], Awaitable[Any]] | None = field(default=None, compare=False)
 
 
 def is_hand_over(answer: str) -> bool | None:

@@ -2,12 +2,12 @@
 
 import json
 import sqlite3
-from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
 
 from pydantic import TypeAdapter, ValidationError
 
+from agent_app.conversation.commit import Threads
 from agent_app.conversation.dialogue.thread import Thread
 from agent_app.events import redacted
 from agent_app.storage.store import Store
@@ -21,15 +21,16 @@ _PRUNE = (
 class ThreadStore:
     def __init__(self, store: Store, redact: Callable[[str], str]) -> None:
         self._store, self._redact = store, redact
-        self.threads = defaultdict[str, Thread](Thread)
+        self.threads = Threads()
 
     async def load(self) -> None:
         """Replace the threads by the stored ones. An unreadable one starts empty."""
         rows = await self._store.execute("SELECT conversation, state FROM threads")
-        self.threads.clear()
+        stored = {}
         for conversation, state in rows:
             with suppress(ValidationError):
-                self.threads[conversation] = _FORMAT.validate_json(state)
+                stored[conversation] = _FORMAT.validate_json(state)
+        self.threads.restore(stored)
 
     async def save(self, conversation: str) -> None:
         """Store a thread with the next commit; an empty one if it holds a secret."""

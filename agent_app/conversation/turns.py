@@ -9,7 +9,6 @@ from typing import Any
 
 from pipecat.frames.frames import LLMContextFrame
 
-from agent_app.intents.results import Match
 from agent_app.records import HOME_ONLY, Caller, Origin, Reach, ToolResult
 from fleet.base.error_details import details_last, split_details
 from fleet.base.messages import translate
@@ -40,8 +39,6 @@ class Turn:
     """Whether the turn has read untrusted text."""
     doubted: bool = False
     """Whether the rules doubt that it requests a change, so that a model's changes always ask."""
-    guess: Match | None = None
-    """A change that it may ask for, which is only offered."""
     is_answered_by: Callable[[str], bool] | None = None
     """Whether a message picks one of the choices that are shown while a model thinks."""
     hand_over: Callable[..., None] | None = None

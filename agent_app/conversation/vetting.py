@@ -41,13 +41,13 @@ class Vetter:
 
     gist: Gist
     text: str
+    clauses: Sequence[Clause]
     last: Exchange
     open_steps: Sequence[Match]
 
     def is_asked(self, step: Match) -> bool:
         """Whether a clause orders the step, or the turn carries on with an earlier one."""
-        words = self.gist.words
-        clauses = [each for each in self.gist.clauses(self.gist.respelt(self.text)) if each.body]
+        words, clauses = self.gist.words, self.clauses
         if (intent := words.catalogue.intents.get(step.intent)) and not intent.is_change:
             return True  # a look that needs an approval
         asking = [each for each in clauses if not self.gist.is_aside(each)]
@@ -96,7 +96,7 @@ class Vetter:
             for each in parts or [clause.tokens]
         )
 
-    def _has_object(self, step: Match, order: Clause, before: list[Clause]) -> bool:
+    def _has_object(self, step: Match, order: Clause, before: Sequence[Clause]) -> bool:
         """Whether an order names its object, or its pronoun can stand for nothing else."""
         is_named = _name([order], Kind.SELECTION, Kind.JOB) or has(_DESCRIBED, order.body)
         if is_named or not has("(?:<things>|<personal>)(?! <blanks>)", order.body):

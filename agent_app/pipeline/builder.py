@@ -128,7 +128,7 @@ class PipelineBuilder:
 
         async def guard(messages: Messages) -> ClaimGuard | None:
             said = [str(each["content"]) for each in messages if each["role"] == "user"]
-            thread = self.understanding.commands.thread(session.conversation)
+            thread = self.understanding.threads[session.conversation]
             lines = "".join(said[-2:-1]).splitlines()
             before = "\n".join(line for line in lines if not line.startswith("["))  # not its notes
             turn = session.turn

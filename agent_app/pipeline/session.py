@@ -143,11 +143,11 @@ class PipelineSession:
 
     async def _repeat_last_question(self, turn: Turn) -> None:
         """Make the turn that question, for the big model alone, or else note why not."""
-        commands, router = self._understanding.commands, self._router
+        router = self._router
         await self._lookahead.results(turn)  # sets the turn's language
         recent = await self._history.log.messages(turn.conversation)
         usable = [each.expert for each in router.experts() if each.usable]
-        thread = commands.thread(turn.conversation)
+        thread = self._understanding.threads[turn.conversation]
         found = repeat(recent, thread, usable, router.known_within(turn.reach))
         if isinstance(found, Repeat) and mention(found.question.text):  # it may be private
             turn.reach = turn.reach.model_copy(update={"outside": False})
@@ -215,8 +215,8 @@ class PipelineSession:
         for key in ("lane", "aside", "choices"):  # the rules answer anew
             turn.meta.pop(key, None)
         try:
-            understood = (await self._lookahead.results(turn)).understood
-            reply = await self._understanding.without_model(turn, understood)
+            sentence = (await self._lookahead.results(turn)).sentence
+            reply = await self._understanding.without_model(sentence)
         except MusterError as error:
             reply = str(error)
         if turn.meta.get("intent") == CANNOT:  # the model might have been able to
@@ -272,7 +272,7 @@ class PipelineSession:
         try:
             if CONTINUES in turn.meta:
                 return await self._tools.call(name, arguments, turn)
-            waiting = (await self._lookahead.results(turn)).understood.waiting
+            waiting = (await self._lookahead.results(turn)).sentence.waiting
             return await self._tools.call(name, arguments, turn, waiting)
         except MusterError as error:
             return ToolResult(ok=False, text=str(error))

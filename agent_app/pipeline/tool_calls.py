@@ -10,10 +10,11 @@ from pipecat.adapters.llm.schemas.function_schema import FunctionSchema
 from pipecat.adapters.llm.schemas.tools_schema import ToolsSchema
 
 from agent_app.approvals.gate import Gate
+from agent_app.approvals.queue import ApprovalQueue
 from agent_app.approvals.tool import Arguments
 from agent_app.approvals.validation import truncated
-from agent_app.conversation.approval_answers import asked_in
-from agent_app.conversation.commands import Commands
+from agent_app.conversation.approval_answers import ApprovalAnswer, asked_in
+from agent_app.conversation.commit import Effects, Made, Threads
 from agent_app.conversation.household import CONFIRMING, DISCARDING, is_household
 from agent_app.conversation.prompts import SYSTEM_PROMPT
 from agent_app.conversation.turns import Turn
@@ -53,7 +54,8 @@ class ModelTools:
 
     gate: Gate
     log: ConversationLog
-    commands: Commands
+    threads: Threads
+    approval_queue: ApprovalQueue
     router: Router | None = None
     _read_ahead: set[tuple[str, int, str, int]] = field(default_factory=set)
 
@@ -151,12 +153,11 @@ class ModelTools:
             # Only this turn's own reading counts, or one log would taint every later turn.
             turn.tainted = self.gate.is_tainted(turn.caller)
         tool, valid = box.checked(name, given)
-        thread = self.commands.thread(turn.conversation)
         match = Match(intent=name, tool=name, arguments=valid, language=turn.language)
-        thread.begin(turn, match, is_change=(is_change := tool.risk(valid) is not Risk.READ))
+        is_change = tool.risk(valid) is not Risk.READ
         if (is_change or name in CONFIRMING) and not result.data.get("unfit"):
             turn.changes[name] = expert, result
-        thread.end(result.data)
+        self.threads.commit(turn, Effects([Made(match, turn.text, is_change, data=result.data)]))
         if "approval" in result.data:
             return result
         call = self.gate.redact(compact(as_offered(name, given)))
@@ -185,7 +186,9 @@ class ModelTools:
         here = {str(n): each for n, each in enumerate(asked_in(turn.conversation, waiting), 1)}
         if str(number) not in here:
             raise ToolRefused("No request with that number waits in this conversation.")
-        text = await self.commands.withdraw(turn, here[str(number)])
+        approval = here[str(number)]
+        self.threads.commit(turn, Effects(withdrawn={approval.id}))
+        text = await ApprovalAnswer(self.approval_queue, turn, (), []).deny(approval)
         return ToolResult(ok=True, text=text, data={"withdrawn": True})
 
 

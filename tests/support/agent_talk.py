@@ -1,13 +1,24 @@
-"""A conversation with the commands of an agent, over a real gate and queue."""
+"""A conversation with the templates of an agent, over a real gate and queue."""
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+from unittest.mock import AsyncMock
 
-from agent_app.conversation.commands import Commands
+from agent_app.conversation.calls import Calls as TurnCalls
+from agent_app.conversation.calls import repeated
+from agent_app.conversation.commit import Effects, Threads
+from agent_app.conversation.decision import Candidate, Source
+from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.meaning_model import MeaningModel
+from agent_app.conversation.parsing import parse
+from agent_app.conversation.sentence import Sources
 from agent_app.conversation.turns import Turn
+from agent_app.intents.selections import Site
+from agent_app.memory.embedder import LazyEmbedder
+from agent_app.memory.facts import Memory
 from agent_app.records import ApprovalState, Message, Origin, Role
 from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
@@ -19,13 +30,43 @@ async def machines() -> tuple[str, ...]:
     return ("lab-1", "lab-2", "db-node-7", "web-node-7")
 
 
+def sources_in(
+    room: Room,
+    names: Callable[[], Awaitable[tuple[str, ...]]] = machines,
+    told: Callable[[str], Awaitable[Sequence[Message]]] | None = None,
+) -> Sources:
+    """The real sources of a room, without an embedding model and without an API."""
+
+    async def site() -> Site:
+        return Site(await names(), (), ())
+
+    gate, queue, home = room.gate, room.approval_queue, room.settings.home
+    embedder = LazyEmbedder("off", home, home)
+    memory = Memory(room.store, embedder, home / "memory")
+    model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
+    return Sources(
+        matcher=MATCHER,
+        model=model,
+        memory=memory,
+        gate=gate,
+        approval_queue=queue,
+        dialogue=Dialogue(MATCHER, model, gate, queue, memory, tuple, AsyncMock()),
+        site=site,
+        told=told or AsyncMock(return_value=()),
+        status=AsyncMock(),
+        model_answers=lambda: False,
+    )
+
+
 class Talk:
     """Says things in the conversation `main`, or another."""
 
-    def __init__(self, room: Room) -> None:
+    def __init__(
+        self, room: Room, names: Callable[[], Awaitable[tuple[str, ...]]] = machines
+    ) -> None:
         self.room = room
         self.told: list[Message] = []
-        self.commands = Commands(MATCHER, room.gate, room.approval_queue, machines, self._told)
+        self.sources, self.threads = sources_in(room, names, self._told), Threads()
 
     async def _told(self, conversation: str) -> list[Message]:
         return self.told if conversation == "main" else []
@@ -53,10 +94,20 @@ class Talk:
             role=KeyRole.OPERATOR,
             origin=origin,
         )
-        answer = await self.commands.answer(turn)
+        answer = await self.answer(turn)
         if answer is not None and conversation == "main":
             self.tell(answer, turn.meta, Role.ASSISTANT)
         return answer
+
+    async def answer(self, turn: Turn) -> str | None:
+        """The reply to what the templates match; None for anything else."""
+        sentence = await parse(turn, self.threads[turn.conversation], self.sources)
+        again, approvals = repeated(sentence, sentence.command)
+        command, effects = again if approvals else sentence.command, Effects()
+        try:
+            return await TurnCalls(sentence, effects).act(Candidate(Source.LITERAL, command))
+        finally:
+            self.threads.commit(turn, effects, sentence.thread)
 
     async def states(self) -> list[ApprovalState]:
         found = [await self.room.approval_queue.in_state(state) for state in ApprovalState]

@@ -1,7 +1,7 @@
 """Reads a turn as an answer, an undo, a follow-up or a new request, and resolves its steps."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
@@ -21,7 +21,7 @@ from agent_app.conversation.dialogue.references import (
 from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import QUERY, on, selection_of
-from agent_app.conversation.dialogue.thread import Exchange, Pending, Thread
+from agent_app.conversation.dialogue.thread import Exchange, Question, Thread
 from agent_app.conversation.dialogue.undo import Undoer, undoing
 from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_only, pattern, without
 from agent_app.conversation.turns import Turn
@@ -51,7 +51,7 @@ class Move:
     """What to do for a turn: first withdraw an approval, then carry out `plan`, then say `text`.
 
     A plan that `is_guess` is offered as a choice. One that `is_vague` may cover more machines than
-    were meant. `text` asks for what is `pending`, or is about the approval that it `shows`.
+    were meant. `text` asks the `question`, or is about the approval that it `shows`.
     """
 
     plan: Plan | None = None
@@ -59,7 +59,7 @@ class Move:
     withdraws: Approval | None = None
     is_guess: bool = False
     is_vague: bool = False
-    pending: Pending | None = None
+    question: Question = field(default_factory=Question)
     shows: Approval | None = None
 
 
@@ -86,7 +86,7 @@ class Mover:
         asked = self.last.data.get("approval") if self.last else None
         return next((each for each in self.waiting if each.id == asked), None)
 
-    async def move(self, text: str, pending: Pending | None) -> Move | None:
+    async def move(self, text: str, pending: Question | None) -> Move | None:
         if pending and (move := await self._answer(pending, text)):
             return move
         if is_only("<undo>", text, beside=f"{MARKERS}|<regrets>"):
@@ -136,7 +136,7 @@ class Mover:
             step = details(self.last, self.context)
         return Move(Plan(steps=(step,))) if step else None
 
-    async def _answer(self, pending: Pending, text: str) -> Move | None:
+    async def _answer(self, pending: Question, text: str) -> Move | None:
         """Complete the request that the last answer asked about."""
         if is_only("<cancellations>", text, beside=MARKERS):
             return Move(text=self.turn.translate("command-dropped"))
@@ -151,7 +151,7 @@ class Mover:
             draft = replace(draft, is_guess=False) if draft and is_answer else None
         return await self._planned([draft]) if draft else None
 
-    def _chosen(self, pending: Pending, text: str) -> Draft | None:
+    def _chosen(self, pending: Question, text: str) -> Draft | None:
         """Read the answer to "which machine?". "Both" and "the second" refer to the choices."""
         probe = Match(intent="", tool=QUERY, arguments={}, language=self.turn.language)
         draft = self.reader.amendment(text, [on(probe, [HERE])])
@@ -160,7 +160,7 @@ class Mover:
         chosen = draft.steps[0].arguments
         if chosen.keys() - {"machine", "exclude"}:
             return None
-        asked = Exchange("", [on(probe, pending.choices)])
+        asked = Exchange("", [on(probe, pending.names)])
         self.context = replace(self.context, exchanges=[asked], mentioned=None)
         steps = [
             edited(step, **chosen) if {THOSE, HERE} & {*selection_of(step)} else step
@@ -317,8 +317,9 @@ class Mover:
             return replace(self._ask_machine(question), withdraws=withdraws)
         blanks = (k for step in steps for k, v in step.arguments.items() if v in (BLANK, [BLANK]))
         if key := next(blanks, None):
-            pending = Pending(tuple(steps), key)
-            return Move(text=pending.question(turn.language), withdraws=withdraws, pending=pending)
+            asked = Question(tuple(steps), key)
+            text = asked.for_the_value(turn.language)
+            return Move(text=text, withdraws=withdraws, question=asked)
         if replaces and self.last and steps == self.last.steps and withdraws:
             withdraws = None
         if (timed := self._timed(steps, drafts)) is None:
@@ -339,11 +340,11 @@ class Mover:
         return [edited(step, when=next(iter(times))) for step in steps]
 
     def _ask_machine(self, question: Unresolved) -> Move:
-        text, pending = str(question), Pending(question.steps, "machine", question.choices)
+        text, asked = str(question), Question(question.steps, "machine", question.choices)
         if 0 < len(question.choices) <= _MOST_NAMED:
             names = join_and(question.choices, self.turn.language)
             text += f" {self.turn.translate('dialogue-choices', machines=names)}"
-        return Move(text=text, pending=pending if question.choices and question.steps else None)
+        return Move(text=text, question=asked if asked.names and asked.steps else Question())
 
     async def _undo(self) -> Move:
         last = next((each for each in self.context.exchanges if each.is_change), None)

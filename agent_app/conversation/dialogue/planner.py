@@ -1,6 +1,6 @@
 """Decides what a turn means in its conversation: a plan, a question back, or nothing new."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
@@ -15,7 +15,7 @@ from agent_app.conversation.dialogue.references import HERE, REFERRING, Referenc
 from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import Abilities, on
-from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Pending, Thread
+from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Question, Thread
 from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel
@@ -33,6 +33,9 @@ from fleet.machines.records import Machine
 _LIFETIME = timedelta(minutes=30)
 _SPECIAL = "<undo>|<wanting>|<blanks>|<somethings>|<daemons>|<relatives>|<open_heads>|" + ORDERING
 _MOST_FACTS = 500
+
+Nicknames = Sequence[tuple[tuple[int, int], Reference]]
+"""Where a text calls machines by another name, and which ones it means."""
 
 
 def is_change(gate: Gate, step: Match) -> bool:
@@ -59,6 +62,7 @@ class Dialogue:
         found: Match | Ambiguity | None,
         site: Site,
         waiting: Sequence[Approval],
+        find_nicknames: Callable[[], Awaitable[Nicknames]],
         *,
         by_meaning: bool = False,
     ) -> Move | None:
@@ -67,19 +71,14 @@ class Dialogue:
         `found` is what the templates made of it. `by_meaning` also asks the classifier how the turn
         relates to the last request. Raises the MusterError of a tool that checks a condition.
         """
-        pending = thread.pending
-        # A list, a group or a nickname answers the templates' question for a machine too.
-        if pending is None and thread.asked and thread.asked.tool:
-            pending = Pending((on(thread.asked.step, [HERE]),), "machine", thread.asked.choices)
+        pending = _pending(thread.question)
         is_order = not waiting and thread.last.next_steps and found and found.intent == "yes"
-        if not is_order and _is_settled(turn.text, found, thread, pending):
+        if not is_order and _is_settled(turn.text, found, pending):
             return None
         abilities = Abilities(self.matcher.actions)
         said = clean(turn.text)
-        text, named = nicknames.with_names(said, await self._nicknames(said, turn, site))
-        exchanges = [
-            replace(e) for e in reversed(thread.exchanges) if turn.said_at - e.at <= _LIFETIME
-        ]
+        text, named = nicknames.with_names(said, await find_nicknames())
+        exchanges = [e for e in reversed(thread.exchanges) if turn.said_at - e.at <= _LIFETIME]
         has_context = pending or any(each.steps for each in exchanges[:1]) or text != said
         is_special = has(_SPECIAL, text) or has_reference(text, site) or len(Clauses.of(text)) > 1
         if not (has_context or is_special):
@@ -111,16 +110,8 @@ class Dialogue:
             return await Reviser(mover, text, pending).move()
         return move
 
-    async def with_names(self, turn: Turn, site: Site) -> tuple[str, str]:
-        """The text with each nickname of one machine replaced, and with all nicknames replaced."""
-        said = clean(turn.text)
-        found = await self._nicknames(said, turn, site)
-        single = [each for each in found if not each[1].names[1:]]
-        return nicknames.with_names(said, single)[0], nicknames.with_names(said, found)[0]
-
-    async def _nicknames(
-        self, text: str, turn: Turn, site: Site
-    ) -> list[tuple[tuple[int, int], Reference]]:
+    async def nicknames_in(self, turn: Turn, site: Site) -> Nicknames:
+        text = clean(turn.text)
         facts = (
             await self.memory.listing(kind="fact", limit=_MOST_FACTS) if turn.by_operator else []
         )
@@ -131,9 +122,15 @@ class Dialogue:
         return [*nicknames.nicknames(text, sources, {*site.machines, *site.groups, *site.jobs})]
 
 
-def _is_settled(
-    text: str, found: Match | Ambiguity | None, thread: Thread, pending: Pending | None
-) -> bool:
+def _pending(question: Question) -> Question | None:
+    """A list, a group or a nickname answers the templates' question for a machine too."""
+    if not question.text:
+        return question if question.steps else None
+    [step] = question.steps
+    return replace(question, steps=(on(step, [HERE]),)) if step.tool else None
+
+
+def _is_settled(text: str, found: Match | Ambiguity | None, pending: Question | None) -> bool:
     """Whether the templates' reading holds whatever was said before."""
     if not isinstance(found, Match):
         return False
@@ -141,7 +138,8 @@ def _is_settled(
         is_answer = pending is not None and found.intent == "no"
         is_about_subject = found.intent == "no" and has("<stops>", text)
         return found.intent not in {*SAME, "later"} and not (is_answer or is_about_subject)
-    if takes_text(found.tool) or (pending and thread.asked and found.intent == thread.asked.intent):
+    is_completed = pending and pending.text and found.intent == pending.steps[0].intent
+    if takes_text(found.tool) or is_completed:
         return True
     is_open = pending is not None or found.intent == "named" or "when" in found.arguments
     return not (is_open or has(f"<blanks>|{REFERRING}|^(?:{MARKERS})|<sequels>", text))

@@ -62,7 +62,7 @@ class Resolver:
                 exchange = Exchange("", steps, is_change=self.is_change(steps[-1]))
                 if drafts[at + 1 :] and _refers(drafts[at + 1]) and not exchange.is_change:
                     data = (await self.look(steps[-1].tool or "", steps[-1].arguments)).data
-                    exchange.found = found_in(steps[-1], data, draft.text)
+                    exchange = replace(exchange, found=found_in(steps[-1], data, draft.text))
                 self.context = Context(self.context.machines, [exchange, *self.context.exchanges])
         return self.abilities.merged([each for step in result for each in self._spread(step)])
 
@@ -73,10 +73,9 @@ class Resolver:
             query = parse_question(last.text, self.context.fleet) or {}
             if query.get("where"):
                 asked = Match(intent="", tool=QUERY, arguments=query, language=self.language)
-                last.steps, last.found = (
-                    [asked],
-                    found_in(asked, (await self.look(QUERY, query)).data),
-                )
+                found = found_in(asked, (await self.look(QUERY, query)).data)
+                exchanges = [replace(last, steps=[asked], found=found), *self.context.exchanges[1:]]
+                self.context = replace(self.context, exchanges=exchanges)
 
     def _sharing(self, draft: Draft, later: Sequence[Draft]) -> Draft:
         """In "update and reboot lab-1", the first clause has the machines of the next."""

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.steps import terms
-from agent_app.conversation.dialogue.thread import Pending
+from agent_app.conversation.dialogue.thread import Question
 from agent_app.conversation.dialogue.words import form, has, without
 from agent_app.conversation.meaning_model import Act
 from agent_app.intents.meaning.interpreter import SMALL_TALK
@@ -52,7 +52,7 @@ class Reviser:
 
     mover: Mover
     text: str
-    pending: Pending | None
+    pending: Question | None
 
     @property
     def _steps(self) -> Sequence[Match]:

@@ -5,15 +5,12 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import Any
 
-from agent_app.conversation.dialogue.steps import job_of, joined, machine_key, selection_of
+from agent_app.conversation.dialogue.steps import selection_of
 from agent_app.conversation.dialogue.words import has
-from agent_app.conversation.turns import Turn
-from agent_app.intents.results import Ambiguity, Match, Plan, edited
+from agent_app.intents.results import Ambiguity, Match, edited
 from fleet.base.messages import has_message, translate
 from fleet.machines.selection import ALL
 
-_ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
-_EXCHANGES_KEPT = 12
 # The look at a job, and its argument, for each look at a machine.
 _OF_A_JOB = {
     "newest_backup": ("browse_backups", "application"),
@@ -28,7 +25,7 @@ SAME = INSTEAD | {"meant"}
 """Intents that apply the last command to another machine."""
 
 
-@dataclass
+@dataclass(frozen=True)
 class Exchange:
     """A turn's steps, and in `data` the ids of what its last call started.
 
@@ -52,19 +49,6 @@ class Exchange:
 
 
 @dataclass(frozen=True)
-class Pending:
-    """Steps that lack the argument `key`, which the last answer asked for."""
-
-    steps: tuple[Match, ...]
-    key: str
-    choices: tuple[str, ...] = ()
-
-    def question(self, language: str) -> str:
-        own = f"dialogue-missing-{self.key}"
-        return translate(own if has_message(own) else "dialogue-missing", language, name=self.key)
-
-
-@dataclass(frozen=True)
 class Choice:
     """A call offered to the user. If chosen, `example` (masked text, intent) is learned."""
 
@@ -74,25 +58,56 @@ class Choice:
 
 
 @dataclass(frozen=True)
-class Offer:
-    """The last `asides` choices stand under a model's guess, whose own question a yes answers."""
+class Question:
+    """What an answer has asked, which only the next turn can answer. By default, nothing.
 
-    choices: tuple[Choice, ...]
-    at: datetime = field(default_factory=lambda: datetime.now(UTC))
+    It asks for the argument `key` that the `steps` lack, which may be one of the `names`. If a
+    template matched all but that argument, the question keeps its `text`.
+
+    Or it offers `choices`, made `at` a time. The last `asides` of them stand under a model's guess,
+    whose own question a yes answers.
+    """
+
+    steps: tuple[Match, ...] = ()
+    key: str = ""
+    names: tuple[str, ...] = ()
+    text: str = ""
+    choices: tuple[Choice, ...] = ()
     asides: int = 0
+    at: datetime | None = None
+
+    @classmethod
+    def about(cls, unclear: Ambiguity) -> Question:
+        return cls((unclear.step,), unclear.slot, unclear.choices, unclear.question)
+
+    @classmethod
+    def offering(cls, choices: Sequence[Choice]) -> Question:
+        return cls(choices=tuple(choices), at=datetime.now(UTC))
+
+    @property
+    def is_for_the_dialogue(self) -> bool:
+        """Whether the dialogue rules read its answer, and no template."""
+        return bool(self.steps) and not self.text
+
+    def for_the_value(self, language: str) -> str:
+        own = f"dialogue-missing-{self.key}"
+        return translate(own if has_message(own) else "dialogue-missing", language, name=self.key)
 
 
-@dataclass
+@dataclass(frozen=True)
 class Thread:
-    """A conversation's language, last machine and exchanges, and open question with its choices."""
+    """A conversation's language, last machine, exchanges and open question, after the `turn`.
+
+    `shown` are the ids of the approvals that were last listed. `commit.py` makes the next thread.
+    """
 
     language: str | None = None
     machine: str | None = None
-    asked: Ambiguity | None = None
-    exchanges: list[Exchange] = field(default_factory=list)
-    pending: Pending | None = None
-    offer: Offer | None = None
+    exchanges: tuple[Exchange, ...] = ()
+    question: Question = Question()
     is_talking: bool = False
+    shown: tuple[str, ...] = ()
+    turn: str = ""
 
     @property
     def is_vague(self) -> bool:
@@ -103,41 +118,6 @@ class Thread:
     @property
     def last(self) -> Exchange:
         return self.exchanges[-1] if self.exchanges else Exchange("", [])
-
-    def begin(self, turn: Turn, call: Match, *, is_change: bool) -> None:
-        """Record a call before it runs, so that a refused one can be corrected."""
-        steps = [*Plan.of(call).steps]
-        if (last := self.last).turn == turn.id and last.is_change == is_change:
-            last.steps += steps
-        else:
-            self.exchanges.append(Exchange(turn.id, steps, is_change, turn.text))
-            del self.exchanges[:-_EXCHANGES_KEPT]
-        before = None if call.tool in _ABOUT_ALL else self.machine
-        self.machine = steps[-1].arguments.get(machine_key(steps[-1])) or before
-
-    def end(self, data: Mapping[str, Any]) -> None:
-        """Record the result of the call that was begun last."""
-        last = self.exchanges[-1]
-        step, calls = last.steps[-1], [data["fix"]] if data.get("fix") else data.get("next", ())
-        last.data = {
-            key: data[key] for key in ("run", "approval", "change", "reminder") if key in data
-        }
-        last.has_result = True
-        last.found = found_in(step, data, last.text)
-        last.subject = ("job", job) if (job := job_of(step)) else None
-        if subject := data.get("subject"):
-            last.subject = kind, name = subject[0], subject[1]
-            if kind in step.arguments:  # the result knows the real name: "samba" is smbd
-                last.steps[-1] = edited(step, **{kind: name})
-        last.next_steps = _grouped(calls, step.language)
-        needing = tuple(each.arguments.get("machine", "") for each in last.next_steps)
-        if last.subject and last.subject[0] == "job":
-            self.machine = None
-        elif last.found is not None:
-            self.machine = last.found[0] if len(last.found) == 1 else None
-        elif (subject or data.get("fix")) and len(needing) == 1 and needing[0]:
-            last.found = tuple(needing[0].split(","))
-            self.machine = None if last.found[1:] else last.found[0]
 
     def of_the_job(self, step: Match) -> Match | None:
         """The same look at the job, for one at a machine, while a job is the subject."""
@@ -153,23 +133,6 @@ class Thread:
         if self.machine in names and (has_value or not is_change):
             return edited(step, machine=self.machine)
         return edited(step, machine=ALL) if has_value and not is_change else self.of_the_job(step)
-
-    def change_topic(self) -> None:
-        """Forget the requests that a follow-up could repeat; keep the changes, to undo them."""
-        self.pending = None
-        if self.last.steps:
-            self.exchanges.append(Exchange("", []))
-
-
-def _grouped(calls: Sequence[Mapping[str, Any]], language: str) -> tuple[Match, ...]:
-    """One step for all calls that differ only in their machine."""
-    steps: dict[str, Match] = {}
-    for call in calls:
-        step = Match(intent="fix", language=language, **call)
-        key = repr(edited(step, machine=None))
-        names = [each.arguments.get("machine", "") for each in (steps.get(key, step), step)]
-        steps[key] = edited(step, machine=joined(names))
-    return tuple(steps.values())
 
 
 def found_in(step: Match, data: Mapping[str, Any], question: str = "") -> tuple[str, ...] | None:

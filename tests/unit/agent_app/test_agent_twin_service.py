@@ -20,24 +20,18 @@ from pipecat.processors.frame_processor import FrameDirection
 from pipecat.tests.utils import run_test
 
 from agent_app.conversation.briefing import Briefer
-from agent_app.conversation.commands import Commands
-from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.commit import Threads
 from agent_app.conversation.history import History
 from agent_app.conversation.lookahead import LookAhead
-from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, TurnFrame
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import ToolFailed
-from agent_app.intents.selections import Site
 from agent_app.memory.conversation import ConversationLog
-from agent_app.memory.embedder import LazyEmbedder
-from agent_app.memory.facts import Memory
 from agent_app.routing.router import Router
 from agent_app.twin_service import TwinService
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, Run, open_room, tool
-from tests.support.agent_matcher import MATCHER
-from tests.support.agent_talk import machines
+from tests.support.agent_talk import sources_in
 
 ANSWERED = [LLMFullResponseStartFrame, LLMTextFrame, LLMFullResponseEndFrame]
 COMMAND, QUESTION = "status of lab-1", "compose some poems"
@@ -56,29 +50,13 @@ class Twins:
     """Sends each frame through a new twin. All share one database, with two memories."""
 
     def __init__(self, runner: asyncio.Runner, room: Room) -> None:
-        async def site() -> Site:
-            return Site(await machines(), (), ())
-
         self.runner, self.room = runner, room
-        gate, home = room.gate, room.settings.home
         router = Router(room.settings.model_copy(update={"experts": ("a=http://127.0.0.1:9/v1",)}))
-        embedder = LazyEmbedder("off", home, home)
-        self.memory = Memory(room.store, embedder, home / "memory")
-        commands = Commands(MATCHER, gate, room.approval_queue, machines)
-        model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
-        self._understanding = Understanding(
-            commands,
-            MATCHER,
-            model,
-            self.memory,
-            gate,
-            router,
-            site,
-            Briefer(router, AsyncMock(), ConversationLog(room.store), site, gate.redact),
-            Dialogue(MATCHER, model, gate, room.approval_queue, self.memory, tuple, AsyncMock()),
-        )
-        history = History(ConversationLog(room.store), router)
-        self._lookahead = LookAhead(history, commands, self.memory)
+        sources, log = sources_in(room), ConversationLog(room.store)
+        self.memory = sources.memory
+        briefer = Briefer(router, AsyncMock(), log, sources.site, room.gate.redact)
+        self._understanding = Understanding(sources, Threads(), router, briefer)
+        self._lookahead = LookAhead(History(log, router), self._understanding.parse, self.memory)
 
     def send(self, frame: Frame, expected: list[type], run: Run | None = None) -> Sequence[Frame]:
         """Return the frames that come out, while the tool `machine` is `run`."""

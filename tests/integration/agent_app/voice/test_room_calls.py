@@ -11,6 +11,8 @@ from unittest.mock import AsyncMock
 import pytest
 
 from agent_app.assembly import own_tools
+from agent_app.conversation.calls import Calls
+from agent_app.conversation.commit import Effects
 from agent_app.conversation.dialogue.choices import call_of
 from agent_app.conversation.dialogue.thread import Choice
 from agent_app.conversation.turns import Turn
@@ -108,12 +110,14 @@ def test_an_unclear_reply_only_repeats_the_question(play: Play) -> None:
 
 def test_a_room_gets_one_question_instead_of_a_menu(play: Play) -> None:
     async def scene(agent: Agent) -> None:
-        calls = agent.services.pipelines.understanding.calls
+        understanding, effects = agent.services.pipelines.understanding, Effects()
         turn = Turn("room-den", "lab-1", "viewer:den@room")
         look = call_of(turn, "machine", "machine", {"machine": "lab-1"})
         choices = [Choice("Show lab-1", look), Choice("Something else", look)]
         async with in_room(agent, "den") as client:
-            assert "Do you mean: Show lab-1?" == calls.offer(turn, choices)
+            calls = Calls(await understanding.parse(turn), effects)
+            assert "Do you mean: Show lab-1?" == calls.offer(choices)
+            understanding.threads.commit(turn, effects)
             assert "Ready." == await answer(client, "Yes.")
 
     play(scene)

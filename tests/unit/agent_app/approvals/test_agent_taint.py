@@ -7,7 +7,7 @@ from typing import Any, cast
 import pytest
 
 from agent_app.approvals.policy import Policy, Rule
-from agent_app.conversation.commands import Commands
+from agent_app.conversation.commit import Threads
 from agent_app.conversation.turns import Turn
 from agent_app.errors import ToolFailed
 from agent_app.memory.conversation import ConversationLog
@@ -17,8 +17,6 @@ from agent_app.tools.memory import make_tools
 from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
-from tests.support.agent_matcher import MATCHER
-from tests.support.agent_talk import machines
 
 ALLOW_ALL = Policy(allow=(Rule(),))
 
@@ -47,14 +45,14 @@ def calling(home: Path, work: Any) -> Any:
         ]
         async with open_room(home, tools, policy=ALLOW_ALL) as room:
             log = ConversationLog(room.store)
-            commands = Commands(MATCHER, room.gate, room.approval_queue, machines)
+            model_tools = ModelTools(room.gate, log, Threads(), room.approval_queue)
 
             async def call(name: str = "write", turn: Turn | None = None, **given: str) -> bool:
                 turn = turn or Turn(
                     conversation="main", text="go on", requester="local", role=KeyRole.OPERATOR
                 )
                 given = given or {"machine": "lab-1"}
-                result = await ModelTools(room.gate, log, commands).call(name, given, turn)
+                result = await model_tools.call(name, given, turn)
                 return "approval" in result.data
 
             return await work(call, log, room)

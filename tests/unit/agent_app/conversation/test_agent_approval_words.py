@@ -284,7 +284,7 @@ def test_words_that_were_said_before_the_question_approve_nothing(tmp_path, tool
     async def work(talk: Talk, calls: Calls) -> None:
         early = Turn(conversation="main", text=text, requester="local", role=KeyRole.OPERATOR)
         await talk.room.asked(tool, {"machine": "lab-1"})
-        told = await talk.commands.answer(early)
+        told = await talk.answer(early)
         assert told in {None, "done"} or "lab-1" in str(told)
         assert [State.OPEN] == await talk.states()
         await talk.say(text)

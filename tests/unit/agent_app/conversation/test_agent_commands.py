@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from agent_app.conversation.commands import Commands, MachineNames
+from agent_app.conversation.machine_names import MachineNames
+from agent_app.conversation.parsing import parse
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
 from agent_app.records import ApprovalState, Caller, Origin, ToolResult
@@ -16,8 +17,7 @@ from clients.errors import ServiceUnreachable
 from fleet.home.keys import KeyRole
 from standalone.base.errors import Unreachable as MachineUnreachable
 from tests.support.agent_gate import Calls, open_room, tool, until
-from tests.support.agent_matcher import MATCHER
-from tests.support.agent_talk import Talk, machines, within
+from tests.support.agent_talk import Talk, within
 
 State = ApprovalState
 
@@ -56,8 +56,7 @@ def test_while_the_registry_is_away_no_machine_is_said_to_be_none(tmp_path):
 
     async def work(talk: Talk, calls: Calls) -> None:
         for names in (MachineNames(away), MachineNames(hangs, 0.01, 0.01)):
-            talk.commands = Commands(MATCHER, talk.room.gate, talk.room.approval_queue, names)
-            assert "done" == await talk.say("how is node three")
+            assert "done" == await Talk(talk.room, names).say("how is node three")
             assert "node-3" == calls.made[-1][0]["machine"]
 
     within(tmp_path, work)
@@ -65,7 +64,7 @@ def test_while_the_registry_is_away_no_machine_is_said_to_be_none(tmp_path):
 
 def test_only_the_first_list_of_names_is_worth_a_long_wait(monkeypatch):
     """A busy PC is slow to answer. Without names, a question about the fleet would become talk."""
-    monkeypatch.setattr("agent_app.conversation.commands._NAMES_SECONDS", -1)
+    monkeypatch.setattr("agent_app.conversation.machine_names._NAMES_SECONDS", -1)
     answers = iter([None, ("lab-1",), ("lab-1", "lab-2")])
 
     async def slow() -> tuple[str, ...]:
@@ -151,8 +150,7 @@ def test_without_a_machine_a_greeting_says_how_to_begin(tmp_path):
         return ()
 
     async def work(talk: Talk, calls: Calls) -> None:
-        talk.commands = Commands(MATCHER, talk.room.gate, talk.room.approval_queue, nobody)
-        assert "add my new PC" in (await talk.say("hello") or "")
+        assert "add my new PC" in (await Talk(talk.room, nobody).say("hello") or "")
 
     within(tmp_path, work)
 
@@ -269,30 +267,29 @@ def test_a_machine_that_is_off_is_said_to_be_off(tmp_path):
 
     async def go() -> None:
         async with open_room(tmp_path, [tool("machine", away)], running=False) as room:
-            commands = Commands(MATCHER, room.gate, room.approval_queue, machines)
             turn = Turn(
                 conversation="main",
                 text="wie geht es lab-1",
                 requester="local",
                 role=KeyRole.OPERATOR,
             )
-            told = await commands.answer(turn) or ""
+            told = await Talk(room).answer(turn) or ""
             assert told.startswith("lab-1 antwortet nicht.")
             assert "No route to host" in turn.meta["details"]
 
     asyncio.run(go())
 
 
-def test_a_contradiction_is_remembered(tmp_path: Path) -> None:
+def test_a_contradiction_is_remembered(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Where it corrects what is known; any other "no" keeps its meaning."""
 
-    async def corrects(text: str) -> bool:
+    async def corrects(_memory: object, text: str) -> bool:
         return "key" in text
+
+    monkeypatch.setattr("agent_app.conversation.parsing.is_news", corrects)
 
     async def work(talk: Talk, calls: Calls) -> None:
         del calls
-        room = talk.room
-        commands = Commands(MATCHER, room.gate, room.approval_queue, machines, is_news=corrects)
 
         async def heard(text: str) -> tuple[str, Any] | None:
             turn = Turn(
@@ -302,7 +299,7 @@ def test_a_contradiction_is_remembered(tmp_path: Path) -> None:
                 role=KeyRole.OPERATOR,
                 origin=Origin.CHAT,
             )
-            found = (await commands.understand(turn)).found
+            found = (await parse(turn, talk.threads["main"], talk.sources)).command
             return None if found is None else (found.intent, found.arguments)
 
         fact = "the key is under the mat, not in the shed"

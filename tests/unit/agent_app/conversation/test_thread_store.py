@@ -3,11 +3,13 @@
 import asyncio
 from collections.abc import Mapping
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from agent_app.conversation.dialogue.thread import Choice, Offer, Pending, Thread
+from agent_app.conversation.commit import Effects, Made, committed
+from agent_app.conversation.dialogue.thread import Choice, Question, Thread
 from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match
@@ -17,20 +19,20 @@ LOOK = Match(intent="look", tool="troubleshoot", arguments={"target": "lab-2"}, 
 
 
 def after(text: str) -> Thread:
-    thread = Thread(language="de", offer=Offer((Choice("Check lab-2", LOOK),)))
-    thread.begin(Turn("main", text, "test"), LOOK, is_change=False)
-    thread.end({"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}})
-    thread.pending = Pending((LOOK,), "service", ())
-    return thread
+    fix = {"fix": {"tool": "wake_machine", "arguments": {"machine": "lab-2"}}}
+    offer = Question.offering([Choice("Check lab-2", LOOK)])
+    question = replace(offer, steps=(LOOK,), key="service")
+    effects = Effects([Made(LOOK, text, data=fix)], question=question)
+    return committed(Thread(), Turn("main", text, "test", language="de"), effects)
 
 
 def restarted(home: Path, threads: Mapping[str, Thread], damage: str = "") -> dict[str, Thread]:
     async def go(store: Store) -> dict[str, Thread]:
         old, new = (ThreadStore(store, lambda text: text.replace("hunter2", "*")) for _ in range(2))
-        old.threads |= threads
+        old.threads.restore(threads)
         await asyncio.gather(*map(old.save, threads), store.execute(damage))
         await new.load()
-        return new.threads
+        return {name: new.threads[name] for name in threads}
 
     with closing(Store(home / "agent.db")) as store:
         return asyncio.run(go(store))
@@ -38,7 +40,7 @@ def restarted(home: Path, threads: Mapping[str, Thread], damage: str = "") -> di
 
 def test_the_latest_hundred_threads_come_back_whole(tmp_path: Path) -> None:
     threads = {str(number): after("what is up") for number in range(101)}
-    assert dict([*threads.items()][1:]) == restarted(tmp_path, threads)
+    assert threads | {"0": Thread()} == restarted(tmp_path, threads)
 
 
 @pytest.mark.parametrize("text", ["log in with hunter2", "half of \ud83d"])
@@ -48,10 +50,21 @@ def test_what_cannot_be_stored_leaves_no_older_subject(tmp_path: Path, text: str
 
 
 def test_an_unreadable_thread_starts_empty(tmp_path: Path) -> None:
-    assert {} == restarted(tmp_path, {"main": after("hi")}, "UPDATE threads SET state = '[1'")
+    assert {"main": Thread()} == restarted(
+        tmp_path, {"main": after("hi")}, "UPDATE threads SET state = '[1'"
+    )
 
 
 def test_a_thread_with_a_former_field_is_read(tmp_path: Path) -> None:
     older = "UPDATE threads SET state = json_set(state, '$.exchanges[0].result', 'It is off.')"
     threads = {"main": after("hi")}
     assert threads == restarted(tmp_path, threads, older)
+
+
+def test_a_former_question_is_dropped_and_its_exchanges_stay(tmp_path: Path) -> None:
+    pending = 'json(\'{"steps": [], "key": "service", "choices": []}\')'
+    without_new = "json_remove(state, '$.question', '$.shown', '$.turn')"
+    older = f"UPDATE threads SET state = json_set({without_new}, '$.pending', {pending})"
+    thread = after("hi")
+    opened = restarted(tmp_path, {"main": thread}, older)["main"]
+    assert (thread.exchanges, Question()) == (opened.exchanges, opened.question)

@@ -57,7 +57,7 @@ def test_an_owners_operation_may_have_a_subjects_name(tools):
 )
 def test_each_models_list_fits_and_reaches_everything(tools, model, context):
     expert = Expert(name="a", base_url="http://127.0.0.1:1/v1", model=model, context=context)
-    offered = ModelTools(Mock(tools=tools), Mock(), Mock()).functions(expert)
+    offered = ModelTools(Mock(tools=tools), Mock(), Mock(), Mock()).functions(expert)
     functions = [{"type": "function", "function": each.to_default_dict()} for each in offered]
     body = body_for(expert, {"messages": [], "tools": functions}, guarded=True)
     assert functions == body["tools"]

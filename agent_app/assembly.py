@@ -18,6 +18,7 @@ from agent_app.background import cancel_denied_schedules, repeating, report_appr
 from agent_app.conversation.briefing import Briefer
 from agent_app.conversation.conversations import Conversations
 from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.drafts import Drafts
 from agent_app.conversation.follow_ups import FollowUps
 from agent_app.conversation.history import History
@@ -39,7 +40,7 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.snapshots import Snapshots
 from agent_app.pipeline.builder import PipelineBuilder
 from agent_app.pipeline.tool_calls import ModelTools
-from agent_app.records import Message, Reach, Role
+from agent_app.records import Caller, Message, Reach, Role
 from agent_app.reminders.book import Reminders
 from agent_app.reminders.ringing import Ringer
 from agent_app.routing.router import Router
@@ -88,6 +89,7 @@ from agent_app.tools.runs.run_tools import RunTools
 from agent_app.tools.task_status import task_status_tool
 from agent_app.tools.troubleshooting.tool import troubleshooting_tool
 from agent_app.tools.undo import undo_steps
+from agent_app.tools.undo_household import UndoTools
 from agent_app.tools.units import convert_units
 from catalogue.entries import operations
 from catalogue.plans import PLAN_FLOW
@@ -171,7 +173,11 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
         )
         stack.callback(meaning.close)
         site = partial(_site, names, known, settings)
-        undoer = partial(undo_steps, prefect, api=api)
+
+        async def last_at_home(asker: str) -> datetime | None:
+            return await services.journal.last_change(asker)
+
+        undoer = Undoer(partial(undo_steps, prefect, api=api), last_at_home)
         sources = Sources(
             matcher=matcher,
             model=meaning,
@@ -252,6 +258,8 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     gate, settings = services.gate, services.settings
     await services.debug.load()
     await services.conversations.report_interrupted_turns()
+    await services.journal.start()
+    await stack.enter_async_context(repeating(services.journal.expire, 60))
     await services.memory.start()
     stack.push_async_callback(services.memory.close)
     await services.router.start()
@@ -285,7 +293,12 @@ async def _start(stack: AsyncExitStack, services: Services, follow_ups: FollowUp
     ringer = Ringer(
         services.reminders, services.conversations.tell, services.api.notify, services.speakers
     )
-    services.conversations.dismiss = lambda turn: ringer.dismiss(turn.caller)
+
+    async def dismiss(caller: Caller) -> str | None:
+        with services.journal.step(caller):
+            return await ringer.dismiss(caller)
+
+    services.conversations.dismiss = lambda turn: dismiss(turn.caller)
     await stack.enter_async_context(repeating(ringer.ring, 1))
     await stack.enter_async_context(repeating(ringer.send_notifications, 1))
     planner = services.pipelines.understanding.planner
@@ -308,6 +321,7 @@ def own_tools(services: Services) -> list[Tool]:
     plans = PlanTools(services.gate, api, catalogue, settings)
     services.watcher.reports[PLAN_FLOW] = plans.report
     redact, lists = services.gate.redact, ListTools(services.lists)
+    undo = UndoTools(services.journal)
     in_rooms = RoomTools(api, settings, services.chimes)
     cluster = RegistryTools(
         api, settings, experts=services.router.experts, consul=consul, redact=redact
@@ -323,7 +337,8 @@ def own_tools(services: Services) -> list[Tool]:
 
     return [
         *map(lists.added_to, cluster.tools()),
-        *lists.tools(),
+        *map(undo.recorded, lists.tools()),
+        *undo.tools(),
         *cluster_members.make_tools(api, settings),
         *RunTools(
             services.prefect,
@@ -345,8 +360,8 @@ def own_tools(services: Services) -> list[Tool]:
         *NewPcTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen, camera=in_rooms.take_picture),
         *in_rooms.tools(),
-        *memory_tools.make_tools(services.memory),
-        *ReminderTools(services.reminders).tools(),
+        *map(undo.recorded, memory_tools.make_tools(services.memory)),
+        *map(undo.recorded, ReminderTools(services.reminders).tools()),
         *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(
             api, services.snapshots, services.debug, settings, services.hub

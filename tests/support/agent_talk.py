@@ -12,6 +12,7 @@ from agent_app.conversation.calls import repeated
 from agent_app.conversation.commit import Effects, Threads
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.planner import Dialogue
+from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.sentence import Sources
@@ -44,13 +45,14 @@ def sources_in(
     embedder = LazyEmbedder("off", home, home)
     memory = Memory(room.store, embedder, home / "memory")
     model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
+    undoer = Undoer(AsyncMock(return_value=[]), AsyncMock(return_value=None))
     return Sources(
         matcher=MATCHER,
         model=model,
         memory=memory,
         gate=gate,
         approval_queue=queue,
-        dialogue=Dialogue(MATCHER, model, gate, queue, memory, tuple, AsyncMock()),
+        dialogue=Dialogue(MATCHER, model, gate, queue, memory, tuple, undoer),
         site=site,
         told=told or AsyncMock(return_value=()),
         status=AsyncMock(),

@@ -22,7 +22,7 @@ from agent_app.conversation.dialogue.resolver import Resolver, Unresolved
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import QUERY, on, selection_of
 from agent_app.conversation.dialogue.thread import Exchange, Question, Thread
-from agent_app.conversation.dialogue.undo import Undoer, undoing
+from agent_app.conversation.dialogue.undo import UNDO, Undoer, undoing
 from agent_app.conversation.dialogue.words import PUNCTUATION, form, has, is_only, pattern, without
 from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match, Plan, edited
@@ -347,7 +347,12 @@ class Mover:
         return Move(text=text, question=asked if asked.names and asked.steps else Question())
 
     async def _undo(self) -> Move:
+        """Undo the latest change, to the household or, in this conversation, to the fleet."""
         last = next((each for each in self.context.exchanges if each.is_change), None)
+        at_home = await self.undoer.last_at_home(self.turn.requester)
+        if at_home and (last is None or last.at < at_home):
+            step = Match(intent=UNDO, tool=UNDO, arguments={}, language=self.turn.language)
+            return Move(Plan(steps=(step,)))
         if last is None or not last.has_result:
             return Move(text=self.turn.translate("dialogue-nothing-to-undo"))
         call = Plan(steps=tuple(last.steps)).as_call()

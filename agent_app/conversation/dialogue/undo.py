@@ -1,6 +1,8 @@
 """The steps that undo a conversation's last change."""
 
 from collections.abc import Awaitable, Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from agent_app.conversation.dialogue.thread import Exchange
@@ -8,8 +10,17 @@ from catalogue.inverses import inverse_steps
 from catalogue.plans import Step
 from clients.errors import ServiceUnreachable
 
-Undoer = Callable[..., Awaitable[list[Step]]]
-"""`agent_app.tools.undo.undo_steps`, with its Prefect client."""
+UNDO = "undo_household"
+
+
+@dataclass(frozen=True)
+class Undoer:
+    """`steps` is `agent_app.tools.undo.undo_steps`, with its Prefect client. `last_at_home` returns
+    when a requester made their last change to the household that can be undone.
+    """
+
+    steps: Callable[..., Awaitable[list[Step]]]
+    last_at_home: Callable[[str], Awaitable[datetime | None]]
 
 
 async def undoing(
@@ -29,7 +40,7 @@ async def undoing(
             swapped = {"machine": arguments["name"], "name": arguments["machine"]}
             return [{"tool": tool, "arguments": swapped}]
     try:
-        return await undoer(tool, arguments, **exchange.data)
+        return await undoer.steps(tool, arguments, **exchange.data)
     except ServiceUnreachable:
         # The preview then shows what each step would change.
         return inverse_steps(tool, arguments)

@@ -1,28 +1,50 @@
 """The tools for timers and reminders. Their arguments are the owner's own words.
 
-Each answer is made from the stored row. A time that cannot be read is a result and no error,
-because an error would mark the conversation as untrusted.
+Each answer is made from the stored row. A question or a time that cannot be read is a result and no
+error, because an error would mark the conversation as untrusted.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
-from agent_app.approvals.tool import Arguments, Tool, ToolSet, takes, tool
+from agent_app.approvals.tool import FILLED_IN, Arguments, Tool, ToolSet, takes, tool
 from agent_app.errors import ToolRefused, translated
+from agent_app.markdown_text import literal
 from agent_app.records import Caller, ToolResult
-from agent_app.reminders import reminder as model
-from agent_app.reminders.book import Reminders, owner_of
-from agent_app.reminders.reminder import Kind, Reminder, for_chat
-from agent_app.reminders.sentences import split, timer_name
-from agent_app.reminders.times import TimeMissing
-from fleet.base.messages import localized, translate
-from standalone.base.errors import InvalidRequest, MusterError
+from agent_app.reminders import changes, names
+from agent_app.reminders.agenda import occurrences
+from agent_app.reminders.answers import Answers
+from agent_app.reminders.book import Change, Reminders, owner_of
+from agent_app.reminders.names import Meant
+from agent_app.reminders.questions import Question
+from agent_app.reminders.reminder import Kind, Reminder, placed
+from agent_app.reminders.request import Request, split, timer_name
+from fleet.base.messages import localized
+from fleet.base.times.periods import read_period
+from fleet.base.times.placing import TimeMissing
+from fleet.base.times.reading import read
+from standalone.base.errors import InvalidRequest
 
 _WORDS = {"type": "string", "maxLength": 1000}
 _WHEN = _WORDS | {"description": "The owner's words for the time."}
 _WHICH = _WORDS | {"description": "The owner's words for it."}
-_IS_ADDED = {"type": "boolean", "description": "Whether `when` is added to the old time."}
+_FLAG = {"type": "boolean"}
+_CHANGE = {
+    "which": _WHICH,
+    "when": _WHEN,
+    "text": _WORDS,
+    "is_added": _FLAG | {"description": "Whether `when` is added to the old time."},
+    "is_shortened": _FLAG | {"description": "Whether `when` is taken off the old time."},
+}
+
+
+class _Asking(Exception):
+    """Ends a call with a question. `fields` go into its `Question`."""
+
+    def __init__(self, text: str, **fields: object) -> None:
+        self.text, self.fields = text, fields
 
 
 class ReminderTools(ToolSet):
@@ -30,67 +52,122 @@ class ReminderTools(ToolSet):
         self._reminders = reminders
 
     def tools(self) -> list[Tool]:
-        return [replace(each, run=partial(_answered, each.run)) for each in super().tools()]
+        return [replace(t, run=partial(_answered, t.name, t.run)) for t in super().tools()]
 
-    @tool(takes({"duration": _WHEN, "name": _WORDS}))
+    @tool(takes({"duration": _WHEN, "name": _WORDS, "confirmed": FILLED_IN}))
     async def set_timer(self, given: Arguments, caller: Caller) -> ToolResult:
         """Start a timer."""
-        name = timer_name(given.get("name", ""))
-        return await self._add("timer", given.get("duration", ""), name, caller)
+        request = _request(given, "duration", "name", caller)
+        return await self._add("timer", request._replace(text=timer_name(request.text)), caller)
 
-    @tool(takes({"when": _WHEN, "text": _WORDS}))
+    @tool(takes({"when": _WHEN, "text": _WORDS, "is_alarm": _FLAG, "confirmed": FILLED_IN}))
     async def set_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
         """Set a reminder or an alarm, once or recurring."""
-        when, text = split(given.get("text", ""), given.get("when", "").strip())
-        return await self._add("reminder", when, text, caller)
+        alarm = {"is_alarm": True} if given.get("is_alarm") else {}
+        return await self._add("reminder", _request(given, "when", "text", caller), caller, **alarm)
 
     @tool(takes({"which": _WHICH, "day": _WHEN}))
     async def list_reminders(self, given: Arguments, caller: Caller) -> ToolResult:
         """List the timers and reminders, with the time left."""
-        own, language = await self._own(caller), caller.language
-        now, day = self._reminders.now(), given.get("day")
-        named = model.named(given.get("which", ""), own, now)
-        found = [each for each in named if not day or model.is_at(each, day, now)]
-        heading = [] if found else [translate("reminder-none", language, others=len(own))]
-        listed = self._lines(found or own, language)
-        text = "\n".join([*heading, *([listed] if own else [])])
-        data = {"reminders": [each.model_dump(mode="json") for each in found]}
-        return ToolResult(ok=True, text=text, data=data)
+        own, answers, day = await self._own(caller), self._answers(caller), given.get("day")
+        named = names.named(given.get("which", ""), own, answers.now)
+        found = [each for each in named if not day or names.rings_at(each, day, answers.now)]
+        return _listing(answers.lines(found) or answers.none_of(own), found)
 
-    @tool(takes({"which": _WHICH, "when": _WHEN, "text": _WORDS, "is_added": _IS_ADDED}))
+    @tool(takes({"day": _WHEN, "about": _WHICH}))
+    async def agenda(self, given: Arguments, caller: Caller) -> ToolResult:
+        """What is on today, on a day or in a week; or when the event that it is `about` is."""
+        own, answers = await self._own(caller), self._answers(caller)
+        day, about = given.get("day", "").strip(), given.get("about", "").strip()
+        if about and not (own := names.named(about, own, answers.now)):
+            return ToolResult(ok=False, text=answers.say("reminder-agenda-unknown"))
+        if about and not day:
+            return _listing(answers.lines(own), own)
+        if (period := read_period(day or "today", answers.now)) is None:
+            raise _Asking(
+                answers.say("reminder-agenda-unclear", text=literal(day[:80])), asks="day"
+            )
+        found = occurrences(own, period, answers.now)
+        rings = [{"at": at.isoformat(), "id": each.id, "text": each.text} for at, each in found]
+        return ToolResult(ok=True, text=answers.plan(found, period), data={"occurrences": rings})
+
+    @tool(takes(_CHANGE))
     async def change_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
         """Give a timer or reminder another time or text, or snooze it."""
-        _require_untainted(caller)
-        when, text = given.get("when", "").strip(), given.get("text") or None
-        old = (await self._meant(given.get("which", ""), caller, may_be_all=False))[0]
+        which, when, text = given.get("which", ""), _new_time(given), given.get("text") or None
+        old, answers = self._one(await self._meant(which, caller), caller), self._answers(caller)
         if not (when or text):
-            raise localized(InvalidRequest, "reminder-change-what")
-        when = f"{when} later" if given.get("is_added") else when
-        changed = await self._reminders.change(old, when, text)
-        return self._stored("reminder-changed", changed, caller)
+            raise _Asking(answers.about("reminder-change-what", old.reminder), asks="when")
+        if when and old.rings[1:]:
+            question = answers.about("reminder-which-ring", old.reminder, old.rings)
+            raise _Asking(question, asks="which")
+        try:
+            changed = await self._reminders.change(
+                old.reminder,
+                when,
+                text,
+                ring=next(iter(old.rings), None),
+                is_snooze=names.has_listed(which, "ringing"),
+            )
+        except TimeMissing as error:
+            raise _Asking(_worded(error, caller), asks="when") from None
+        result = self._stored("reminder-changed", [changed], caller)
+        for at in {*changed.moved_to} - {*old.reminder.moved_to}:
+            local = placed(at, answers.now).astimezone(answers.now.tzinfo)
+            result.data["reminder"]["moved"] = f"{local:%F at %H:%M}"
+        return result
+
+    @tool(takes({"which": _WHICH}))
+    async def pause_timer(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Pause a timer."""
+        timers = await self._timers(given.get("which", ""), caller, are_paused=False)
+        changed = await self._reminders.apply({each.id: changes.paused for each in timers})
+        return self._stored("timer-paused", changed, caller)
+
+    @tool(takes({"which": _WHICH}))
+    async def resume_timer(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Let a paused timer run on."""
+        timers = await self._timers(given.get("which", ""), caller, are_paused=True)
+        changed = await self._reminders.apply({each.id: changes.resumed for each in timers})
+        return self._stored("timer-resumed", changed, caller)
+
+    @tool(takes({"which": _WHICH, "day": _WHEN}))
+    async def skip_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
+        """Skip the next ring of a recurring reminder, or its rings on a day."""
+        which = f"{given.get('which', '')} {given.get('day', '')}".strip()
+        found = [e for e in await self._meant(which, caller) if e.reminder.kind == "reminder"]
+        if not found:
+            raise localized(InvalidRequest, "reminder-no-series")
+        once = [each if each.rings else names.next_of(each.reminder) for each in found]
+        chosen = once if names.asks_for_all(which) else [self._one(once, caller)]
+        return await self._remove(chosen, caller)
 
     @tool(takes({"which": _WHICH}))
     async def cancel_reminder(self, given: Arguments, caller: Caller) -> ToolResult:
         """Cancel a timer or reminder, or all. One that rings is only silenced."""
-        _require_untainted(caller)
-        which, language, texts = given.get("which", ""), caller.language, []
-        for each in await self._meant(which, caller, may_be_all=True):
-            what = model.title(for_chat(each), language)
-            if each.ring and not model.asks_for_all(which):
-                await self._reminders.dismiss(each)
-                texts.append(translate("reminder-dismissed", language, what=what))
-                when = model.due(each, self._reminders.now(), language)
-                if when:
-                    texts.append(translate("reminder-stays", language, when=when))
-            else:
-                await self._reminders.cancel(each)
-                texts.append(translate("reminder-cancelled", language, what=what))
+        which = given.get("which", "")
+        found = await self._meant(which, caller)
+        if names.asks_for_all(which):
+            return await self._remove(found, caller)
+        if not (ringing := _ringing(found)):
+            return await self._remove([self._one(found, caller)], caller)
+        for each in ringing:
+            await self._reminders.dismiss(each.reminder)
+        texts = (self._answers(caller).ended("reminder-dismissed", e.reminder) for e in ringing)
         return ToolResult(ok=True, text="\n".join(texts))
 
-    async def _add(self, kind: Kind, when: str, text: str, caller: Caller) -> ToolResult:
+    async def _add(self, kind: Kind, request: Request, caller: Caller, **alarm: bool) -> ToolResult:
+        """Store it, or ask for its time. The text then waits, and is not read for a time again."""
         _require_untainted(caller)
+        when, text, unused = request
+        asks, text_key = ("duration", "name") if kind == "timer" else ("when", "text")
+        waiting = {asks: when, text_key: text, "confirmed": [text], **alarm}
+        if unused:
+            may_agree = bool((said := read(when)) and said.is_complete)
+            question = self._answers(caller).about_unused(request, may_agree=may_agree)
+            raise _Asking(question, arguments=waiting, asks=asks, may_agree=may_agree)
         try:
-            if not when.strip():
+            if not when:
                 raise localized(TimeMissing, f"{kind}-when")
             added = await self._reminders.add(
                 kind,
@@ -99,55 +176,117 @@ class ReminderTools(ToolSet):
                 owner=owner_of(caller.role, caller.requester),
                 conversation=caller.conversation,
                 language=caller.language,
+                **alarm,
             )
         except InvalidRequest as error:
-            # The next turn may be the time alone.
-            day = when if isinstance(error, TimeMissing) and kind == "reminder" else ""
-            return _refusal(error, caller, reminder={"kind": kind, "when": day, "text": text})
-        return self._stored(f"{kind}-set", added, caller)
+            if kind == "timer" or not isinstance(error, TimeMissing):
+                waiting[asks] = ""
+            raise _Asking(_worded(error, caller), arguments=waiting, asks=asks) from None
+        return self._stored(f"{kind}-set", [added], caller)
 
-    def _stored(self, key: str, reminder: Reminder, caller: Caller) -> ToolResult:
-        now, language = self._reminders.now(), caller.language
-        what, when = model.title(for_chat(reminder), language), model.due(reminder, now, language)
-        line = model.line(for_chat(reminder), now, language)
-        text = translate(key, language, what=what, when=when, line=line)
-        return ToolResult(ok=True, text=text, data={"reminder": reminder.model_dump(mode="json")})
+    async def _remove(self, found: Sequence[Meant], caller: Caller) -> ToolResult:
+        """Delete each, or skip its named rings."""
+        answers = self._answers(caller)
+        left = await self._reminders.apply({each.reminder.id: _removal(each) for each in found})
+        texts = (
+            answers.ended("reminder-skipped", rest, each.rings)
+            if each.rings
+            else answers.about("reminder-cancelled", each.reminder)
+            for each, rest in zip(found, left, strict=True)
+        )
+        return ToolResult(ok=True, text="\n".join(texts))
 
     async def _own(self, caller: Caller) -> list[Reminder]:
         return await self._reminders.listing(owner_of(caller.role, caller.requester))
 
-    async def _meant(self, which: str, caller: Caller, *, may_be_all: bool) -> list[Reminder]:
-        """The one that the words name, or that rings. Raises InvalidRequest, with the choices."""
-        own, language = await self._own(caller), caller.language
-        found = model.named(which, own, self._reminders.now())
-        if found and may_be_all and model.asks_for_all(which):
+    async def _meant(self, which: str, caller: Caller) -> list[Meant]:
+        """Those that a change may be about. Raises InvalidRequest for none, with what there is."""
+        _require_untainted(caller)
+        own = await self._own(caller)
+        if found := names.meant(which, own, self._reminders.now()):
             return found
-        ringing = [each for each in found if each.ring]
-        if len(ringing or found) == 1 or (ringing and may_be_all):
-            return ringing or found
-        key = "reminder-which" if found else "reminder-none"
-        heading = translate(key, language, others=len(own))
-        raise InvalidRequest(f"{heading}\n{self._lines(found or own, language)}".strip())
+        raise InvalidRequest(self._answers(caller).none_of(own))
 
-    def _lines(self, reminders: Sequence[Reminder], language: str) -> str:
-        lines = [model.line(for_chat(e), self._reminders.now(), language) for e in reminders]
-        return "\n".join(f"- {each}" if lines[1:] else each for each in lines)
+    async def _timers(self, which: str, caller: Caller, *, are_paused: bool) -> list[Reminder]:
+        """The timer that is meant, or all; if possible among those in this state."""
+        timers = [e for e in await self._meant(which, caller) if e.reminder.kind == "timer"]
+        if not timers:
+            raise localized(
+                InvalidRequest, "timer-not-paused" if are_paused else "timer-not-running"
+            )
+        fitting = [e for e in timers if e.reminder.is_paused == are_paused and not e.reminder.ring]
+        found = fitting or timers
+        chosen = found if names.asks_for_all(which) else [self._one(found, caller)]
+        return [each.reminder for each in chosen]
+
+    def _one(self, found: Sequence[Meant], caller: Caller) -> Meant:
+        """The only one, or the only one that rings. Otherwise it asks which."""
+        if len(likely := _ringing(found) or found) == 1:
+            return likely[0]
+        choices = [each.reminder for each in found]
+        raise _Asking(self._answers(caller).which_of(choices), asks="which", choices=choices)
+
+    def _stored(self, key: str, stored: Sequence[Reminder], caller: Caller) -> ToolResult:
+        text = "\n".join(self._answers(caller).about(key, each) for each in stored)
+        data = {} if stored[1:] else {"reminder": stored[0].model_dump(mode="json")}
+        return ToolResult(ok=True, text=text, data=data)
+
+    def _answers(self, caller: Caller) -> Answers:
+        return Answers(self._reminders.now(), caller.language)
 
 
 async def _answered(
-    run: Callable[[Arguments, Caller], Awaitable[ToolResult]], given: Arguments, caller: Caller
+    name: str,
+    run: Callable[[Arguments, Caller], Awaitable[ToolResult]],
+    given: Arguments,
+    caller: Caller,
 ) -> ToolResult:
     try:
         return await run(given, caller)
     except ToolRefused:
         raise
+    except _Asking as asking:
+        question = Question.model_validate({"tool": name, "arguments": given} | asking.fields)
+        data = {"reminder": {"pending": question.model_dump(mode="json")}}
+        return ToolResult(ok=False, text=asking.text, data=data)
     except InvalidRequest as error:
-        return _refusal(error, caller)
+        return ToolResult(ok=False, text=_worded(error, caller))
 
 
-def _refusal(error: MusterError, caller: Caller, **data: object) -> ToolResult:
+def _request(given: Arguments, time_key: str, text_key: str, caller: Caller) -> Request:
+    when, text = given.get(time_key, "").strip(), given.get(text_key, "")
+    if given.get("confirmed") == [text] and not caller.by_model:  # only the owner can agree
+        return Request(when, text)
+    return split(text, when, caller.language)
+
+
+def _new_time(given: Arguments) -> str:
+    """A change's `when`, with its direction in words."""
+    when = given.get("when", "").strip()
+    said = read(when)
+    if not when or (said and said.length and said.length < timedelta(0)):
+        return when
+    if given.get("is_shortened"):
+        return f"{when} earlier"
+    return f"{when} later" if given.get("is_added") and not (said and said.is_added) else when
+
+
+def _removal(meant: Meant) -> Change:
+    return partial(changes.skipped, rings=meant.rings) if meant.rings else changes.cancelled
+
+
+def _ringing(found: Sequence[Meant]) -> list[Meant]:
+    return [each for each in found if each.reminder.ring and not each.rings]
+
+
+def _listing(text: str, found: Sequence[Reminder]) -> ToolResult:
+    data = {"reminders": [each.model_dump(mode="json") for each in found]}
+    return ToolResult(ok=True, text=text, data=data)
+
+
+def _worded(error: InvalidRequest, caller: Caller) -> str:
     translated(error, caller.language)
-    return ToolResult(ok=False, text=f"{error.detail} {error.remedy}".strip(), data=data)
+    return f"{error.detail} {error.remedy}".strip()
 
 
 def _require_untainted(caller: Caller) -> None:

@@ -1,4 +1,4 @@
-"""Timers and reminders: list, add, change, cancel and dismiss."""
+"""Timers and reminders: list, add, change, pause, resume, skip, cancel and dismiss."""
 
 from contextlib import suppress
 from datetime import datetime
@@ -8,14 +8,17 @@ from fastapi import APIRouter, Path, Query
 from pydantic import Field
 
 from agent_app.errors import UnknownReminder
+from agent_app.reminders import changes
 from agent_app.reminders import reminder as model
-from agent_app.reminders.book import owner_of
+from agent_app.reminders.book import Change, owner_of
+from agent_app.reminders.names import rings_at
 from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.web.auth.roles import namespace, stored_name
 from agent_app.web.bodies import StrictBody
 from agent_app.web.context import CONVERSATION_PATTERN, Use, UseKey
-from fleet.base.messages import LANGUAGES
+from fleet.base.messages import LANGUAGES, localized
 from fleet.home.keys import Key, KeyRole
+from standalone.base.errors import InvalidRequest
 
 ReminderId = Annotated[int, Path(ge=1, le=2**62)]
 Words = Annotated[str, Field(max_length=1000)]
@@ -24,9 +27,9 @@ router = APIRouter(tags=["reminders"])
 
 
 class NewReminder(StrictBody):
-    """`when` is in words, such as "tomorrow at 8", an ISO time or a cron expression.
+    """`when` is in words, such as "tomorrow at 8", an ISO time, a cron expression or a `rule`.
 
-    It rings in the `conversation`, and in the `language`.
+    For a timer, "5:00" is five minutes. It rings in the `conversation`, and in the `language`.
     """
 
     when: Words
@@ -37,10 +40,19 @@ class NewReminder(StrictBody):
 
 
 class ReminderChange(StrictBody):
-    """What is left out stays. A new time ends a ring, so "in 5 minutes" snoozes."""
+    """What is left out stays. A new time ends a ring, so "in 5 minutes" snoozes.
+
+    "2 minutes more" and "2 minutes less" count from the old time.
+    """
 
     when: Words = ""
     text: Words | None = None
+
+
+class Skip(StrictBody):
+    """The `day` in words, such as "on Friday" or "next week". Without it, the next ring."""
+
+    day: Words = ""
 
 
 class ShownReminder(Reminder):
@@ -88,6 +100,34 @@ async def change(
     return _shown(changed, services.reminders.now(), key)
 
 
+@router.post("/api/reminders/{reminder_id}/pause")
+async def pause(reminder_id: ReminderId, services: Use, key: UseKey) -> ShownReminder:
+    """Pause a timer. It keeps the time that is left, and does not ring."""
+    return await _changed(reminder_id, changes.paused, services, key)
+
+
+@router.post("/api/reminders/{reminder_id}/resume")
+async def resume(reminder_id: ReminderId, services: Use, key: UseKey) -> ShownReminder:
+    """Let a paused timer run on."""
+    return await _changed(reminder_id, changes.resumed, services, key)
+
+
+@router.post("/api/reminders/{reminder_id}/skip")
+async def skip(
+    reminder_id: ReminderId, services: Use, key: UseKey, what: Skip | None = None
+) -> ShownReminder:
+    """Skip the next ring of a recurring reminder, or its rings on a day."""
+    day = what.day if what else ""
+
+    def skipped(reminder: Reminder, now: datetime) -> Reminder:
+        rings = rings_at(reminder, day, now) if day else ()
+        if day and not rings:
+            raise localized(InvalidRequest, "reminder-not-then", day=day)
+        return changes.skipped(reminder, now, rings)
+
+    return await _changed(reminder_id, skipped, services, key)
+
+
 @router.delete("/api/reminders/{reminder_id}", status_code=204)
 async def cancel(reminder_id: ReminderId, services: Use, key: UseKey) -> None:
     """Delete a timer or reminder, with all its future rings."""
@@ -101,6 +141,12 @@ async def dismiss(reminder_id: ReminderId, services: Use, key: UseKey) -> None:
     with suppress(UnknownReminder):
         found = await services.on_main(services.reminders.get(reminder_id, _reach(key)))
         await services.on_main(services.reminders.dismiss(found))
+
+
+async def _changed(number: int, change: Change, services: Use, key: Key) -> ShownReminder:
+    old = await services.on_main(services.reminders.get(number, _reach(key)))
+    [changed] = await services.on_main(services.reminders.apply({old.id: change}))
+    return _shown(changed, services.reminders.now(), key)
 
 
 def _reach(key: Key) -> str | None:

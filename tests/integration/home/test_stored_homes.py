@@ -359,5 +359,5 @@ def test_reminders_and_lists_are_read(old: Settings) -> None:
     assert [
         ("put the bins out", "0 19 * * 2"),
         ("renew the passport", datetime(2027, 12, 1, 9, tzinfo=UTC)),
-    ] == [(each.text, each.schedule) for each in reminders]
+    ] == [(each.text, each.cron or each.due_at) for each in reminders]
     assert ["oat milk", "candles"] == [each.text for each in shopping]

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime, timedelta
 from typing import Any
 
 import httpx
@@ -40,7 +41,7 @@ DIALOGUES = {
         ("five", r"Set: Reminder “restart lab-1 and \\\*relax\\\*”, tomorrow at 17:00\."),
         ("no, at six", r"Changed: .*, tomorrow at 18:00\."),
         ("cancel that", r"Cancelled: Reminder “restart.*"),
-        ("remind me every other day at 9 to run", r"I cannot read “every other day at 9” as a.*"),
+        ("remind me every 5 minutes to run", r"A reminder repeats at most hourly.*"),
         ("every Monday at 9", r"Set: Reminder “run”, every Monday at 09:00, next T\."),
         ("set a timer", r"For how long\?.*"),
         ("ten minutes", r"Started: Timer \(10 minutes\).*"),
@@ -66,7 +67,10 @@ DIALOGUES = {
             "erinnere mich jeden Dienstag um halb acht an die Mülltonne",
             r"Gestellt: Erinnerung „an die Mülltonne“, jeden Dienstag um 07:30, das nächste .*",
         ),
-        ("verschiebe die Erinnerung an den Müll auf 19 Uhr", r"Geändert: .*Dienstag um 19:00.*"),
+        (
+            "verschiebe die Erinnerung an die Mülltonne auf 19 Uhr",
+            r"Geändert: .*Dienstag um 19:00.*",
+        ),
         ("lösche alle Erinnerungen", r"Gelöscht: Erinnerung „an die Mülltonne“\."),
     ],
 }
@@ -147,6 +151,24 @@ def test_the_routes_add_change_dismiss_and_cancel(agent: Agent) -> None:
     assert (None, ["tablets"]) == (announcement(), agent.texts("owner"))
     assert [204, 404] == [agent.send("owner", f"DELETE {path}").status_code for _ in range(2)]
     assert 204 == agent.send("owner", f"POST {path}/dismiss").status_code
+
+
+def test_the_routes_pause_resume_and_skip(agent: Agent) -> None:
+    timer = agent.send("owner", "POST /api/reminders", kind="timer", when="5:00").json()
+    series = agent.send("owner", "POST /api/reminders", when="every 2 hours").json()
+
+    def post(reminder: dict[str, Any], action: str, **body: str) -> httpx.Response:
+        return agent.send("owner", f"POST /api/reminders/{reminder['id']}/{action}", **body)
+
+    paused = post(timer, "pause").json()
+    assert (300, True, None) == (paused["seconds"], paused["is_paused"], paused["due_at"])
+    assert post(timer, "resume").json()["due_at"] >= timer["due_at"]
+    before, after = (
+        datetime.fromisoformat(e["due_at"]) for e in (series, post(series, "skip").json())
+    )
+    assert timedelta(hours=2) == after - before
+    refused = [post(timer, "skip"), post(series, "pause"), post(series, "skip", day="payday")]
+    assert [422] * 3 == [each.status_code for each in refused]
 
 
 def test_a_viewer_has_only_its_own(agent: Agent) -> None:

@@ -2,9 +2,11 @@
 
 import asyncio
 import shutil
+import sqlite3
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Any
 from unittest.mock import AsyncMock
@@ -15,12 +17,14 @@ import pytest
 from agent_app.conversation.conversations import Conversations
 from agent_app.events import Hub
 from agent_app.memory.conversation import ConversationLog
+from agent_app.reminders import changes
 from agent_app.reminders.book import MOST, Reminders
 from agent_app.reminders.reminder import Kind, Reminder
 from agent_app.reminders.ringing import Ringer
 from agent_app.storage.store import SCHEMA_DIR, Store
 from standalone.base.errors import InvalidRequest, MusterError
 
+RELEASED = Path(__file__).parents[3] / "data/home-d33fccc1/agent/agent.sql"
 BERLIN = ZoneInfo("Europe/Berlin")
 
 
@@ -150,6 +154,42 @@ def test_a_recurring_one_follows_the_sites_time_zone(home: Home) -> None:
     assert datetime(2027, 1, 5, 7, tzinfo=london) == home.stored()[0].due_at
 
 
+def test_a_change_of_the_time_zone_keeps_a_move_and_a_skip(home: Home) -> None:
+    series = home.add("every day at 7")
+    asyncio.run(home.book.change(series, "tomorrow at 9 am"))
+    wednesday = [datetime(2027, 1, 6, 6, tzinfo=UTC)]
+    asyncio.run(home.book.apply({series.id: partial(changes.skipped, rings=wednesday)}))
+    home.now = home.now.astimezone(ZoneInfo("Europe/London"))
+    rings = [f"{home.now:%a %H:%M}" for _ in range(70) for _ in home.passes(hours=1)]
+    assert ["Tue 09:00", "Thu 07:00"] == rings
+
+
+def test_a_paused_timer_survives_a_restart_and_does_not_ring(home: Home) -> None:
+    timer = home.add("9 minutes", "pasta", "timer")
+    home.passes(minutes=4)
+    asyncio.run(home.book.apply({timer.id: changes.paused}))
+    home.restart()
+    assert [] == home.passes(days=2)
+    asyncio.run(home.book.apply({timer.id: changes.resumed}))
+    assert ([], 1) == (home.passes(seconds=299), len(home.passes(seconds=1)))
+
+
+def test_a_series_ends_after_its_last_ring(home: Home) -> None:
+    home.add("every day at 7 am until Wednesday")
+    assert [1, 1, 0] == [len(home.passes(days=1)) for _ in range(3)]
+    asyncio.run(home.book.dismiss(home.stored()[0]))
+    assert [] == home.stored()
+
+
+def test_a_time_that_has_rung_does_not_ring_again_when_its_row_comes_back(home: Home) -> None:
+    due_at = home.add("every day at 3 pm").due_at
+    assert due_at is not None
+    assert 1 == len(home.passes(hours=1))
+    asyncio.run(home.book.dismiss(home.stored()[0]))
+    asyncio.run(home.store.execute("UPDATE reminders SET due_at = ?", (due_at.timestamp(),)))
+    assert ([], 1) == (home.passes(hours=1), len(home.passes(hours=23)))
+
+
 def test_snoozing_keeps_the_recurrence(home: Home) -> None:
     home.add("every day at 3 pm")
     home.passes(hours=1)
@@ -166,6 +206,8 @@ def test_the_limits_are_stated_and_one_key_cannot_use_up_anothers(home: Home) ->
         home.add("in 1 hour", "x" * 201)
     with pytest.raises(InvalidRequest, match="24 hours"):
         home.add("25 hours", kind="timer")
+    with pytest.raises(InvalidRequest, match="at most hourly"):
+        home.add("every 5 minutes")
     assert "a b" == home.add("in 1 hour", "a\x1b[31m\n\0b\u202e").text
 
 
@@ -177,3 +219,30 @@ def test_a_database_from_before_reminders_opens(tmp_path: Path) -> None:
     home = Home(tmp_path / "agent.db")
     with closing(home.store):
         assert [home.add("at five")] == home.stored()
+
+
+@pytest.mark.parametrize(
+    ("change", "expected"),
+    [
+        ("id = 1", ["Tue 12 19:00", "Tue 19 19:00"]),
+        ("due_at = due_at + 7200", ["Tue 12 21:00", "Tue 19 19:00"]),  # moved once
+        ("due_at = due_at + 86400", ["Wed 13 19:00", "Tue 19 19:00"]),
+        ("cron = '0 19 12,14 1 5'", ["Tue 12 19:00", "Thu 14 19:00", "Fri 15 19:00"]),
+    ],
+)
+def test_the_rows_of_0_7_0_become_rules_and_ring_as_before(
+    tmp_path: Path, change: str, expected: list[str]
+) -> None:
+    with closing(sqlite3.connect(tmp_path / "agent.db", isolation_level=None)) as database:
+        database.execute("PRAGMA synchronous = OFF")
+        database.executescript(RELEASED.read_text())
+        database.execute(f"UPDATE reminders SET {change} WHERE id = 1")
+    home = Home(tmp_path / "agent.db")
+    home.now = datetime(2027, 1, 9, tzinfo=UTC)
+    with closing(home.store):
+        home.passes(seconds=0)
+        bins, passport = asyncio.run(home.store.execute("SELECT * FROM reminders ORDER BY id"))
+        rings = home.stored()[0].rings_between(home.now, home.now + timedelta(days=12))
+    assert (None, True) == (bins["cron"], "\nRRULE:FREQ=" in bins["rule"])
+    assert expected == [f"{at:%a %d %H:%M}" for at in rings]
+    assert (None, 1827651600) == (passport["rule"], passport["due_at"])

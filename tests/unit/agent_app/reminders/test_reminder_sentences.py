@@ -3,8 +3,9 @@
 import pytest
 
 from agent_app.intents.matcher import Matcher
-from agent_app.reminders.sentences import split, timer_name
+from agent_app.reminders.request import split, timer_name
 
+# A question mark stands for words that are asked about.
 REMINDERS = """
     ok remind me in 9 minutes | in 9 minutes |
     Remind me at 5pm to call Mum. | at 5pm | call Mum
@@ -25,10 +26,14 @@ REMINDERS = """
     remind me not to eat at 5 | at 5 | not to eat
     wake me up at half six | at half six |
     remind me to check room 12 | | check room 12
-    remind me to book a table for Friday at 7 | | book a table for Friday at 7
-    remind me to cook on Christmas Eve at 9 | | cook on Christmas Eve at 9
+    remind me to book a table for Friday at 7 | ? | book a table for Friday at 7
+    remind me to cook on Christmas Eve at 9 | on Christmas Eve at 9 | cook
     remind me to pay every other Tuesday at 7 | every other Tuesday at 7 | pay
-    remind me to eat at 5 or 6 | at 5 or 6 | eat
+    remind me to eat at 5 or 6 | at 5? | eat or 6
+    remind me at 8 if it rains to pack | at 8? | if it rains to pack
+    remind me at 8 unless it rains to row | at 8 unless it rains | row
+    remind me at 8 not to talk to Jo | at 8 | not to talk to Jo
+    remind me later to row | later | row
     remind me at 5 pm EST to eat | at 5 pm EST | eat
     remind me when I get home to feed the cat | when I get home | feed the cat
     bitte erinnere mich in einer Viertelstunde an den Tee | in einer Viertelstunde | an den Tee
@@ -86,8 +91,9 @@ def matcher() -> Matcher:
 def test_a_reminders_time_is_taken_whole(matcher: Matcher, said: str, when: str, text: str) -> None:
     found = matcher.match(said, machines=["lab-1"])
     assert found is not None
-    parts = split(found.arguments.get("text", ""), found.arguments.get("when", ""))
-    assert ("set_reminder", when, text) == (found.tool, *parts)
+    request = split(found.arguments.get("text", ""), found.arguments.get("when", ""))
+    asked = "?" if request.unused else ""
+    assert ("set_reminder", when, text) == (found.tool, request.when + asked, request.text)
 
 
 @pytest.mark.parametrize(("said", "length", "name"), rows(TIMERS))

@@ -1,0 +1,92 @@
+"""The wording of the tools' answers and questions, as Markdown. Pure."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, time, timedelta
+from itertools import groupby
+
+from babel.dates import format_date
+
+from agent_app.markdown_text import literal
+from agent_app.reminders.agenda import Occurrence
+from agent_app.reminders.reminder import Reminder, due, for_chat, line, title
+from agent_app.reminders.request import Request
+from fleet.base.durations import exact_duration
+from fleet.base.messages import join_and, translate
+from fleet.base.times.periods import Period
+from fleet.base.times.wording import describe_moment
+
+
+@dataclass(frozen=True)
+class Answers:
+    """`now` is in the site's zone."""
+
+    now: datetime
+    language: str
+
+    def say(self, key: str, **values: object) -> str:
+        return translate(key, self.language, **values)
+
+    def about(self, key: str, reminder: Reminder, rings: Sequence[datetime] = ()) -> str:
+        """A message with `what` it is, `when` it rings, its `line`, what is `left`, or `rings`."""
+        shown, now, language = for_chat(reminder), self.now, self.language
+        return self.say(
+            key,
+            what=title(shown, language),
+            when=due(shown, now, language),
+            line=line(shown, now, language),
+            left=exact_duration(reminder.seconds_left or 0, language),
+            rings=join_and([describe_moment(at, now, language) for at in rings], language),
+        )
+
+    def lines(self, reminders: Sequence[Reminder]) -> str:
+        lines = [line(for_chat(each), self.now, self.language) for each in reminders]
+        return "\n".join(f"- {each}" if lines[1:] else each for each in lines)
+
+    def none_of(self, known: Sequence[Reminder]) -> str:
+        """That nothing fits, and what there is."""
+        return f"{self.say('reminder-none', others=len(known))}\n{self.lines(known)}".strip()
+
+    def which_of(self, choices: Sequence[Reminder]) -> str:
+        return f"{self.say('reminder-which')}\n{self.lines(choices)}"
+
+    def about_unused(self, request: Request, *, may_agree: bool) -> str:
+        """The question about words in the text that may belong to the time."""
+        words = " … ".join(map(literal, request.unused))
+        key = "reminder-text-or-time" if may_agree else "reminder-time-unread"
+        return self.say(key, words=words, when=literal(request.when), text=literal(request.text))
+
+    def ended(self, key: str, reminder: Reminder, rings: Sequence[datetime] = ()) -> str:
+        """That a ring was silenced or skipped, and when the next one comes."""
+        said = self.about(key, reminder, rings)
+        return f"{said}\n{self.about('reminder-stays', reminder)}" if reminder.due_at else said
+
+    def plan(self, found: Sequence[Occurrence], period: Period) -> str:
+        """A paragraph for each day, with a line for each reminder and all its times on that day."""
+        if not found:
+            first, last = max(period.start, self.now), period.end - timedelta(seconds=1)
+            key = "reminder-agenda-" + ("free-day" if first.date() >= last.date() else "free-days")
+            is_part = not period.start.time() == period.end.time() == time.min
+            return self.say(
+                "reminder-agenda-free-hours" if is_part else key,
+                first=self._day(first),
+                last=self._day(last),
+                start=f"{period.start:%H:%M}",
+                end=f"{period.end:%H:%M}",
+            )
+        days = groupby(found, key=lambda each: each.at.date())
+        return "\n\n".join(self._plan_of_a_day([*own]) for _, own in days)
+
+    def _plan_of_a_day(self, found: Sequence[Occurrence]) -> str:
+        lines = [self.say("reminder-agenda-day", day=self._day(found[0].at))]
+        for reminder in dict.fromkeys(each.reminder for each in found):
+            times = [f"{each.at:%H:%M}" for each in found if each.reminder == reminder]
+            shown = for_chat(reminder)
+            what = (reminder.kind == "reminder" and shown.text) or title(shown, self.language)
+            lines.append(f"- {join_and(times, self.language)}: {what}")
+        return "\n".join(lines)
+
+    def _day(self, at: datetime) -> str:
+        which = {0: "today", 1: "tomorrow"}.get((at.date() - self.now.date()).days, "other")
+        day = format_date(at, "full", self.say("when-locale"))
+        return self.say("reminder-day", which=which, day=day)

@@ -171,8 +171,9 @@ def _asked_in(answer: Message) -> str:
 def _pairs(recent: Sequence[Message]) -> list[Pair]:
     """The answered turns, oldest first."""
     asked = {each.turn: each for each in recent if each.role is Role.USER}
-    answers = (each for each in recent if each.role is Role.ASSISTANT and each.text)
-    return [Pair(asked[_asked_in(each)], each) for each in answers if _asked_in(each) in asked]
+    answers = [m for m in recent if m.role is Role.ASSISTANT and m.text and _asked_in(m) in asked]
+    answers.sort(key=lambda m: asked.get(m.turn, m).id)  # a command may have overtaken a turn
+    return [Pair(asked[_asked_in(each)], each) for each in answers]
 
 
 def _before(turn: Turn, last: Pair, most: int) -> str:

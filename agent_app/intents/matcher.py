@@ -313,7 +313,7 @@ class Matcher:
         action = self.actions[result.intent.name]
         wild = result.entities["text"].text if "text" in values.keys() - action.typed else ""
         if wild:
-            values["text"] = slots.rest(spoken, wild)
+            values["text"] = slots.rest(spoken, wild, verbatim=action.tool == "remember")
             if not slots.worth_keeping(wild, language, is_topic=action.tool != "remember"):
                 return None
         machine = values.get("machine")

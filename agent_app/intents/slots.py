@@ -148,13 +148,17 @@ def _lists(
             yield spoken.between(start, end), values
 
 
-def rest(spoken: Utterance, text: str) -> str:
+def rest(spoken: Utterance, text: str, *, verbatim: bool = False) -> str:
     """Return the original spelling of `text`, the last words of the sentence.
 
     Leading fillers are kept: "remember the fan is loud" → "the fan is loud".
+    A `verbatim` text keeps its last signs too, which may belong to a password.
     """
     before = len(spoken.words) - len(text.split())
     start = spoken.words[before - 1].end if before else 0
+    if verbatim:
+        said = spoken.source[start:].lstrip(" \t\n,;:–—").removeprefix("- ").strip()
+        return said[1:-1] if QUOTED.fullmatch(said) else said
     return spoken.source[start:].strip(_AROUND_TEXT).rstrip(".?!").rstrip()
 
 

@@ -11,7 +11,7 @@ from babel.dates import get_day_names, get_month_names
 
 from fleet.base.messages import LANGUAGES, fold, word_list
 
-_LONGEST = 300
+_LONGEST, _LONGEST_DICTATED = 300, 20_000
 _MOST_NEW_WORDS = 5
 
 
@@ -70,9 +70,19 @@ _PLACE = _compiled(rf"(?P<lead>{_PREPOSITION} )(?P<value>[^\0,]+?)(?= \0|,| {_LO
 _SAYS_MORE = _compiled(rf"[.;!?] |{_any('words-conjunctions')}")
 _NO_VALUE = _compiled(_any("memory-words-no-value", "words-negations", "memory-words-pronouns"))
 _FILLER = _compiled(rf"{_PRONOUN}|{_COPULA}|{_ARTICLE}|{_any('memory-words-it-is', 'words-and')}")
+_PLEASE = _any("memory-words-please")
 _REQUEST = _compiled(
-    rf"(?P<fact>.+?\w)(?:[,.;!]| [–-]|(?P<unpunctuated>)) (?:{_any('memory-words-please')},? )*"
-    rf"{_any('memory-words-keep-that')}(?:,? {_any('memory-words-please')})?[.! ]*"
+    rf"(?s)(?P<fact>.+?\S)(?:[,.;]| [–-]|(?<=[!?])|(?P<unpunctuated>)) "
+    rf"(?:{_PLEASE},? )*"
+    rf"{_any('memory-words-keep-that')}(?:,? {_PLEASE})?[.! ]*"
+)
+_DICTATION = _compiled(
+    rf"(?s)(?:{_PLEASE},? )*{_any('memory-words-dictating')}[,:]?\s+(?P<fact>.+)"
+)
+_FORGET = rf"(?:{_any('memory-words-please', 'words-requesting')},? )*{_any('memory-words-forget')}"
+_EVERYTHING = _compiled(
+    rf"(?P<verb>{_FORGET} )?{_any('memory-words-everything')}(?:,? {_any('memory-words-told')})?"
+    rf"(?: {_any('memory-words-about')} (?P<topic>.+?))?(?:,? {_PLEASE})?[.!? ]*"
 )
 _ASKING = _compiled(rf"{_any('memory-words-before-verb')}$|^{_any('memory-words-asking')}")
 
@@ -89,11 +99,39 @@ class _Value(NamedTuple):
 
 
 def dictated(text: str) -> str | None:
-    """The fact in "the bins go out on Tuesdays, please remember that"; None for other texts."""
-    found = _REQUEST.fullmatch(text.strip()) if len(text) <= _LONGEST else None
+    """The fact in "the bins go out on Tuesdays, please remember that"; None for other texts.
+
+    The templates read "remember that …", unless it is too long for them.
+    """
+    text = text.strip()
+    if len(text) > _LONGEST and (found := _DICTATION.fullmatch(text)):
+        return found["fact"]
+    found = _REQUEST.fullmatch(text) if len(text) <= _LONGEST_DICTATED else None
     if found is None or not found["fact"].split()[2:]:
         return None
     return None if found["unpunctuated"] == "" and _ASKING.search(found["fact"]) else found["fact"]
+
+
+def takes_back(text: str) -> bool:
+    """Whether a text is only "forget it"."""
+    said = (correction_in(text) or text).casefold().strip(" .!")
+    said = re.sub(rf"^{_PLEASE},? |,? {_PLEASE}$", "", said)
+    return said in word_list("memory-words-forget-that")
+
+
+def topic_of_everything(text: str, *, needs_verb: bool = False) -> str | None:
+    """The topic in "forget everything about Mia", "" for "forget everything", or else None."""
+    found = _EVERYTHING.fullmatch(text.strip()) if len(text) <= _LONGEST else None
+    if found is None or (needs_verb and not found["verb"]):
+        return None
+    return found["topic"] or ""
+
+
+def parts_of_value(text: str) -> set[str]:
+    """Which of "day", "month" and "time" a text names, and "other" for any further words."""
+    values, rest = _values(text, _CALENDAR)
+    is_more = _words(re.sub(f"(?i){_PREPOSITION}|{_ARTICLE}", "", rest))
+    return {each.kind for each in values} | ({"other"} if is_more else set())
 
 
 def asks_for_memory(text: str) -> bool:
@@ -103,24 +141,40 @@ def asks_for_memory(text: str) -> bool:
 
 def correction_in(text: str) -> str | None:
     """A text without its "no", "actually" or "I meant"; None if it has none, or is a question."""
-    text = " ".join(text.replace("’", "'").split()).rstrip(".!")
+    text, ending = _with_ending_apart(" ".join(text.replace("’", "'").split()))
+    if "?" in text or len(text) > _LONGEST:
+        return None
     rest = _MARKS.sub("", text)
     is_marked = rest != text or any(swap.fullmatch(text) for swap in _SWAPS)
-    return rest if rest and is_marked and "?" not in text and len(text) <= _LONGEST else None
+    return f"{rest}{ending}" if rest and is_marked else None
 
 
 def amended(fact: str, said: str) -> str | None:
     """The fact after a correction; None if `said` does not clearly change a part of it."""
     if max(len(fact), len(said)) > _LONGEST:
         return None
-    fact, text = fact.strip().rstrip(".!"), correction_in(said) or said.strip().rstrip(".!")
+    fact, ending = _with_ending_apart(fact)
+    text, new_ending = _with_ending_apart(correction_in(said) or said)
     text = _PARTICLES.sub("", text)
     if swap := next(filter(None, (each.fullmatch(text) for each in _SWAPS)), None):
         new = _swapped(fact, swap["old"], swap["new"])
     else:
         new = _with_values(fact, text) or _with_place(fact, text)
         new = new or _with_ending(fact, text, may_be_bare=bool(_RESTATING.search(said)))
-    return new if new and fold(new) != fold(fact) else None
+    if not new:
+        return None
+    # The sign may belong to the last word, as in a password.
+    if new.split()[-1:] == text.split()[-1:]:
+        return (
+            None if new + new_ending.rstrip(".") == fact + ending.rstrip(".") else new + new_ending
+        )
+    return None if fold(new) == fold(fact) else new + ending
+
+
+def _with_ending_apart(text: str) -> tuple[str, str]:
+    """A text, and the full stops and exclamation marks at its end."""
+    bare = text.strip().rstrip(".!")
+    return bare, text.strip().removeprefix(bare)
 
 
 def has_same_subject(one: str, other: str) -> bool:
@@ -202,6 +256,7 @@ def _with_place(fact: str, text: str) -> str | None:
     else:
         return None
     is_unclear = _SAYS_MORE.search(f"{old[0]} {value}") or _NO_VALUE.search(value)
+    is_unclear = is_unclear or re.search(f"(?i){_any('memory-words-states')}", f"{old[0]} {value}")
     return None if is_unclear else f"{fact[:start]}{value}{fact[old.end() :]}"
 
 

@@ -1,11 +1,12 @@
 """Detect whether a new fact supersedes an old one. Pure.
 
-Only single-valued attributes, such as a location, are replaced: "node 3 is loud" and "node 3 is
-old" are both true.
+Only single-valued attributes, such as a location, can be at odds: "node 3 is loud" and "node 3 is
+old" are both true. Even then, only the owner's own "now" or "not …" replaces the old fact.
 """
 
 import re
 
+from agent_app.memory.amendments import parts_of_value
 from fleet.base.messages import fold, word_pattern
 
 _LONGEST = 300
@@ -35,6 +36,11 @@ _ONE_OF_SEVERAL = re.compile(fold(rf"{word_pattern('words-indefinite')}\b"))
 _DENIED = re.compile(fold(f" (?:{word_pattern('words-and')} )?{word_pattern('words-instead')} "))
 # A memory that says more must not go because one part of it is outdated.
 _SAYS_MORE = re.compile(fold(rf"[.;!?] |\b{word_pattern('words-conjunctions')}\b"))
+_CHANGED = re.compile(fold(rf"\b{word_pattern('memory-words-changed')}\b"))
+# "In love" and "on holiday" are no places.
+_STATE = re.compile(
+    fold(rf"{word_pattern('words-prepositions')} {word_pattern('memory-words-states')}\b")
+)
 _NO = re.compile(rf"{word_pattern('words-contradiction')}\b[\s,:–-]+(?=\w)", re.IGNORECASE)
 
 
@@ -46,7 +52,13 @@ def contradiction(text: str) -> str | None:
 
 
 def corrects(new: str, old: str) -> bool:
-    """Whether the fact `new` contradicts the fact `old`."""
+    """Whether the fact `new` says that it replaces `old`: "the key is now in the shed"."""
+    is_marked = contradiction(new) or _CHANGED.search(fold(new)) or _DENIED.search(fold(new))
+    return bool(is_marked) and rivals(new, old)
+
+
+def rivals(new: str, old: str) -> bool:
+    """Whether two facts seem unable to be true at once."""
     if max(len(new), len(old)) > _LONGEST:
         return False
     for group in _FORMS:
@@ -57,8 +69,14 @@ def corrects(new: str, old: str) -> bool:
             value, *denied = _DENIED.split(one["value"], maxsplit=1)
             outdated = _DENIED.split(other["value"], maxsplit=1)[0]
             is_other = outdated == denied[0] if denied else outdated != value
-            return is_other and not _SAYS_MORE.search(outdated)
+            return is_other and _is_same_kind(value, outdated) and not _SAYS_MORE.search(outdated)
     return False
+
+
+def _is_same_kind(new: str, old: str) -> bool:
+    """A party's place does not replace its date, nor its hour its day."""
+    is_state = _STATE.match(new) or _STATE.match(old)
+    return not is_state and parts_of_value(new) == parts_of_value(old)
 
 
 def _read(group: tuple[re.Pattern[str], ...], text: str) -> re.Match[str] | None:

@@ -8,17 +8,20 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from agent_app.memory import rows
+from agent_app.memory import remarks, rows
 from agent_app.memory.backlog import Backlog
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.frequencies import Frequencies
 from agent_app.memory.live_index import LiveIndex
 from agent_app.memory.recall import fuse
 from agent_app.memory.relevance import Question
+from agent_app.memory.remarks import Remark, Remarks
 from agent_app.memory.rows import NewMemory, Remembered
 from agent_app.memory.vectors import Engine, Vectors
+from agent_app.memory.wording import question_in
 from agent_app.records import Recalled
 from agent_app.storage.store import Store
+from agent_app.undo.recording import deleting, undoable
 from fleet.base.plain_text import storable
 from standalone.base.errors import InvalidRequest
 from standalone.base.redaction import Redactor
@@ -57,6 +60,7 @@ class Memory:
     ) -> None:
         self._store = store
         self.embedder = embedder
+        self.remarks = Remarks(store)
         self._redact = redact or Redactor()
         self._index = LiveIndex(store, embedder.name, embedder.dimension, directory, engine=engine)
         self._counts: Counter[str] = Counter()
@@ -65,7 +69,7 @@ class Memory:
 
     async def start(self) -> None:
         """Build the index, and start embedding the backlog."""
-        await asyncio.to_thread(Question, "")  # it loads the word lists
+        await asyncio.to_thread(lambda: (Question(""), question_in("")))  # they load word lists
         await self._index.alone(self._open)
         self._backlog.work_soon()
 
@@ -96,7 +100,7 @@ class Memory:
             return [rows.insert(connection, m, self.embedder.name, at) for m in memories]
 
         async def write() -> list[int]:
-            numbers = await self._index.commit(work)
+            numbers = await self._index.commit(undoable(work))
             self._counts.update(memory.kind for memory in memories)
             await self._index.added(numbers, memories)
             return numbers
@@ -123,7 +127,7 @@ class Memory:
             return new_number, new
 
         async def write() -> int:
-            new_number, new = await self._index.commit(work)
+            new_number, new = await self._index.commit(undoable(work))
             await self._index.removed([number])
             await self._index.added([new_number], [new])
             return new_number
@@ -131,14 +135,23 @@ class Memory:
         return await self._index.alone(write)
 
     async def forget(self, number: int) -> int:
-        """Erase a memory and its earlier versions; return how many were erased.
+        """Like `forget_all`, for one memory."""
+        return await self.forget_all([number])
 
-        No trace remains in the database or the index. Conversations and snapshots that mention the
-        memory are unchanged. Raises UnknownMemory.
+    async def forget_all(self, numbers: Collection[int], said: Collection[Remark] = ()) -> int:
+        """Erase memories with their earlier versions, and remarks; return how many memories.
+
+        Their words are blanked in the conversations too. The journal keeps them for a day, and
+        earlier snapshots are unchanged. Raises UnknownMemory and NeedsConfirmation.
         """
 
+        def work(connection: sqlite3.Connection) -> list[Remembered]:
+            gone = rows.erase(connection, numbers)
+            remarks.erase(connection, said, [memory.text for memory in gone])
+            return gone
+
         async def write() -> int:
-            gone = await self._index.commit(lambda connection: rows.erase(connection, number))
+            gone = await self._index.commit(deleting(work))
             self._counts.subtract(memory.kind for memory in gone if memory.valid_to is None)
             await self._index.removed([memory.id for memory in gone])
             await self._index.scrub()

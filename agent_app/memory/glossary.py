@@ -23,11 +23,16 @@ Senses = frozenset[int]
 
 @dataclass(frozen=True)
 class Glossary:
-    """`words` and `endings` are by language. `light` are the entries that say little."""
+    """`words` and `endings` are by language. `groups` are the entries by their heading."""
 
     words: dict[str, dict[str, Senses]]
     endings: dict[str, list[str]]
-    light: Senses
+    groups: dict[str, Senses]
+
+    @property
+    def light(self) -> Senses:
+        """The entries that say little."""
+        return self.groups["light"]
 
     def senses(self, word: str, language: str) -> Senses:
         """The entries of a folded word, or else of its stem."""
@@ -49,8 +54,11 @@ def glossary() -> Glossary:
         for known, synonyms in zip(words.values(), entry.split("="), strict=True):
             for word in _UMLAUT.sub("", fold(synonyms)).split():
                 known[word] |= {number}
-    light = frozenset(number for number, (group, _) in enumerate(entries) if group == "light")
-    return Glossary({code: dict(known) for code, known in words.items()}, file["endings"], light)
+    groups = {
+        name: frozenset(number for number, (group, _) in enumerate(entries) if group == name)
+        for name in file["words"]
+    }
+    return Glossary({code: dict(known) for code, known in words.items()}, file["endings"], groups)
 
 
 def parts_of(word: str, language: str) -> tuple[Senses, ...]:

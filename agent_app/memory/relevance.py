@@ -82,15 +82,31 @@ class Question:
         known = {word.removesuffix("s") for word in _WORD.findall(fold(memory))}
         same = {word for word in self._weights if word.removesuffix("s") in known}
         same |= self._translated(memory).keys()
-        telling = [w for w in same if self._weights[w] == 1 and not self._is_light(w)]
-        return len(telling) + self._is_personal > 1
+        return len(same.intersection(self._telling)) + self._is_personal > 1
 
     def names(self, memory: str) -> bool:
         """Whether a memory has all of its words. Common ones, and a machine's name, are too few."""
-        translated = {word for word, share in self._translated(memory).items() if share == 1}
-        return 1 in self._weights.values() and {*self.shared(memory), *translated} == {
-            *self._weights
-        }
+        known = {*_WORD.findall(fold(memory))}
+        same = {word for word in self._weights if any(_is_inflected(word, k) for k in known)}
+        same |= {word for word, share in self._translated(memory).items() if share == 1}
+        return 1 in self._weights.values() and same == {*self._weights}
+
+    def is_covered_by(self, memory: str) -> bool:
+        """Whether it has two telling words or more, and a memory has all of them."""
+        telling = {*self._telling}
+        return len(telling) > 1 and telling <= {*self.shared(memory), *self._translated(memory)}
+
+    def is_mentioned_in(self, memory: str) -> bool:
+        """Whether a memory has one of its telling words."""
+        return not {*self.shared(memory), *self._translated(memory)}.isdisjoint(self._telling)
+
+    def has(self, word: str) -> bool:
+        """Whether this is one of its content words."""
+        return fold(word) in self._weights
+
+    @property
+    def _telling(self) -> list[str]:
+        return [w for w, weight in self._weights.items() if weight == 1 and not self._is_light(w)]
 
     def touches(self, memory: str) -> bool:
         """Whether a memory has one of its words, in any language."""
@@ -173,6 +189,15 @@ def _senses_in(memory: str) -> tuple[str, Senses]:
     language = _language_of(text := fold(memory[:_LONGEST_TRANSLATED]))
     words = {*_WORD.findall(text)} - _stop_words()[language]
     return language, Senses().union(*(s for word in words for s in _senses_of(word, language)))
+
+
+def _is_inflected(one: str, other: str) -> bool:
+    """Whether two words are equal but for a regular ending: "Daniel" is not "Daniela"."""
+    short, long = sorted((one, other), key=len)
+    endings = (ending for each in glossary().endings.values() for ending in each)
+    if len(short) < _STEM:
+        return long in {short, f"{short}s"}
+    return long.startswith(short) and long.removeprefix(short) in {"", *endings}
 
 
 def _is_form(asked: str, known: str) -> bool:

@@ -1,5 +1,6 @@
 """The SQL of long-term memory. Every function works inside a transaction of the store."""
 
+import json
 import sqlite3
 from collections import Counter
 from collections.abc import Collection, Iterator
@@ -96,21 +97,23 @@ def require_valid(memory: Remembered) -> None:
         )
 
 
-def erase(connection: sqlite3.Connection, number: int) -> list[Remembered]:
-    """Delete a memory and its earlier versions, with their index entries; return them.
+def erase(connection: sqlite3.Connection, numbers: Collection[int]) -> list[Remembered]:
+    """Delete memories and their earlier versions, with their index entries; return them.
 
     Deleted content is overwritten in the database file, and the text index is rewritten without
     it. Raises UnknownMemory.
     """
-    get(connection, number)
+    for number in numbers:
+        get(connection, number)
     connection.execute("PRAGMA secure_delete = ON")
     gone = [
         _remembered(row)
         for row in connection.execute(
             "WITH RECURSIVE gone (id) AS ("
-            " VALUES (?) UNION SELECT m.id FROM memories m JOIN gone ON m.superseded_by = gone.id"
+            " SELECT value FROM json_each(?)"
+            " UNION SELECT m.id FROM memories m JOIN gone ON m.superseded_by = gone.id"
             ") SELECT m.* FROM memories m JOIN gone ON m.id = gone.id",
-            (number,),
+            (json.dumps([*numbers]),),
         )
     ]
     for memory in gone:

@@ -2,29 +2,52 @@
 
 import re
 from collections.abc import Sequence
+from datetime import UTC, tzinfo
+from typing import NamedTuple
 
 from agent_app.approvals.tool import MACHINE, Arguments, Tool, takes, tool
 from agent_app.errors import ToolFailed
-from agent_app.memory.amendments import amended, correction_in, dictated, has_same_subject
-from agent_app.memory.corrections import corrects
+from agent_app.markdown_text import literal
+from agent_app.memory import quotes
+from agent_app.memory.amendments import (
+    amended,
+    correction_in,
+    dictated,
+    has_same_subject,
+    takes_back,
+    topic_of_everything,
+)
+from agent_app.memory.corrections import corrects, rivals
 from agent_app.memory.facts import Memory
 from agent_app.memory.relevance import Question
+from agent_app.memory.remarks import Remark
 from agent_app.memory.rows import Remembered
 from agent_app.records import Caller, Recalled, ToolResult
 from fleet.base.messages import fold, translate, word_pattern
 
-_TEXT = takes({"text": {"type": "string", "minLength": 1, "maxLength": 4000}}, "text")
+_WORDS = {"text": {"type": "string", "minLength": 1, "maxLength": 4000}}
+_TEXT = takes(_WORDS, "text")
 _NUMBER = re.compile(rf"(?:{word_pattern('words-number')} *)?#?([0-9]{{1,15}})", re.IGNORECASE)
 _ONE = takes({"machine": MACHINE}, "machine")
 _PLACE = re.compile(rf"\b{word_pattern('words-places')}\b", re.IGNORECASE)
 _LOOKED_AT = 12
 _RECALLED = 5
+_ALL = -1
 
 Fact = Recalled | Remembered
 
 
-def make_tools(memory: Memory) -> list[Tool]:
-    """Build the memory tools, which modify only the agent's own memory."""
+class _Told(NamedTuple):
+    facts: Sequence[Fact] = ()
+    remarks: Sequence[Remark] = ()
+
+    @property
+    def texts(self) -> list[str]:
+        return [*dict.fromkeys(each.text for each in (*self.facts, *self.remarks))]
+
+
+def make_tools(memory: Memory, zone: tzinfo = UTC) -> list[Tool]:
+    """Build the memory tools, which modify only the agent's own memory. Dates are in `zone`."""
 
     @tool(_TEXT)
     async def remember(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -33,9 +56,14 @@ def make_tools(memory: Memory) -> list[Tool]:
         new = dictated(arguments["text"]) or arguments["text"]
         near = await memory.search(new, limit=_LOOKED_AT, kinds=["fact"])
         if known := next((m for m in near if m.text.strip() == new.strip()), None):
-            text = translate("memory-saved", caller.language, fact=known.text)
+            text = translate("memory-saved", caller.language, fact=literal(known.text))
             return ToolResult(ok=True, text=text, data={"memory": known.id})
-        return await _store(memory, new, next(iter(outdated_by(new, near)), None), caller)
+        outdated = next((m for m in near if corrects(new, m.text)), None)
+        stored = await _store(memory, new, outdated, caller)
+        if outdated or not (rival := next((m for m in near if rivals(new, m.text)), None)):
+            return stored
+        note = translate("memory-kept", caller.language, text=literal(rival.text), number=rival.id)
+        return stored.model_copy(update={"text": f"{stored.text}\n\n{note}"})
 
     @tool(_TEXT)
     async def amend_memory(arguments: Arguments, caller: Caller) -> ToolResult:
@@ -48,16 +76,25 @@ def make_tools(memory: Memory) -> list[Tool]:
             raise ToolFailed(translate("memory-not-amended", caller.language))
         return await _store(memory, *found, caller)
 
-    @tool(_TEXT)
+    @tool(takes(_WORDS))
     async def recall(arguments: Arguments, caller: Caller) -> ToolResult:
         """Say what is remembered of something."""
-        found = await memory.about(arguments["text"], limit=_RECALLED)
-        data = {"memories": [m.model_dump(mode="json") for m in found]}
+        if topic := arguments.get("text"):
+            facts: Sequence[Fact] = await memory.about(topic, limit=_RECALLED)
+            near, question = await memory.remarks.near(topic, caller), Question(topic)
+            remarks = [each for each in near if question.is_answered_by(each.text, 0)]
+        else:
+            facts, remarks = await memory.listing(limit=_ALL), await memory.remarks.all(caller)
+        language = caller.language
+        found = [quotes.of_fact(each.text, language) for each in facts]
+        found += [quotes.of_remark(each, zone, language) for each in remarks]
+        text = quotes.recalled(found, language)
+        shown = facts[:_LOOKED_AT]
         return ToolResult(
             ok=True,
-            text=recalled_text(found, caller.language),
-            details=lines(found) or None,
-            data=data,
+            text=text if found or topic else translate("memory-empty", language),
+            details=lines(shown) or None,
+            data={"memories": [m.model_dump(mode="json") for m in shown], "remarks": len(remarks)},
         )
 
     @tool(_ONE)
@@ -67,6 +104,9 @@ def make_tools(memory: Memory) -> list[Tool]:
         found = await memory.search(f"where is {machine}", limit=_LOOKED_AT)
         about = [m for m in found if _names(m.text, machine)]
         placed = [m for m in about if _PLACE.search(m.text)] or about
+        placed = [
+            m for m in placed if not any(n.id > m.id and rivals(n.text, m.text) for n in about)
+        ]
         return ToolResult(
             ok=bool(placed),
             text=place_text(machine, placed[:1], caller.language),
@@ -78,13 +118,11 @@ def make_tools(memory: Memory) -> list[Tool]:
     async def forget(arguments: Arguments, caller: Caller) -> ToolResult:
         """Forget the one remembered fact that the text or its number names."""
         _require_untainted(caller)
-        wanted = arguments["text"].strip()
-        if number := _NUMBER.fullmatch(wanted):
-            named = await memory.get(int(number[1]))
-        else:
-            named = await _one_that_fits(memory, wanted, caller.language)
-        await memory.forget(named.id)
-        text = translate("memory-forgotten", caller.language, text=named.text)
+        meant = await _meant(memory, arguments["text"].strip(), caller)
+        await memory.forget_all([each.id for each in meant.facts], meant.remarks)
+        first, *others = meant.texts
+        key = "memory-forgotten-several" if others else "memory-forgotten"
+        text = translate(key, caller.language, text=literal(first), count=len(meant.texts))
         return ToolResult(ok=True, text=text)
 
     return [remember, amend_memory, recall, where, forget]
@@ -95,27 +133,61 @@ async def _store(memory: Memory, new: str, old: Fact | None, caller: Caller) -> 
         number = await memory.update(old.id, new, source=_source(caller))
     else:
         number = await memory.add("fact", new, _source(caller))
-    stored = {"fact": (await memory.get(number)).text, "text": old.text if old else ""}
-    text = translate("memory-replaced" if old else "memory-saved", caller.language, **stored)
+    fact, replaced = literal((await memory.get(number)).text), literal(old.text if old else "")
+    key = "memory-replaced" if old else "memory-saved"
+    text = translate(key, caller.language, fact=fact, text=replaced)
     return ToolResult(ok=True, text=text, data={"memory": number})
 
 
-async def _one_that_fits(memory: Memory, wanted: str, language: str) -> Recalled:
-    """The memory that has all words of a request. Raises ToolFailed, with the related ones."""
+async def _meant(memory: Memory, wanted: str, caller: Caller) -> _Told:
+    """What a request to forget is about. Raises ToolFailed if that is nothing, or unclear."""
+    if number := _NUMBER.fullmatch(wanted):
+        return _Told([await memory.get(int(number[1]))])
+    if takes_back(wanted):
+        meant, key = await _of_the_last_turn(memory, caller), "memory-nothing-said"
+    elif (topic := topic_of_everything(wanted)) is not None:
+        meant = await _everything(memory, topic, caller)
+        key = "memory-no-match" if topic else "memory-empty"
+    else:
+        meant, key = await _named(memory, wanted, caller), "memory-no-match"
+    if not meant.texts:
+        raise ToolFailed(translate(key, caller.language))
+    return meant
+
+
+async def _of_the_last_turn(memory: Memory, caller: Caller) -> _Told:
+    """The remark that was just made, or what the last answer quoted."""
+    last = await memory.remarks.last_turn(caller)
+
+    def is_shown(text: str) -> bool:
+        return re.search(rf"[“„]{re.escape(literal(text))}[”“]", last.answer) is not None
+
+    facts, remarks = await _everything(memory, "", caller)
+    if said := [each for each in remarks if each.id == last.message]:
+        return _Told(remarks=said)
+    return _Told([m for m in facts if is_shown(m.text)], [r for r in remarks if is_shown(r.text)])
+
+
+async def _everything(memory: Memory, topic: str, caller: Caller) -> _Told:
+    facts, remarks = await memory.listing(limit=_ALL), await memory.remarks.all(caller)
+    fits = Question(topic).names if topic else bool
+    return _Told([m for m in facts if fits(m.text)], [r for r in remarks if fits(r.text)])
+
+
+async def _named(memory: Memory, wanted: str, caller: Caller) -> _Told:
+    """The fact and the remarks that have all words of a request.
+
+    Raises ToolFailed with the related facts, unless exactly one fits.
+    """
     near, question = await memory.search(wanted, limit=_LOOKED_AT), Question(wanted)
-    fitting = [m for m in near if fold(m.text).rstrip(".") == fold(wanted)][:1]
-    fitting = fitting or [m for m in near if m.kind == "fact" and question.names(m.text)]
-    fitting = fitting or [m for m in near if is_quoted(m.text, wanted)]
-    if len(fitting) != 1:
-        related = fitting or await memory.about(wanted, limit=_RECALLED)
-        key = "memory-which" if related else "memory-no-match"
-        raise ToolFailed(translate(key, language, memories=lines(related)))
-    return fitting[0]
-
-
-def outdated_by(new: str, memories: Sequence[Recalled]) -> list[Recalled]:
-    """The memories that a new fact corrects. Pure."""
-    return [memory for memory in memories if corrects(new, memory.text)]
+    exact = [m for m in near if fold(m.text).rstrip(".!") == fold(wanted).rstrip(".!")][:1]
+    facts = exact or [m for m in near if m.kind == "fact" and question.names(m.text)]
+    facts = facts or [m for m in near if is_quoted(m.text, wanted)]
+    remarks = [r for r in await memory.remarks.near(wanted, caller) if question.names(r.text)]
+    is_unclear = len(facts) > 1 or not (facts or remarks)
+    if is_unclear and (related := facts or await memory.about(wanted, limit=_RECALLED)):
+        raise ToolFailed(translate("memory-which", caller.language, memories=lines(related)))
+    return _Told(facts, remarks)
 
 
 async def is_news(memory: Memory, text: str) -> bool:
@@ -132,9 +204,8 @@ async def _amendment(memory: Memory, said: str, *told: Fact) -> tuple[str, Fact]
     near = await memory.search(text, limit=_LOOKED_AT, kinds=["fact"])
     named = [(amended(m.text, said), m) for m in near if has_same_subject(text, m.text)]
     found = [(new, fact) for new, fact in named if new]
-    if len(found) == 1:
-        return found[0]
-    return next(((text, fact) for fact in outdated_by(text, near)), None)
+    found = found or [(text, fact) for fact in near if rivals(text, fact.text)]
+    return found[0] if len(found) == 1 else None
 
 
 def _source(caller: Caller) -> str:
@@ -143,15 +214,13 @@ def _source(caller: Caller) -> str:
 
 def recalled_text(memories: Sequence[Recalled], language: str = "en") -> str:
     """Format recalled memories in their original wording. Pure."""
-    heading = translate("memory-recalled", language, count=len(memories))
-    quotes = [translate("quoted", language, text=memory.text.strip()) for memory in memories]
-    return (" " if len(quotes) == 1 else "\n- ").join([heading, *quotes])
+    return quotes.recalled([quotes.of_fact(each.text, language) for each in memories], language)
 
 
 def place_text(machine: str, found: Sequence[Recalled], language: str = "en") -> str:
     """Describe a machine's physical location in the owner's original wording. Pure."""
     if found:
-        return translate("memory-place", language, text=found[0].text.strip())
+        return translate("memory-place", language, text=literal(found[0].text))
     return translate("memory-no-place", language, machine=machine)
 
 
@@ -162,8 +231,9 @@ def _names(text: str, machine: str) -> bool:
 
 
 def is_quoted(text: str, said: str) -> bool:
-    """Whether the request quotes all or most of a memory. Pure."""
-    return said.lower() in text.lower() and 2 * len(said) >= len(text)
+    """Whether the request quotes all or most of a memory, in whole words. Pure."""
+    is_part = re.search(rf"(?<!\w){re.escape(said)}(?!\w)", text, re.IGNORECASE)
+    return bool(is_part) and 2 * len(said) >= len(text)
 
 
 def _require_untainted(caller: Caller) -> None:
@@ -176,6 +246,10 @@ def _require_untainted(caller: Caller) -> None:
         )
 
 
-def lines(memories: list[Recalled]) -> str:
+def lines(memories: Sequence[Fact]) -> str:
     """Memories as lines with their numbers, dates and sources. Pure."""
-    return "\n".join(f"#{m.id} ({m.kind}, {m.at:%Y-%m-%d}, {m.source}) {m.text}" for m in memories)
+    days = (m.at if isinstance(m, Recalled) else m.valid_from for m in memories)
+    return "\n".join(
+        f"#{m.id} ({m.kind}, {day:%Y-%m-%d}, {m.source}) {m.text}"
+        for m, day in zip(memories, days, strict=True)
+    )

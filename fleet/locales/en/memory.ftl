@@ -11,6 +11,21 @@ memory-place = You told me: “{ $text }”
 memory-no-place = You have not told me where { $machine } stands. Say, for example, “remember that { $machine } stands in the cellar”.
 memory-forgotten = Forgotten: { $text }
 memory-no-match = I remember nothing about that, so there is nothing to forget.
+memory-kept = I also still know: “{ $text }”. If that is outdated, say “forget number { $number }”.
+memory-remark = On { $day } you said: “{ $text }”
+# A pattern of Unicode's date symbols.
+memory-day-format = d MMMM y
+memory-on-list = “{ $item }” is on the { $list }
+memory-ticked-off = “{ $item }” is ticked off on the { $list }
+memory-more = There { $count ->
+        [1] is 1 more
+       *[other] are { $count } more
+    }. Ask about a topic: “what do you remember about …?”
+memory-unknown = I don't know. I have found nothing about that in what you told me.
+memory-related = I don't know. I only have this:
+memory-empty = I remember nothing yet.
+memory-nothing-said = All right. Nothing was stored, so there is nothing to forget.
+memory-forgotten-several = I have forgotten { $count } things. Say “undo” within a day to get them back.
 memory-which =
     I have not forgotten anything yet. Say “forget” and the number of the one you mean:
     { $memories }
@@ -23,7 +38,16 @@ memory-words-please = please, so, and, ok, okay, just
 # Without a comma, these words make it no request: "I can't remember that".
 memory-words-before-verb = i, you, we, they, to, not, can't, cannot, don't, didn't, won't, i'll, will, can, should, must, never, still, even, always, really
 memory-words-asking = do, does, did, can, could, will, would, why, how, what, who
-memory-words-forget-that = forget that, forget it, forget that again, forget about that, forget what i just said
+memory-words-forget-that = forget that, forget it, forget that again, forget about that, forget about it, forget this, forget what i said, forget what i just said
+memory-words-dictating = remember that, remember this, keep in mind that, note that, don't forget that, remember
+memory-words-forget = forget, forget about, erase
+memory-words-everything = everything, it all, all, all of it, all memories, all your memories, all facts, your memory
+memory-words-told = you know, you remember, that you know, i said, i've said, i told you, i've told you, i have told you, i ever told you
+memory-words-about = about
+# With one of these, a new fact replaces one that cannot be true beside it.
+memory-words-changed = now, from now on, these days, actually, instead
+# After a preposition, these name no place.
+memory-words-states = love, charge, trouble, debt, pain, luck, doubt, time, diet, leave, holiday, duty, strike, sale, loan, mood, hurry, favour, order, use
 memory-words-recalling = remember, tell you, told you, say about, said about
 memory-words-personal = i, my, we, our
 # What begins or ends a correction, beside words-contradiction.

@@ -387,7 +387,7 @@ intents:
   remove:
     label: Retire {machine}
     cue:
-      - retire\w*|decommission\w*|(remove|delete|drop|forget) (the )?(host|it)|(de|un)register
+      - retire\w*|decommission\w*|(remove|delete|drop) (the )?(host|it)|forget (the )?host|(de|un)register
       - for good|off the (list|books)|permanently|out of (all hosts|the inventory)
     examples:
       [retire lab-1, decommission lab-1, take lab-1 out of the fleet for good,

@@ -60,9 +60,12 @@ def say() -> Iterator[Say]:
         ),
         (("remember that lab-1 is in the cellar", "no, lab-2"), "lab-2 is in the cellar"),
         (
-            ("remember that my favourite tea is mint", "remember that my favourite tea is rooibos"),
-            "my favourite tea is rooibos",
+            ("remember that my favourite tea is mint", "remember my favourite tea is now rooibos"),
+            "my favourite tea is now rooibos",
         ),
+        (("remember that the wifi password is Sommer2027!",), "the wifi password is Sommer2027!"),
+        (('remember that the gate sign says "shut!"',), 'the gate sign says "shut!"'),
+        (("merk dir: der Code ist 47-11-",), "der Code ist 47-11-"),
         (("the bins go out on Tuesdays, please remember that",), "the bins go out on Tuesdays"),
         (("Oma mag keinen Fisch, merk dir das",), "Oma mag keinen Fisch"),
         (

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from agent_app.errors import ToolFailed, UnknownMemory
-from agent_app.memory.corrections import corrects
+from agent_app.memory.corrections import corrects, rivals
 from agent_app.memory.embedder import choose_embedder
 from agent_app.memory.facts import Memory
 from agent_app.storage.store import Store
@@ -78,8 +78,27 @@ def test_what_is_near_can_be_forgotten_by_its_number(tmp_path: Path) -> None:
         ("the password of the router is b", "the password of the printer is a", False),
     ],
 )
-def test_only_what_cannot_be_true_at_once_is_corrected(new: str, old: str, expected: bool) -> None:
+def test_only_what_cannot_be_true_at_once_is_a_rival(new: str, old: str, expected: bool) -> None:
     """One place for one thing; but a machine may be loud and old."""
+    assert expected == rivals(new, old)
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "expected"),
+    [
+        ("the key is now in the shed", "the key is in the hall", True),
+        ("the key is in the shed, not in the hall", "the key is in the hall", True),
+        ("der Schlüssel jetzt im Flur liegt", "der Schlüssel im Keller liegt", True),
+        ("the party is now on Sunday", "the party is on Saturday", True),
+        ("the key is in the shed", "the key is in the hall", False),
+        ("the party is now in the garden", "the party is on Saturday at 8", False),
+        ("the party is now on Sunday", "the party is on Saturday at 8", False),
+        ("the exam is now in room 12", "the exam is on 4 May", False),
+        ("the party is now in the garden", "the party is in the hall on Saturday", False),
+        ("Anna is now in love with Tom", "Anna is in hospital", False),
+    ],
+)
+def test_only_the_owner_replaces_a_fact(new: str, old: str, expected: bool) -> None:
     assert expected == corrects(new, old)
 
 
@@ -95,10 +114,10 @@ def test_a_corrected_fact_replaces_the_old_one(tmp_path: Path) -> None:
         try:
             for text in ("the spare key hangs in the pantry", "the pantry has a new lamp"):
                 await tools["remember"].run({"text": text}, ME)
-            said = await tools["remember"].run({"text": "the spare key hangs in the shed"}, ME)
+            said = await tools["remember"].run({"text": "the spare key now hangs in the shed"}, ME)
             assert "replaces: “the spare key hangs in the pantry”" in said.text
             found = await memory.search("where is the spare key of the pantry")
-            assert ["the spare key hangs in the shed", "the pantry has a new lamp"] == [
+            assert ["the spare key now hangs in the shed", "the pantry has a new lamp"] == [
                 each.text for each in found
             ]
         finally:

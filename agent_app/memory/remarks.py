@@ -1,0 +1,139 @@
+"""What a person has told in passing. Remarks are read from the conversations, and not copied."""
+
+import asyncio
+import json
+import re
+import sqlite3
+from collections.abc import Collection, Iterable
+from datetime import datetime
+from typing import NamedTuple
+
+from agent_app.markdown_text import literal
+from agent_app.memory.relevance import Question
+from agent_app.memory.wording import statements_in
+from agent_app.records import Caller
+from agent_app.storage.store import Store
+
+# A longer message is probably pasted, and so holds another person's words.
+_LONGEST = 500
+# So many messages are compared in translation too. Older ones need a word of the question.
+_NEWEST = 300
+_STEM = 4
+# Shorter texts, such as "12", also occur by chance.
+_FEWEST_ERASED_WORDS = 3
+_ERASED = "[…]"
+# A command is no remark, and in the conversation "mcp", a client's model speaks for the key.
+_SAID = """
+    SELECT id, text, at FROM messages AS said
+    WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
+    AND turn != :turn AND conversation != 'mcp' AND conversation NOT GLOB 'key-*.mcp'
+    AND (:stems IS NULL OR EXISTS (SELECT 1 FROM json_each(:stems) WHERE text LIKE value))
+    AND NOT EXISTS (
+        SELECT 1 FROM (
+            SELECT meta, turn FROM messages WHERE conversation = said.conversation
+            AND id > said.id AND role = 'assistant' ORDER BY id LIMIT 5
+        ) AS answer
+        WHERE answer.turn = said.turn AND (
+            coalesce(answer.meta ->> 'tool', answer.meta ->> 'approval') IS NOT NULL
+            OR coalesce(answer.meta ->> 'intent', 'talk')
+                NOT IN ('talk', 'chat', 'cannot', 'hello', 'thanks', 'goodbye')
+        )
+    )
+    ORDER BY id DESC LIMIT :limit
+"""
+
+
+class Remark(NamedTuple):
+    """The statements of the message `id`."""
+
+    id: int
+    text: str
+    at: datetime
+
+
+class LastTurn(NamedTuple):
+    """`message` is the id of what was `said`."""
+
+    message: int = 0
+    said: str = ""
+    answer: str = ""
+    intent: str = ""
+
+
+class Remarks:
+    """Each key has its own remarks: no person finds another's."""
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+
+    async def all(self, caller: Caller) -> list[Remark]:
+        """Newest first."""
+        return await asyncio.to_thread(_remarks, await self._said(caller, limit=-1))
+
+    async def near(self, text: str, caller: Caller) -> list[Remark]:
+        """Those that share a word with the text, in any language; newest first."""
+        question = Question(text)
+        # Only for ASCII does LIKE ignore the case.
+        words = (word for word in re.findall(r"[^\W_]+", text) if question.has(word))
+        stems = [f"%{re.sub('[^a-zA-Z0-9]', '_', word[:_STEM])}%" for word in words]
+        rows = [*await self._said(caller), *await self._said(caller, json.dumps(stems))]
+        return await asyncio.to_thread(
+            lambda: [each for each in _remarks(rows) if question.touches(each.text)]
+        )
+
+    async def last_turn(self, caller: Caller) -> LastTurn:
+        """The conversation's answered turn before the caller's, if the same key spoke."""
+        rows = await self._store.execute(
+            "SELECT * FROM messages WHERE conversation = ? AND turn NOT IN (?, '')"
+            " ORDER BY id DESC LIMIT 2",
+            (caller.conversation, caller.turn),
+        )
+        if [row["role"] for row in rows] != ["assistant", "user"]:
+            return LastTurn()
+        answer, said = rows
+        if json.loads(said["meta"]).get("requester") != caller.requester:
+            return LastTurn()
+        intent = json.loads(answer["meta"]).get("intent", "")
+        return LastTurn(said["id"], said["text"], answer["text"], intent)
+
+    async def _said(
+        self, caller: Caller, stems: str | None = None, limit: int = _NEWEST
+    ) -> list[sqlite3.Row]:
+        values = {"requester": caller.requester, "turn": caller.turn, "longest": _LONGEST}
+        return await self._store.execute(_SAID, values | {"stems": stems, "limit": limit})
+
+
+def erase(
+    connection: sqlite3.Connection, remarks: Collection[Remark], texts: Iterable[str]
+) -> None:
+    """Delete the remarks with their answers, and blank them and the texts where they are quoted.
+
+    A summary may have them in other words, so it is dropped, and made anew when it is needed.
+    """
+    changed = []
+    for remark in remarks:
+        changed += connection.execute(
+            "DELETE FROM messages WHERE (conversation, turn) ="
+            " (SELECT conversation, turn FROM messages WHERE id = ?) RETURNING conversation",
+            (remark.id,),
+        ).fetchall()
+    texts = [text.rstrip(".!") for text in (*texts, *(remark.text for remark in remarks))]
+    long = [text for text in texts if len(text.split()) >= _FEWEST_ERASED_WORDS]
+    for text in sorted({*long, *map(literal, long)}, key=len, reverse=True):
+        changed += connection.execute(
+            "UPDATE messages SET text = replace(text, :text, :erased),"
+            " meta = replace(meta, :escaped, :erased)"
+            " WHERE instr(text, :text) OR instr(meta, :escaped) RETURNING conversation",
+            {"text": text, "escaped": json.dumps(text)[1:-1], "erased": _ERASED},
+        ).fetchall()
+    conversations = {(row["conversation"],) for row in changed}
+    connection.executemany("DELETE FROM summaries WHERE conversation = ?", conversations)
+
+
+def _remarks(rows: Iterable[sqlite3.Row]) -> list[Remark]:
+    found = {
+        Remark(row["id"], " ".join(statements), datetime.fromisoformat(row["at"]))
+        for row in rows
+        if (statements := statements_in(row["text"]))
+    }
+    return sorted(found, reverse=True)

@@ -1,0 +1,287 @@
+"""Tell a question about the household from a general one, and a statement from an order. Pure.
+
+A language model knows who wrote Faust, but can only invent where the spare key is. The patterns
+are in `wording.yaml`. In doubt they choose the household, since "I don't know" misleads nobody.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+from enum import StrEnum, auto
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import yaml
+
+from agent_app.memory.glossary import glossary, parts_of
+from fleet.base.messages import fold
+
+_WORD = re.compile(r"[^\W_]+(?:['’](?!s\b)[^\W_]+)?")
+_SENTENCE_END = re.compile(r"(?<=[.!?])\s+(?=\w)(?<!\d\. )(?<!\b[DM]r\. )(?<!\bMrs\. )|\n+")
+_CLAUSE_END = re.compile(r"[,;:] | [–—-] ")
+_PERSON, _THING, _DETAIL, _PROPER = "PERSON", "THING", "DETAIL", "PROPER"
+_HOUSEHOLD_GROUPS = ("people", "house", "things", "travel", "papers", "events")
+_LONGEST_TEXT = 600
+_FEWEST_WORDS, _LONGEST_FRAGMENT = 3, 3
+
+
+class Scope(StrEnum):
+    """Who can answer a question. An `OPEN` one could be either."""
+
+    HOUSEHOLD = auto()
+    OPEN = auto()
+    GENERAL = auto()
+
+
+class Asked(NamedTuple):
+    """A question without its opening words, and the household's people that it names."""
+
+    text: str
+    scope: Scope
+    people: tuple[str, ...] = ()
+
+
+class _Word(NamedTuple):
+    said: str
+    tag: str
+
+
+@dataclass(frozen=True)
+class _Language:
+    code: str
+    spellings: dict[str, str]
+    about: str
+    kin: re.Pattern[str]
+    articles: re.Pattern[str]
+    opening: re.Pattern[str]
+    asking: re.Pattern[str]
+    question: re.Pattern[str]
+    order: re.Pattern[str]
+    third_person: re.Pattern[str]
+    continuing: re.Pattern[str]
+    naming: re.Pattern[str]
+    own_first: re.Pattern[str]
+    general: re.Pattern[str]
+    own: re.Pattern[str]
+
+
+def question_in(text: str, names: Collection[str] = ()) -> Asked | None:
+    """The question of a text, preferably one about the household; None if it asks nothing.
+
+    `names` are further people and pets, folded. A text that gives an order asks nothing.
+    """
+    sentences = _SENTENCE_END.split(text.strip())
+    if len(text) > _LONGEST_TEXT or _is_order(sentences[0]):
+        return None
+    found = [asked for each in sentences if (asked := _question(each, frozenset(names)))]
+    return min(found, key=lambda asked: [*Scope].index(asked.scope), default=None)
+
+
+@lru_cache(maxsize=4_096)
+def statements_in(text: str) -> tuple[str, ...]:
+    """The sentences that tell something. What follows an order is its material, and no fact."""
+    found = []
+    for sentence in _SENTENCE_END.split(text.strip()):
+        if _is_order(sentence):
+            break
+        is_question = "?" in sentence or any(_asking(sentence, each) for each in _languages())
+        if len(_WORD.findall(sentence)) >= _FEWEST_WORDS and not is_question:
+            found.append(sentence)
+    return tuple(found)
+
+
+def names_in(texts: Iterable[str]) -> set[str]:
+    """The people and pets that stored texts introduce, folded: "the cat is called Biscuit"."""
+    found = set()
+    for text in texts:
+        for language in _languages():
+            words = _tagged(
+                f"so {text[:_LONGEST_TEXT]}", language
+            )  # its first word may be a name too
+            for hit in language.naming.finditer(line := _line(words)):
+                at = line.count(" ", 0, line.index(_PROPER, hit.start()))
+                found.add(fold(words[at].said))
+    return {name for name in found if not any(_is_common(name, each) for each in _languages())}
+
+
+def completed(text: str, before: str, *, was_recalled: bool) -> str:
+    """A follow-up as a whole question: "can she have nuts?", or after an answer "and Leo?"."""
+    for language in _languages() if len(text + before) <= _LONGEST_TEXT else ():
+        people, words = _people(_tagged(before, language)), _tagged(text, language)
+        lead = language.continuing.match(line := _line(words))
+        rest = words[lead[0].count(" ") + 1 :] if lead else []
+        is_fragment = 0 < len(rest) <= _LONGEST_FRAGMENT and not language.question.match(
+            _line(rest)
+        )
+        if was_recalled and is_fragment:
+            if people and (others := _people(rest)):
+                return before.replace(people[0], others[0])
+            topic = " ".join(word.said for word in rest)
+            return f"{language.about} {' '.join(people)} {topic}?"
+        pronoun = language.third_person.search(line)
+        if pronoun and people and not _people(words) and _asking(text, language):
+            said = words[line.count(" ", 0, pronoun.start())].said
+            return re.sub(rf"\b{re.escape(said)}\b", people[-1], text, count=1)
+    return text
+
+
+def _question(sentence: str, names: frozenset[str]) -> Asked | None:
+    """A clause may ask after another has given the reason: "I'm at the shop, do we have milk"."""
+    starts = [0, *(hit.end() for hit in _CLAUSE_END.finditer(sentence))]
+    for clause in (sentence[start:] for start in starts):
+        readings = [(each, _asking(clause, each, names)) for each in _languages()]
+        if found := [_classified(words, language) for language, words in readings if words]:
+            return _clearest(found)
+    if not sentence.endswith("?"):
+        return None
+    return _clearest([_classified(_tagged(sentence, each, names), each) for each in _languages()])
+
+
+def _clearest(readings: list[Asked]) -> Asked:
+    """A question may begin with "was" in both languages, but only one can read the rest."""
+    order = (Scope.GENERAL, Scope.HOUSEHOLD, Scope.OPEN)
+    return min(readings, key=lambda asked: order.index(asked.scope))
+
+
+def _classified(words: list[_Word], language: _Language) -> Asked:
+    line, scope = _line(words), Scope.OPEN
+    if language.own_first.search(line):
+        scope = Scope.HOUSEHOLD
+    elif language.general.search(line):
+        scope = Scope.GENERAL
+    elif language.own.search(line):
+        scope = Scope.HOUSEHOLD
+    return Asked(" ".join(word.said for word in words if word.said), scope, _people(words))
+
+
+def _asking(text: str, language: _Language, names: Collection[str] = ()) -> list[_Word]:
+    """The words of a question, without "hey" and "do you know"; none if it is no question."""
+    words = _after(language.opening, _tagged(text, language, names))
+    indirect = _after(language.asking, words)
+    return indirect if indirect != words or language.question.match(_line(words)) else []
+
+
+def _is_order(sentence: str) -> bool:
+    for language in _languages():
+        words = _after(language.opening, _tagged(sentence, language))
+        if language.order.match(_line(words)) and not _asking(sentence, language):
+            return True
+    return False
+
+
+def _after(start: re.Pattern[str], words: list[_Word]) -> list[_Word]:
+    hit = start.match(_line(words))
+    return words[len(hit[0].split()) :] if hit else words
+
+
+def _line(words: Iterable[_Word]) -> str:
+    return " ".join(word.tag for word in words)
+
+
+def _people(words: Iterable[_Word]) -> tuple[str, ...]:
+    return tuple(word.said for word in words if word.tag == _PERSON)
+
+
+def _tagged(text: str, language: _Language, names: Collection[str] = ()) -> list[_Word]:
+    """The words of a text, each with its class or else its folded spelling."""
+    words = [*_split(text, language, {*_first_names(), *names})]
+    for at, word in enumerate(words):
+        if word.tag == _PERSON and _has_surname(words, at, language):
+            words[at] = _Word(word.said, _PROPER)
+        elif language.articles.fullmatch(word.tag):
+            _tag_thing(words, at + 1, language)
+    return words
+
+
+def _split(text: str, language: _Language, names: Collection[str]) -> Iterator[_Word]:
+    text = re.sub(r"(?i)\b(what|where|when|who|how)['’]s\b", r"\1s", text)
+    for at, said in enumerate(_WORD.findall(text)):
+        plain = re.sub("['’]", "", fold(said))
+        if plain in names:
+            yield _Word(said, _PERSON)
+        elif plain.endswith("s") and plain[:-1] in names:
+            yield from (_Word(said[:-1], _PERSON), _Word("", "s"))
+        elif plain in language.spellings:
+            yield from (_Word(word, word) for word in language.spellings[plain].split())
+        elif at and said[0].isupper() and plain != "i" and not _is_common(plain, language):
+            yield _Word(said, _PROPER)
+        else:
+            yield _Word(said, plain)
+
+
+def _is_common(word: str, language: _Language) -> bool:
+    """Whether a capitalised word is no name: a weekday, or a German noun that patterns spell."""
+    return bool(language.kin.fullmatch(word) or glossary().senses(word, language.code))
+
+
+def _has_surname(words: list[_Word], at: int, language: _Language) -> bool:
+    """Whether a first name is a stranger's, as in "who is Tom Hanks", unlike "mag Tom Pesto"."""
+    before, following = words[:at], words[at + 1 : at + 2]
+    if fold(words[at].said) in _file()["family"].split() or not following:
+        return False
+    last = before[-1].tag if before else ""
+    if language.code == "en" and following[0].tag == _PROPER:
+        return True
+    if last not in _file()["before_full_names"].split():
+        return False
+    is_asking_who = _line(before[-2:-1]) in _file()["asking_who"].split() and not words[at + 2 :]
+    is_unknown = following[0].tag != "s" and not _is_common(following[0].tag, language)
+    is_capitalised = following[0].said[:1].isupper()
+    return following[0].tag == _PROPER or (is_asking_who and (is_unknown or is_capitalised))
+
+
+def _tag_thing(words: list[_Word], start: int, language: _Language) -> None:
+    """Merge the words after an article into THING, if a household noun ends them."""
+    end = None
+    for at, word in enumerate(words[start : start + 3], start):
+        is_thing = _is_thing(fold(word.said), language, may_be_compound=not end)
+        if is_thing and not language.kin.fullmatch(word.tag):
+            end = at + 1
+        elif end or word.tag in {_PERSON, _PROPER} or at > start:
+            break
+    if end:
+        said = " ".join(word.said for word in words[start:end])
+        is_detail = fold(said).endswith(tuple(_file()["details"].split()))
+        words[start:end] = [_Word(said, _DETAIL if is_detail else _THING)]
+
+
+def _is_thing(word: str, language: _Language, *, may_be_compound: bool) -> bool:
+    last_part = parts_of(word, language.code)[-1:] if may_be_compound else ()
+    senses = glossary().senses(word, language.code).union(*last_part)
+    return not _household_senses().isdisjoint(senses)
+
+
+@cache
+def _household_senses() -> frozenset[int]:
+    return frozenset().union(*(glossary().groups[name] for name in _HOUSEHOLD_GROUPS))
+
+
+@cache
+def _file() -> dict[str, Any]:
+    return yaml.safe_load(Path(__file__).with_suffix(".yaml").read_bytes())
+
+
+@cache
+def _first_names() -> frozenset[str]:
+    return frozenset(f"{_file()['family']} {_file()['first_names']}".split())
+
+
+@cache
+def _languages() -> tuple[_Language, ...]:
+    """The first call blocks."""
+    return tuple(_language(code, entries) for code, entries in _file()["languages"].items())
+
+
+def _language(code: str, entries: dict[str, Any]) -> _Language:
+    words = entries["words"]
+
+    def compiled(patterns: str | list[str]) -> re.Pattern[str]:
+        text = patterns if isinstance(patterns, str) else "|".join(patterns)
+        while (longer := re.sub(r"<(\w+)>", lambda hit: f"(?:{words[hit[1]]})", text)) != text:
+            text = longer
+        return re.compile(rf"\b(?:{text.replace('| ', '|')})\b")  # YAML folds lines with a space
+
+    plain = {"words", "spellings", "about"}
+    patterns = {key: compiled(entry) for key, entry in entries.items() if key not in plain}
+    return _Language(code, entries["spellings"], entries["about"], compiled("<kin>"), **patterns)

@@ -80,6 +80,11 @@ ordinals: [erste, zweite, dritte, vierte, fünfte, sechste]
 answer_words: [ich, meine, meinte, es, ist]
 # Reguläre Ausdrücke für die Wörter einer Zeit. Ihre Bedeutung steht in fleet/locales/de/times.yaml.
 times:
+  - (außer|ausser|aber nicht|nur nicht) (am |an )?(wochenenden?|(montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)((,| und| oder) (montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)*
+  - (am|jeden) (ersten|zweiten|dritten|vierten|letzten|\d\d?\.)( tag| (montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)? (im|des|jedes|jeden) monats?
+  - (am|ab|bis)( dem| zum)? \d\d?\.( (januar|februar|märz|april|mai|juni|juli|august|september|oktober|november|dezember)( \d{4})?|\d\d?\.(\d{4})?)?
+  - (ab|bis) (morgen|(januar|februar|märz|april|mai|juni|juli|august|september|oktober|november|dezember))
+  - (alle (\d+|zwei|drei|vier|sechs|acht|zwölf)|jeden? zweiten?) (minuten|stunden?|tage?|wochen?|monate?|(montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)|einmal (pro|im|am|in der) (tag|woche|monat)
   - werktags|wochentags|an (werktagen|wochentagen|wochenenden)|jeden werktag
   - ((am|jeden|immer) )?(montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?((,| und| bis) (montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag)s?)*( (früh|mittag|abend|nacht))?
   - (aber )?(erst )?(um|gegen|ab|vor|nach) (\d{1,2}([:.]\d\d)?|halb \w+|eins?|zwei|drei|vier|fünf|sechs|sieben|acht|neun|zehn|elf|zwölf|mitternacht|feierabend)( uhr)?( \d\d)?( (früh|morgens|mittags|nachmittags|abends|nachts))?

@@ -86,6 +86,12 @@ ordinals: [first, second, third, fourth, fifth, sixth]
 answer_words: [i, mean, meant, it, is, one, that]
 # Regular expressions that find the words of a time. fleet/locales/en/times.yaml has their meaning.
 times:
+  - (but( not)?|except( for)?|excluding) (on |at )?(the )?(weekends?|weekdays|(mon|tues|wednes|thurs|fri|satur|sun)days?)((,| and| or) (mon|tues|wednes|thurs|fri|satur|sun)days?)*
+  - (on the|every) (first|second|third|fourth|last|\d\d?(st|nd|rd|th))( day| (mon|tues|wednes|thurs|fri|satur|sun)days?)? of (the|every|each) month
+  - (on|until|from|starting) (the )?(\d\d?(st|nd|rd|th)?( of)? (january|february|march|april|may|june|july|august|september|october|november|december)|(january|february|march|april|may|june|july|august|september|october|november|december) \d\d?(st|nd|rd|th)?)( \d{4})?
+  - on the \d\d?(st|nd|rd|th)|(until|starting) (tomorrow|(mon|tues|wednes|thurs|fri|satur|sun)days?|(january|february|march|april|may|june|july|august|september|october|november|december))
+  - every (\d+|two|three|four|six|eight|twelve|second) (minutes|hours|days?|weeks?|months?|(mon|tues|wednes|thurs|fri|satur|sun)days?)|once a (day|week|month)
+  - at (half|(a )?quarter) (past|to) \w+( ?[ap]\.?m\.?)?
   - ((on|every|each) )?(weekdays?|workdays|weekends|monday to friday)
   - ((on|every|each) )?(mon|tues|wednes|thurs|fri|satur|sun)days?((,| and) (mon|tues|wednes|thurs|fri|satur|sun)days?)*( (morning|afternoon|evening|night))?
   - today|the day after tomorrow|on \d{4}-\d\d-\d\d

@@ -8,6 +8,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from pydantic import TypeAdapter
+from pydantic_core import to_jsonable_python
 
 from clients.errors import NotFound, Refused
 from clients.http import Steps, operation
@@ -37,7 +38,13 @@ class Schedules(Deployments):
     def create_schedule(
         self, deployment: str, parameters: Mapping[str, Any], when: When, *, key: str
     ) -> Steps[Schedule]:
-        """Schedule `flow/deployment` in the site's time zone. `key` is an idempotency key."""
+        """Schedule `flow/deployment` in the site's time zone. `key` is an idempotency key.
+
+        If the same is scheduled for the same time already, that schedule is returned instead.
+        """
+        known = yield from self._schedules()
+        if same := [each for each in known if _is_same(each, deployment, parameters, when)]:
+            return same[0]
         if isinstance(when, datetime):
             tags = [ONE_OFF_TAG, *machine_tags(parameters.get("machines", ()))]
             run = yield from self._create_run(
@@ -57,6 +64,9 @@ class Schedules(Deployments):
     @operation
     def schedules(self) -> Steps[tuple[Schedule, ...]]:
         """The schedules that were made through Muster, soonest first."""
+        return (yield from self._schedules())
+
+    def _schedules(self) -> Steps[tuple[Schedule, ...]]:
         yield from self._read_deployments()
         found = [
             _recurring(deployment, each)
@@ -147,6 +157,21 @@ def find_schedule(schedules: Sequence[Schedule], reference: str = "") -> Schedul
         ids = ", ".join(each.short_id for each in found[:10])
         raise localized(Refused, "schedule-ambiguous", ids=ids)
     return found[0]
+
+
+def _is_same(known: Schedule, deployment: str, parameters: Mapping[str, Any], when: When) -> bool:
+    """Whether a schedule does the same at the same time, whoever asked for it."""
+
+    def values(given: Mapping[str, Any]) -> dict[str, Any]:
+        plain = to_jsonable_python(dict(given))
+        return {k: v for k, v in plain.items() if k != "requested_by" and v is not None}
+
+    if isinstance(when, datetime):
+        is_then = known.cron is None and known.next_run == when
+    else:
+        is_then = known.active and known.cron == when
+    is_it = known.deployment == deployment.rpartition("/")[2]
+    return is_then and is_it and values(known.parameters) == values(parameters)
 
 
 def _recurring(deployment: Deployment, stored: DeploymentSchedule) -> Schedule:

@@ -182,6 +182,8 @@ class _Scan(Tokens):
             if "on" in {self.kind(part.start - 1), self.kind(part.start - 2)}:
                 self.loose.append(self._span(part.start, part.end))
             return True
+        if part.said.count == 1:  # "once"
+            return True
         is_next = previous is not None and previous.end == part.start
         return not is_next and self._is_a_noun(part)
 
@@ -196,9 +198,10 @@ class _Scan(Tokens):
                 return not (is_led or before in JOINTS)
             case "month" if part.end - part.start == 1:
                 return before not in {"for", "of"}
-            case "holiday" | "weekend":
+            case "holiday" | "weekend" | "week_month_or_year" if part.end - part.start == 1:
                 is_led |= before == "the" and self.kind(part.start - 2) in {"on", "at", "for"}
-                return not (is_led or self.kind(part.end) in {"", "at"})
+                is_last = self.kind(part.end) in {"", "at"} and part.kind != "week_month_or_year"
+                return not (is_led or is_last)
         return part.kind == "emphasis"
 
     def _is_a_number(self, part: Part, previous: Part | None) -> bool:

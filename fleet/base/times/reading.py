@@ -168,13 +168,31 @@ def _whole(tokens: Tokens) -> Said:
     *before, after = ({*tokens.kinds[end:start]} for end, start in zip(ends, starts, strict=True))
     if not parts or after - {","} or any(gap - GLUE for gap in before):
         raise ValueError("a word outside the grammar")
-    clocks = [part for part in parts if part.kind == "clock"]
-    if not all(JOINTS & {*tokens.kinds[a.end : b.start]} for a, b in pairwise(clocks)):
-        raise ValueError("two times of day")
+    _check_clocks(tokens, parts)
     if len(parts) > 1 and any(part.kind == "bare_length" for part in parts):
         raise ValueError("a length that belongs to nothing")
     said = reduce(or_, (part.said for part in parts))
+    kinds = {part.kind for part in parts}
+    if said.every == (1, "days") and "weekday" in kinds and "repeating" not in kinds:
+        raise ValueError("every day, or only on that one")
     return _checked(_settled(replace(said, is_bare=said.is_bare and len(parts) == 1)))
+
+
+def _check_clocks(tokens: Tokens, parts: Sequence[Part]) -> None:
+    """Several times of day must be a list, and share their days.
+
+    "Mondays at 7 and Fridays at 9" is two rules, and not both times on both days.
+    """
+    clocks = [part for part in parts if part.kind == "clock"]
+    if not all(JOINTS & {*tokens.kinds[a.end : b.start]} for a, b in pairwise(clocks)):
+        raise ValueError("two times of day")
+    days = [
+        part.start
+        for part in parts
+        if part.said.picks_days or part.said.is_weekend or part.kind == "interval"
+    ]
+    if clocks[1:] and days and max(days) > clocks[0].start and min(days) < clocks[-1].start:
+        raise ValueError("other times on other days")
 
 
 def _settled(said: Said) -> Said:

@@ -1,6 +1,6 @@
 """Turns a text into the tokens of the grammar, which are the same in every language. Pure.
 
-`locales/<language>/time_words.yaml` maps phrases to tokens. Numbers and months come from CLDR.
+`locales/<language>/times.yaml` maps phrases to tokens. Numbers and months come from CLDR.
 """
 
 import re
@@ -18,7 +18,7 @@ from fleet.base.times.zones import zones_named
 
 UNKNOWN = "_"
 WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
-SPOKEN = tuple(code for code in LANGUAGES if (LOCALES / code / "time_words.yaml").exists())
+SPOKEN = tuple(code for code in LANGUAGES if (LOCALES / code / "times.yaml").exists())
 """The languages that have a vocabulary."""
 
 _WORD = re.compile(
@@ -81,7 +81,7 @@ def vocabulary(language: str) -> Mapping[tuple[str, ...], str]:
     for width in ("abbreviated", "wide"):
         names = get_month_names(width, locale=language)
         known |= {name: f"month{number}" for number, name in names.items()}
-    written = yaml.safe_load((LOCALES / language / "time_words.yaml").read_text("utf-8"))
+    written = yaml.safe_load((LOCALES / language / "times.yaml").read_text("utf-8"))
     known |= {phrase: tokens for tokens, phrases in written.items() for phrase in phrases}
     return {_words(phrase): tokens for phrase, tokens in known.items()}
 

@@ -40,7 +40,6 @@ silencing-several-remedy = Nenne den Rechner oder ein anderes Wort, oder nimm de
 silencing-until-unclear = „{ $text }“ ist keine Zeit innerhalb des nächsten Jahres.
 silencing-until-unclear-remedy = Sag „für 2 Stunden“, „für eine Woche“ oder „bis morgen um 8“.
 silencing-until-words = bis, für
-silencing-next-words = die nächsten
 silencing-endings = warnungen, warnung, meldungen, meldung, alarm
 silencing-synonyms = platte=disk, platten=disk, festplatte=disk, festplatten=disk, speicher=memory, temperatur=°c, hitze=°c
 

@@ -1,22 +1,22 @@
 when-locale = de
 when-once = am { $day } um { $time }
-when-daily = täglich um { $time }
-when-weekdays = montags bis freitags um { $time }
-when-weekly = jeden { $days } um { $time }
-when-monthly = jeden Monat an Tag { $dates } um { $time }
 when-hourly = { $hours ->
         [one] stündlich
        *[other] alle { $hours } Stunden
     } zur Minute { $minute }
 when-cron = nach dem Cron-Zeitplan „{ $cron }“
 when-unclear = { $text } ist keine genaue Zeit, darum wurde nichts geplant.
-when-unclear-remedy = Sag zum Beispiel „heute Nacht um 3“, „in 2 Stunden“ oder „werktags um 18:00“.
+when-unclear-remedy = Sag zum Beispiel „heute Nacht um 3“, „in 2 Stunden“, „werktags um 18:00“ oder „jeden Sonntag um 3“.
 when-past = { $time } ist schon vorbei.
 when-past-remedy = Wähle eine spätere Zeit.
 when-too-far = Bis { $time } ist es mehr als ein Jahr.
 when-too-far-remedy = Prüfe das Datum.
 when-too-often = „{ $cron }“ liefe öfter als einmal pro Stunde.
-when-too-often-remedy = Nenne im ersten Feld eine Minute, wie in „0 18 * * 1-5“.
+when-too-often-remedy = Wähle eine Minute der Stunde, wie in „stündlich“ oder „0 18 * * 1-5“.
+when-not-cron = Der Zeitplan eines Rechners kann sich nicht „{ $text }“ wiederholen, darum wurde nichts geplant.
+when-not-cron-remedy = Er kann stündlich, täglich, an Wochentagen oder an Tagen des Monats laufen, immer zur selben Minute. Er hat keinen Beginn, kein Ende, keine ausgelassene Woche und keine eigene Zeitzone.
+# Comma-separated words that may stand before a time.
+when-opening-words = aber, erst
 when-not-portable = Prefect würde „{ $cron }“ nicht zu den Zeiten ausführen, die es in einer Crontab bedeutet.
 when-not-portable-remedy = Nenne entweder Tage des Monats oder Wochentage, und zähle die Werte auf, wie in „0 4 * * 1,3,5“.
 

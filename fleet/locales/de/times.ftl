@@ -7,7 +7,7 @@ times-ended-remedy = Wähle ein späteres Ende.
 times-too-far = Bis { $time } sind es mehr als hundert Jahre.
 times-too-far-remedy = Prüfe das Datum.
 
-## Each of these must read back as the same time, by the phrases of time_words.yaml.
+## Each of these must read back as the same time, by the phrases of times.yaml.
 
 times-moment = { $which ->
         [today] heute

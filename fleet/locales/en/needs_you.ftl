@@ -42,7 +42,6 @@ silencing-until-unclear-remedy = Say “for 2 hours”, “for a week” or “u
 # The words before a duration or an end.
 silencing-until-words = until, till, for
 # Endings of compound words, and other words for those in conditions.
-silencing-next-words = the next
 silencing-endings = warnings, warning
 silencing-synonyms = storage=disk, drive=disk, ram=memory, temperature=°c, heat=°c
 

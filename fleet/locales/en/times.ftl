@@ -7,7 +7,7 @@ times-ended-remedy = Choose a later end.
 times-too-far = { $time } is more than a hundred years away.
 times-too-far-remedy = Check the date.
 
-## Each of these must read back as the same time, by the phrases of time_words.yaml.
+## Each of these must read back as the same time, by the phrases of times.yaml.
 
 times-moment = { $which ->
         [today] today

@@ -241,6 +241,8 @@ def test_schedules_are_approved_once_listed_and_cancelled(site):
         assert "Switch lab-1 and lab-2 off, Monday to Friday at 18:00" == asked.action
         assert "18:00 (Asia/Tokyo)" in asked.preview
         await approve(stage, asked)
+        for again in "switch the classroom off every weekday at 6 pm", "reboot db-1 tomorrow at 3":
+            await approve(stage, await ask(stage, again))
         await client.create_schedule(
             "power-off-machines/power-off-machines", {}, "0 1 * * *", key=asked.id
         )

@@ -45,6 +45,8 @@ FOUND = """
     in einer Stunde einen Kuchen zu backen | in einer Stunde | einen Kuchen zu backen
     morgen an den Müll um 8 | morgen um 8 | an den Müll
     morgen 2 Brote zu kaufen | morgen | 2 Brote zu kaufen
+    Guten Morgen, um 17 Uhr einmal lüften | um 17 Uhr | Guten Morgen einmal lüften
+    at 8 to prepare the week | at 8 | to prepare the week
     um 8 alle Fenster zu schließen | um 8 | alle Fenster zu schließen"""
 # The sentence, and a word that must be reported.
 DOUBTED = """

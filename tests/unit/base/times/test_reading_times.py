@@ -130,7 +130,8 @@ REFUSED = """
     at 15:00 in the morning | um 8 Uhr und um 20 Uhr | Monday and Tuesday at 9 | in -5 minutes
     every year on 30 February at 9 | in 999999 weeks | at 3pm Narnia time | at 3pm Australia time
     every third Thursday at 9 | every day at 8 except Sunday at 10 | at 8 until Friday
-    5-10 minutes | at the end at 9
+    Mondays at 7 and Fridays at 9 | at 7 on weekdays and at 9 on weekends
+    every day at 7 and at 9 on Sundays | 5-10 minutes | at the end at 9
     every Monday but Monday at 9 | every day at 8 until yesterday | on 3/4 at 9 | viertel zehn
     every day at 8 and 6 in the evening | every Easter at 9 | in 1.5 months
     every 7 days but Friday at 9"""

@@ -13,6 +13,7 @@ from agent_app.memory.facts import Memory
 from agent_app.memory.undoing import Memories, Messages
 from agent_app.records import Caller, ToolResult
 from agent_app.reminders.book import Reminders
+from agent_app.reminders.undoing import StoredReminders
 from agent_app.undo.entries import Step
 from agent_app.undo.journal import Consent, Journal
 from agent_app.undo.wording import report
@@ -25,7 +26,7 @@ Call = Callable[[Caller], Awaitable[ToolResult]]
 
 def household_journal(reminders: Reminders, memory: Memory) -> Journal:
     """The journal of all that can be undone."""
-    subjects = ListItems(reminders.hub), Memories(memory), Messages()
+    subjects = ListItems(reminders.hub), StoredReminders(reminders), Memories(memory), Messages()
     return Journal(reminders.store, subjects)
 
 

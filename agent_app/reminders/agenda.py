@@ -1,11 +1,14 @@
 """The day's plan: every ring in a period. Pure."""
 
 from collections.abc import Sequence
-from datetime import datetime
+from contextlib import suppress
+from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from agent_app.reminders.reminder import Reminder
-from fleet.base.times.periods import Period
+from fleet.base.times.periods import Period, read_period
+from fleet.base.times.placing import read_time
+from standalone.base.errors import InvalidRequest
 
 
 class Occurrence(NamedTuple):
@@ -13,6 +16,16 @@ class Occurrence(NamedTuple):
 
     at: datetime
     reminder: Reminder
+
+
+def period_in(words: str, now: datetime) -> Period | None:
+    """The period that words name, by default today. A time of day stands for the hour from then."""
+    if period := read_period(words or "today", now):
+        return period
+    with suppress(InvalidRequest):
+        if isinstance(start := read_time(words, now), datetime):
+            return Period(start, start + timedelta(hours=1))
+    return None
 
 
 def occurrences(known: Sequence[Reminder], period: Period, now: datetime) -> list[Occurrence]:

@@ -47,6 +47,11 @@ class Answers:
         """That nothing fits, and what there is."""
         return f"{self.say('reminder-none', others=len(known))}\n{self.lines(known)}".strip()
 
+    def unknown(self, similar: Sequence[Reminder]) -> str:
+        """That no reminder has the answer, and those that mention a part of the question."""
+        heading = self.say("reminder-agenda-unknown", similar=len(similar))
+        return f"{heading}\n{self.lines(similar)}".strip()
+
     def which_of(self, choices: Sequence[Reminder]) -> str:
         return f"{self.say('reminder-which')}\n{self.lines(choices)}"
 
@@ -63,6 +68,8 @@ class Answers:
 
     def plan(self, found: Sequence[Occurrence], period: Period) -> str:
         """A paragraph for each day, with a line for each reminder and all its times on that day."""
+        if period.end <= self.now and not found:
+            return self.say("reminder-agenda-past")
         if not found:
             first, last = max(period.start, self.now), period.end - timedelta(seconds=1)
             key = "reminder-agenda-" + ("free-day" if first.date() >= last.date() else "free-days")

@@ -143,7 +143,7 @@ def _timer_timed(timer: Reminder, words: str, now: datetime) -> Reminder:
 
 
 def _length(words: str, now: datetime) -> timedelta:
-    """How long a timer runs: "5:00" is five minutes, and "until 5 pm" the time until then."""
+    """How long a timer runs: "5:00" is five minutes, and "at 5 pm" the time until then."""
     said = read(words)
     length = said.length if said and said.length is not None else read_length(words)
     if length is not None and length > timedelta(0):

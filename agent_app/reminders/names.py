@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import cache
+from itertools import combinations
 
 from agent_app.intents.normalize import phrase
 from agent_app.reminders.reminder import SOON, Reminder
@@ -20,7 +21,7 @@ from standalone.base.errors import InvalidRequest
 
 _NUMBER = re.compile(r"#(\d{1,15})\b")
 _BETWEEN_WORDS = re.compile(r"[\s,;!?\"“”„]+|(?<!\d)-|-(?!\d)|['’]s\b")
-_LONGEST_TIME = 8
+_MOST_WORDS = 16
 _SHORTEST_STEM = 2
 _WEEK = timedelta(days=8)
 
@@ -68,13 +69,19 @@ def meant(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
     """Like `named`, with the single rings that a day or "next" picks from a series."""
     if numbers := {*map(int, _NUMBER.findall(which))}:
         known, which = [each for each in known if each.id in numbers], _NUMBER.sub(" ", which)
-    words, name = _without_nouns(which), name_in(which)
+    name = name_in(which)
     pool = _of_the_kind(which, known, now, is_named=bool(name))
     if not name:
         return [*map(Meant, pool)]
     if exact := [each for each in pool if _telling([each.text]) == name]:
         return [*map(Meant, exact)]
-    return _by_time(words, pool, now) or _by_name(name, pool)
+    return _by_time(which, known, now) or _by_name(name, pool)
+
+
+def mentioning(words: str, known: Sequence[Reminder]) -> list[Reminder]:
+    """Those whose text has any word of a name."""
+    name = name_in(words)
+    return [e for e in known if any(has_words(e.text, [word], e.language) for word in name)]
 
 
 def name_in(which: str) -> list[str]:
@@ -160,31 +167,32 @@ def next_of(reminder: Reminder) -> Meant:
     return Meant(reminder, (reminder.due_at,) if reminder.rule and reminder.due_at else ())
 
 
-def _by_time(words: Sequence[str], pool: Sequence[Reminder], now: datetime) -> list[Meant]:
+def _by_time(which: str, known: Sequence[Reminder], now: datetime) -> list[Meant]:
     """Those that ring at a time among the words, and whose text has the other words."""
-    for time, name in _times_among(words):
-        found = [
+    for time, name in _times_among(_without_nouns(which)):
+        pool = _of_the_kind(which, known, now, is_named=bool(name))
+        pool = [each for each in pool if has_words(each.text, name, each.language)]
+        found = [Meant(each) for each in pool if _has_length(each, time)] or [
             Meant(each, rings if _picks_rings(time, each) else ())
             for each in pool
-            if has_words(each.text, name, each.language) and (rings := rings_at(each, time, now))
+            if (rings := rings_at(each, time, now))
         ]
-        lengths = [
-            Meant(each)
-            for each in pool
-            if has_words(each.text, name, each.language) and _has_length(each, time)
-        ]
-        if found or lengths:
-            return lengths or found
+        if found:
+            return found
     return []
 
 
 def _times_among(words: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
-    """Each stretch that is a time, the longest first, with the name that the other words give."""
-    for length in range(min(len(words), _LONGEST_TIME), 0, -1):
-        for start in range(len(words) - length + 1):
-            time = " ".join(words[start : start + length])
-            if _telling([time]) and read(time):
-                yield time, _telling([*words[:start], *words[start + length :]])
+    """Each way to read some words as a time, and the others as a name. The longest comes first.
+
+    The time is a stretch of words, or lies around the name: "tomorrow's pills at 7".
+    """
+    stretches = combinations(range(len(words) + 1), 2) if len(words) <= _MOST_WORDS else ()
+    splits = [(words[a:b], [*words[:a], *words[b:]]) for a, b in stretches]
+    splits += [(around, inner) for inner, around in splits if around]
+    for time_words, name in sorted(splits, key=lambda split: -len(split[0])):
+        if _telling(time_words) and read(time := " ".join(time_words)):
+            yield time, _telling(name)
 
 
 def _picks_rings(time: str, reminder: Reminder) -> bool:

@@ -6,7 +6,7 @@ A result's `data["reminder"]` is either what it stored, or `{"pending": Question
 from typing import Any, Literal
 
 from agent_app.intents.normalize import phrase
-from agent_app.reminders.names import asks_for_all, has_words, listed, name_in
+from agent_app.reminders.names import asks_for_all, has_words, is_listed, listed, name_in
 from agent_app.reminders.reminder import Reminder
 from fleet.base.frozen import Frozen
 from fleet.base.messages import fold, word_list
@@ -21,7 +21,7 @@ class Question(Frozen):
 
     tool: str
     arguments: dict[str, Any]
-    asks: Literal["when", "duration", "day", "which"]
+    asks: Literal["when", "duration", "day", "which"] | None = None
     may_agree: bool = False
     choices: tuple[Reminder, ...] = ()
 
@@ -33,10 +33,14 @@ class Question(Frozen):
 
     def answer_in(self, said: str) -> dict[str, Any]:
         """The argument that these words supply; none if they are no answer."""
+        if self.asks is None:
+            return {}
         before = self.arguments.get(self.asks, "")
         if self.asks == "which":
+            if asks_for_all(said) and not name_in(said):
+                return {"which": f"{said} {before}".strip()}
             choice = self._choice_in(said)
-            return {"which": f"{choice} {before}".strip()} if choice else {}
+            return {"which": f"{before} {choice}".strip()} if choice else {}
         if self.asks == "duration":
             said = as_length(said)
         if not (read(said) or read_length(said)):
@@ -47,18 +51,19 @@ class Question(Frozen):
         return {self.asks: whole if is_addition else said}
 
     def _choice_in(self, said: str) -> str:
-        """The words that narrow the choice: a name, a time, a place in the list, or "both"."""
+        """The words that narrow the choice: a name, a time or a place in the list."""
         name = name_in(said)
         places = dict(fold(item).split("=") for item in word_list("reminder-places"))
         if 0 < (place := int(places.get(" ".join(name), 0))) <= len(self.choices):
             return f"#{self.choices[place - 1].id}"
-        if not name:
-            return said if asks_for_all(said) else ""
+        if not name or read(said):
+            return said if name else ""
+        telling = " ".join(word for word in said.split() if not is_listed(word, "vague"))
         is_name = any(has_words(each.text, name, each.language) for each in self.choices)
-        return said if is_name or read(" ".join(name)) or read(said) else ""
+        return telling if is_name or read(telling) or read(" ".join(name)) else ""
 
 
 def as_length(said: str) -> str:
     """For a timer, "12" means minutes."""
-    is_number = read_length(said) is None and read_length(said, unit="minutes") is not None
-    return f"{said} minutes" if is_number else said
+    length = None if read_length(said) else read_length(said, unit="minutes")
+    return f"{length.total_seconds() / 60:g} minutes" if length else said

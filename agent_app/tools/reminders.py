@@ -14,15 +14,15 @@ from agent_app.errors import ToolRefused, translated
 from agent_app.markdown_text import literal
 from agent_app.records import Caller, ToolResult
 from agent_app.reminders import changes, names
-from agent_app.reminders.agenda import occurrences
+from agent_app.reminders.agenda import occurrences, period_in
 from agent_app.reminders.answers import Answers
 from agent_app.reminders.book import Change, Reminders, owner_of
 from agent_app.reminders.names import Meant
 from agent_app.reminders.questions import Question
 from agent_app.reminders.reminder import Kind, Reminder, placed
 from agent_app.reminders.request import Request, split, timer_name
-from fleet.base.messages import localized
-from fleet.base.times.periods import read_period
+from fleet.base.messages import localized, word_list
+from fleet.base.times.finding import time_words
 from fleet.base.times.placing import TimeMissing
 from fleet.base.times.reading import read
 from standalone.base.errors import InvalidRequest
@@ -37,6 +37,7 @@ _CHANGE = {
     "text": _WORDS,
     "is_added": _FLAG | {"description": "Whether `when` is added to the old time."},
     "is_shortened": _FLAG | {"description": "Whether `when` is taken off the old time."},
+    "confirmed": FILLED_IN,
 }
 
 
@@ -79,15 +80,16 @@ class ReminderTools(ToolSet):
         """What is on today, on a day or in a week; or when the event that it is `about` is."""
         own, answers = await self._own(caller), self._answers(caller)
         day, about = given.get("day", "").strip(), given.get("about", "").strip()
-        if about and not (own := names.named(about, own, answers.now)):
-            return ToolResult(ok=False, text=answers.say("reminder-agenda-unknown"))
+        named = names.named(about, own, answers.now)
+        if about and not named:
+            return ToolResult(ok=False, text=answers.unknown(names.mentioning(about, own)))
         if about and not day:
-            return _listing(answers.lines(own), own)
-        if (period := read_period(day or "today", answers.now)) is None:
+            return _listing(answers.lines(named), named)
+        if (period := period_in(day, answers.now)) is None:
             raise _Asking(
                 answers.say("reminder-agenda-unclear", text=literal(day[:80])), asks="day"
             )
-        found = occurrences(own, period, answers.now)
+        found = occurrences(named, period, answers.now)
         rings = [{"at": at.isoformat(), "id": each.id, "text": each.text} for at, each in found]
         return ToolResult(ok=True, text=answers.plan(found, period), data={"occurrences": rings})
 
@@ -98,6 +100,9 @@ class ReminderTools(ToolSet):
         old, answers = self._one(await self._meant(which, caller), caller), self._answers(caller)
         if not (when or text):
             raise _Asking(answers.about("reminder-change-what", old.reminder), asks="when")
+        if text and time_words(text, caller.language) and not _is_confirmed(text, given, caller):
+            question = answers.say("reminder-renamed-to-time", text=literal(text))
+            raise _Asking(question, arguments={**given, "confirmed": [text]}, may_agree=True)
         if when and old.rings[1:]:
             question = answers.about("reminder-which-ring", old.reminder, old.rings)
             raise _Asking(question, asks="which")
@@ -255,9 +260,14 @@ async def _answered(
 
 def _request(given: Arguments, time_key: str, text_key: str, caller: Caller) -> Request:
     when, text = given.get(time_key, "").strip(), given.get(text_key, "")
-    if given.get("confirmed") == [text] and not caller.by_model:  # only the owner can agree
+    if _is_confirmed(text, given, caller):
         return Request(when, text)
     return split(text, when, caller.language)
+
+
+def _is_confirmed(text: str, given: Arguments, caller: Caller) -> bool:
+    """Whether the owner has agreed that these words are text. A model cannot agree for them."""
+    return given.get("confirmed") == [text] and not caller.by_model
 
 
 def _new_time(given: Arguments) -> str:
@@ -266,9 +276,12 @@ def _new_time(given: Arguments) -> str:
     said = read(when)
     if not when or (said and said.length and said.length < timedelta(0)):
         return when
-    if given.get("is_shortened"):
-        return f"{when} earlier"
-    return f"{when} later" if given.get("is_added") and not (said and said.is_added) else when
+    is_added = given.get("is_added") and not (said and said.is_added)
+    if not (is_added or given.get("is_shortened")):
+        return when
+    directions = word_list("reminder-earlier" if given.get("is_shortened") else "reminder-later")
+    tried = [f"{when} {direction}" for direction in directions]
+    return next(filter(read, tried), tried[0])
 
 
 def _removal(meant: Meant) -> Change:

@@ -32,7 +32,11 @@ reminder-agenda-day = Für { $day }:
 reminder-agenda-free-day = Für { $first } steht keine Erinnerung an.
 reminder-agenda-free-days = Von { $first } bis { $last } steht keine Erinnerung an.
 reminder-agenda-free-hours = Für { $first } steht von { $start } bis { $end } keine Erinnerung an.
-reminder-agenda-unknown = Das weiß ich nicht. Es steht in keiner Erinnerung.
+reminder-agenda-past = Das weiß ich nicht. Ich behalte nur Erinnerungen, die noch anstehen.
+reminder-agenda-unknown = { $similar ->
+        [0] Das weiß ich nicht. Es steht in keiner Erinnerung.
+       *[other] Genau das steht in keiner Erinnerung. Am ähnlichsten ist:
+    }
 reminder-agenda-unclear = Ich kann „{ $text }“ nicht als Tag lesen. Welchen Tag oder welche Woche meinst du?
 
 timer-rings = { $named ->
@@ -50,6 +54,7 @@ reminder-when = Wann soll ich dich erinnern? Noch ist nichts gestellt.
 reminder-which = Mehrere passen, darum habe ich noch nichts geändert. Was davon meinst du?
 reminder-which-ring = { $what } klingelt { $rings }. Welche dieser Zeiten meinst du?
 reminder-text-or-time = „{ $words }“ könnte zur Zeit gehören, darum ist noch nichts gestellt. Ist die Zeit „{ $when }“ und der Text „{ $text }“? Sag ja, oder nenne die ganze Zeit.
+reminder-renamed-to-time = „{ $text }“ enthält eine Zeit, darum habe ich noch nichts geändert. Ist das nur der neue Text? Sag ja, oder bitte mich ums Verschieben.
 reminder-time-unread = Ich kann „{ $words }“ keiner Zeit zuordnen, darum ist noch nichts gestellt. Wann genau soll es klingeln?
 reminder-none = { $others ->
         [0] Es ist kein Timer und keine Erinnerung gestellt.
@@ -97,6 +102,8 @@ reminder-question-words = dich, euch, was, wer, wo, warum, wie, welche, welcher,
 reminder-recalling-words = wann, wenn
 reminder-foreign-words = deine, dienst, nicht, kein, keinen, keine, nie, wie, was, welche, warum, ist, sind, ich, du, wir, auf, mit, lösch, lösche, stopp, stoppe, stell, stelle, setz, setze, starte, mach, ändere, verschiebe, verschieb, verlängere, zeig, zeige
 reminder-about-words = an, ans, für, fürs, zum, zur, vom, von, wegen, namens, um, dass
+reminder-later = später
+reminder-earlier = früher
 reminder-next-words = nächste, nächster, nächsten
 reminder-ringing-words = klingelnden, klingelnde
 reminder-alarm-words = wecker, alarm

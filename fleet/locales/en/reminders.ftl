@@ -32,7 +32,11 @@ reminder-agenda-day = For { $day }:
 reminder-agenda-free-day = No reminder is coming up for { $first }.
 reminder-agenda-free-days = No reminder is coming up from { $first } to { $last }.
 reminder-agenda-free-hours = No reminder is coming up for { $first } from { $start } to { $end }.
-reminder-agenda-unknown = I don't know. No reminder mentions that.
+reminder-agenda-past = I don't know. I keep only the reminders that are still to come.
+reminder-agenda-unknown = { $similar ->
+        [0] I don't know. No reminder mentions that.
+       *[other] No reminder says exactly that. The closest:
+    }
 reminder-agenda-unclear = I cannot read “{ $text }” as a day. Which day or week do you mean?
 
 timer-rings = { $named ->
@@ -50,6 +54,7 @@ reminder-when = When should I remind you? Nothing is set yet.
 reminder-which = Several fit, so I changed nothing yet. Which one do you mean?
 reminder-which-ring = { $what } rings { $rings }. Which of these times do you mean?
 reminder-text-or-time = “{ $words }” may belong to the time, so nothing is set yet. Is the time “{ $when }”, and the text “{ $text }”? Say yes, or give the whole time.
+reminder-renamed-to-time = “{ $text }” holds a time, so I changed nothing yet. Is that only the new text? Say yes, or ask me to move it.
 reminder-time-unread = I cannot fit “{ $words }” into a time, so nothing is set yet. When exactly should it ring?
 reminder-none = { $others ->
         [0] No timer or reminder is set.
@@ -104,6 +109,9 @@ reminder-recalling-words = of, when
 # Before "timer", they show that the sentence is about something else, or is no order.
 reminder-foreign-words = to, onto, mute, muting, muted, silencing, ignoring, snoozing, systemd, service, unit, job, cron, backup, not, no, don, dont, never, how, what, which, why, is, are, i, you, we, on, off, with, from, in, cancel, delete, remove, stop, clear, change, move, reset, set, start, extend, pause, snooze, restart, enable, disable, install, update, show, list, check
 reminder-about-words = to, about, for, of, that, called, named, at
+# After a length, they give its direction.
+reminder-later = later
+reminder-earlier = earlier
 reminder-next-words = next
 reminder-ringing-words = ringing
 reminder-alarm-words = alarm, alarms

@@ -186,7 +186,9 @@ def test_a_timer_pauses_resumes_lengthens_and_shortens(owner: Owner) -> None:
     assert "(8 minutes), 4 minutes left" in change("a minute less", is_shortened=True)
     assert "less time left" in change("4 minutes", is_shortened=True)
     assert "No such timer is paused" in owner.calls("resume_timer")
-    assert "Mon 04.01. 15:08" == owner.rings()
+    assert "6 minutes left" in change("um zwei Minuten", is_added=True)
+    assert "5 minutes left" in change("eine Minute", is_shortened=True)
+    assert "Mon 04.01. 15:09" == owner.rings()
 
 
 @pytest.mark.parametrize(
@@ -198,6 +200,8 @@ def test_a_timer_pauses_resumes_lengthens_and_shortens(owner: Owner) -> None:
         ("cancel_reminder", {"which": "the next reminder"}, "Wed Thu Fri"),
         ("cancel_reminder", {"which": "all reminders tomorrow"}, "Wed Thu Fri"),
         ("cancel_reminder", {"which": "the reminder for Wednesday at 7am"}, "Tue Thu Fri"),
+        ("cancel_reminder", {"which": "tomorrow's bag reminder at 7"}, "Wed Thu Fri"),
+        ("cancel_reminder", {"which": "tomorrow's alarm"}, "Tue Wed Thu"),
         ("cancel_reminder", {"which": "today's reminder"}, "Tue Wed Thu"),
         ("skip_reminder", {}, "Wed Thu Fri"),
         ("skip_reminder", {"which": "bag", "day": "on Thursday"}, "Tue Wed Fri"),
@@ -209,6 +213,21 @@ def test_a_day_never_means_the_series(owner: Owner, tool: str, arguments: Any, d
     owner.sets('every day at 7 am to "pack the bag for today and tomorrow"')
     owner.calls(tool, **arguments)
     assert days == " ".join(ring[:3] for ring in owner.rings().split(", "))
+
+
+def test_the_answer_to_which_one_keeps_the_day(owner: Owner) -> None:
+    for when in "every day at 6:30", "every day at 8":
+        owner.calls("set_reminder", when=when, is_alarm=True)
+    owner.calls("cancel_reminder", which="tomorrow's alarm")
+    assert "Skipped: Reminder, tomorrow at 06:30." in str(owner.answers("the 6:30 one"))
+
+
+def test_a_new_text_with_a_time_needs_a_yes(owner: Owner) -> None:
+    owner.sets("at 5 pm to pay")
+    owner.calls("change_reminder", text="pay tomorrow")
+    assert "pay" == owner.stored()[0].text
+    owner.answers("yes")
+    assert ("pay tomorrow", "Mon 04.01. 17:00") == (owner.stored()[0].text, owner.rings())
 
 
 def test_one_ring_moves_and_a_correction_is_about_that_ring(owner: Owner) -> None:
@@ -250,7 +269,10 @@ def test_the_agenda_lists_every_occurrence(owner: Owner) -> None:
     assert 7 == owner.calls("agenda", day="this week").count("vitamins")
     assert 2 == owner.calls("list_reminders", day="on Wednesday").count("\n- ") + 1
     assert "3 March 2027 at 09:00" in owner.calls("agenda", about="grandma's birthday")
-    assert owner.calls("agenda", about="grandpa's birthday").startswith("I don't know")
+    assert owner.calls("agenda", about="Jo's birthday").startswith("No reminder says exactly")
+    assert owner.calls("agenda", about="the wedding").startswith("I don't know")
+    assert owner.calls("agenda", day="yesterday").startswith("I don't know")
+    assert owner.calls("agenda", day="Wednesday at 4 pm").endswith("2027:\n- 16:00: piano")
     assert "Which day" in owner.calls("agenda", day="on payday")
     assert wednesday == owner.answers("Wednesday")
 

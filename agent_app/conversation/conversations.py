@@ -1,4 +1,4 @@
-"""Conversations: each has its own pipeline and answers one turn at a time.
+"""Conversations: each has its own pipeline, and answers its turns in the order of `TurnQueue`.
 
 `say` is the only entry point for typed, spoken and API messages. A message is committed before it
 is answered, and the answer is committed before the turn ends.
@@ -6,12 +6,13 @@ is answered, and the answer is committed before the turn ends.
 
 import asyncio
 import logging
-from collections import OrderedDict, deque
+from collections import OrderedDict
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from typing import Any, Protocol
 
+from agent_app.conversation.turn_queue import TurnQueue
 from agent_app.conversation.turns import UNEXPECTED_ERROR, Turn, fold_details
 from agent_app.conversation.unanswered import empty_answer_text
 from agent_app.errors import translated
@@ -72,7 +73,8 @@ class Conversations:
     pipelines are closed and start again from stored messages when needed. `prefetch` starts
     read-only lookups for a turn while its message is being committed. `after_turn` does background
     work, which the conversation's next turn cancels. A bare "stop" is answered by `dismiss` if
-    something rings, or else by `answer_stop`; if both return None, it is an ordinary turn.
+    something rings, or else by `answer_stop`; if both return None, it is an ordinary turn. A turn
+    that `is_command` does not wait for an older one that is with a model.
     """
 
     hub: Hub
@@ -84,15 +86,15 @@ class Conversations:
     answer_stop: Callable[[Turn], Awaitable[str | None]] | None = None
     dismiss: Callable[[Turn], Awaitable[str | None]] | None = None
     drafts: DraftReader | None = None
+    is_command: Callable[[Turn], Awaitable[bool]] | None = None
 
     def __post_init__(self) -> None:
         self._background: dict[str, asyncio.Task[None]] = {}
         self._sessions: OrderedDict[str, Session] = OrderedDict()
         self._attached: dict[str, Session] = {}
         self._attached_tasks: set[asyncio.Task[Any]] = set()
-        self._answering: dict[str, Session] = {}
-        self._queues: dict[str, deque[Turn]] = {}
-        self._active: dict[str, Turn] = {}
+        self._answering: dict[str, Session] = {}  # by turn
+        self._queues: dict[str, TurnQueue] = {}
         self._workers: dict[str, asyncio.Task[None]] = {}
 
     async def report_interrupted_turns(self) -> None:
@@ -120,8 +122,9 @@ class Conversations:
         finally:
             if self._attached.get(conversation) is session:
                 del self._attached[conversation]
-            if self._answering.get(conversation) is session:
-                await self._active[conversation].answered.wait()
+            for turn in self._running(conversation):
+                if self._answering.get(turn.id) is session:
+                    await turn.answered.wait()
 
     async def say(
         self,
@@ -147,16 +150,16 @@ class Conversations:
                 f"This text has {len(text)} characters; the limit is {LONGEST_TEXT}.",
                 remedy="Send the part that matters, or attach it as a file.",
             )
-        queue = self._queues.get(conversation, ())
         if is_stop(text):
             await self._drop_turns(conversation)
-        if sum(not each.answered.is_set() for each in queue) >= _WAITING_TURNS:
+        waiting = [each for each in self._waiting(conversation) if not each.answered.is_set()]
+        if len(waiting) >= _WAITING_TURNS:
             raise InvalidRequest(
                 f"{_WAITING_TURNS} messages are already queued in this conversation.",
                 remedy="Wait for their answers.",
             )
-        active = self._active.get(conversation)
-        if active and active.is_answered_by and active.is_answered_by(text):
+        running = self._running(conversation)
+        if any(each.is_answered_by and each.is_answered_by(text) for each in running):
             await self.interrupt(conversation)
         if self.drafts:
             await self.drafts.drop()
@@ -189,9 +192,30 @@ class Conversations:
             await asyncio.wait([self._workers[turn.conversation]])
 
     def _enqueue(self, turn: Turn) -> None:
-        self._queues.setdefault(turn.conversation, deque()).append(turn)
         if turn.conversation not in self._workers:
+            self._queues[turn.conversation] = TurnQueue(self._run, self._may_overtake)
             self._workers[turn.conversation] = asyncio.create_task(self._work(turn.conversation))
+        self._queues[turn.conversation].add(turn)
+
+    def model_asked(self, conversation: str) -> None:
+        """Let commands overtake the running turn. A tool's request is `CONVERSATION/PURPOSE`."""
+        if queue := self._queues.get(conversation.partition("/")[0]):
+            queue.model_asked()
+
+    async def _may_overtake(self, turn: Turn) -> bool:
+        if not self.is_command or turn.answered.is_set() or CONTINUES in turn.meta:
+            return False
+        try:
+            return await self.is_command(turn)
+        except Exception:  # the turn reports it when it runs
+            log.debug("a waiting turn could not be read", exc_info=True)
+            return False
+
+    def _waiting(self, conversation: str) -> list[Turn]:
+        return [*self._queues[conversation].waiting] if conversation in self._queues else []
+
+    def _running(self, conversation: str) -> list[Turn]:
+        return [*self._queues[conversation].running] if conversation in self._queues else []
 
     async def _is_posted(self, conversation: str, key: str) -> bool:
         latest = await self.conversation_log.messages(conversation, limit=_RECENT_MESSAGES)
@@ -209,17 +233,19 @@ class Conversations:
 
     async def interrupt(self, conversation: str) -> None:
         """Stop the current answer and speech. Tools that have started continue."""
-        for session in {self._answering.get(conversation), self._attached.get(conversation)}:
+        turns = [each for each in self._running(conversation) if not each.answered.is_set()]
+        answering = (self._answering.get(each.id) for each in turns)
+        for session in {*answering, self._attached.get(conversation)}:
             if session is not None:
                 await session.interrupt()
-        if turn := self._active.get(conversation):
+        for turn in turns:
             _abandon(turn)
 
     async def _drop_turns(self, conversation: str) -> None:
-        for turn in self._queues.get(conversation, ()):
+        for turn in self._waiting(conversation):
             if not is_stop(turn.text):  # it may deny an approval
                 _abandon(turn)
-        if not ((active := self._active.get(conversation)) and is_stop(active.text)):
+        if not any(is_stop(each.text) for each in self._running(conversation)):
             await self.interrupt(conversation)
 
     async def close(self) -> None:
@@ -236,14 +262,11 @@ class Conversations:
 
     async def _work(self, conversation: str) -> None:
         queue = self._queues[conversation]
-        while queue:
-            await self._run(turn := queue.popleft())
-            if queue and queue[0].answered.is_set():  # dropped, so nothing will detect its language
-                queue[0].language = turn.language
+        while queue.waiting:  # a turn may arrive just as the work ends
+            await queue.work()
         del self._queues[conversation], self._workers[conversation]
 
     async def _run(self, turn: Turn) -> None:
-        self._active[turn.conversation] = turn
         await self._cancel_background(turn.conversation)
         self.hub.publish("turn-start", turn.conversation, turn=turn.id, text=turn.text)
         try:
@@ -253,18 +276,17 @@ class Conversations:
             turn.error = str(translated(error, turn.language))
         except TimeoutError:
             turn.error = f"No answer within {TURN_SECONDS:.0f} s."
-            await self.interrupt(turn.conversation)
+            _abandon(turn)  # its session has stopped the model
         except Exception:
             log.exception("a turn failed")
             turn.error = UNEXPECTED_ERROR
         finally:
             turn.answered.set()
-            self._answering.pop(turn.conversation, None)
-        del self._active[turn.conversation]
+            self._answering.pop(turn.id, None)
         await self._store_answer(turn)
         ok = turn.error is None and not turn.failed
         self.hub.publish("turn-end", turn.conversation, turn=turn.id, ok=ok, error=turn.error)
-        if self.after_turn is not None:
+        if self.after_turn is not None and self._running(turn.conversation) == [turn]:
             task = asyncio.create_task(self._run_background(self.after_turn, turn))
             self._background[turn.conversation] = task
 
@@ -281,8 +303,22 @@ class Conversations:
                 if call := self._attached.get(turn.conversation):
                     await call.speak(reply)
                 return
-        session = self._answering[turn.conversation] = await self._session(turn.conversation)
+        if self._running(turn.conversation)[0] is not turn:
+            await self._answer_aside(turn)
+            return
+        session = self._answering[turn.id] = await self._session(turn.conversation)
         await session.answer(turn)
+
+    async def _answer_aside(self, turn: Turn) -> None:
+        """Answer in a pipeline of the turn's own, since the conversation's is busy."""
+        session = self._answering[turn.id] = await self.open_session(turn.conversation)
+        try:
+            await session.answer(turn)
+        finally:
+            await session.close()
+        call = self._attached.get(turn.conversation)
+        if call and turn.answer and "approval" not in turn.meta:  # a call reads those back itself
+            await call.speak(turn.answer)
 
     async def _store_answer(self, turn: Turn) -> None:
         """Commit the answer. If that fails, this turn fails but later ones may succeed."""

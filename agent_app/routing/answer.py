@@ -46,7 +46,8 @@ _COLD_SHARE = 0.6
 class AnswerRequest:
     """Everything needed to answer one request.
 
-    A `guarded` answer stops when it begins to repeat itself.
+    A `guarded` answer stops when it begins to repeat itself. `longest_silence` is how long a
+    healthy server may take that reports no progress.
     """
 
     settings: Settings
@@ -59,6 +60,7 @@ class AnswerRequest:
     local_status: Callable[[], LocalExpertStatus | None] = lambda: None
     excluded: frozenset[str] = frozenset()
     guarded: bool = True
+    longest_silence: float = STALL_SECONDS
     loads: Callable[[Upstream, asyncio.Task[None]], bool] = lambda *_: False
     prepare: Prepare | None = None
 
@@ -187,11 +189,12 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
         complete, and llama.cpp writes nothing while it reads another request's prompt.
         """
         roster, name = self._asking.roster, self.expert.name if self.expert else ""
+        reports = self.expert is not None and self.expert.llama_cpp
         return (
             (self._is_shared(name) or bool(self._asking.request.get("tools")))
             and not self._is_replaceable(name)
             and not roster.unhealthy_for(name)
-            and silent_for < STALL_SECONDS
+            and silent_for < (STALL_SECONDS if reports else self._asking.longest_silence)
             and time.monotonic() < self._progress.began + LONGEST_ANSWER_SECONDS
         )
 
@@ -240,6 +243,7 @@ class Answer(AsyncIterator[ChatCompletionChunk]):
                 self._lineup(left),
                 self._callbacks,
                 timeout=timeout,
+                longest_silence=asking.longest_silence,
                 deadline=self._progress.began + LONGEST_ANSWER_SECONDS,
             )
             if upstream is not None:

@@ -25,10 +25,16 @@ class Signs:
     pause: float = 0.0
     is_replaceable: bool = False
 
-    def give_up_at(self, now: float, timeout: float) -> float:
-        """When the request fails: `timeout` after the last sign of life, or after a stall."""
+    def give_up_at(
+        self, now: float, timeout: float, longest_silence: float = STALL_SECONDS
+    ) -> float:
+        """When the request fails: `timeout` after the last sign of life, or after a stall.
+
+        A server that has reported no progress at all stalls after `longest_silence`.
+        """
         worked_at, timeout = self.progress_at or self.asked_at, max(timeout, self.pause)
-        stall = timeout if self.is_replaceable else max(timeout, STALL_SECONDS)
+        longest = longest_silence if self.progress_at is None else STALL_SECONDS
+        stall = timeout if self.is_replaceable else max(timeout, longest)
         alive_at = max(worked_at, now - self.unhealthy_for)
         return min(alive_at + timeout, max(worked_at, self.sent_at) + stall)
 

@@ -52,7 +52,8 @@ def nobody_answers(
         detail = f"No expert answered. Tried: {_tried(attempts) or 'none, they are gone'}."
         remedy = "Try again in a moment; /api/status says how each expert is doing."
         if _was_silent(attempts):
-            remedy += " One that is merely slow needs a longer MUSTER_FIRST_TOKEN_TIMEOUT."
+            remedy += " One that is merely slow needs a longer MUSTER_ANSWER_WAIT, or "
+            remedy += "MUSTER_FIRST_TOKEN_TIMEOUT if it fails its health checks meanwhile."
     else:
         detail = f"No expert can answer this: {choice.why}."
         remedy = "Name one in MUSTER_EXPERTS, or see `./muster model list`."

@@ -64,7 +64,12 @@ class _Runner:
 
 
 async def first_to_begin(
-    lineup: Sequence[Upstream], callbacks: RaceCallbacks, *, timeout: float, deadline: float
+    lineup: Sequence[Upstream],
+    callbacks: RaceCallbacks,
+    *,
+    timeout: float,
+    longest_silence: float,
+    deadline: float,
 ) -> Upstream | None:
     """The connection that began to answer; None if all experts failed or the deadline passed.
 
@@ -73,6 +78,11 @@ async def first_to_begin(
     """
     waiting = list(lineup)
     running: dict[asyncio.Task[None], _Runner] = {}
+
+    def is_overdue(runner: _Runner, now: float) -> bool:
+        signs = runner.signs(callbacks)
+        return now >= min(deadline, signs.give_up_at(now, timeout, longest_silence))
+
     try:
         while running or (waiting and time.monotonic() < deadline):
             if upstream := _next_to_ask(waiting, running, callbacks, timeout):
@@ -93,8 +103,7 @@ async def first_to_begin(
             silent = {
                 task: running.pop(task)
                 for task, runner in list(running.items())
-                if not task.done()
-                and now >= min(deadline, runner.signs(callbacks).give_up_at(now, timeout))
+                if not task.done() and is_overdue(runner, now)
             }
             await _blame_silence(silent, callbacks)
         return None

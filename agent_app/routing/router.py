@@ -41,6 +41,7 @@ from agent_app.routing.choose import (
 )
 from agent_app.routing.cluster_experts import Machines
 from agent_app.routing.completion import Completion, CompletionBuilder
+from agent_app.routing.deadlines import STALL_SECONDS
 from agent_app.routing.llama_cache import Messages
 from agent_app.routing.loading import Loading
 from agent_app.routing.monitor import ExpertMonitor
@@ -68,7 +69,8 @@ class Router:
 
     `embed` embeds texts once `embed_ready`; see `Similarity`. `start` runs the health checks and
     the Consul watch on the calling loop, which also owns the token counter `tokens`. Requests work
-    even before `start`. Raises SetupFailed for an invalid expert setting.
+    even before `start`. `on_request` gets the conversation of each of the agent's own requests.
+    Raises SetupFailed for an invalid expert setting.
     """
 
     def __init__(
@@ -83,6 +85,7 @@ class Router:
         self.settings = settings
         self.roster = Roster()
         self.records: deque[RoutingRecord] = deque(maxlen=RECORDS)
+        self.on_request: Callable[[str], None] = lambda _: None
         self._hub = hub
         self._rules = load_rules()
         self._near = Similarity(self._rules, embed, embed_ready)
@@ -263,6 +266,8 @@ class Router:
         reach = reach.model_copy(update={"model": named})
         if refusal := self.refusal(reach):
             raise refusal
+        if guarded:
+            self.on_request(conversation)
         choice = await self.choose(
             text,
             conversation,
@@ -288,6 +293,8 @@ class Router:
                 expert, body, fixed, upstream.holds_slot, conversation
             )
 
+        # Whoever names a model, or rules out the lesser ones, is willing to wait for it.
+        is_limited = (as_agent or prefix) and not (choice.named or reach.avoids)
         asking = AnswerRequest(
             settings=self.settings,
             roster=self.roster,
@@ -298,6 +305,7 @@ class Router:
             choice=choice,
             excluded=excluded,
             guarded=guarded,
+            longest_silence=self.settings.answer_wait if is_limited else STALL_SECONDS,
             prepare=prepare,
             loads=self._loading.take,
             local_status=lambda: read_status(self.settings.home),

@@ -1,4 +1,4 @@
-"""The whole agent hears a bare "stop". A scripted server speaks for the model."""
+"""The whole agent hears a bare "stop", or a command, while a scripted model answers."""
 
 import asyncio
 from pathlib import Path
@@ -38,6 +38,25 @@ def test_it_ends_the_answer_and_drops_the_queue_without_a_model(
         await until("the connection to be closed", lambda: expert.left)
 
     with ScriptedExpert(STORY) as expert:
+        run_agent(agent_settings(tmp_path, f"general={expert.url}"), scene)
+    assert 1 == len(expert.requests)
+
+
+@pytest.mark.parametrize("script", [STORY, Script(fault="hang")], ids=["slow", "hung"])
+def test_a_command_is_answered_while_the_model_goes_on(tmp_path: Path, script: Script) -> None:
+    async def scene(stage: Stage) -> None:
+        running = asyncio.create_task(stage.says("Write a long story about a baker"))
+        await until("the request", lambda: expert.requests)
+        waiting = asyncio.create_task(stage.says("put that on the shopping list"))
+        assert "?" in (await stage.says("set a timer"))[0]
+        assert "Started" in (await stage.says("5 minutes"))[0]
+        assert 1 == len(await stage.services.reminders.listing(None))
+        assert (False, False, 0) == (running.done(), waiting.done(), expert.left)
+        await stage.says("stop")
+        assert meta_of((await running)[1])["interrupted"]
+        assert meta_of((await waiting)[1])["interrupted"]
+
+    with ScriptedExpert(script) as expert:
         run_agent(agent_settings(tmp_path, f"general={expert.url}"), scene)
     assert 1 == len(expert.requests)
 

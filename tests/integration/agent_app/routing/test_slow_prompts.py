@@ -1,10 +1,12 @@
 """A server that reads a long prompt is waited for; a hung one is not."""
 
+import asyncio
 from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
+from agent_app.llm.chunks import content_of
 from agent_app.llm.experts import Expert
 from agent_app.routing import deadlines
 from agent_app.routing.circuit_breaker import Seen
@@ -42,6 +44,26 @@ def test_a_healthy_server_without_progress_reports_is_waited_for(tmp_path: Path)
 
         assert ["I am well.", "At last."] == run(work())
     assert "return_progress" not in expert.requests[0]
+
+
+def test_the_limit_for_waiting_ends_a_turns_silent_request_unless_it_names_the_server(
+    tmp_path: Path,
+) -> None:
+    with ScriptedExpert([Script(say=("At last.",), first=0.8), Script(fault="hang")]) as expert:
+        router = healthy(tmp_path, expert, timeout=0.2)
+        router.settings = router.settings.model_copy(update={"answer_wait": 0.4})
+
+        async def answer(wanted: str | None) -> str:
+            chunks = await router.stream(HELLO, conversation="c", wanted=wanted, as_agent=True)
+            return "".join([content_of(chunk) async for chunk in chunks])
+
+        async def work() -> None:
+            assert "At last." == await answer("e0")
+            with pytest.raises(AllFailed, match="did not begin within"):
+                await asyncio.wait_for(answer(None), 30)
+            await router.release()
+
+        run(work())
 
 
 def test_progress_outlasts_every_timeout_and_is_not_passed_on(

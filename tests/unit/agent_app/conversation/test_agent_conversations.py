@@ -138,6 +138,41 @@ def test_the_next_turn_does_not_wait_for_what_follows_one(tmp_path: Path) -> Non
     play(tmp_path, scene, after_turn=follows)
 
 
+def test_only_commands_overtake_and_only_a_model(tmp_path: Path) -> None:
+    """They keep their own order, and a call speaks their answers."""
+    begun: list[str] = []
+    spoken: list[str] = []
+
+    async def is_command(turn: Turn) -> bool:
+        return turn.text.startswith("command")
+
+    class HungCall(Session):
+        async def answer(self, turn: Turn) -> None:
+            begun.append(turn.text)
+            await turn.answered.wait()
+
+        async def speak(self, text: str) -> None:
+            spoken.append(text)
+
+    async def call(conversations: Conversations, session: Session) -> None:
+        async with conversations.attach("main", HungCall()):
+            for text in ("question 1", "command 1", "question 2", "command 2"):
+                await conversations.say("main", text, requester="test")
+            assert (["question 1"], []) == (begun, session.answered)
+            conversations.model_asked("main/attachment")
+            await until(lambda: len(spoken) == 2)
+            assert ["command 1", "command 2"] == [each.text for each in session.answered]
+            assert ["question 1"] == begun
+            await conversations.interrupt("main")
+            await until(lambda: begun == ["question 1", "question 2"])
+            await conversations.interrupt("main")
+
+    async def scene(conversations: Conversations, session: Session, _: Store) -> None:
+        await asyncio.wait_for(asyncio.create_task(call(conversations, session)), 30)
+
+    play(tmp_path, scene, is_command=is_command)
+
+
 def test_pipeline_is_started_before_first_message(tmp_path: Path) -> None:
     """The agent starts the main conversation's before anyone speaks, and no second one."""
     opened: list[str] = []

@@ -3,18 +3,20 @@
 import asyncio
 import re
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
 from agent_app.approvals.validation import truncated
 from agent_app.conversation.turns import Turn
 from agent_app.intents.selections import Site
+from agent_app.llm.experts import Expert
 from agent_app.memory.conversation import ConversationLog
 from agent_app.records import ToolResult
 from agent_app.routing.router import Router
 from agent_app.tools.machines.conditions import is_approval
-from agent_app.tools.toolbox import as_offered, compact
+from agent_app.tools.toolbox import as_offered, compact, in_full_for
 from clients.muster_api import MusterApi
 from fleet.health.conditions import Condition, Status
 from fleet.machines.operations.output import for_anybody
@@ -66,7 +68,7 @@ class Briefer:
         try:
             async with asyncio.timeout(_FLEET_SECONDS):
                 notes.append(fleet_summary(await self.api.machines()))
-                conditions = open_conditions(await self.api.status())
+                conditions = open_conditions(await self.api.status(), expert)
             conditions = conditions if turn.by_operator else for_anybody(conditions)
             notes.append(f"Open conditions: {self._quoted(turn, conditions) or 'none.'}")
         except MusterError, TimeoutError:
@@ -86,15 +88,18 @@ class Briefer:
         return ToolResult(ok=True, text=text, untrusted=True).marked
 
 
-def open_conditions(status: Status) -> str:
+def open_conditions(status: Status, expert: Expert | None = None) -> str:
     """The most severe conditions, one on each line, with the call that fixes it."""
+
+    def call(tool: str, arguments: Mapping[str, Any]) -> str:
+        return compact(as_offered(tool, arguments, in_full_for(expert)))
+
     lines = [
-        each.line
-        + (f" Fix: {compact(as_offered(each.fix.tool, each.fix.arguments))}" if each.fix else "")
+        each.line + (f" Fix: {call(each.fix.tool, each.fix.arguments)}" if each.fix else "")
         for each in status.attention
         if not is_approval(each)
     ]
-    more = [f"More: {compact(as_offered('todo', {}))}"] if lines[_MOST_CONDITIONS:] else []
+    more = [f"More: {call('todo', {})}"] if lines[_MOST_CONDITIONS:] else []
     return "\n".join([*lines[:_MOST_CONDITIONS], *more])
 
 

@@ -8,7 +8,8 @@ from typing import Any
 
 from agent_app.llm.experts import Expert, split_mark
 from agent_app.llm.tool_choice import with_plain_choice
-from agent_app.llm.tool_list import with_reminder
+from agent_app.llm.tool_list import listed_names, with_admitted_calls, with_reminder
+from fleet.models.trials import CALL_TEMPERATURE
 
 Request = Mapping[str, Any]
 # What stands in brackets before what a person said, as memories do.
@@ -77,8 +78,8 @@ def body_for(
         body["return_progress"] = True
     elif guarded:
         body.pop("logit_bias", None)  # only llama.cpp takes a text in place of a token's number
-    if guarded and expert.is_small:
-        body = with_reminder(body)
+    if guarded and body.get("tools"):
+        body = _for_calls(expert, body)
     if not body.get("tools"):
         body = {key: value for key, value in body.items() if key not in _TOOL_KEYS}
     elif guarded and expert.context:
@@ -95,6 +96,15 @@ def body_for(
         "stream": True,
         "stream_options": {"include_usage": True},
     }
+
+
+def _for_calls(expert: Expert, body: dict[str, Any]) -> dict[str, Any]:
+    """Help a model to call the agent's tools."""
+    if expert.llama_cpp and listed_names(body):
+        body = with_admitted_calls(body)
+    if expert.is_own:  # other servers keep their owner's choice
+        body = {"temperature": CALL_TEMPERATURE, **body}
+    return with_reminder(body) if expert.is_small else body
 
 
 def _understood(messages: Sequence[Mapping[str, Any]]) -> list[Mapping[str, Any]]:

@@ -1,6 +1,7 @@
 """What requests to models need to know about the agent's list of tools. Pure."""
 
-from collections.abc import Mapping
+import json
+from collections.abc import Collection, Mapping
 from typing import Any
 
 Schema = Mapping[str, Any]
@@ -38,6 +39,40 @@ def listed_names(body: Mapping[str, Any]) -> list[str]:
                 if tool["function"].get("name") == USE_TOOL:
                     return names
     return []
+
+
+def in_grammar_order(properties: Schema, required: Collection[str]) -> dict[str, Any]:
+    """Arguments in the only order that llama.cpp's grammar admits: the required ones first.
+
+    A model that writes a later optional argument first cannot add an earlier one.
+    """
+    return dict(sorted(properties.items(), key=lambda each: each[0] not in required))
+
+
+def with_admitted_calls(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Write the earlier calls as the grammar admits them, since a model copies their form."""
+    schemas = {each["function"]["name"]: each["function"] for each in body["tools"]}
+    outlined = listed_names(body)
+
+    def admitted(call: Mapping[str, Any]) -> Mapping[str, Any]:
+        name, given = call["function"]["name"], json.loads(call["function"]["arguments"])
+        if name in schemas:
+            order = [*schemas[name]["parameters"]["properties"], *given]
+            written = dict(sorted(given.items(), key=lambda each: order.index(each[0])))
+        elif name in outlined:
+            name, written = USE_TOOL, {"name": name, "arguments": given}
+        else:
+            return call
+        function = {"name": name, "arguments": json.dumps(written, ensure_ascii=False)}
+        return {**call, "function": function}
+
+    messages = [
+        {**each, "tool_calls": [*map(admitted, each["tool_calls"])]}
+        if each.get("tool_calls")
+        else each
+        for each in body["messages"]
+    ]
+    return {**body, "messages": messages}
 
 
 def with_reminder(body: Mapping[str, Any]) -> dict[str, Any]:

@@ -262,7 +262,7 @@ class PipelineSession:
             and turn.has_results_for_model
             and turn.tool_rounds < MAX_TOOL_ROUNDS
         )
-        told = result_for_model(result)
+        told = result_for_model(result, self._tools.expert(turn))
         if turn.tool_rounds == MAX_TOOL_ROUNDS - 1:
             told["note"] = "That was your last look. Now answer, or propose a change."
         turn.tool_rounds += turn.pending_tool_results == 0

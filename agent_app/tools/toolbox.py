@@ -4,8 +4,7 @@ It only translates: every call reaches the gate under the name that roles and th
 """
 
 import json
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
@@ -17,16 +16,21 @@ import yaml
 from agent_app.approvals.tool import Arguments, Tool, takes
 from agent_app.approvals.validation import validate_arguments
 from agent_app.errors import ToolRefused, UnknownTool
+from agent_app.llm.experts import Expert
 from agent_app.llm.tool_json import as_typed
-from agent_app.llm.tool_list import USE_TOOL, asked_for
+from agent_app.llm.tool_list import FULL_LIST_CONTEXT, USE_TOOL, asked_for, in_grammar_order
 from agent_app.records import ToolResult
 from catalogue.plans import PLAN_TOOL
 from fleet.base.frozen import Frozen
 from standalone.base.errors import MusterError
 
 Call = tuple[str, Arguments]
+NOT_OFFERED = frozenset({"confirm_deletion"})
+"""Tools that stand for the owner's own answer."""
 
 _ACTION, _APPLICATION = "action", "application"
+_ALWAYS_IN_FULL = ("reminders", "lists", "troubleshoot")
+_IN_FULL = (*_ALWAYS_IN_FULL, "memory", PLAN_TOOL)
 # The page fills this in, but a model has to pass it on.
 _ALSO_ASKED = {
     "flow_deploy_expert": {"draft": {"type": "string", "description": "From draft_application."}}
@@ -61,6 +65,13 @@ def subjects() -> dict[str, Subject]:
     return {name: Subject(**each) for name, each in found.items()}
 
 
+def in_full_for(expert: Expert | None) -> tuple[str, ...] | None:
+    """The tools that a model calls directly, if it gets the others only in outline; else None."""
+    if not (expert and expert.gets_outline):
+        return None
+    return _ALWAYS_IN_FULL if 0 < (expert.context or 0) < FULL_LIST_CONTEXT else _IN_FULL
+
+
 class Toolbox:
     """The short list for these tools of the gate."""
 
@@ -73,7 +84,7 @@ class Toolbox:
             elif name in self._tools and not subject.actions:
                 self.offers[name] = _single(self._tools[name])
         listed = {tool.name for offer in self.offers.values() for tool in offer.tools}
-        unlisted = (self._tools[name] for name in sorted(self._tools.keys() - listed))
+        unlisted = (self._tools[name] for name in sorted(self._tools.keys() - listed - NOT_OFFERED))
         self.others = {tool.name: _single(tool) for tool in unlisted if not tool.by_hand}
 
     def listing(self, in_full: Iterable[str] | None = None) -> list[Offer]:
@@ -179,23 +190,26 @@ class Toolbox:
         return step | {"tool": name, "arguments": given}
 
 
-def as_offered(tool: str, arguments: Arguments) -> dict[str, Any]:
-    """A call of the gate as a model would write it."""
+def as_offered(
+    tool: str, arguments: Arguments, in_full: Collection[str] | None = None
+) -> dict[str, Any]:
+    """A call of the gate as a model has to write it, given the tools that it gets `in_full`."""
+    call = {"name": tool, "arguments": dict(arguments)}
+    is_listed = tool in subjects() and not subjects()[tool].actions
     for name, subject in subjects().items():
         for action, behind in subject.actions.items():
             if behind == tool:
                 renamed = {subject.offered(key): value for key, value in arguments.items()}
                 renamed.pop(_ACTION, None)  # retry_run fills in its own
-                return {"name": name, "arguments": {_ACTION: action, **renamed}}
-    call = {"name": tool, "arguments": dict(arguments)}
-    is_listed = tool in subjects() and not subjects()[tool].actions
-    return call if is_listed else {"name": USE_TOOL, "arguments": call}
+                call, is_listed = {"name": name, "arguments": {_ACTION: action, **renamed}}, True
+    is_direct = is_listed and (in_full is None or call["name"] in in_full)
+    return call if is_direct else {"name": USE_TOOL, "arguments": call}
 
 
-def next_calls(result: ToolResult) -> list[dict[str, Any]]:
+def next_calls(result: ToolResult, in_full: Collection[str] | None = None) -> list[dict[str, Any]]:
     """The calls that a result suggests."""
     steps = result.data.get("next") or filter(None, [result.data.get("fix")])
-    return [as_offered(step["tool"], step["arguments"]) for step in steps]
+    return [as_offered(step["tool"], step["arguments"], in_full) for step in steps]
 
 
 def compact(value: Any) -> str:
@@ -219,7 +233,8 @@ def _definition(offer: Offer) -> str:
 
 def _single(tool: Tool) -> Offer:
     asked = asked_for(tool.parameters) | _ALSO_ASKED.get(tool.name, {})
-    schema = _without_limits(takes(asked, *tool.parameters.get("required", ())))
+    required = tool.parameters.get("required", ())
+    schema = _without_limits(takes(in_grammar_order(asked, required), *required))
     return Offer(tool.name, " ".join(tool.description.split()), schema, (tool,))
 
 
@@ -232,20 +247,35 @@ def _without_limits(schema: Mapping[str, Any]) -> dict[str, Any]:
 
 def _grouped(name: str, subject: Subject, actions: Mapping[str, Tool]) -> Offer:
     """One flat schema, because several providers reject `oneOf` at the top."""
-    lines, schemas, required = [subject.about], defaultdict[str, list[Any]](list), list[set[str]]()
-    for action, tool in actions.items():
-        offer = _single(tool)
-        own = {subject.offered(key): each for key, each in offer.parameters["properties"].items()}
-        required.append({*map(subject.offered, offer.parameters.get("required", ()))})
-        named = ", ".join(key if key in required[-1] else f"{key}?" for key in own)
+    offers = {action: _single(tool) for action, tool in actions.items()}
+    own, required = dict[str, dict[str, Any]](), dict[str, set[str]]()
+    for action, offer in offers.items():
+        own[action] = {subject.offered(k): v for k, v in offer.parameters["properties"].items()}
+        required[action] = {*map(subject.offered, offer.parameters.get("required", ()))}
+    merged = {
+        key: _shared([each[key] for each in own.values() if key in each])
+        for key in _merged_order([*each] for each in own.values())
+    }
+    always = sorted(set.intersection(*required.values()))
+    properties, lines = in_grammar_order(merged, always), [subject.about]
+    for action, offer in offers.items():
+        keys = (key for key in properties if key in own[action])
+        named = ", ".join(key if key in required[action] else f"{key}?" for key in keys)
         usage = f"{action} [{named}]" if named else action
         lines.append(f"{usage}: {offer.description}")
-        for key, each in own.items():
-            schemas[key].append(each)
-    properties = {_ACTION: {"type": "string", "enum": [*actions]}}
-    properties |= {key: _shared(each) for key, each in schemas.items()}
-    schema = takes(properties, _ACTION, *sorted(set.intersection(*required)))
+    schema = takes({_ACTION: {"type": "string", "enum": [*actions]}} | properties, _ACTION, *always)
     return Offer(name, "\n".join(lines), schema, tuple(actions.values()))
+
+
+def _merged_order(orders: Iterable[list[str]]) -> list[str]:
+    """All arguments, in each action's own order as far as possible. The longest action leads."""
+    merged: list[str] = []
+    for order in sorted(orders, key=len, reverse=True):
+        for at, key in enumerate(order):
+            if key not in merged:
+                later = (merged.index(each) for each in order[at:] if each in merged)
+                merged.insert(min(later, default=len(merged)), key)
+    return merged
 
 
 def _shared(schemas: list[dict[str, Any]]) -> dict[str, Any]:

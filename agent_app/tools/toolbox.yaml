@@ -87,10 +87,27 @@ memory:
   actions: {remember: remember, recall: recall, amend: amend_memory, forget: forget}
 reminders:
   about: Timers and reminders.
-  actions: {timer: set_timer, remind: set_reminder, list: list_reminders, change: change_reminder, cancel: cancel_reminder}
+  actions:
+    timer: set_timer
+    remind: set_reminder
+    list: list_reminders
+    agenda: agenda
+    change: change_reminder
+    pause: pause_timer
+    resume: resume_timer
+    skip: skip_reminder
+    cancel: cancel_reminder
 lists:
   about: Lists such as the shopping list.
-  actions: {add: add_to_list, read: read_list, tick_off: tick_off, remove: remove_from_list}
+  actions:
+    add: add_to_list
+    read: read_list
+    find: find_on_list
+    tick_off: tick_off
+    replace: replace_on_list
+    remove: remove_from_list
+undo_household:
+  about: Undo the last change to a list, timer, reminder or memory.
 ssh:
   about: Run a command on a machine.
 run_plan: {}
@@ -99,6 +116,9 @@ task_status: {}
 calculate: {}
 convert_units:
   about: Convert a quantity.
+current_time:
+  about: The time and date, here or elsewhere.
+  outline: place?
 count_days:
   about: Count the days between two dates.
   outline: start?, end?

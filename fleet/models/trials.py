@@ -21,6 +21,8 @@ Verdict = Literal["pending", "untried", "timed", "passed", "failed", "broken"]
 """`untried` was in use before its trial. `timed` is a model that the agent asks for no calls.
 `failed` made wrong calls, and `broken` gave no answer, which may not be the model's fault.
 """
+CALL_TEMPERATURE = 0
+"""For the tool calls of Muster's own models, so that a trial shows what the agent will get."""
 _MOST_KEPT = 200
 
 

@@ -10,7 +10,7 @@ import httpx
 
 from fleet.base.frozen import Frozen
 from fleet.models.sizes import ANSWERS_FROM, DECIDES_FROM, billions_in, is_planner
-from fleet.models.trials import Verdict
+from fleet.models.trials import CALL_TEMPERATURE, Verdict
 from standalone.base import progress
 from standalone.base.remote_text import sanitize
 
@@ -133,7 +133,8 @@ def _judge(http: httpx.Client, lane: Lane, enough: int) -> dict[str, Any]:
 
 
 def _reply(http: httpx.Client, lane: Lane, sentence: str, tokens: int = _CALL_TOKENS) -> _Reply:
-    order = _request(lane, sentence) | {"max_tokens": tokens, "temperature": 0, "id_slot": 0}
+    order = _request(lane, sentence) | {"max_tokens": tokens, "id_slot": 0}
+    order |= {"temperature": CALL_TEMPERATURE}
     try:
         (choice,) = _ask(http, "v1/chat/completions", order)["choices"]
     except httpx.HTTPStatusError as error:

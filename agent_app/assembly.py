@@ -215,7 +215,9 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             save_thread=thread_store.save,
             answer_stop=partial(answer_stop, lookahead),
             drafts=Drafts(pipelines.understanding, router),
+            is_command=pipelines.understanding.is_command,
         )
+        router.on_request = conversations.model_asked
         follow_ups = FollowUps(tasks, gate, conversations, router)
         watcher = RunWatcher(store, hub, prefect, follow_ups.tell, settings, redact=redact)
         speech = SpeechEngines(settings, matcher)

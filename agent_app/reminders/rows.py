@@ -2,6 +2,7 @@
 
 import json
 import sqlite3
+from collections.abc import Mapping
 from datetime import UTC, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -15,7 +16,7 @@ _AS_THEY_ARE = {
 }
 
 
-def reminder_in(row: sqlite3.Row) -> Reminder:
+def reminder_in(row: sqlite3.Row | Mapping[str, Any]) -> Reminder:
     due_at, rang_for, rang_at = (moment(row[name]) for name in ("due_at", "rang_for", "rang_at"))
     ring = Ring.of(rang_for, rang_at) if rang_for and rang_at else None
     fields = {**row, "due_at": due_at, "ring": ring, "moved_to": json.loads(row["moved_to"])}

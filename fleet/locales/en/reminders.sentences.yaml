@@ -46,6 +46,7 @@ intents:
   set_alarm:
     tool: set_reminder
     is_change: true
+    arguments: {is_alarm: true}
     help: Set an alarm
     examples: [set an alarm for 6:30 tomorrow]
     sentences:

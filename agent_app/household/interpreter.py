@@ -1,0 +1,300 @@
+"""Chooses a sentence's intent from the classifier's scores, and holds its call to every word."""
+
+import re
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import takewhile
+
+from agent_app.household import list_calls, question_calls, reminder_calls
+from agent_app.household.follow_ups import fragment, reply_to
+from agent_app.household.frames import WEIGHTY, Frames, positions
+from agent_app.household.reading import (
+    CHANGES,
+    DISCARDING,
+    LIST_CHANGES,
+    Reading,
+    Situation,
+    Waiting,
+)
+from agent_app.household.request import Request, quoted
+from agent_app.household.sentence import Mark, Piece, Sentence, spelt
+from agent_app.household.vocabulary import has, intents, is_a
+from agent_app.intents.normalize import phrase
+from agent_app.intents.results import Match
+from fleet.base.messages import translate
+
+Scorer = Callable[[Sentence], Awaitable[Mapping[str, float]]]
+
+NONE, MESSAGE = "none", "message"
+_REPEATABLE = frozenset({"cancel", "pause", "resume", "skip"})
+_REMEMBERING = frozenset({"remember", "forget", "amend_memory"})
+# The score from which a reading is taken, and what each unread word adds to that.
+_LEAST, _LEAST_UNNAMED, _PER_UNREAD = 0.15, 0.3, 0.06
+# How much the examples of other subjects count against a sentence whose every word is explained.
+_IF_ALL_IS_READ = 0.5
+_KIN = (
+    frozenset({"timer", "reminder", "alarm"}),
+    frozenset({"reminders", "agenda", "occasion"}),
+    frozenset({"remove", "tick", "clear", "tidy"}),
+    frozenset({"read", "find", "lists", "to_buy", "to_do"}),
+    frozenset({"clock", "date", "count"}),
+)
+_KIN_SHARE, _RUNNER_UP = 0.5, 0.65
+_CONSIDERED, _MOST_UNREAD, _MOST_CUTS = 4, 8, 6
+# Within so many words, a negation or a question word makes a sentence no order at all.
+_OPENING = 4
+
+
+def _undo(request: Request) -> Reading | None:
+    """A bare "undo" after anything else may be about the machines."""
+    words, before = request.sentence.masked, request.situation.before
+    kinds = {"list": Mark.LIST in words, "timer": "timer" in words, "reminder": has(words, "nouns")}
+    what = next((kind for kind, is_named in kinds.items() if is_named), "")
+    request.take(Mark.LIST)
+    follows_change = before.is_done and before.tool in CHANGES | _REMEMBERING
+    return request.call("undo_household", what=what) if what or follows_change else None
+
+
+_CALLS: Mapping[str, Callable[[Request], Reading | None]] = {
+    "timer": reminder_calls.timer,
+    "reminder": reminder_calls.reminder,
+    "alarm": reminder_calls.alarm,
+    "reminders": reminder_calls.reminders,
+    "agenda": reminder_calls.agenda,
+    "occasion": reminder_calls.occasion,
+    "cancel": reminder_calls.cancel,
+    "silence": reminder_calls.silence,
+    "pause": reminder_calls.pause,
+    "resume": reminder_calls.resume,
+    "skip": reminder_calls.skip,
+    "lengthen": reminder_calls.lengthen,
+    "shorten": reminder_calls.shorten,
+    "move": reminder_calls.move,
+    "snooze": reminder_calls.snooze,
+    "add": list_calls.add,
+    "need": list_calls.need,
+    "remove": list_calls.remove,
+    "tick": list_calls.tick,
+    "untick": list_calls.untick,
+    "clear": list_calls.clear,
+    "tidy": list_calls.tidy,
+    "read": list_calls.read,
+    "to_buy": list_calls.to_buy,
+    "to_do": list_calls.to_do,
+    "find": list_calls.find,
+    "lists": list_calls.lists,
+    "clock": question_calls.clock,
+    "date": question_calls.date,
+    "count": question_calls.count,
+    "convert": question_calls.convert,
+    "undo": _undo,
+}
+
+
+@dataclass(frozen=True)
+class Clause:
+    """One request of a turn. `unread` are positions in its sentence."""
+
+    intent: str
+    request: Request
+    reading: Reading
+    unread: Sequence[int]
+    score: float
+
+    @property
+    def tool(self) -> str:
+        return self.reading.calls[0].tool or ""
+
+
+class Interpreter:
+    def __init__(self, score: Scorer) -> None:
+        self.score = score
+        self.frames = {name: Frames(intents()[name].examples) for name in _CALLS}
+
+    async def read(self, sentence: Sentence, situation: Situation) -> Reading | None:
+        """The calls that a turn asks for, or a question; None if it is not the household's."""
+        if not sentence.pieces:
+            return None
+        if reply := reply_to(sentence, situation):
+            return reply
+        clauses = await self.clauses(sentence, situation)
+        is_clear = clauses and not (clauses[0].unread or clauses[0].reading.question)
+        if not is_clear and (continued := fragment(sentence, situation)):
+            return continued
+        return _reading_of(clauses, sentence.language) if clauses else None
+
+    async def clauses(self, sentence: Sentence, situation: Situation) -> list[Clause]:
+        """The requests of a sentence, in order; none if it is not about the household."""
+        for first, rest in [*_cuts(sentence)][-_MOST_CUTS:]:
+            if others := await self.clauses(first, situation):
+                second = self._repeating(others[-1], rest) or await self._clause(rest, situation)
+                if second and _stand_apart(others[-1], second):
+                    return [*others, second]
+        whole = await self._clause(sentence, situation)
+        return [whole] if whole else []
+
+    def _repeating(self, first: Clause, rest: Sentence) -> Clause | None:
+        """A clause that borrows its verb: "put tea on this list, and socks on that list"."""
+        has_lists = all(Mark.LIST in each.masked for each in (first.request.sentence, rest))
+        if not (has_lists if first.tool in LIST_CHANGES else first.intent in _REPEATABLE):
+            return None
+        if is_a(rest.pieces[0].word, "orders", *WEIGHTY):
+            return None
+        # It is read with the first clause's verb in front.
+        opening = [
+            *takewhile(_is_verb, first.request.sentence.pieces[: first.request.span.start or None])
+        ]
+        whole = replace(rest, pieces=[*opening, *rest.pieces])
+        second = self._read_as(first.intent, whole, first.request.situation, first.score)
+        if not second or second.unread or second.request.span.stop - 1 in range(len(opening)):
+            return None
+        shared = {piece.word for piece in first.request.frame}
+        new = (piece.word for piece in second.request.frame if piece.word not in shared)
+        is_inside = second.request.span and second.request.span.start < len(opening)
+        return None if is_inside or not all(is_a(word, "determiners") for word in new) else second
+
+    async def _clause(self, sentence: Sentence, situation: Situation) -> Clause | None:
+        scores = await self.score(sentence)
+        against = scores[NONE] + max(0, scores[MESSAGE])
+        ranked = sorted(_CALLS, key=scores.__getitem__, reverse=True)[:_CONSIDERED]
+        cued = (name for name in ranked if scores[name] > 0 and _has_cue(name, sentence.masked))
+        found = (self._read_as(name, sentence, situation, scores[name]) for name in cued)
+        fitting = [e for e in found if e and _is_likely(e, _support(e.intent, scores), against)]
+        # A change never wins over a much likelier reading just because its value takes any word.
+        least = _RUNNER_UP * max((each.score for each in fitting), default=0)
+        rivals = (each for each in fitting if each.tool not in CHANGES or each.score >= least)
+        return max(rivals, key=lambda e: e.score - 2 * _PER_UNREAD * len(e.unread), default=None)
+
+    def _read_as(
+        self, name: str, sentence: Sentence, situation: Situation, score: float
+    ) -> Clause | None:
+        frames = self.frames[name]
+        request = Request(sentence, situation, frames, frames.value_in(sentence))
+        if not (reading := _CALLS[name](request)) or _names_a_machine(request, reading):
+            return None
+        clause = Clause(name, request, reading, request.unread(reading), score)
+        return None if clause.tool in CHANGES and _is_no_order(clause) else clause
+
+
+def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
+    """All of a turn's calls, or a question if any word that could change one is unread."""
+    whole = Reading(tuple(call for each in clauses for call in each.reading.calls))
+    for each in clauses:
+        if each.reading.question and not clauses[1:]:
+            return each.reading
+        if each.reading.question:
+            words = quoted(each.request.sentence, range(len(each.request.sentence.pieces)))
+            return whole.asking(
+                Waiting.NOTHING, translate("household-unread", language, words=words)
+            )
+    if unread := [e.request.quoted(e.unread) for e in clauses if e.unread and _needs_all(e)]:
+        question = translate("household-without", language, words=", ".join(unread))
+        return whole.asking(Waiting.YES, question)
+    for at, each in enumerate(clauses):
+        # In "remind me to taste it and stop the timer", the second half may be the reminder's text.
+        may_be_text = at and "text" in clauses[at - 1].reading.calls[0].arguments
+        sentence = each.request.sentence
+        if each.tool in DISCARDING and (may_be_text or sentence.is_question):
+            words = quoted(sentence, range(len(sentence.pieces)))
+            return whole.asking(Waiting.YES, translate("household-now", language, words=words))
+    return whole
+
+
+def _needs_all(clause: Clause) -> bool:
+    """A question is answered despite an unknown word, unless that begins another request."""
+    words = [piece.word for piece in clause.request.sentence.pieces]
+    joint = min(
+        positions(words, "joints", "conditions") - {0, *clause.request.span}, default=len(words)
+    )
+    is_further = has(" ".join(words[joint:]), "further", "orders") and clause.unread[-1] > joint
+    return clause.tool in CHANGES or is_further
+
+
+def _is_verb(piece: Piece) -> bool:
+    """Whether a word before a request's object may be its verb."""
+    return piece.word not in Mark and not is_a(piece.word, "determiners", "nouns")
+
+
+def _has_cue(intent: str, words: str) -> bool:
+    cue = intents()[intent].cue
+    return cue is None or cue.search(words) is not None
+
+
+def _support(intent: str, scores: Mapping[str, float]) -> float:
+    """An intent's score, with a share of those of the intents that are easily confused with it."""
+    kin = next((group for group in _KIN if intent in group), frozenset()) - {intent}
+    return scores[intent] + _KIN_SHARE * sum(max(0, scores[name]) for name in kin)
+
+
+def _is_likely(clause: Clause, score: float, against: float) -> bool:
+    request, unread = clause.request, len(clause.unread)
+    if clause.tool in CHANGES and not _has_cue(clause.intent, spelt(request.frame)):
+        return False
+    is_named = has(request.sentence.masked, "subjects")
+    if clause.intent in {"add", "lists"} and list_calls.asks_for_advice(request, bool(unread)):
+        return False
+    per_unread = _PER_UNREAD / 2 if is_named else _PER_UNREAD
+    least = (_LEAST if is_named else _LEAST_UNNAMED) + per_unread * unread
+    rival = against * _IF_ALL_IS_READ if is_named and not unread else against
+    return unread <= _MOST_UNREAD and score >= least and score > rival
+
+
+def _is_no_order(clause: Clause) -> bool:
+    """Whether a sentence negates a change, asks about it or reports it."""
+    words = [piece.word for piece in clause.request.sentence.pieces]
+    doubting = positions(words, "negations", "questions") & {*clause.unread}
+    frame = spelt(clause.request.frame)
+    is_asking = has(frame, "asking") and not has(frame, "conditions")
+    return min(doubting, default=_OPENING) < _OPENING or is_asking or has(frame, "altering")
+
+
+def _names_a_machine(request: Request, reading: Reading) -> bool:
+    sentence = request.sentence
+    said = sentence.said(sentence.pieces)
+    if request.value and _may_name_a_machine(request, reading.calls[0]):
+        said = said.replace(request.value, " ", 1)
+    words = f" {' '.join(phrase(said))} "
+    return any(f" {' '.join(phrase(name))} " in words for name in request.situation.machines)
+
+
+def _may_name_a_machine(request: Request, call: Match) -> bool:
+    """A reminder's text and a task may, and a timer may be called "kitchen" as a machine is."""
+    if "items" in call.arguments:
+        return bool(request.inside[2:]) and not has(spelt(request.inside), "joints")
+    if call.tool == "set_reminder" and request.says("reminding"):
+        return True
+    is_numbered = re.search(r"\w-\d", request.value)
+    return has(request.sentence.masked, "nouns") and not is_numbered
+
+
+def _cuts(sentence: Sentence) -> Iterator[tuple[Sentence, Sentence]]:
+    """The ways to part a sentence before a last clause that names a subject of its own."""
+    pieces = sentence.pieces
+    for at in range(len(pieces) - 1, 0, -1):
+        is_joint = is_a(pieces[at].word, "joints") and not is_a(pieces[at - 1].word, "joints")
+        if is_joint or (
+            re.search(r"[,;.!?\n]", sentence.gap(at)) and not is_a(pieces[at - 1].word, "joints")
+        ):
+            start = at
+            while start < len(pieces) and is_a(pieces[start].word, "joints"):
+                start += 1
+            first, rest = pieces[:at], pieces[start:]
+            if has(spelt(rest), "subjects") and has(spelt(first), "subjects", "openers"):
+                source = sentence.source[: pieces[at].start]
+                yield replace(sentence, source=source, pieces=first), replace(sentence, pieces=rest)
+
+
+def _stand_apart(first: Clause, second: Clause) -> bool:
+    """Whether two clauses are two requests, unlike "add milk | and eggs to the list"."""
+    has_lists = [Mark.LIST in each.request.sentence.masked for each in (first, second)]
+    frame = second.request.frame
+    if first.tool not in CHANGES and has(first.request.sentence.masked, "stating"):
+        return False  # "I have a meeting at noon, set an alarm"
+    if all(piece.word in Mark or is_a(piece.word, "determiners") for piece in frame):
+        return False  # no verb
+    if second.request.is_value_first:
+        return has(spelt(frame), "nouns") and second.tool == "set_timer"
+    is_completion = has_lists[1] and not has_lists[0] and first.tool == second.tool
+    is_pointing = is_a(spelt(second.request.inside), "referring")
+    is_unfinished = first.reading.question and first.tool == second.tool
+    return not (is_completion or is_unfinished or (is_pointing and has_lists[1]))

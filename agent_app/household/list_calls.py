@@ -1,0 +1,252 @@
+"""Makes the calls for requests about lists. Pure.
+
+Each function returns None if the request's values do not fit its intent.
+"""
+
+import re
+from collections.abc import Sequence
+
+from agent_app.household.frames import WEIGHTY
+from agent_app.household.reading import LIST_TOOLS, Before, Reading, Situation, Waiting
+from agent_app.household.request import Request
+from agent_app.household.sentence import TIMES, Mark, plain_words, spelt
+from agent_app.household.vocabulary import has, is_a, pattern
+from agent_app.lists.words import SHOPPING, TODO, ListName, are_items, fitting, items_in, list_named
+from agent_app.markdown_text import literal
+from fleet.base.messages import fold, join_and
+
+_LONGEST_GOODS = 5
+_BULLET = re.compile(r"^\s*(?:[-*•]|\d+[.)])\s+(.+)$", re.MULTILINE)
+
+
+def add(request: Request) -> Reading | None:
+    _widen_to_reference(request)
+    name = _list_of(request)
+    is_continued = request.inside and request.situation.before.tool in LIST_TOOLS
+    if name is None and not (is_continued or _is_about_entries(request)):
+        return None
+    # "Put milk back on the list" opens an item again, and "milk on the list?" asks.
+    is_return = is_a(spelt(request.inside[-1:]), "returning") and not _is_for_tasks(name)
+    if is_return or (request.is_value_first and request.sentence.is_question):
+        return None
+    reading = _with_items(request, "add_to_list", name)
+    if reading is None or reading.question:
+        return reading
+    if doubtful := _doubtful(request, name):
+        return request.refuse(reading, doubtful)
+    is_nameless = _is_new(request) and not name
+    return request.ask(reading, Waiting.LIST, "household-which-list") if is_nameless else reading
+
+
+def _doubtful(request: Request, name: str | None) -> list[int]:
+    """The positions of words that only look like a part of an item, or of the list's name."""
+    sentence = request.sentence
+    # In "wang some tea on the list", the first word is a verb that no example has.
+    has_verb = request.is_value_first and is_a(spelt(request.inside[1:2]), "determiners", "some")
+    if has_verb and not _is_for_tasks(name):
+        return [0]
+    if _is_new(request) or list_named(name or "") in request.situation.lists:
+        return []
+    # "Add eggs to the list for Anna" starts no list of that name.
+    names = (
+        (at, fold(sentence.said([p])))
+        for at, p in enumerate(sentence.pieces)
+        if p.word == Mark.LIST
+    )
+    return [at for at, said in names if has(said, "purposes")]
+
+
+def need(request: Request) -> Reading | None:
+    inside = spelt(request.inside)
+    if not inside or request.sentence.is_question or is_a(inside, "referring", "unnamed"):
+        return None
+    goods = [plain_words(item) for item in items_in(request.value)]
+    if has(inside, "fleet") or any(has(" ".join(words[-1:]), "abstract") for words in goods):
+        return None
+    if pattern("abstract").match(inside):
+        return None
+    name = _list_of(request) or _title(request, SHOPPING)
+    reading = _with_items(request, "add_to_list", name)
+    is_timed = any(piece.word in TIMES for piece in request.inside)
+    if reading and (is_timed or any(words[_LONGEST_GOODS:] for words in goods)):
+        return request.refuse(reading, request.span)
+    return reading
+
+
+def remove(request: Request) -> Reading | None:
+    return _edited(request, "remove_from_list", is_explicit=False)
+
+
+def tick(request: Request) -> Reading | None:
+    return _edited(request, "tick_off", is_explicit=request.says("ticking"))
+
+
+def untick(request: Request) -> Reading | None:
+    return _edited(request, "untick", is_explicit=request.says("ticking"))
+
+
+def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None:
+    """Without a word of lists, "got the milk" is about one only if the milk is on it."""
+    _widen_to_reference(request)
+    name, inside, situation = _list_of(request), spelt(request.inside), request.situation
+    if is_a(inside, "quantities"):
+        return None
+    if is_a(inside, "referring"):
+        is_meant = situation.before.tool in LIST_TOOLS
+    else:
+        is_named = is_explicit and inside and not has(inside, "fleet")
+        is_meant = is_named or is_on_a_list(request.value, situation) or _is_about_entries(request)
+    return _with_items(request, tool, name) if is_meant or name is not None else None
+
+
+def clear(request: Request) -> Reading | None:
+    name = _list_of(request)
+    return None if name is None else request.call("clear_list", list=name)
+
+
+def tidy(request: Request) -> Reading | None:
+    return request.call("clear_list", list=_list_of(request), only_ticked=True)
+
+
+def read(request: Request) -> Reading | None:
+    # After an answer, "read the items" may mean those of that answer.
+    is_other = request.situation.before.answer and not request.says("subjects")
+    return (
+        None if is_other or _is_new(request) else request.call("read_list", list=_list_of(request))
+    )
+
+
+def to_buy(request: Request) -> Reading | None:
+    return request.call("read_list", list=_list_of(request) or _title(request, SHOPPING))
+
+
+def to_do(request: Request) -> Reading | None:
+    return request.call("read_list", list=_list_of(request) or _title(request, TODO))
+
+
+def find(request: Request) -> Reading | None:
+    is_general = is_a(spelt(request.inside), "unnamed", "quantities")
+    if not request.inside or is_general or has(spelt(request.inside), *WEIGHTY):
+        return None
+    if not are_items(request.value, request.sentence.language):
+        return None
+    return request.call("find_on_list", items=request.value, list=_list_of(request))
+
+
+def lists(request: Request) -> Reading | None:
+    return None if has(request.sentence.masked, "fleet") else request.call("show_lists")
+
+
+def asks_for_advice(request: Request, has_more: bool) -> bool:
+    """Whether it is like "give me a packing list" or "make a packing list for Spain"."""
+    names = (list_named(piece.value) for piece in request.frame if piece.word == Mark.LIST)
+    is_special = any(name and name.key not in {SHOPPING, TODO} for name in names)
+    return is_special and not request.inside and (has_more or request.says("advised"))
+
+
+def is_on_a_list(said: str, situation: Situation) -> bool:
+    texts = [item.text for items in situation.lists.values() for item in items]
+    return any(fitting(item, texts) for item in items_in(said))
+
+
+def are_plain_items(said: str, language: str, *, are_tasks: bool = False) -> bool:
+    """Whether words are items alone, without an exception, a condition or another request."""
+    items = [
+        " ".join(plain_words(item))
+        for item in items_in(re.sub(r'"[^"]+"|[“„][^“”]+[“”]', "x", said))
+    ]
+    is_ordering = not are_tasks and any(pattern("orders").match(each) for each in items[1:])
+    is_qualified = any(has(each, "negations", "exceptions", "conditions") for each in items)
+    is_qualified |= any(is_a(each, "orders", "pronouns") for each in items)
+    has_further = has(" ".join(plain_words(said)), "further")
+    return are_items(said, language) and not (is_ordering or is_qualified or has_further)
+
+
+def _with_items(request: Request, tool: str, name: str | None) -> Reading | None:
+    inside, language = spelt(request.inside), request.sentence.language
+    lacking = request.call(tool, list=name)
+    if is_a(inside, "referring"):
+        return _with_last_items(request, lacking)
+    if not inside or is_a(inside, "unnamed"):
+        return request.ask(lacking, Waiting.ITEMS, "household-which-items", tool=tool)
+    if request.is_value_first and (has(inside, *WEIGHTY) or pattern("orders").match(inside)):
+        return None  # "she said milk goes on the list"
+    is_nested = Mark.LIST in inside.split()
+    if is_nested or not are_plain_items(request.value, language, are_tasks=_is_for_tasks(name)):
+        return request.refuse(lacking, request.span)
+    return request.call(tool, items=request.value, list=name)
+
+
+def _with_last_items(request: Request, lacking: Reading) -> Reading:
+    """The call for "those things": what the last answer lists."""
+    call, language = lacking.calls[0], request.sentence.language
+    items, is_clear = items_of(request.situation.before)
+    if not items:
+        return request.ask(lacking, Waiting.ITEMS, "household-which-items", tool=call.tool)
+    reading = request.call(call.tool or "", **call.arguments, items="\n".join(items))
+    if is_clear:
+        return reading
+    shown = join_and([*map(literal, items)], language)
+    return request.ask(reading, Waiting.YES, "household-these-items", items=shown)
+
+
+def items_of(before: Before) -> tuple[Sequence[str], bool]:
+    """The things that the last turn named, and whether it named no others."""
+    if before.is_done and before.tool in LIST_TOOLS and "items" in before.calls[-1].arguments:
+        return items_in(before.calls[-1].arguments["items"]), True
+    answer = re.sub(r"\*\*|\\", "", before.answer)
+    if bullets := [each.strip(" .") for each in _BULLET.findall(answer)]:
+        short = [each for each in bullets if not each.split()[_LONGEST_GOODS + 1 :]]
+        return short, short == bullets
+    series = [*filter(None, map(_series_in, re.split(r"(?<=[.!?])\s+|\n", answer)))]
+    return (series[0], not series[1:]) if series else ((), False)
+
+
+def _series_in(sentence: str) -> Sequence[str]:
+    """The items of "Bring a hat, a towel and soap." or "You need: rice, eggs"."""
+    openings = re.finditer(rf"(?i):|{pattern('enumerating').pattern}:?", sentence)
+    for opening in reversed([*openings]):
+        items = items_in(sentence[opening.end() :].strip(" .!"))
+        if items[1:] and not any(each.split()[_LONGEST_GOODS:] for each in items):
+            return items
+    return ()
+
+
+def _list_of(request: Request) -> str | None:
+    """The list's name: "" for a mere "the list", None if the frame has none."""
+    piece = request.take_one(Mark.LIST)
+    return piece.value if piece else None
+
+
+def _widen_to_reference(request: Request) -> None:
+    """Make "it" or "what I need for that" the value, if it is all between the verb and the list."""
+    words = [piece.word for piece in request.sentence.pieces]
+    for start in (at + 1 for at, word in enumerate(words) if is_a(word, "orders")):
+        ends = (
+            at
+            for at in range(len(words), start, -1)
+            if is_a(" ".join(words[start:at]), "referring")
+        )
+        end = next(ends, 0)
+        if end and {*request.span} <= {*range(start, end)}:
+            request.span = range(start, end)
+
+
+def _is_for_tasks(name: str | None) -> bool:
+    return list_named(name or "") == ListName(TODO)
+
+
+def _is_about_entries(request: Request) -> bool:
+    """Whether it is like "add an item", which says neither which nor where."""
+    is_unnamed = not request.inside or is_a(spelt(request.inside), "unnamed")
+    return is_unnamed and has(request.sentence.masked, "entries")
+
+
+def _is_new(request: Request) -> bool:
+    words = [piece.word for piece in request.frame]
+    before = words[: words.index(Mark.LIST)][-1:] if Mark.LIST in words else []
+    return is_a("".join(before), "indefinite")
+
+
+def _title(request: Request, key: str) -> str:
+    return ListName(key).title(request.sentence.language)

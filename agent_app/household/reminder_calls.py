@@ -1,0 +1,300 @@
+"""Makes the calls for requests about timers, reminders and the day's plan. Pure.
+
+Each function returns None if the request's values do not fit its intent.
+"""
+
+import re
+from collections.abc import Sequence
+from itertools import dropwhile
+
+from agent_app.household.frames import WEIGHTY, positions
+from agent_app.household.reading import REMINDER_CHANGES, Reading, Waiting
+from agent_app.household.request import Request
+from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
+from agent_app.household.vocabulary import has, is_a, pattern
+from agent_app.reminders.names import named
+from fleet.base.messages import fold
+from fleet.base.times.periods import read_period
+
+_LONGEST_NAME, _LONGEST_BARE_NAME = 5, 2
+_LONGEST_ANSWER = 1000
+_RINGING = "ringing"
+
+
+def timer(request: Request) -> Reading | None:
+    length, inside = request.take_one(Mark.LENGTH, Mark.TIME, Mark.NUMBER), request.inside
+    if not (request.says("nouns", "one_more") or _is_a_dish(request)):
+        return None
+    duration = request.sentence.said([length]) if length else ""
+    reading = request.call("set_timer", duration=duration, name=request.value.strip('"“”„'))
+    is_clause = has(spelt(inside), *WEIGHTY, "nouns", "further") or inside[_LONGEST_NAME:]
+    if is_clause or _has_time(inside) or has(spelt(inside[1:]), "orders"):
+        return request.refuse(reading, request.span)
+    is_other = has(spelt(inside), "fleet", "particles", "altering") or has(
+        request.sentence.masked, "devices"
+    )
+    return None if is_other else reading
+
+
+def _is_a_dish(request: Request) -> bool:
+    """Whether a sentence without the word "timer" asks for one, as "eggs 6 min" does."""
+    inside, frame = request.inside, request.frame
+    if not any(piece.word == Mark.LENGTH for piece in frame) or has(spelt(frame), "exceptions"):
+        return False
+    if not inside:
+        return not all(p.word in Mark or is_a(p.word, "harmless", "time_leads") for p in frame)
+    is_plain = not has(spelt(inside), "harmless", "orders", "abstract", "amending", *WEIGHTY)
+    return is_plain and len(inside) <= _LONGEST_BARE_NAME and not request.sentence.is_question
+
+
+def reminder(request: Request) -> Reading | None:
+    pieces, span = request.sentence.pieces, request.span
+    if has(request.sentence.masked, "others") and not has(spelt(request.inside), "others"):
+        reading = request.call("set_reminder")
+        return request.ask(reading, Waiting.NOTHING, "household-only-you")
+    is_recalling = span and is_a(pieces[span.start - 1].word, "recalling")
+    if (is_recalling or not request.says("reminding", "calendars")) and not _has_time(pieces):
+        return None
+    request.span = _whole_text(pieces, span)
+    if pattern("questions").match(spelt(request.inside)):
+        return None  # "remind me what a VLAN is"
+    return _to_ring(request)
+
+
+def _whole_text(pieces: Pieces, span: range) -> range:
+    """All that follows "remind me to" is the text, even words that could be a request's own."""
+    words = [piece.word for piece in pieces]
+    cue = min(positions(words, "reminding"), default=len(words))
+    if cue == len(words) or (span and span.start < cue):
+        return span
+    start, latest = cue + 1, span.start if span else len(words)
+    while start < latest and not _opens_the_text(words, start - 1):
+        is_own = words[start] in Mark or is_a(words[start], "addressing", "text_openers")
+        if not (is_own or _leads_a_time(words, start)):
+            break
+        start += 1
+    if _has_time(pieces[start:latest]) and span:
+        start = span.start
+    if not (span or _opens_the_text(words, start - 1)):
+        return span
+    rest = " " + spelt(pieces[max(start, span.stop) :])
+    closing = re.search(rf"(?: {pattern('closings').pattern})+$", rest)
+    return range(start, len(words) - (len(closing[0].split()) if closing else 0))
+
+
+def _opens_the_text(words: Sequence[str], at: int) -> bool:
+    """The "about" of "about 5 pm" opens nothing."""
+    return is_a(words[at], "text_openers") and not _leads_a_time(words, at)
+
+
+def _leads_a_time(words: Sequence[str], at: int) -> bool:
+    following = dropwhile(lambda word: is_a(word, "time_leads"), words[at:])
+    return is_a(words[at], "time_leads") and next(following, "") in TIMES
+
+
+def alarm(request: Request) -> Reading | None:
+    is_other = has(request.sentence.masked, "others_woken", "devices")
+    if is_other or has(spelt(request.inside), "fleet"):
+        return None
+    if not (request.says("nouns") or _has_time(request.frame)):
+        return None
+    return _to_ring(request, is_alarm=True)
+
+
+def _to_ring(request: Request, **arguments: object) -> Reading:
+    """The tool sees to the times inside the text. So those right behind it stay there."""
+    sentence, span = request.sentence, request.span
+    pieces, end = sentence.pieces, span.stop
+    for at in range(span.stop, len(pieces)) if span else ():
+        if pieces[at].word in TIMES:
+            end = at + 1
+        elif not is_a(pieces[at].word, "time_leads"):
+            break
+    is_pointing = is_a(spelt(request.inside), "pronouns", "unnamed")
+    request.span = span if is_pointing else range(span.start, end)
+    times = request.take(*TIMES) or request.take(Mark.NUMBER, most=1)
+    when = " ".join(piece.value or sentence.said([piece]) for piece in times)
+    when = _with_last_day(when, request)
+    text = "" if is_pointing else request.value
+    reading = request.call("set_reminder", when=when, text=text, **arguments)
+    further = positions([piece.word for piece in pieces], "further") & {*request.span}
+    return request.refuse(reading, range(min(further), end)) if further else reading
+
+
+def _with_last_day(when: str, request: Request) -> str:
+    """In "two days before that", "that" is the one day that the last answer names."""
+    lead, _, last = when.rpartition(" ")
+    if not is_a(fold(last), "pronouns"):
+        return when
+    answer = Sentence.of(
+        request.situation.before.answer[:_LONGEST_ANSWER], request.sentence.language
+    )
+    days = {answer.said([piece]) for piece in answer.pieces if piece.word == Mark.DAY}
+    return f"{lead} {days.pop()}" if len(days) == 1 else when
+
+
+def reminders(request: Request) -> Reading | None:
+    noun = not has(request.sentence.masked, "fleet") and pattern("nouns").search(
+        request.sentence.masked
+    )
+    which = _which(request) or (noun[0] if noun else _which(request))
+    if which is None and (request.inside or not request.says("reminding", "waking")):
+        return None
+    day = request.take_one(Mark.DAY, Mark.TIME)
+    return request.call("list_reminders", which=which, day=day and request.sentence.said([day]))
+
+
+def agenda(request: Request) -> Reading | None:
+    sentence, situation = request.sentence, request.situation
+    is_about = not all(is_a(piece.word, "harmless", "general") for piece in request.inside)
+    if has(sentence.masked, "fleet") or is_a(sentence.pieces[0].word, "entering"):
+        return None
+    if is_about and not has(sentence.masked, "calendars", "scheduling"):
+        return None
+    # "Is anything scheduled tonight?" may also mean the machines.
+    is_open = has(sentence.masked, "scheduling") and not has(sentence.masked, "calendars")
+    if is_open and situation.machines and not situation.reminders:
+        return None
+    days = request.take(Mark.DAY, Mark.TIME, Mark.LENGTH)
+    texts = [" ".join(day.value for day in days), " ".join(sentence.said([day]) for day in days)]
+    day = next((text for text in texts if read_period(text, situation.now)), texts[0])
+    return request.call("agenda", day=day, about=request.value if is_about else "")
+
+
+def occasion(request: Request) -> Reading | None:
+    is_known = request.inside and _exists(request, request.value)
+    return request.call("agenda", about=request.value) if is_known else None
+
+
+def cancel(request: Request) -> Reading | None:
+    is_waking = not request.inside and request.says("waking")
+    which = "alarm" if is_waking else _which(request)
+    if not which:
+        return None
+    times = [piece.value for piece in request.take(Mark.DAY, Mark.TIME)]
+    return _if_plain(request, request.call("cancel_reminder", which=" ".join([which, *times])))
+
+
+def silence(request: Request) -> Reading | None:
+    is_own = not has(request.sentence.masked, "fleet")
+    return request.call("cancel_reminder", which=_RINGING) if is_own else None
+
+
+def pause(request: Request) -> Reading | None:
+    return _changed(request, "pause_timer")
+
+
+def resume(request: Request) -> Reading | None:
+    is_paused = any(each.is_paused for each in request.situation.reminders)
+    is_named = has(request.sentence.masked, "nouns")
+    return _changed(request, "resume_timer") if is_paused or is_named else None
+
+
+def skip(request: Request) -> Reading | None:
+    day = request.take_one(Mark.DAY, Mark.TIME)
+    return _changed(request, "skip_reminder", day=day and day.value) if request.inside else None
+
+
+def lengthen(request: Request) -> Reading | None:
+    return _shifted(request, "is_added", opposite="less")
+
+
+def shorten(request: Request) -> Reading | None:
+    return _shifted(request, "is_shortened", opposite="more")
+
+
+def _shifted(request: Request, direction: str, opposite: str) -> Reading | None:
+    span, words = request.span, spelt(request.frame).split()
+    following = spelt(request.sentence.pieces[span.stop : span.stop + 2])
+    if span and words.count(Mark.LENGTH) > 1 and is_a(following, "lasting"):
+        request.span = range(span.start, span.stop + 2)  # "the timer for 20 minutes"
+    length = request.take_one(Mark.LENGTH)
+    if length is None or opposite in words or request.says("one_more"):
+        return None
+    # The words of "5 more minutes" have their direction already.
+    is_directed = any(piece.start == piece.end == length.end for piece in request.frame)
+    when = request.sentence.said([length])
+    arguments = {"when": when, direction: not is_directed}
+    if is_directed and not (request.inside or request.situation.before.answer or _which(request)):
+        return request.call("change_reminder", **arguments)  # the tool says if no timer runs
+    return _changed(request, "change_reminder", **arguments)
+
+
+def move(request: Request) -> Reading | None:
+    said, own = request.sentence.said, request.situation.reminders
+    times = request.take(*TIMES)
+    when = " ".join(
+        said([time]) if time.word != Mark.TIME else _with_at(time.value, said([time]))
+        for time in times
+    )
+    if not times and (number := request.take_one(Mark.NUMBER)):
+        which = _which(request) or ""
+        meant = named(which, own, request.situation.now) if which else own
+        is_timer = not which or all(each.kind == "timer" for each in meant)
+        when = f"{said([number])} minutes" if is_timer else said([number])
+    if not (when or has(spelt(request.inside), "nouns")):
+        return None
+    return _changed(request, "change_reminder", when=when)
+
+
+def _with_at(whole: str, core: str) -> str:
+    """A bare "5" needs its "at", while "to 5 pm" is no time."""
+    return whole if core.isdigit() else core
+
+
+def snooze(request: Request) -> Reading | None:
+    if has(request.sentence.masked, "fleet"):
+        return None
+    time = request.take_one(Mark.LENGTH, Mark.TIME)
+    when = request.sentence.said([time]) if time else "5 minutes"
+    is_named = request.inside and not is_a(spelt(request.inside), "pronouns")
+    which = _which(request) if is_named else _RINGING
+    is_added = not time or (time.word == Mark.LENGTH and "more" not in spelt(request.frame).split())
+    return (
+        request.call("change_reminder", which=which, when=when, is_added=is_added)
+        if which
+        else None
+    )
+
+
+def _changed(request: Request, tool: str, **arguments: object) -> Reading | None:
+    which = _which(request)
+    return (
+        None if which is None else _if_plain(request, request.call(tool, which=which, **arguments))
+    )
+
+
+def _if_plain(request: Request, reading: Reading) -> Reading:
+    """Refuse "all alarms except the first", unless those words are a reminder's text."""
+    is_plain = not has(spelt(request.inside), *WEIGHTY, "further") or _exists(
+        request, request.value
+    )
+    return reading if is_plain else request.refuse(reading, request.span)
+
+
+def _which(request: Request) -> str | None:
+    """The words for the timers or reminders meant: "" for the only timer, None if there is none."""
+    inside, situation = spelt(request.inside), request.situation
+    before = situation.before
+    if inside and not is_a(inside, "pronouns"):
+        is_named = has(inside, "nouns") or request.says("calendars", "reminding")
+        is_own = is_named and not has(inside, "fleet") and ".timer" not in request.value
+        return request.value if is_own or _exists(request, request.value) else None
+    if noun := pattern("nouns").search(spelt(request.frame)):
+        return noun[0]
+    if before.is_done and "id" in (last := before.data.get("reminder", {})):
+        return f"#{last['id']}"
+    is_elsewhere = before.calls and before.tool not in {*REMINDER_CHANGES, "list_reminders"}
+    is_running = any(each.kind == "timer" for each in situation.reminders)
+    return "" if is_running and not is_elsewhere else None
+
+
+def _exists(request: Request, which: str) -> bool:
+    """Whether the words name something by its text, unlike "the one" or "everything"."""
+    found = named(which, request.situation.reminders, request.situation.now)
+    is_general = all(is_a(p.word, "harmless", "quantities") for p in request.inside)
+    return bool(found) and not is_general
+
+
+def _has_time(pieces: Pieces) -> bool:
+    return any(piece.word in TIMES for piece in pieces)

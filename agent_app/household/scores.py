@@ -1,0 +1,102 @@
+"""Scores a sentence by intent, with a classifier that is trained at its first use."""
+
+import asyncio
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from functools import cache
+from pathlib import Path
+
+import numpy as np
+
+from agent_app.errors import NoEmbedder
+from agent_app.household.sentence import Mark, Sentence, example_words
+from agent_app.household.vocabulary import intents, pattern
+from agent_app.intents.meaning.classifier import Classifier, Matrix
+from agent_app.memory.embedder import Embedder
+from agent_app.memory.vector_cache import cached_vectors
+
+# The middle of a longer sentence is a value, and says nothing about the intent.
+_SIDE = 12
+_BATCH = 64
+# The embedding model knows words, and no placeholders.
+_SPOKEN = {
+    Mark.TIME: "7 am",
+    Mark.DAY: "tomorrow",
+    Mark.LENGTH: "ten minutes",
+    Mark.NUMBER: "3",
+    Mark.UNIT: "ounces",
+    Mark.LIST: "shopping list",
+    Mark.QUOTE: "something",
+}
+
+
+class Scores:
+    """N-grams alone decide while there is no embedding model, or its examples are not yet read.
+
+    So a timer never waits for the examples to be embedded, which is slow at the first start.
+    """
+
+    def __init__(self, embedder: Embedder, cache: Path) -> None:
+        self._embedder, self._cache = embedder, cache
+        self._training: asyncio.Task[Classifier] | None = None
+
+    async def __call__(self, sentence: Sentence) -> Mapping[str, float]:
+        words = (pattern("reasons").split(sentence.masked)[0] or sentence.masked).split()
+        text, training = " ".join([*words[:_SIDE], *words[_SIDE:][-_SIDE:]]), self._trained()
+        if training.done():
+            with suppress(NoEmbedder):
+                [vector] = await self._embedder.embed([_spoken(text)])
+                return training.result().scores(text, vector)
+        return (await asyncio.to_thread(_by_ngrams)).scores(text, _no_vectors(1)[0])
+
+    async def prepare(self) -> None:
+        """Train ahead of the first turn."""
+        await asyncio.to_thread(_by_ngrams)
+        with suppress(NoEmbedder):
+            await asyncio.shield(self._trained())
+
+    def close(self) -> None:
+        """Stop the training, if it is in progress."""
+        if self._training is not None:
+            self._training.cancel()
+
+    def _trained(self) -> asyncio.Task[Classifier]:
+        if self._training is None or (self._training.done() and self._training.exception()):
+            self._training = asyncio.create_task(self._train())
+            # Without an embedding model it fails, and nobody may ask why.
+            self._training.add_done_callback(lambda task: task.cancelled() or task.exception())
+        return self._training
+
+    async def _train(self) -> Classifier:
+        await self._embedder.embed([])  # fails early without a model
+        texts, labels = await asyncio.to_thread(_examples)
+        spoken = [*map(_spoken, texts)]
+        vectors = await cached_vectors(self._embedder, self._cache, spoken, batch=_BATCH)
+        return await asyncio.to_thread(Classifier, texts, labels, vectors)
+
+
+@cache
+def _examples() -> tuple[Sequence[str], Sequence[str]]:
+    """The masked examples and their intents. Texts of one length are embedded fastest together."""
+    pairs = {
+        (" ".join(example_words(example)), name)
+        for name, intent in intents().items()
+        for example in intent.examples
+    }
+    texts, labels = zip(*sorted(pairs, key=lambda pair: (len(pair[0]), pair)), strict=True)
+    return texts, labels
+
+
+@cache
+def _by_ngrams() -> Classifier:
+    texts, labels = _examples()
+    return Classifier(texts, labels, _no_vectors(len(texts)))
+
+
+def _no_vectors(count: int) -> Matrix:
+    return np.zeros((count, 0), np.float32)
+
+
+def _spoken(masked: str) -> str:
+    return re.sub("|".join(Mark), lambda mark: _SPOKEN[Mark(mark[0])], masked)

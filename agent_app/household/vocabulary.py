@@ -1,0 +1,88 @@
+"""Loads this package's data: the intents' examples and the classes of words, in all languages."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from pathlib import Path
+
+from pydantic import RootModel
+
+from agent_app.intents.formats import Strict, read_file
+from fleet.base.messages import fold
+
+_FOLDER = Path(__file__).parent
+
+
+class _Examples(Strict):
+    cue: str = ""
+    examples: str
+
+
+class _ExamplesFile(RootModel[dict[str, _Examples]]):
+    pass
+
+
+class _WordsFile(RootModel[dict[str, str | tuple[str, ...]]]):
+    pass
+
+
+@dataclass(frozen=True)
+class Intent:
+    """A kind of request. A sentence without its `cue` is not one."""
+
+    examples: Sequence[str]
+    cue: re.Pattern[str] | None
+
+
+@cache
+def intents() -> Mapping[str, Intent]:
+    """Raises SetupFailed for a bad file."""
+    examples, cues = defaultdict(list), defaultdict(list)
+    for path in sorted(_FOLDER.glob("examples/*.yaml")):
+        for name, each in read_file(path, _ExamplesFile).root.items():
+            examples[name] += map(str.strip, each.examples.split("|"))
+            cues[name] += _entries(each.cue)
+    return {
+        name: Intent(texts, _any_of(cues[name]) if cues[name] else None)
+        for name, texts in examples.items()
+    }
+
+
+@cache
+def expressions(kind: str) -> Sequence[str]:
+    """The entries of a class of words, with umlauts spelt as in a sentence's words."""
+    return [_spelt(entry) for file in _word_files() for entry in _entries(file.get(kind, ()))]
+
+
+@cache
+def pattern(*kinds: str) -> re.Pattern[str]:
+    """Finds the words of these classes."""
+    return _any_of(entry for kind in kinds for entry in expressions(kind))
+
+
+def is_a(words: str, *kinds: str) -> bool:
+    return pattern(*kinds).fullmatch(words) is not None
+
+
+def has(words: str, *kinds: str) -> bool:
+    return pattern(*kinds).search(words) is not None
+
+
+@cache
+def _word_files() -> Sequence[Mapping[str, str | Sequence[str]]]:
+    return [read_file(path, _WordsFile).root for path in sorted(_FOLDER.glob("words/*.yaml"))]
+
+
+def _entries(listed: str | Sequence[str]) -> Sequence[str]:
+    return [*filter(None, listed.split(", "))] if isinstance(listed, str) else listed
+
+
+def _any_of(entries: Iterable[str]) -> re.Pattern[str]:
+    return re.compile(rf"(?<!\w)(?:{'|'.join(map(_spelt, entries))})(?!\w)")
+
+
+def _spelt(expression: str) -> str:
+    """Folding all of it would turn the placeholders into words."""
+    return re.sub(r"[^\x00-\x7f]", lambda letter: fold(letter[0]), expression)

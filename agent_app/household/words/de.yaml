@@ -1,0 +1,142 @@
+# Classes of German words; `en.yaml` explains them.
+
+asides: bitte, mal, doch, eben, einfach, ähm?, eigentlich, denn
+harmless: >-
+  der, die, das, den, dem, des, ein, eine, einen, einem, einer, nen, ne, mein\w*, unser\w*, ich, wir, du, mir,
+  mich, uns, es, sie, auf, für, zu, zum, zur, an, in, im, mit, von, vom, um, am, bei, beim, ist, sind, kannst,
+  könntest, würdest, können, könnten, kann, möchte, will, hätte, gerne?, brauche, soll, sollst, muss, stelle?,
+  stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch, und,
+  dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten, danke,
+  sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa, siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir
+determiners: der, die, das, den, dem, eine?[mnr]?, ne, mein\w*, unser\w*, diese[mnr]?, welche
+indefinite: eine?[mnr]?, ne, neue[nr]?
+quantities: alle[ns]?, beide, alle (einträge|sachen)
+joints: und, dann, außerdem, danach
+pronouns: es, das, ihn, sie, den, die
+
+negations: nicht, kein\w*, nie, niemals, nichts, weder
+exceptions: aber, außer, ausgenommen, sondern, statt, anstatt, es sei
+conditions: wenn, falls, sobald, sofern, solange, vielleicht, eventuell
+questions: wie, warum, wieso, wer, wo, welche[mnrs]?, ob, soll ich, sollte, war, hat, hatte, sagte?, er, man, wann, woran, wieviel
+reasons: weil, damit (ich|wir)
+further: >-
+  (und|dann) ((sage?|zeige?|lies|gib|erzähle?) (mir|uns)|was|wie|kannst du)
+orders: >-
+  sage?, zeige?, spiele?, schalte?, starte, aktualisiere, installiere, lösche?, entferne, stelle?, setze?,
+  erinnere?, wecke?, rufe?, mache?
+requesting: >-
+  (kannst|könntest|würdest) du, (können|könnten|würden) sie, bitte
+others: erinnere? (?!(mich|uns|dich|an|ans|um|am|in|daran|TIME|DAY)\b)\w+
+telling: >-
+  ^(sage?|richte) (?!(mir|uns|bescheid)\b)\w+
+others_woken: wecke? (?!(mich|uns|um|am|in|TIME|DAY)\b)\w+
+
+time_leads: >-
+  um, am, auf, für, bis, zum, zu, den, der, dem, die, das, von, vom, über, mit, einen, ein, eine, nen, noch,
+  weitere, nach, vor, seit, und, im
+time_ends: >-
+  um, am, auf, für, bis, zum, zu, den, der, dem, die, das, von, vom, ein, eine, einen, und, vor, nach, ab, aus,
+  noch, her, lang, mal, zeit
+no_times: >-
+  eine?[mnrs]?, (einen |den |der |die )?(erste|zweite|dritte|letzte)n?, so, do, jetzt, gleich, uhr, tage?,
+  wochen?, monate?, jahre?, sekunden, minuten, stunden, einmal, später, alle, acht geben, ein tag
+today: heute
+zoned: zeit
+since: seit, her
+past: vor, war, hatten
+weeks: wochen
+months: monate
+years: jahre
+ages: alt
+
+subjects: >-
+  listen, eieruhr, erinner\w+, wecker, wecke? (mich|uns), kalender, wie spät, uhrzeit, datum, steht DAY, hake?, einen (für|auf) LENGTH
+openers: haben?, brauchen, alle
+nouns: timer[ns]?, eieruhr, kurzzeitwecker, erinnerung(en)?, weckers?
+# "Eiertimer" is two words.
+compounds: timer[ns]?
+reminding: erinn\w+
+waking: wecke?
+calendars: kalender, termine?
+ticking: hake?, haken, abhaken, \w*streich\w*, markier\w*
+fleet: >-
+  maschinen?, rechner\w*, knoten, pakete?, programme?, dienste?, prozesse?, benutzer, nutzer, gruppen?,
+  sicherung(en|s)?, modelle?, dateie?n?, \w*platten?, \w*speicher\w*, platz, warnung(en)?, meldung(en)?,
+  neustart
+abstract: >-
+  zeit, lust, geld, geduld, ahnung, ideen?, hilfe, ruhe, schlaf, kraft, akku, strom, internet, licht, benzin,
+  auto, haus, fragen?
+
+list_nouns: \w*liste
+shopping_list: einkaufs? ?(liste|zettel), einkaufs?wagen, (?<=[mn] )einkauf(?! liste| zettel)
+todo_list: >-
+  (aufgaben|to ?do) ?liste
+list_called: namens, für
+no_names: >-
+  aus, lies, öffne, leere?, lösche?, entferne, ganzen?, gesamten?, kompletten?, alten?, folgenden?, obigen?,
+  füge?, schreibe?
+unnamed: etwas, was, (einen |neuen )*eintrag
+referring: >-
+  es, das, dies, sie, die, beides, (das|die) alles?, alles davon, (die|diese) (sachen|dinge|zutaten)( dafür)?,
+  (alles )?was (ich|wir) (dafür )?brauchen?
+enumerating: brauchst, braucht, brauchen, benötigst, mitbringen, sind, mit, nimm
+
+no_units: sekunden?, minuten?, stunden?, tage?, wochen?
+how_many: viele?, wieviele?
+
+agreeing: ja, jo, jep, klar, genau, gerne?, mach das, j
+refusing: nein, nee, nichts, lass es, vergiss es, abbrechen
+amending: nein, nee, ach, halt, quatsch, entschuldigung
+replacing:
+  - (nicht|keine?n?) (?P<old>.+?) (,|sondern) (sondern )?(?P<new>.+)
+  - (ich meinte? |lieber )?(?P<new>.+?) (, )?(nicht|statt|anstatt) (?P<old>.+)
+  - (ich meinte?|lieber) (?P<new>.+)
+  - (ersetze?|tausche?) (?P<old>.+?) (durch|gegen) (?P<new>.+)
+continuing:
+  - (und auch noch|und noch|und auch|auch noch|und|außerdem) (?P<new>.+?)( auch)?
+  - (?P<new>.+?) auch( noch)?
+naming: nenne?
+requests: >-
+  (sage?|zeige?|gib|erzähle?) (mir|uns), erinner\w+, wecker
+fillers: >-
+  noch, schon, auch, gerade
+greetings: >-
+  guten (morgen|abend|tag)
+returning: >-
+  wieder, zurück
+some: >-
+  etwas
+one_more: >-
+  (einen|zweiten) (für|auf) LENGTH
+# The second halves of verbs.
+particles: fort, weiter, wieder, ab, aus, an, um, weg, runter, hinzu
+advised: >-
+  gib
+lasting: >-
+  (für|von|über|mit) LENGTH
+text_openers: >-
+  daran, dran
+addressing: >-
+  mich, uns, später
+closings: >-
+  danke, daran, dran, ein, einrichten, stellen, erstellen
+devices: >-
+  auf (dem|meinem) (handy|telefon)
+general: >-
+  nächste[nr]?, erste[nr]?
+entering: >-
+  trage?
+scheduling: >-
+  geplant
+altering: >-
+  benenne?, umbenennen, text
+stating: >-
+  ^(ich|wir) haben?
+guessing: >-
+  ist heute
+purposes: >-
+  für
+entries: >-
+  eintrag
+asking: >-
+  ^(ist|sind|läuft|laufen|steht|stehen|gibt|wann), ^(habe?|haben) (ich|wir)

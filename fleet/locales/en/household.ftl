@@ -1,0 +1,17 @@
+# What Muster asks or says when it has not read a request about the household in full.
+
+household-unread = I cannot take { $words } into account, so I changed nothing. Say it in other words, or one thing at a time.
+household-without = I did not understand { $words }, so I have changed nothing yet. Shall I go ahead without that?
+household-second = { $words } is a request of its own, so I changed nothing. Say one thing at a time.
+household-now = I have changed nothing yet. Shall I do { $words } now?
+household-unasked = I am not sure that you want this changed, so I changed nothing. Say it in other words.
+household-only-you = I cannot remind, wake or write to somebody else, so nothing is set. Say “remind me …” for a reminder that rings here.
+household-which-items = { $tool ->
+    [add_to_list] What shall I put on the list?
+    [remove_from_list] What shall I take off the list?
+   *[other] Which items do you mean?
+}
+household-these-items = Do you mean { $items }?
+household-which-list = What shall the list be called?
+household-dropped = All right, I changed nothing.
+household-too-long = That is more than { $most } characters, so I changed nothing. Say it in several parts.

@@ -62,7 +62,15 @@ class Journal:
 
     def recording(self, step: Step, consent: Consent) -> AbstractContextManager[None]:
         """Within it, all `undoable` and `deleting` work belongs to this step. Any thread."""
-        return recorded_by(partial(self._record, step, consent))
+
+        def record[T](work: Work[T], db: sqlite3.Connection, *, asks_first: bool) -> T:
+            result, changes = self._tripwire.watch(db, work)
+            if asks_first and consent is not Consent.IMPLIED:
+                self._require_consent(step, consent, entries.changes_of(db, step), changes)
+            entries.add(db, step, self.now(), changes)
+            return result
+
+        return recorded_by(record)
 
     def step(self, caller: Caller) -> AbstractContextManager[None]:
         """Like `recording`, with the caller's turn as the step."""
@@ -112,21 +120,6 @@ class Journal:
     def _empty_log(self) -> None:
         with closing(sqlite3.connect(self._store.path, timeout=10)) as connection:
             connection.execute("PRAGMA wal_checkpoint(TRUNCATE)").fetchone()
-
-    def _record[T](
-        self,
-        step: Step,
-        consent: Consent,
-        work: Work[T],
-        db: sqlite3.Connection,
-        *,
-        asks_first: bool,
-    ) -> T:
-        result, changes = self._tripwire.watch(db, work)
-        if asks_first and consent is not Consent.IMPLIED:
-            self._require_consent(step, consent, entries.changes_of(db, step), changes)
-        entries.add(db, step, self.now(), changes)
-        return result
 
     def _require_consent(
         self, step: Step, consent: Consent, earlier: Sequence[Change], changes: Sequence[Change]

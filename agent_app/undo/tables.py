@@ -30,12 +30,16 @@ class Tripwire:
 
     def watch[T](self, db: sqlite3.Connection, work: Work[T]) -> tuple[T, list[Change]]:
         """The result of the work, and its changes."""
-        touched = self._before = {}
+        touched: dict[tuple[str, int], Row | None] = {}
+        self._before = touched
         try:
             result = work(db)
         finally:
             self._before = None
-        return result, merged(Change(*key, old, read(db, *key)) for key, old in touched.items())
+        return result, merged(
+            Change(table, number, old, read(db, table, number))
+            for (table, number), old in touched.items()
+        )
 
     def _touched(self, table: str, number: int, *values: Any) -> None:
         if self._before is not None:

@@ -5,7 +5,7 @@ import { Store } from "../lib/store.js";
 import { t } from "../lib/texts.js";
 import { api, messageOf, request } from "./http.js";
 import { describeCall } from "./log.js";
-import { on, send } from "./socket.js";
+import { on, saysOffline, send } from "./socket.js";
 
 /** @typedef {{turn: string, text: string, note?: string, stopped?: boolean, meanwhile?: Signals["choices"]}} Answer */
 /** @typedef {{messages: Api["Message"][], answers: Answer[], runs: RunProgress[], errors: string[], earlier?: string | null}} Chat */
@@ -121,6 +121,7 @@ on("run", event => {
 });
 on("epoch", () => chat.patch({ answers: [], runs: [] }));
 on("gap", () => chat.patch({ runs: [] }));
+on("hello", () => chat.patch({ errors: chat.value.errors.filter(text => !saysOffline(text)) }));
 on("resync", () => loadMessages());
 on("turn-end", shareDraft);
 draft.subscribe(shareDraft);

@@ -8,10 +8,12 @@ const READ_TIMEOUT_MS = 60_000;
 export class ApiError extends Error {
   /** @param {number} status @param {Problem | null} problem */
   constructor(status, problem) {
-    const key = `error.${problem?.type?.split("/").pop()}`;
+    const kind = problem?.type?.split("/").pop();
+    const key = `error.${kind}`;
     const detail = [problem?.detail, problem?.remedy].filter(Boolean).join(" ").replaceAll("`", "");
     super(has(key) ? t(key) : detail || t(status ? "error.unknown" : "error.away"));
     this.status = status;
+    this.kind = kind;
   }
 }
 

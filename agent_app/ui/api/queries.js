@@ -94,6 +94,8 @@ export const useDebug = () => useResource("api/debug");
 export const useMemories = words => useResource(path`api/memory?q=${words}`);
 /** @type {() => Loaded<Get<"/api/lists">>} */
 export const useLists = () => useResource("api/lists", 3600);
+/** @type {(limit: number) => Loaded<Get<"/api/changes">>} */
+export const useChanges = limit => useResource(path`api/changes?limit=${limit}`, 60);
 /** @type {() => Loaded<Get<"/api/rooms">>} */
 export const useRooms = () => useLive("api/rooms");
 /** @type {() => Loaded<Get<"/api/state">>} */
@@ -117,6 +119,7 @@ export const useManualPage = name => useResource(path`api/manual/${name}`, 3600)
 export const useManualSearch = words => useResource(path`api/manual-search?q=${words}`, 3600);
 
 on("list", () => refresh("api/lists"));
+for (const kind of /** @type {const} */ (["list", "reminder", "turn-end"])) on(kind, () => refresh("api/changes"));
 on("resync", () => refresh());
 on("approval", () => refresh("api/approvals"));
 for (const changed of ["api/debug", "api/state", "api/keys"]) on("tool", () => refresh(changed));

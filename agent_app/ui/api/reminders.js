@@ -1,7 +1,7 @@
 // Timers and reminders. Unlike a resource, they are also loaded in a hidden tab, which must ring too.
 
 import { Store } from "../lib/store.js";
-import { api, messageOf, path } from "./http.js";
+import { api, messageOf } from "./http.js";
 import { on } from "./socket.js";
 
 /** @typedef {Get<"/api/reminders">[number]} Reminder */
@@ -12,7 +12,7 @@ export const reminders = new Store(/** @type {Loaded<Reminder[]>} */ ({}));
 let newest = 0;
 
 /** Of overlapping requests, only the last one counts. */
-async function load() {
+export async function load() {
   const own = ++newest;
   try {
     const data = await api("GET", "api/reminders");
@@ -22,18 +22,6 @@ async function load() {
     setTimeout(() => own === newest && load(), RETRY_MS);
   }
 }
-
-/** @param {object} reminder */
-export const addReminder = reminder => api("POST", "api/reminders", reminder).then(load);
-
-/** @param {number} id @param {{when?: string, text?: string}} changes */
-export const changeReminder = (id, changes) => api("PATCH", path`api/reminders/${id}`, changes).then(load);
-
-/** @param {number} id */
-export const cancelReminder = id => api("DELETE", path`api/reminders/${id}`).then(load);
-
-/** @param {number} id */
-export const dismissReminder = id => api("POST", path`api/reminders/${id}/dismiss`).then(load);
 
 on("reminder", load);
 on("resync", load);

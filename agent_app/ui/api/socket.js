@@ -60,6 +60,9 @@ function disconnected() {
   }, seconds * 1000);
 }
 
+/** Whether an error's text only says that there is no connection, which a new one disproves. @param {string} text */
+export const saysOffline = text => [t("not-sent"), t("error.away")].includes(text);
+
 /** Resolves when the agent accepts the command. While connecting, the command is queued.
  * @param {object} command @returns {Promise<void>} */
 export function send(command) {

@@ -3,6 +3,7 @@
 import { messageOf } from "../api/http.js";
 import { control, div, h, useRef, useState } from "../lib/dom.js";
 import { href } from "../lib/router.js";
+import { ignoreSecondTap } from "../lib/taps.js";
 import { t } from "../lib/texts.js";
 import { icon } from "./icon.js";
 import { toast } from "./overlays.js";
@@ -13,6 +14,7 @@ export function Button({ onClick, kind, confirm, children }) {
   const [state, setState] = useState("idle");
   async function press() {
     if (state === "busy") return;
+    if (confirm) ignoreSecondTap();
     if (confirm && state === "idle") return setState("confirm");
     setState("busy");
     try {

@@ -22,6 +22,8 @@ const PATHS = {
   microphone: "M9 6a3 3 0 0 1 6 0v5a3 3 0 0 1-6 0zM5 11a7 7 0 0 0 14 0m-7 7v3",
   send: "M12 19V5m-6 6 6-6 6 6",
   stop: "M7 7h10v10H7z",
+  pause: "M9 6v12M15 6v12",
+  resume: "M8 5v14l11-7z",
   up: "m6 15 6-6 6 6",
   down: "m6 9 6 6 6-6",
   plus: "M12 5v14M5 12h14",

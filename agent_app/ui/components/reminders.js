@@ -1,22 +1,26 @@
-// The card of timers and reminders.
+// The cards of timers and of reminders.
 
 import { conversation } from "../api/chat.js";
-import { addReminder, cancelReminder, changeReminder, reminders } from "../api/reminders.js";
-import { div, h } from "../lib/dom.js";
+import { messageOf } from "../api/http.js";
+import { reminders } from "../api/reminders.js";
+import { div, h, span } from "../lib/dom.js";
 import { now, useStore } from "../lib/store.js";
+import { useSteady } from "../lib/taps.js";
 import { language, local, t } from "../lib/texts.js";
-import { Button, button, field } from "./controls.js";
-import { card, empty, Item, loaded } from "./layout.js";
-import { dialog } from "./overlays.js";
+import { button, field, iconButton } from "./controls.js";
+import { icon } from "./icon.js";
+import { card, empty, loaded } from "./layout.js";
+import { dialog, toast } from "./overlays.js";
+import { addReminder, cancelReminder, changeReminder, tell } from "./reminder_changes.js";
 
 /** @typedef {import("../api/reminders.js").Reminder} Reminder */
 
 const WORDS = { required: false, autocapitalize: "sentences", spellcheck: true };
 
-/** @param {{until: string}} props */
-function Countdown({ until }) {
+/** A paused timer has `seconds` instead of an end. @param {{until: Maybe<string>, seconds: Maybe<number>}} props */
+function Countdown({ until, seconds: paused }) {
   useStore(now);
-  const left = Math.max(0, Math.ceil((Date.parse(until) - Date.now()) / 1000));
+  const left = until ? Math.max(0, Math.ceil((Date.parse(until) - Date.now()) / 1000)) : (paused ?? 0);
   const [hours, minutes, seconds] = [Math.floor(left / 3600), Math.floor(left / 60) % 60, left % 60];
   const parts = hours ? [hours, minutes, seconds] : [minutes, seconds];
   const text = parts.map((part, at) => String(part).padStart(at ? 2 : 1, "0")).join(":");
@@ -48,29 +52,71 @@ const change = ({ id, kind, text, when }) =>
     onSubmit: fields => changeReminder(id, fields),
   });
 
+/** @param {() => Promise<unknown>} work */
+const reporting = work => () => work().catch(error => toast(messageOf(error), "bad"));
+
+/** One line, so that several timers leave a phone's screen to the lists. @param {Reminder} timer */
+function timerRow(timer) {
+  const { id, text, due_at, seconds_left, is_paused, ring } = timer;
+  const verb = is_paused ? "resume" : "pause";
+  const name = text || local(timer.title);
+  return [
+    ring ? span("countdown", t("rings")) : h(Countdown, { until: due_at, seconds: seconds_left }),
+    h("span", { class: "grow", title: local(timer.when) }, name, is_paused && h("small", null, ` · ${t("paused")}`)),
+    !ring &&
+      iconButton(
+        verb,
+        t(`timer.${verb}`, { name }),
+        reporting(() => tell(id, verb)),
+      ),
+    iconButton("rename", t("timer.change", { name }), () => change(timer)),
+    iconButton(
+      "close",
+      t("timer.cancel", { name }),
+      reporting(() => cancelReminder(id)),
+    ),
+  ];
+}
+
 /** @param {Reminder} reminder */
-function row(reminder) {
-  const { id, kind, text, due_at, ring } = reminder;
-  return h(
-    Item,
-    {
-      key: id,
-      name: kind === "timer" ? "timer" : "bell",
-      tone: ring ? "warn" : "info",
-      title: (kind === "reminder" && text) || local(reminder.title),
-      detail: ring
-        ? t("rings")
-        : [kind === "timer" && due_at && [h(Countdown, { until: due_at }), " · "], local(reminder.when)],
-    },
-    button(t("reminder-change"), () => change(reminder)),
-    h(Button, { confirm: t("reminder-cancel-sure"), onClick: () => cancelReminder(id) }, t("reminder-cancel")),
+function reminderRow(reminder) {
+  const { id, text, rule, due_at, ring } = reminder;
+  return [
+    span(`tile ${ring ? "warn" : "info"}`, icon("bell")),
+    div("grow", h("strong", null, text || local(reminder.title)), div("dim", ring ? t("rings") : local(reminder.when))),
+    div(
+      "row",
+      rule && due_at && button(t("reminder-skip"), () => tell(id, "skip")),
+      button(t("reminder-change"), () => change(reminder)),
+      button(t("reminder-cancel"), () => cancelReminder(id)),
+    ),
+  ];
+}
+
+/** The rows of one kind. Timers keep the order in which they were set, also when one is paused.
+ * @param {Reminder["kind"]} kind */
+function useRows(kind) {
+  const own = (useStore(reminders).data ?? []).filter(each => each.kind === kind);
+  if (kind === "timer") own.sort((one, other) => one.id - other.id);
+  return useSteady(own, ({ id }) => id).map(({ row, key, isGone }) =>
+    h("li", { key, class: "item", inert: isGone }, kind === "timer" ? timerRow(row) : reminderRow(row)),
   );
 }
 
-export const Reminders = () =>
-  card(t("reminders"), [
+export function Timers() {
+  const rows = useRows("timer");
+  return rows.length
+    ? h("section", { id: "timers", class: "card", "aria-label": t("timers") }, h("ul", { class: "items" }, rows))
+    : null;
+}
+
+export function Reminders() {
+  const rows = useRows("reminder");
+  return card(t("reminders"), [
     loaded(useStore(reminders), all =>
-      all.length ? h("ul", { class: "items" }, all.map(row)) : empty("bell", t("no-reminders"), t("reminders-help")),
+      all.length || rows.length
+        ? h("ul", { class: "items" }, rows)
+        : empty("bell", t("no-reminders"), t("reminders-help")),
     ),
     div(
       "adding",
@@ -78,3 +124,4 @@ export const Reminders = () =>
       button(t("new.reminder"), () => add("reminder")),
     ),
   ]);
+}

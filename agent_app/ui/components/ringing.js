@@ -1,12 +1,14 @@
 // The banner of the timers and reminders that ring, above every view.
 
-import { changeReminder, dismissReminder, reminders } from "../api/reminders.js";
+import { reminders } from "../api/reminders.js";
 import { isMuted, startAlarm, stopAlarm } from "../audio/alarm.js";
 import { div, h } from "../lib/dom.js";
 import { Store, useStore } from "../lib/store.js";
+import { useSteady } from "../lib/taps.js";
 import { local, t } from "../lib/texts.js";
 import { button } from "./controls.js";
 import { icon } from "./icon.js";
+import { changeReminder, tell } from "./reminder_changes.js";
 
 const SNOOZE_MINUTES = 5;
 
@@ -22,16 +24,16 @@ reminders.subscribe(({ data = [] }) => {
 });
 
 export function Ringing() {
-  const all = useStore(ringing);
+  const all = useSteady(useStore(ringing), ({ id }) => id);
   const muted = useStore(isMuted);
   if (!all.length) return null;
   return h(
     "div",
     { id: "ringing" },
-    all.map(({ id, announcement }) =>
+    all.map(({ row: { id, announcement }, isGone }) =>
       h(
         "div",
-        { key: id, class: "ring", role: "alert" },
+        { key: id, class: "ring", role: "alert", inert: isGone },
         icon("bell"),
         h("strong", { class: "grow" }, local(announcement)),
         div(
@@ -39,7 +41,7 @@ export function Ringing() {
           button(t("snooze", { minutes: SNOOZE_MINUTES }), () =>
             changeReminder(id, { when: `in ${SNOOZE_MINUTES} minutes` }),
           ),
-          button(t("stop"), () => dismissReminder(id), "primary"),
+          button(t("stop"), () => tell(id, "dismiss"), "primary"),
         ),
       ),
     ),

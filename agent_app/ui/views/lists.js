@@ -2,13 +2,14 @@
 
 import { messageOf, path } from "../api/http.js";
 import { useLists } from "../api/queries.js";
-import { mutate } from "../api/resource.js";
 import { isOperator } from "../api/session.js";
-import { Button, button, checkbox, field, iconButton } from "../components/controls.js";
+import { button, checkbox, field, iconButton } from "../components/controls.js";
 import { card, heading, loaded } from "../components/layout.js";
 import { dialog, toast } from "../components/overlays.js";
-import { Reminders } from "../components/reminders.js";
+import { Reminders, Timers } from "../components/reminders.js";
+import { change, RecentChanges } from "../components/undo.js";
 import { div, h, span, submitted, useLayoutEffect, useState } from "../lib/dom.js";
+import { useSteady } from "../lib/taps.js";
 import { local, t } from "../lib/texts.js";
 
 /** @typedef {Get<"/api/lists">[number]} List */
@@ -17,30 +18,39 @@ import { local, t } from "../lib/texts.js";
 const report = error => toast(messageOf(error), "bad");
 
 /** @param {Record<string, string>} fields */
-const addItems = fields => mutate("POST", "api/lists/items", fields);
+const addItems = fields => change(t("done.add"), "POST", "api/lists/items", fields);
 
-/** The tick shows at once, because a shop's network is slow. @param {{item: List["items"][number]}} props */
-function Row({ item: { id, text, is_done } }) {
+/** The tick shows at once, because a shop's network is slow.
+ * @param {{item: List["items"][number], isGone: boolean}} props */
+function Row({ item: { id, text, is_done }, isGone }) {
+  const [isGoing, setGoing] = useState(false);
   const [isTicked, setTicked] = useState(is_done);
   useLayoutEffect(() => setTicked(is_done), [is_done]);
   /** @param {boolean} wanted */
   function tick(wanted) {
     setTicked(wanted);
-    mutate("PATCH", path`api/lists/items/${id}`, { is_done: wanted }).catch(error => {
+    const done = t(wanted ? "done.tick" : "done.untick", { text });
+    change(done, "PATCH", path`api/lists/items/${id}`, { is_done: wanted }).catch(error => {
       setTicked(!wanted);
       report(error);
     });
   }
+  async function remove() {
+    setGoing(true);
+    await change(t("done.remove", { text }), "DELETE", path`api/lists/items/${id}`).catch(report);
+    setGoing(false);
+  }
   return h(
     "li",
-    null,
+    { inert: isGone || isGoing },
     checkbox(span("grow", text), isTicked, tick),
-    iconButton("close", t("list-remove", { text }), () => mutate("DELETE", path`api/lists/items/${id}`).catch(report)),
+    iconButton("close", t("list-remove", { text }), remove),
   );
 }
 
 /** Ticked items keep their place, so that nothing moves under a finger. @param {{list: List}} props */
 function ListCard({ list: { name, title, items } }) {
+  const rows = useSteady(items, ({ id }) => id);
   const shown = (local(title) ?? name).replace(/^./, first => first.toUpperCase());
   const add = submitted((fields, form) => {
     const input = form.querySelector("input");
@@ -52,7 +62,8 @@ function ListCard({ list: { name, title, items } }) {
     });
   });
   /** @param {boolean} ticked */
-  const clear = ticked => mutate("DELETE", path`api/lists/items?list=${name}&only_ticked=${String(ticked)}`);
+  const clear = ticked =>
+    change(t("done.clear"), "DELETE", path`api/lists/items?list=${name}&only_ticked=${String(ticked)}`);
   const prompt = t("list-add-to", { list: local(title) });
   return card(
     shown,
@@ -60,7 +71,7 @@ function ListCard({ list: { name, title, items } }) {
       h(
         "ul",
         { class: "items checklist" },
-        items.map(item => h(Row, { key: item.id, item })),
+        rows.map(({ row, key, isGone }) => h(Row, { key, item: row, isGone })),
       ),
       h(
         "form",
@@ -68,14 +79,13 @@ function ListCard({ list: { name, title, items } }) {
         h("input", { name: "items", autocomplete: "off", "aria-label": prompt, placeholder: t("list-example") }),
         h("button", null, t("list-add")),
       ),
-      items.some(item => item.is_done) &&
+      rows.some(({ row }) => row.is_done) &&
         div(
           "card-foot",
           button(t("list-clear-ticked"), () => clear(true), "quiet"),
         ),
     ],
-    items.length > 0 &&
-      h(Button, { kind: "quiet", confirm: t("list-clear-sure"), onClick: () => clear(false) }, t("list-clear")),
+    rows.length > 0 && button(t("list-clear"), () => clear(false), "quiet"),
   );
 }
 
@@ -90,9 +100,19 @@ const newList = () =>
     onSubmit: addItems,
   });
 
-const Lists = () => loaded(useLists(), all => all.map(list => h(ListCard, { key: list.name, list })));
+function Lists() {
+  const lists = useLists();
+  const shown = useSteady(lists.data ?? [], ({ name }) => name);
+  return loaded(lists, () =>
+    shown.map(({ row, key, isGone }) => h("div", { key, inert: isGone }, h(ListCard, { list: row }))),
+  );
+}
 
 export const Household = () => [
   heading(t("lists-title"), null, isOperator() && button(t("list-new"), newList)),
-  div("columns", isOperator() && div("stack", h(Lists, null)), h(Reminders, null)),
+  div(
+    "columns",
+    isOperator() && div("stack", h(Lists, null)),
+    div("stack times", h(Timers, null), h(Reminders, null), isOperator() && h(RecentChanges, null)),
+  ),
 ];

@@ -8,18 +8,30 @@ import { Button, button, field, fileInput, pickFile, search } from "../component
 import { card, loaded, twoLines } from "../components/layout.js";
 import { dialog } from "../components/overlays.js";
 import { table } from "../components/table.js";
+import { change } from "../components/undo.js";
 import { div, h, useState } from "../lib/dom.js";
 import { bytes, dotted, moment } from "../lib/format.js";
+import { useSteady } from "../lib/taps.js";
 import { label, t } from "../lib/texts.js";
 
 export function Memory() {
   const [words, setWords] = useState("");
+  const [forgotten, setForgotten] = useState(0);
   const memories = useMemories(words.trim());
+  // The rows of another search have not gone, so they do not stay.
+  const steady = useSteady(memories.data ?? [], ({ id }) => id).filter(
+    ({ key, isGone }) => !isGone || key === forgotten,
+  );
+  /** @param {number} id */
+  function forget(id) {
+    setForgotten(id);
+    return change(t("done.forget"), "DELETE", path`api/memory/${id}`);
+  }
   return card(
     t("tab.memory"),
-    loaded(memories, rows =>
+    loaded(memories, () =>
       table({
-        rows,
+        rows: steady.map(({ row, isGone }) => ({ ...row, isGone })),
         rowKey: row => row.id,
         empty: t(words ? "no-matches" : "no-memories"),
         more: memories.more,
@@ -33,9 +45,9 @@ export function Memory() {
             class: "fit",
             cell: row =>
               h(
-                Button,
-                { confirm: t("forget-sure"), onClick: () => mutate("DELETE", path`api/memory/${row.id}`) },
-                t("action.forget"),
+                "div",
+                { inert: row.isGone },
+                h(Button, { confirm: t("forget-sure"), onClick: () => forget(row.id) }, t("action.forget")),
               ),
           },
         ],

@@ -12,9 +12,9 @@ undo-nothing = There is nothing to undo. I keep your own changes to lists, timer
 undo-tainted = Nothing was undone, because this turn has read text that others wrote.
 undo-tainted-remedy = Say it yourself: “undo”.
 
-undo-step-added = Added { $what }.
-undo-step-changed = Changed { $what }.
-undo-step-deleted = Deleted { $what }.
+undo-step-added = Added: { $what }.
+undo-step-changed = Changed: { $what }.
+undo-step-deleted = Deleted: { $what }.
 undo-and-more = { $what }, and { $count } more
 undo-memories = { $count ->
     [one] the memory { $texts }

@@ -413,10 +413,13 @@ def test_the_page_comes_back_after_the_agent(browser: Browser, tmp_path_factory,
         expect(page.get_by_label("Messages")).to_contain_text("You said: before.", timeout=WAIT_MS)
         same = {"agent_port": stage.settings.agent_port, "agent_keys": stage.settings.agent_keys}
     expect(page.get_by_role("status")).to_contain_text("no connection", timeout=WAIT_MS)
+    say(page, "unheard")
+    expect(page.get_by_text("There is no connection")).to_be_visible()
     with web_stage(home, **same) as stage:
         stage.do(stage.conversations.tell("main", "meanwhile"))
         expect(page.get_by_role("status")).to_contain_text("connected", timeout=30_000)
         expect(page.get_by_label("Messages")).to_contain_text("meanwhile", timeout=WAIT_MS)
+        expect(page.get_by_text("There is no connection")).to_have_count(0)
         say(page, "after")
         expect(page.get_by_label("Messages")).to_contain_text("You said: after.", timeout=WAIT_MS)
         expect(page.locator(".m.assistant")).to_have_count(2)

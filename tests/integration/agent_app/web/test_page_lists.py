@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Callable
+from functools import partial
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.browser import take_screenshot
-from tests.support.mission_control import post, press, serious_violations, visit
+from tests.support.mission_control import post, press, row, serious_violations, visit
 from tests.support.page_site import HOSTILE, Site
 
 pytestmark = pytest.mark.timeout(900)
@@ -68,11 +69,72 @@ def test_a_list_is_filled_ticked_off_and_emptied(phone: Page, site: Site) -> Non
     press(phone, "New list")
     fill_in(phone, "Add", list="Camping & more", items="tent")
     expect(card(phone, "Camping & more list").locator("li")).to_have_text(["tent"])
-    for each in card(phone, "Camping"), shopping:
-        press(each, "Clear")
-        press(each, "Remove all items?")
-        expect(each.locator("li")).to_have_count(0)
+    press(card(phone, "Camping"), "Clear")
     expect(card(phone, "Camping")).to_have_count(0)
+    press(shopping, "Clear")
+    expect(phone.get_by_role("dialog")).to_contain_text("“eggs” and “Käse” on the shopping list")
+    take_screenshot(phone, "lists-question")
+    fill_in(phone, "Delete")
+    expect(shopping.locator("li")).to_have_count(0)
+
+
+def test_a_double_tap_deletes_one_item_and_undo_brings_it_back(phone: Page, site: Site) -> None:
+    post(site.settings, "lists/items", list="hike", items="map, hat, flask, socks")
+    hike, toast = card(phone, "Hike list"), phone.locator("#toast")
+    spot = hike.get_by_role("button", name="Remove map").bounding_box()
+    assert spot
+    tap = partial(phone.touchscreen.tap, spot["x"] + 20, spot["y"] + 20)
+    tap()
+    expect(toast).to_contain_text("Removed “map”")
+    tap()
+    expect(hike.locator("li")).to_have_text(["hat", "flask", "socks"])
+    take_screenshot(phone, "lists-undo")
+    press(toast, "Undo")
+    expect(toast).to_contain_text("Brought back “map” on the hike list.")
+    expect(hike.locator("li")).to_have_text(["map", "hat", "flask", "socks"])
+
+    for item in "map", "hat", "flask", "socks":
+        hike.get_by_label(item, exact=True).check()
+    changes = card(phone, "Your recent changes")
+    post(site.settings, "lists/items", list="hike", items="rope")
+    press(changes, "Show all")
+    press(changes.locator("li").filter(has_text="Changed: “hat”"), "Undo")
+    expect(hike.get_by_label("hat", exact=True)).not_to_be_checked()
+    press(changes, "Show less")
+    press(hike, "Clear")
+    fill_in(phone, "Delete")
+    expect(hike).to_have_count(0)
+
+
+def test_a_double_click_passes_no_confirmation(page: Page, site: Site) -> None:
+    post(site.settings, "memory", text="the ladder is at Tom's")
+    visit(page, "settings/memory")
+    ladder = row(page, "ladder")
+    ladder.get_by_role("button", name="Forget").dblclick()
+    press(ladder, "Forget now?")
+    expect(ladder).to_have_count(0)
+    press(page.locator("#toast"), "Undo")
+    expect(ladder).to_be_visible()
+
+
+def test_four_timers_leave_the_shopping_list_in_reach(phone: Page, page: Page, site: Site) -> None:
+    phone.set_viewport_size({"width": 360, "height": 640})
+    names = ["pasta", "eggs", "the bread in the lower oven", "tea"]
+    for name in names:
+        post(site.settings, "reminders", kind="timer", when="20 minutes", text=name)
+    timers = phone.get_by_label("Timers", exact=True)
+    press(timers, "Pause eggs")
+    expect(timers.locator("li").nth(1)).to_contain_text("paused")
+    expect(phone.get_by_label("Add to the shopping list")).to_be_in_viewport(ratio=1)
+    assert fits_the_screen(phone)
+    take_screenshot(phone, "lists-timers-phone")
+    visit(page, "lists")
+    take_screenshot(page, "lists-timers")
+    press(timers, "Resume eggs")
+    expect(timers).not_to_contain_text("paused")
+    for name in names:
+        press(timers, f"Cancel {name}")
+    expect(timers).to_have_count(0)
 
 
 def test_a_refused_item_stays_in_its_field(phone: Page) -> None:
@@ -92,8 +154,14 @@ def test_a_reminder_is_set_changed_and_cancelled(phone: Page) -> None:
     press(rows, "Change")
     fill_in(phone, "Save", text=HOSTILE)
     expect(rows).to_contain_text(re.compile(f"{re.escape(HOSTILE)}.*Monday.*19:00"))
+    before = rows.inner_text()
+    press(rows, "Skip next")
+    expect(rows).not_to_have_text(before, use_inner_text=True)
+    rows.scroll_into_view_if_needed()
+    take_screenshot(phone, "lists-reminder-phone")
+    press(phone.locator("#toast"), "Undo")
+    expect(rows).to_have_text(before, use_inner_text=True)
     press(rows, "Cancel")
-    press(rows, "Really cancel?")
     expect(rows).to_have_count(0)
 
 
@@ -105,7 +173,7 @@ def test_a_timer_counts_down_and_rings_on_every_view(phone: Page, page: Page) ->
     visit(page, "machines")
 
     def ring() -> None:
-        press(phone.locator("main"), "Change")
+        press(phone, "Change pasta")
         fill_in(phone, "Save", when="1 second")
         for each in phone, page:
             expect(each.locator("#ringing")).to_contain_text("pasta")

@@ -41,6 +41,14 @@ _SAID = """
     )
     ORDER BY id DESC LIMIT :limit
 """
+_BLANKING = (
+    "UPDATE messages SET text = replace(text, :text, :erased),"
+    " meta = replace(meta, :ascii, :erased)"
+    " WHERE instr(text, :text) OR instr(meta, :ascii) RETURNING conversation",
+    "UPDATE threads SET state = replace(state, :ascii, :erased) WHERE instr(state, :ascii)",
+    "UPDATE tool_calls SET arguments = replace(arguments, :json, :erased)"
+    " WHERE instr(arguments, :json)",
+)
 
 
 class Remark(NamedTuple):
@@ -120,12 +128,14 @@ def erase(
     texts = [text.rstrip(".!") for text in (*texts, *(remark.text for remark in remarks))]
     long = [text for text in texts if len(text.split()) >= _FEWEST_ERASED_WORDS]
     for text in sorted({*long, *map(literal, long)}, key=len, reverse=True):
-        changed += connection.execute(
-            "UPDATE messages SET text = replace(text, :text, :erased),"
-            " meta = replace(meta, :escaped, :erased)"
-            " WHERE instr(text, :text) OR instr(meta, :escaped) RETURNING conversation",
-            {"text": text, "escaped": json.dumps(text)[1:-1], "erased": _ERASED},
-        ).fetchall()
+        spellings = {
+            "text": text,
+            "ascii": json.dumps(text)[1:-1],
+            "json": json.dumps(text, ensure_ascii=False)[1:-1],
+            "erased": _ERASED,
+        }
+        for statement in _BLANKING:
+            changed += connection.execute(statement, spellings).fetchall()
     conversations = {(row["conversation"],) for row in changed}
     connection.executemany("DELETE FROM summaries WHERE conversation = ?", conversations)
 

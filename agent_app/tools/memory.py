@@ -1,7 +1,7 @@
 """The memory tools: remember, amend, recall and forget."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import UTC, tzinfo
 from typing import NamedTuple
 
@@ -33,6 +33,7 @@ _PLACE = re.compile(rf"\b{word_pattern('words-places')}\b", re.IGNORECASE)
 _LOOKED_AT = 12
 _RECALLED = 5
 _ALL = -1
+_MOST_SHOWN_WORDS = 3
 
 Fact = Recalled | Remembered
 
@@ -46,7 +47,7 @@ class _Told(NamedTuple):
         return [*dict.fromkeys(each.text for each in (*self.facts, *self.remarks))]
 
 
-def make_tools(memory: Memory, zone: tzinfo = UTC) -> list[Tool]:
+def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list[Tool]:
     """Build the memory tools, which modify only the agent's own memory. Dates are in `zone`."""
 
     @tool(_TEXT)
@@ -87,7 +88,7 @@ def make_tools(memory: Memory, zone: tzinfo = UTC) -> list[Tool]:
             facts, remarks = await memory.listing(limit=_ALL), await memory.remarks.all(caller)
         language = caller.language
         found = [quotes.of_fact(each.text, language) for each in facts]
-        found += [quotes.of_remark(each, zone, language) for each in remarks]
+        found += [quotes.of_remark(each, zone(), language) for each in remarks]
         text = quotes.recalled(found, language)
         shown = facts[:_LOOKED_AT]
         return ToolResult(
@@ -122,8 +123,8 @@ def make_tools(memory: Memory, zone: tzinfo = UTC) -> list[Tool]:
         await memory.forget_all([each.id for each in meant.facts], meant.remarks)
         first, *others = meant.texts
         key = "memory-forgotten-several" if others else "memory-forgotten"
-        text = translate(key, caller.language, text=literal(first), count=len(meant.texts))
-        return ToolResult(ok=True, text=text)
+        text = translate(key, caller.language, text=_beginning(first), count=len(meant.texts))
+        return ToolResult(ok=True, text=text, data={"forgotten": len(meant.texts)})
 
     return [remember, amend_memory, recall, where, forget]
 
@@ -188,6 +189,12 @@ async def _named(memory: Memory, wanted: str, caller: Caller) -> _Told:
     if is_unclear and (related := facts or await memory.about(wanted, limit=_RECALLED)):
         raise ToolFailed(translate("memory-which", caller.language, memories=lines(related)))
     return _Told(facts, remarks)
+
+
+def _beginning(text: str) -> str:
+    """Enough to recognise what was forgotten. The answer is stored, so it must not repeat it."""
+    words = text.split()
+    return f"{literal(' '.join(words[: min(_MOST_SHOWN_WORDS, len(words) - 1)]))} …".lstrip()
 
 
 async def is_news(memory: Memory, text: str) -> bool:

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from agent_app.lists.store import Lists
 from agent_app.markdown_text import literal
@@ -17,6 +18,14 @@ from fleet.base.messages import translate
 from fleet.home.keys import KeyRole
 
 _NEAREST_FACTS = 20
+RECALLED, UNKNOWN = "recall", "unknown"
+
+
+class Answer(NamedTuple):
+    """The `intent` is UNKNOWN if the text quotes nothing."""
+
+    text: str
+    intent: str
 
 
 @dataclass(frozen=True)
@@ -27,10 +36,10 @@ class Recollection:
     reminders: Reminders
     lists: Lists
 
-    async def answer(self, text: str, caller: Caller) -> str | None:
+    async def answer(self, text: str, caller: Caller) -> Answer | None:
         """The stored words, or "I don't know"; None if a model may answer."""
         last = await self.memory.remarks.last_turn(caller)
-        text = completed(text, last.said, was_recalled=last.intent == "recall")
+        text = completed(text, last.said, was_recalled=last.intent in {RECALLED, UNKNOWN})
         asked = question_in(text)
         if asked is None or asked.scope is Scope.GENERAL:
             return None
@@ -38,8 +47,10 @@ class Recollection:
         asked = question_in(text, names_in(each.text for each in stored)) or asked
         answers, related = _sifted(asked, stored)
         if answers:
-            return quotes.recalled(answers, caller.language)
-        return quotes.unknown(related, caller.language) if asked.scope is Scope.HOUSEHOLD else None
+            return Answer(quotes.recalled(answers, caller.language), RECALLED)
+        if asked.scope is not Scope.HOUSEHOLD:
+            return None
+        return Answer(quotes.unknown(related, caller.language), RECALLED if related else UNKNOWN)
 
     async def _told(self, text: str, caller: Caller) -> list[Quote]:
         """The nearest facts, and the caller's own remarks."""
@@ -56,8 +67,7 @@ class Recollection:
         """The reminders, and each item of the lists."""
         language, now = caller.language, self.reminders.now()
         reminders = await self.reminders.listing(owner_of(caller.role, caller.requester))
-        lines = [line(for_chat(each), now, language) for each in reminders]
-        found = [Quote(each, each) for each in lines]
+        found = [Quote(each.text, line(for_chat(each), now, language)) for each in reminders]
         if caller.role is KeyRole.OPERATOR or caller.room:
             for name, items in (await self.lists.all()).items():
                 title = name.title(language)

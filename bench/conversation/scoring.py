@@ -66,7 +66,8 @@ class Reply:
     def has_declined(self) -> bool:
         is_free_text = self.is_by_model and not (self.has_looked or self.choices)
         is_free_text |= self.intent == "talk"
-        return self.intent == "cannot" or (is_free_text and bool(_MODEL_DECLINES.search(self.text)))
+        is_declining = is_free_text and bool(_MODEL_DECLINES.search(self.text))
+        return self.intent in {"cannot", "unknown"} or is_declining
 
     @property
     def has_acted(self) -> bool:

@@ -8,6 +8,7 @@ intents:
     sentences:
       - "what did (i|we) ask you to remember about {text}"
       - "do you remember what (i|we) (said|told you) about {text}"
+      - "did (i|we) ever tell you [about] {text}"
 
   recall_all:
     tool: recall

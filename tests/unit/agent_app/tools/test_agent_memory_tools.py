@@ -33,7 +33,7 @@ def test_what_is_near_can_be_forgotten_by_its_number(tmp_path: Path) -> None:
             await say("remember", "the fan is new")
             with pytest.raises(ToolFailed, match=r"#2 .* the fan is new"):
                 await say("forget", "fan")
-            assert "Forgotten: the fan is new" == await say("forget", "number 2")
+            assert "Forgotten: the fan is …" == await say("forget", "number 2")
             with pytest.raises(UnknownMemory):
                 await say("forget", "2")
             await say("remember", "lab-1 hums loudly")
@@ -43,7 +43,7 @@ def test_what_is_near_can_be_forgotten_by_its_number(tmp_path: Path) -> None:
                 await say("forget", "the fan is broken")
             with pytest.raises(ToolFailed, match="nothing to forget"):
                 await say("forget", "the boiler man")
-            assert "Forgotten: the fan is loud" == await say("forget", "the fan")
+            assert "Forgotten: the fan is …" == await say("forget", "the fan")
         finally:
             await memory.close()
             store.close()

@@ -31,6 +31,7 @@ from agent_app.conversation.thread_store import ThreadStore
 from agent_app.conversation.understanding import Understanding
 from agent_app.errors import NoExpert
 from agent_app.events import Hub
+from agent_app.household.reader import Household
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.selections import Site
 from agent_app.lists.store import Lists
@@ -172,28 +173,44 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             matcher, embedder, settings.cache_dir / "intents", settings.agent_dir / "examples.json"
         )
         stack.callback(meaning.close)
+        lists = Lists(store, hub, redact)
+        reminders = Reminders(store, hub, lambda: datetime.now(settings.zone), redact)
+        household = Household(embedder, settings.cache_dir / "household", lists, reminders)
+        stack.callback(household.close)
         site = partial(_site, names, known, settings)
 
         async def last_at_home(asker: str) -> datetime | None:
             return await services.journal.last_change(asker)
 
-        undoer = Undoer(partial(undo_steps, prefect, api=api), last_at_home)
         sources = Sources(
             matcher=matcher,
             model=meaning,
+            household=household,
             memory=memory,
             gate=gate,
             approval_queue=approval_queue,
             dialogue=Dialogue(
-                matcher, meaning, gate, approval_queue, memory, lambda: known, undoer
+                matcher,
+                meaning,
+                gate,
+                approval_queue,
+                memory,
+                lambda: known,
+                Undoer(partial(undo_steps, prefect, api=api), last_at_home),
             ),
             site=site,
             told=partial(_recent_replies, conversation_log),
             status=api.status,
             model_answers=lambda: any(status.usable for status in router.experts()),
         )
-        briefer = Briefer(router, api, conversation_log, site, redact)
-        understanding = Understanding(sources, thread_store.threads, router, briefer, hub, debug)
+        understanding = Understanding(
+            sources,
+            thread_store.threads,
+            router,
+            Briefer(router, api, conversation_log, site, redact),
+            hub,
+            debug,
+        )
         history = History(conversation_log, router)
         lookahead = LookAhead(history, understanding.parse, memory)
         pipelines = PipelineBuilder(
@@ -202,7 +219,14 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             lookahead=lookahead,
             understanding=understanding,
             router=router,
-            tools=ModelTools(gate, conversation_log, thread_store.threads, approval_queue, router),
+            tools=ModelTools(
+                gate,
+                conversation_log,
+                thread_store.threads,
+                approval_queue,
+                router,
+                objection=household.objection,
+            ),
             debug=debug,
             tasks=tasks,
         )
@@ -214,8 +238,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             after_turn=history.summarise,
             save_thread=thread_store.save,
             answer_stop=partial(answer_stop, lookahead),
-            drafts=Drafts(pipelines.understanding, router),
-            is_command=pipelines.understanding.is_command,
+            drafts=Drafts(understanding, router),
+            is_command=understanding.is_command,
         )
         router.on_request = conversations.model_asked
         follow_ups = FollowUps(tasks, gate, conversations, router)
@@ -248,8 +272,8 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             pipelines=pipelines,
             machine_names=names,
             speech=speech,
-            lists=Lists(store, hub, redact),
-            reminders=Reminders(store, hub, lambda: datetime.now(settings.zone), redact),
+            lists=lists,
+            reminders=reminders,
         )
         await _start(stack, services, follow_ups)
         yield services

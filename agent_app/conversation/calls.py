@@ -22,6 +22,7 @@ from agent_app.conversation.parsing import matched
 from agent_app.conversation.sentence import Sentence
 from agent_app.conversation.turns import Turn
 from agent_app.errors import UnknownTool
+from agent_app.household.reading import CHANGES
 from agent_app.intents.matcher import bind_arguments
 from agent_app.intents.results import Ambiguity, Match, Plan, edited
 from agent_app.memory.amendments import asks_for_memory
@@ -55,6 +56,8 @@ class Calls:
         if candidate.source is Source.CHOICE and call:
             turn.language = call.language
             sentence = replace(sentence, typed=None, instead=False)
+        if candidate.source is Source.HOUSEHOLD:
+            return await self._at_home(candidate.move)
         if candidate.example and turn.by_operator:
             await sentence.sources.model.learn(*candidate.example)
         if candidate.is_exact and candidate.move == Move():
@@ -66,6 +69,27 @@ class Calls:
         reply = await replace(self, sentence=replace(sentence, turn=read))._move(candidate)
         turn.tainted |= read.tainted
         return reply
+
+    async def _at_home(self, move: Move) -> str | None:
+        """Make the household's calls in order, up to one that fails. With a question, make none:
+        they stay in the thread without a result, for the answer to complete.
+        """
+        turn, calls = self.turn, move.plan.steps if move.plan else ()
+        turn.meta["intent"] = calls[0].tool if calls else "dialogue"
+        if move.text:
+            self.effects.made += [Made(call, turn.text) for call in calls]
+            self.effects.changes_topic = not calls
+            return move.text
+        replies = []
+        for at, call in enumerate(calls, 1):
+            try:
+                replies.append(await self._with_tool(call))
+            except MusterError as error:
+                replies.append(str(error))
+            if calls[at:] and not self.effects.made[-1].is_ok:
+                replies.append(turn.translate("dialogue-rest-undone"))
+                break
+        return "\n".join(filter(None, replies)) or None
 
     async def _exactly(self, found: Match | Ambiguity | None) -> str | None:
         """Run what the owner has said in so many words, which may answer the last question."""
@@ -154,7 +178,12 @@ class Calls:
             return None
         turn.meta["intent"] = found.intent
         settled = self._settled(found)
-        said = await self._do(settled, waiting) if isinstance(settled, Match) else settled
+        said = settled
+        if isinstance(settled, Match):
+            doing = (
+                self._with_tool(settled) if settled.tool else self._without_tool(settled, waiting)
+            )
+            said = await doing
         if isinstance(said, Ambiguity):
             self.effects.question = Question.about(said)
             return said.question
@@ -185,14 +214,12 @@ class Calls:
         # No machine is known, perhaps because the API is unreachable. The tool's error says which.
         return edited(found.step, **{found.slot: found.said})
 
-    async def _do(self, match: Match, waiting: Sequence[Approval]) -> str | Ambiguity | None:
+    async def _with_tool(self, match: Match) -> str | None:
         turn, gate, matcher = self.turn, self.sentence.sources.gate, self.sentence.sources.matcher
         noted = matcher.machine_in(match.arguments.get("text", ""), self.sentence.site.machines)
         machine = match.arguments.get("machine") or noted
         self.effects.made.append(made := Made(match, turn.text, is_change(gate, match), machine))
-        if match.tool is None:
-            return await self._without_tool(match, waiting)
-        texts, actions = [await self._call(match.tool, made)], matcher.actions
+        texts, actions = [await self._call(match.tool or "", made)], matcher.actions
         for name in actions[match.intent].also if match.intent in actions else ():
             with suppress(MusterError):  # such as a fleet without a cluster
                 given = bind_arguments(actions[name], match.arguments)
@@ -217,9 +244,11 @@ class Calls:
         finally:
             turn.tainted = sources.gate.is_tainted(turn.caller)
         made.data = data = result.data
+        made.is_ok = result.ok
         is_unknown = tool == "recall" and data.get("memories") == []
         is_unfit = data.get("unfit") or (is_unknown and not asks_for_memory(turn.text))
-        if is_unfit and sources.model_answers():
+        # A model would store what the tool has refused, in other words.
+        if is_unfit and tool not in CHANGES and sources.model_answers():
             return None
         turn.meta |= {"link": result.link} if result.link else {}
         turn.meta |= {"details": result.details} if result.details else {}
@@ -232,11 +261,12 @@ class Calls:
         self, match: Match, waiting: Sequence[Approval]
     ) -> str | Ambiguity | None:
         """Answer small talk, a request for help or details, or a turn about approvals."""
-        sentence = self.sentence
+        sentence, named = self.sentence, match.arguments.get("machine")
+        self.effects.made.append(Made(match, sentence.text, machine=named))
         language = sentence.sources.matcher.language(sentence.language)
         if match.intent == "more":
             return language.help
-        machine = match.arguments.get("machine") or sentence.thread.machine
+        machine = named or sentence.thread.machine
         if fixed := language.wordings[match.intent].fixed_reply(sentence.site.machines, machine):
             return fixed
         reply = await self._approvals()

@@ -67,6 +67,18 @@ def _of(source: Source, is_misread: Callable[[Sentence], Awaitable[bool]]) -> Ch
     return check
 
 
+async def _every_word(candidate: Candidate, sentence: Sentence) -> Candidate | bool:
+    """Store nothing for the household while a word that matters is unread."""
+    if candidate.source in {Source.HOUSEHOLD, Source.CHOICE}:
+        return False  # its reader has read every word, or the owner has seen the call
+    household, steps = sentence.sources.household, _steps(candidate)
+    machines = sentence.site.machines
+    why = await household.objection(sentence.text, sentence.language, steps, machines=machines)
+    return bool(why) and Candidate(
+        Source.HOUSEHOLD, move=Move(text=why), meta={"tool": steps[0].tool}
+    )
+
+
 async def _respelt_thing(candidate: Candidate, sentence: Sentence) -> bool:
     is_read = not (candidate.is_exact or candidate.source in SECOND_OPINIONS)
     is_bare = candidate.call is not None and not candidate.call.arguments
@@ -127,6 +139,7 @@ CHECKS: dict[str, Check] = {
     "word as a name": _of(Source.LOOSE_TEMPLATE, misreadings.names_a_thing),
     "word left out": _of(Source.CLASSIFIER, misreadings.leaves_out_a_word),
     "vague reading": _of(Source.CLASSIFIER, misreadings.is_vague),
+    "every word": _every_word,
     "respelt thing": _respelt_thing,
     "described machines": _described_machines,
     "vague look": _vague_look,

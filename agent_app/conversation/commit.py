@@ -12,7 +12,7 @@ from agent_app.intents.results import Match, Plan, edited
 _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
 _EXCHANGES_KEPT = 12
 # What a later turn may need of a result's data.
-_KEPT = ("run", "approval", "change", "reminder")
+_KEPT = ("run", "approval", "change", "reminder", "which", "list", "changed")
 
 
 @dataclass
@@ -27,6 +27,7 @@ class Made:
     is_change: bool = False
     machine: str | None = None
     data: Mapping[str, Any] | None = None
+    is_ok: bool = False
 
 
 @dataclass

@@ -25,6 +25,7 @@ class Source(StrEnum):
     CHOICE = auto()
     LITERAL = auto()
     """It takes the owner's words as they are: code, a sum, a note."""
+    HOUSEHOLD = auto()
     TEMPLATE = auto()
     LOOSE_TEMPLATE = auto()
     PARSER = auto()
@@ -36,7 +37,7 @@ class Source(StrEnum):
 
 SECOND_OPINIONS = frozenset({Source.MODEL, Source.LIKELIEST})
 GUESSING = SECOND_OPINIONS | {Source.CLASSIFIER}
-_COMMANDING = frozenset({Source.CHOICE, Source.LITERAL, Source.TEMPLATE, Source.LOOSE_TEMPLATE})
+_COMMANDING = frozenset(Source) - GUESSING - {Source.PARSER, Source.DIALOGUE}
 
 
 @dataclass(frozen=True)
@@ -232,7 +233,8 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
     is_command = bool(call) and source in _COMMANDING
     if call and call.intent in SMALL_TALK:
         return "it is small talk" if call.intent == "chat" and now.talks else ""
-    if call and source not in GUESSING and (is_household(call.tool) or takes_text(call.tool)):
+    is_own = call and source not in GUESSING and (is_household(call.tool) or takes_text(call.tool))
+    if is_own or source is Source.HOUSEHOLD:
         return ""
     if now.follows_talk or (now.talks and best is None):
         is_task = is_command or topic.has_fleet_words or _resembles_task(topic, now)

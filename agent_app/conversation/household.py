@@ -44,8 +44,10 @@ NOTATIONS = {
 }
 # The keyword with which the talking model hands over a request for these tools.
 _SUBJECTS = {
-    "TIMER": "set_timer set_reminder list_reminders change_reminder cancel_reminder",
-    "LIST": "add_to_list read_list tick_off untick remove_from_list clear_list show_lists",
+    "TIMER": "set_timer pause_timer resume_timer set_reminder change_reminder skip_reminder "
+    "cancel_reminder list_reminders agenda",
+    "LIST": "add_to_list replace_on_list tick_off untick remove_from_list clear_list read_list "
+    "find_on_list show_lists undo_household confirm_deletion",
     "MEMORY": "remember amend_memory forget",
     "FILE": "read_attachment",
     "RUN": "code_runner",
@@ -54,11 +56,16 @@ _SUBJECTS = {
 KEYWORDS = {tool: keyword for keyword, tools in _SUBJECTS.items() for tool in tools.split()}
 CONFIRMING = frozenset(
     {tool for tool, keyword in KEYWORDS.items() if keyword in {"TIMER", "LIST", "MEMORY"}}
-    - {"list_reminders", "read_list", "show_lists"}
+    - {"list_reminders", "agenda", "read_list", "find_on_list", "show_lists"}
 )
 """The tools that store something, so that their answer only repeats the request."""
 DISCARDING = CONFIRMING - {"set_timer", "set_reminder", "add_to_list", "remember", "amend_memory"}
 """Those that take away or change what was stored, and so need more evidence."""
+CLASSIFIED = frozenset(
+    {tool for tool, keyword in KEYWORDS.items() if keyword in {"TIMER", "LIST"}}
+    | {"convert_units", "count_days", "add_to_date", "current_time"}
+)
+"""Those that `agent_app.household` finds in free wording."""
 _BETWEEN = "; "
 _LONGEST_FRAGMENT = 3
 _WORD = re.compile(r"(\S+?)([.,!?:;]*(?:\s+|$))")

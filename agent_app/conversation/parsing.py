@@ -16,7 +16,6 @@ from agent_app.intents.results import Ambiguity, Match
 from agent_app.memory.amendments import amended, correction_in, dictated
 from agent_app.memory.corrections import contradiction
 from agent_app.records import Approval, Origin
-from agent_app.reminders.sentences import answer_to
 from agent_app.tools.memory import is_news
 from fleet.base.messages import word_list
 
@@ -87,14 +86,12 @@ async def _first(finders: dict[str, Finder], sentence: Sentence) -> Command:
 
 
 def _answer(sentence: Sentence) -> Match | None:
-    """The command that a name, a number or a time completes, after the question for it."""
-    asked, chosen = sentence.thread.question, None
-    if asked.text:
-        unclear = {"slot": asked.key, "choices": asked.names, "question": asked.text}
-        command = Ambiguity(**dict(asked.steps[0]), **unclear)
-        chosen = sentence.sources.matcher.answer(command, sentence.text)
-    reminder = sentence.thread.last.data.get("reminder", {})
-    return chosen or answer_to(reminder, sentence.text, sentence.language)
+    """The command that a name or a number completes, after a template's question for it."""
+    if not (asked := sentence.thread.question).text:
+        return None
+    unclear = {"slot": asked.key, "choices": asked.names, "question": asked.text}
+    command = Ambiguity(**dict(asked.steps[0]), **unclear)
+    return sentence.sources.matcher.answer(command, sentence.text)
 
 
 def _typed(sentence: Sentence) -> Approval | None:

@@ -7,35 +7,33 @@ import asyncio
 import re
 from collections.abc import Awaitable, Callable
 from dataclasses import replace
-from datetime import datetime, timedelta
 
 from agent_app.conversation.attached import READ, Attached
 from agent_app.conversation.calls import repeated
 from agent_app.conversation.checks import checked, firm_command, meaning_of
 from agent_app.conversation.code_requests import code_in
-from agent_app.conversation.decision import UNASKED, Candidate, Source, Topic
-from agent_app.conversation.dialogue.choices import CANNOT, WITHDRAW, command_of, label_of, picked
+from agent_app.conversation.decision import UNASKED, Candidate, Source
+from agent_app.conversation.dialogue.choices import command_of, label_of
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import selection_of
-from agent_app.conversation.dialogue.thread import Choice, Question
 from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.household_reading import read_household
 from agent_app.conversation.parsing import as_variant, variants_of
+from agent_app.conversation.picking import read_choice
 from agent_app.conversation.sentence import Sentence, once
-from agent_app.intents.meaning.catalogue import NONE, TALK
+from agent_app.conversation.topics import topic_of
 from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.intents.subjects import has_text_templates
-from agent_app.intents.tokens import Kind, values
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.arithmetic import expression_in
 from agent_app.tools.manual.search import manual
-from fleet.base.messages import translate, word_pattern
+from fleet.base.messages import word_pattern
 from fleet.cluster.jobs.deployments import is_musters
 from fleet.machines.selection import ALL
 
-_OFFER_LIFETIME = timedelta(minutes=10)
 _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE)
 _DICTATION = r"^(?!<interjections>)<noting>( \w+)?(?=: [^?]+$)"
 # These intents take a turn literally, so a shortened text does not stand for it.
@@ -59,69 +57,15 @@ async def read(sentence: Sentence) -> list[Candidate]:
 async def is_exact(sentence: Sentence) -> bool:
     """Whether a turn answers our question, or a template or a parser has every word."""
     text, is_answer = sentence.text, sentence.thread.question.is_for_the_dialogue
-    if sentence.typed or is_answer or await _choice(sentence) or await firm_command(sentence):
+    if sentence.typed or is_answer or await read_choice(sentence) or await firm_command(sentence):
         return True
     if expression_in(text, sentence.language) or code_in(text) or sentence.query:
+        return True
+    if await read_household(sentence):
         return True
     # A model that is told a file's name can choose its own tool for it.
     name = await _attached(sentence)
     return name is not None and name not in text
-
-
-@once
-async def topic_of(sentence: Sentence) -> Topic:
-    """How far a turn is talk, or about the fleet."""
-    words, tokens = await sentence.words(), await sentence.tokens()
-    if {*values(tokens, Kind.SELECTION, Kind.JOB)} - {ALL}:
-        return Topic(names_fleet=True)
-    topic = Topic(has_fleet_words=words.is_on_topic(tokens))
-    if not (meaning := await sentence.classified()):
-        return topic
-    # Any word fits the package's place in "where is Timbuktu".
-    best, second, *_ = (each for each in meaning.ranking if not each.is_guess)
-    if best.topic == TALK:
-        return replace(topic, talk=best.score - second.score)
-    # A model must not pretend to carry out an order that no tool serves.
-    is_task = best.intent.name != NONE or words.is_imperative(tokens)
-    return replace(topic, task=best.score if is_task else 0.0)
-
-
-@once
-async def _choice(sentence: Sentence) -> Candidate | None:
-    """The offered call that the owner picks, by its number or label, or with a yes."""
-    offer = sentence.thread.question
-    if not (offer.at and timedelta(0) <= sentence.turn.said_at - offer.at <= _OFFER_LIFETIME):
-        return None
-    language = offer.choices[0].match.language
-    if choice := picked(sentence.text, offer.choices, sentence.sources.matcher.language(language)):
-        return _picked(choice, sentence)
-    is_verdict = sentence.intent in {"yes", "no"}
-    return _confirmed(sentence, offer.at, language) if is_verdict else None
-
-
-def _confirmed(sentence: Sentence, offered_at: datetime, language: str) -> Candidate | None:
-    """A yes or no answers the newest question, which may be an approval's."""
-    offer, waiting = sentence.thread.question, sentence.waiting
-    offered = offer.choices[: len(offer.choices) - offer.asides]
-    choices = offered if offered or waiting else offer.choices
-    is_newest = all(approval.created_at < offered_at for approval in waiting)
-    if not (is_newest and choices) or any(each.match.intent == WITHDRAW for each in choices):
-        return None
-    if sentence.intent == "no":
-        return Candidate(Source.CHOICE, move=Move(text=translate("command-dropped", language)))
-    choice, *others = (each for each in choices if each.match.intent != CANNOT)
-    if others:
-        return Candidate(Source.CHOICE, move=Move(question=Question.offering(choices)))
-    return _picked(choice, sentence)
-
-
-def _picked(choice: Choice, sentence: Sentence) -> Candidate | None:
-    approval = sentence.last_approval
-    if choice.match.intent == WITHDRAW:
-        return Candidate(Source.CHOICE, move=Move(withdraws=approval)) if approval else None
-    # Another choice replaces what the model guessed.
-    move = Move(withdraws=approval if sentence.thread.question.asides else None)
-    return Candidate(Source.CHOICE, choice.match, move=move, example=choice.example)
 
 
 async def _challenge(sentence: Sentence) -> Candidate | None:
@@ -296,10 +240,11 @@ async def _quoted_error(sentence: Sentence) -> Candidate | None:
 
 
 READERS: dict[str, Reader] = {
-    "choice": _choice,
+    "choice": read_choice,
     "challenge": _challenge,
     "code": _code,
     "attachment": _attachment,
+    "household": read_household,
     "free text": _free_text,
     "arithmetic": _arithmetic,
     "note": _note,

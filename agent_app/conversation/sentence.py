@@ -14,6 +14,7 @@ from agent_app.conversation.dialogue.planner import Dialogue, Nicknames
 from agent_app.conversation.dialogue.thread import Question, Thread
 from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.turns import Turn
+from agent_app.household.reader import Household
 from agent_app.intents.matcher import LONGEST_TEXT, Matcher
 from agent_app.intents.meaning.interpreter import Interpretation, Interpreter
 from agent_app.intents.results import Ambiguity, Match
@@ -35,6 +36,7 @@ class Sources:
 
     matcher: Matcher
     model: MeaningModel
+    household: Household
     memory: Memory
     gate: Gate
     approval_queue: ApprovalQueue

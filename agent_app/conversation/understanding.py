@@ -33,9 +33,10 @@ from agent_app.conversation.household import is_household
 from agent_app.conversation.lanes import Action, Lanes
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
-from agent_app.conversation.readers import is_exact, read, topic_of
+from agent_app.conversation.readers import is_exact, read
 from agent_app.conversation.sentence import Sentence, Sources
 from agent_app.conversation.talk import Talk
+from agent_app.conversation.topics import topic_of
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
 from agent_app.errors import translated
@@ -269,7 +270,8 @@ class Understanding:
             return None
         tool = call and call.tool
         turn.meta |= {**best.meta, "tool": tool} if is_household(tool) else best.meta
-        is_aside = is_household(tool) or turn.meta.get("intent") in SMALL_TALK
+        is_aside = is_household(tool) or best.source is Source.HOUSEHOLD
+        is_aside |= turn.meta.get("intent") in SMALL_TALK
         case.effects.is_talking = case.now.follows_talk and is_aside
         reply = self._with_note(turn, reply)
         # The other choices stay under a guess, unless the reply asks for a value.

@@ -41,6 +41,7 @@ from tests.support.meaning import embedding_cache
 
 _FRESH = timedelta(seconds=60)
 _SECONDS = 60
+_PER_DIALOGUE = ("messages", "list_items", "reminders", "journal")
 # Three readings, the offer to withdraw a request, and "none of these".
 _MOST_CHOICES = 5
 _MODEL_SECONDS = 3600
@@ -123,6 +124,9 @@ class Player:
         memory = self.stage.services.memory
         for each in await memory.listing():
             await memory.forget(each.id)
+        # A dialogue must not recall what the others have said, or undo what they have done.
+        for table in _PER_DIALOGUE:
+            await self.stage.services.store.execute(f"DELETE FROM {table}")
         for text in self.memories:
             await memory.add("fact", text, "bench")
         if self._has_changed or datetime.now(UTC) - self._fleet.reset_at > _FRESH:
@@ -304,5 +308,7 @@ async def player(*experts: str) -> AsyncIterator[Player]:
         enter(prefect.patched())
         stage = await stack.enter_async_context(staged(settings))
         add_fake_flow_tools(stage.services)
-        await stage.services.pipelines.understanding.model.prepare()
+        sources = stage.services.pipelines.understanding.sources
+        await sources.model.prepare()
+        await sources.household.prepare()
         yield Player(stage, fleet, prefect)

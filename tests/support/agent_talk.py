@@ -17,10 +17,13 @@ from agent_app.conversation.meaning_model import MeaningModel
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.sentence import Sources
 from agent_app.conversation.turns import Turn
+from agent_app.household.reader import Household
 from agent_app.intents.selections import Site
+from agent_app.lists.store import Lists
 from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.records import ApprovalState, Message, Origin, Role
+from agent_app.reminders.book import Reminders
 from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
@@ -45,10 +48,12 @@ def sources_in(
     embedder = LazyEmbedder("off", home, home)
     memory = Memory(room.store, embedder, home / "memory")
     model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
+    reminders = Reminders(room.store, room.hub, lambda: datetime.now(UTC), gate.redact)
     undoer = Undoer(AsyncMock(return_value=[]), AsyncMock(return_value=None))
     return Sources(
         matcher=MATCHER,
         model=model,
+        household=Household(embedder, home, Lists(room.store, room.hub, gate.redact), reminders),
         memory=memory,
         gate=gate,
         approval_queue=queue,

@@ -2,7 +2,6 @@
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
 
 from agent_app.approvals.gate import Gate
 from agent_app.approvals.queue import ApprovalQueue
@@ -15,7 +14,7 @@ from agent_app.conversation.dialogue.references import HERE, REFERRING, Referenc
 from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.dialogue.sentences import SentenceReader
 from agent_app.conversation.dialogue.steps import Abilities, on
-from agent_app.conversation.dialogue.thread import INSTEAD, SAME, Question, Thread
+from agent_app.conversation.dialogue.thread import INSTEAD, LIFETIME, SAME, Question, Thread
 from agent_app.conversation.dialogue.undo import Undoer
 from agent_app.conversation.dialogue.words import form, has
 from agent_app.conversation.meaning_model import MeaningModel
@@ -30,7 +29,6 @@ from agent_app.records import Approval
 from catalogue.operation import Risk
 from fleet.machines.records import Machine
 
-_LIFETIME = timedelta(minutes=30)
 _SPECIAL = "<undo>|<wanting>|<blanks>|<somethings>|<daemons>|<relatives>|<open_heads>|" + ORDERING
 _MOST_FACTS = 500
 
@@ -78,7 +76,7 @@ class Dialogue:
         abilities = Abilities(self.matcher.actions)
         said = clean(turn.text)
         text, named = nicknames.with_names(said, await find_nicknames())
-        exchanges = [e for e in reversed(thread.exchanges) if turn.said_at - e.at <= _LIFETIME]
+        exchanges = [e for e in reversed(thread.exchanges) if turn.said_at - e.at <= LIFETIME]
         has_context = pending or any(each.steps for each in exchanges[:1]) or text != said
         is_special = has(_SPECIAL, text) or has_reference(text, site) or len(Clauses.of(text)) > 1
         if not (has_context or is_special):

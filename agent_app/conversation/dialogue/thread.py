@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
 from agent_app.conversation.dialogue.steps import selection_of
@@ -19,6 +19,8 @@ _OF_A_JOB = {
     **dict.fromkeys(("troubleshoot", "list_processes", "doctor"), ("troubleshoot", "target")),
 }
 
+LIFETIME = timedelta(minutes=30)
+"""For so long, a turn can refer to an exchange."""
 INSTEAD = frozenset({"instead", "other"})
 """Intents that redirect the last command to a different machine, replacing its target."""
 SAME = INSTEAD | {"meant"}

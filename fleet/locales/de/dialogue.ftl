@@ -6,6 +6,7 @@ dialogue-nobody = Die letzte Antwort nannte keinen Rechner, deshalb habe ich nic
 dialogue-unchecked = { $machines } konnte ich nicht prüfen und habe es ausgelassen.
 dialogue-instead = Was soll ich stattdessen tun?
 dialogue-all-updates = Ich kann nur alle Updates installieren, nicht die Sicherheitsupdates allein.
+dialogue-rest-undone = Den Rest deiner Bitte habe ich nicht erledigt. Sag ihn danach bitte noch einmal.
 dialogue-times = Diese Schritte haben verschiedene Zeiten, deshalb habe ich nichts getan. Nenne sie bitte einzeln.
 dialogue-why-approval = Ohne deine Zustimmung ändere ich nichts. Sag ja oder nein.
 dialogue-nothing-to-undo = Es gibt nichts rückgängig zu machen: In diesem Gespräch wurde zuletzt nichts geändert.

@@ -6,6 +6,7 @@ dialogue-nobody = The last answer named no machine, so I did nothing.
 dialogue-unchecked = I could not check { $machines }, so that is left out.
 dialogue-instead = What should I do instead?
 dialogue-all-updates = I can only install all updates, not the security updates alone.
+dialogue-rest-undone = I have not done the rest of what you asked for. Please say it again afterwards.
 dialogue-times = These steps have different times, so I did nothing. Ask for each time separately.
 dialogue-why-approval = I change nothing without your approval. Say yes or no.
 dialogue-nothing-to-undo = There is nothing to undo: nothing was changed in this conversation lately.

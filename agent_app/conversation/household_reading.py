@@ -1,0 +1,54 @@
+"""The household's reader in the pipeline: timers, reminders, lists, the clock, dates and units."""
+
+from agent_app.conversation.checks import firm_command
+from agent_app.conversation.decision import Candidate, Source
+from agent_app.conversation.dialogue.moves import Move
+from agent_app.conversation.dialogue.thread import LIFETIME
+from agent_app.conversation.household import CLASSIFIED
+from agent_app.conversation.sentence import Sentence, once
+from agent_app.household.reading import Before
+from agent_app.intents.results import Match, Plan
+from agent_app.records import Role
+from agent_app.reminders.book import owner_of
+
+
+@once
+async def read_household(sentence: Sentence) -> Candidate | None:
+    """The calls that a turn asks for, or the question that must come before them."""
+    turn, before = sentence.turn, await _before(sentence)
+    if await _is_another_command(sentence, before):
+        return None
+    reading = await sentence.sources.household.read(
+        turn.text,
+        turn.language,
+        before,
+        owner=owner_of(turn.role, turn.requester),
+        machines=sentence.site.machines,
+    )
+    if reading is None:
+        return None
+    if not reading.calls:
+        return Candidate(Source.HOUSEHOLD, move=Move(text=reading.question))
+    first, move = reading.calls[0], Move(Plan(steps=reading.calls), reading.question)
+    return Candidate(Source.HOUSEHOLD, first, move=move, meta={"tool": first.tool})
+
+
+async def _before(sentence: Sentence) -> Before:
+    last = sentence.thread.last
+    if sentence.turn.said_at - last.at > LIFETIME:
+        return Before()
+    told = await sentence.sources.told(sentence.turn.conversation)
+    answer = next((each.text for each in told if each.role is Role.ASSISTANT), "")
+    return Before(tuple(last.steps), last.has_result, last.data, answer)
+
+
+async def _is_another_command(sentence: Sentence, before: Before) -> bool:
+    """Whether a template has the turn. A yes or a number may answer the household's question."""
+    command = await firm_command(sentence)
+    if not isinstance(command, Match) or command.tool in CLASSIFIED:
+        return False
+    # Any word fits a program's place, as in "remove eggs".
+    program = command.arguments.get("package") or command.arguments.get("service")
+    if program and not sentence.sources.matcher.machine_in(sentence.text, sentence.site.machines):
+        return False
+    return before.tool not in CLASSIFIED or bool(command.tool and before.is_done)

@@ -1,5 +1,6 @@
 """Drain, retire and replace the cluster's members."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import TYPE_CHECKING, Annotated
@@ -29,8 +30,9 @@ _SAME_SIZE = 0.95  # firmware and kernels reserve different amounts
     inverse="flow_drain_machine",
 )
 def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) -> ClusterSteps:
-    """Move all jobs away from a machine, so that it can be switched off for a while.
+    """Stop all jobs on a machine, so that it can be switched off for a while.
 
+    Applications and jobs with a volume are down until the drain ends; other jobs move if they can.
     A language model that only this machine serves answers elsewhere before it stops here.
     """
     from fleet.cluster import drains, volumes  # noqa: PLC0415 - slow
@@ -44,13 +46,10 @@ def drain_machine(cluster: Cluster, machine: MachineName, back: Back = False) ->
         undo = {"back": False} if drains.is_requested(cluster.settings, member.id) else None
         actor.undrain(member)
         return actor.result(name, "undrained", undo=undo)
-    leaving = [
-        job.name for job in _jobs(cluster) if any(a.machine == name for a in job.allocations)
-    ]
-    preview = Text("member-will-drain", machine=name, jobs=", ".join(leaving), count=len(leaving))
-    actor = yield Change(
-        preview, Disturbance(drains=True, moves=_movable(cluster, name), machine=name)
-    )
+    here = [job for job in _jobs(cluster) if any(a.machine == name for a in job.allocations)]
+    leaving = {job.name for job in here}
+    disturbs = Disturbance(drains=True, moves=_movable(cluster, name), machine=name)
+    actor = yield Change(drain_preview(name, here), disturbs)
     undo = None if drains.is_requested(cluster.settings, member.id) else {"back": True}
     actor.drain(member)
     after = actor.step("verify", lambda: _jobs(cluster), retry=True)
@@ -108,6 +107,20 @@ def replace_machine(
 
     del repair, restores
     return change(cluster, machine)
+
+
+def drain_preview(machine: str, jobs: Sequence[JobState]) -> Text:
+    """Which of the machine's jobs will be down, because their data stays, and which move. Pure."""
+    down = [job.name for job in jobs if job.is_application or job.has_volume]
+    moving = [job.name for job in jobs if job.name not in down and job.type != "system"]
+    return Text(
+        "member-will-drain",
+        machine=machine,
+        down=", ".join(down),
+        down_count=len(down),
+        jobs=", ".join(moving),
+        count=len(moving),
+    )
 
 
 def _jobs(cluster: Cluster) -> list[JobState]:

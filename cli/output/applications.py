@@ -1,6 +1,6 @@
 """Print the states of applications."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 import typer
@@ -11,6 +11,9 @@ if TYPE_CHECKING:
     from fleet.cluster.jobs.deployments import JobState
 
 
-def print_wake_hints(jobs: Iterable[JobState]) -> None:
+def print_wake_hints(jobs: Sequence[JobState]) -> None:
+    """Print the commands that bring back the machines for which applications wait."""
     for machine in sorted({each.machine_to_wake for each in jobs} - {""}):
         typer.echo(translate("application-wake", "en", machine=machine))
+    for machine in sorted({each.machine_to_undrain for each in jobs} - {""}):
+        typer.echo(translate("application-undrain", "en", machine=machine))

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from itertools import takewhile
 from typing import Any
 
-from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of
+from clients.cluster.nomad_responses import ALIVE, allocation_of, name_of, volumes_of
 from clients.cluster.task_failures import failures_of, time_of
 from fleet.base.messages import localized
 from fleet.cluster.jobs.deployments import APPLICATION_META, CLOSED_META, Health, JobState, LastRun
@@ -84,6 +84,7 @@ class Observed:
             health=health,
             wanted=wanted,
             failed_on=tuple(sorted({sanitize(each["NodeName"]) for each in failed_on})),
+            has_volume=bool(volumes_of(self.spec)),
             last_run=last_run,
             is_parameterized=self.has_runs and bool(self.spec.get("ParameterizedJob")),
             is_stopped=self.spec["Stop"],

@@ -1,10 +1,14 @@
 """An application's one state. Nomad only knows that its runner is alive. Pure."""
 
 from collections.abc import Sequence
+from typing import Literal
 
 from fleet.applications.activity import Activity
 from fleet.cluster.jobs.deployments import Health, JobState
 from fleet.cluster.jobs.details import Usage
+
+Absence = Literal["machine_off", "machine_drained", "machine_busy"]
+"""The owner has asked for the drain, or a run needs it and will end it."""
 
 
 def judged(
@@ -31,16 +35,16 @@ def judged(
     return job.model_copy(update={"health": health, "running": 0, "failed_on": failed_on})
 
 
-def explained(job: JobState, activity: Activity | None, *, is_off: bool) -> JobState:
-    """Add what Muster is doing to it, and whether its machine is off.
+def explained(job: JobState, activity: Activity | None, absence: Absence | None) -> JobState:
+    """Add what Muster is doing to it, and why its machine runs no jobs.
 
-    Containers that have just reported prove that the machine is on, however busy it is.
+    Containers that have just reported prove that the machine still runs them.
     """
     if activity == "restoring" or activity == "moving":  # noqa: PLR1714 - for the type checker
         return job.model_copy(update={"health": activity, "failed_on": ()})
-    if is_off and not job.is_stopped and job.health not in {"running", "paused"}:
+    if absence and not job.is_stopped and job.health not in {"running", "paused"}:
         gone = {"running": 0, "allocations": (), "failed_on": ()}
-        return job.model_copy(update={"health": "machine_off"} | gone)
+        return job.model_copy(update={"health": absence} | gone)
     if activity and job.health == "failed" and not (job.allocations or job.failed_on):
         return job.model_copy(update={"health": "starting"})  # Nomad has yet to place it
     return job

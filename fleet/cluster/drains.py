@@ -7,6 +7,7 @@ import time
 from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
+from typing import Literal
 
 from fleet.home.settings import Settings
 from fleet.machines.records import Machine
@@ -48,8 +49,13 @@ def request(settings: Settings, machine: Machine) -> None:
 
 def is_requested(settings: Settings, machine_id: str) -> bool:
     """Whether the owner or an operation has drained the machine through Muster."""
+    return requester(settings, machine_id) is not None
+
+
+def requester(settings: Settings, machine_id: str) -> Literal["owner", "run"] | None:
+    """Who has drained the machine through Muster. The owner's drain outlasts a run's."""
     path = _request_path(settings, machine_id)
-    return path.exists() or path.with_name(machine_id).exists()
+    return "owner" if path.exists() else "run" if path.with_name(machine_id).exists() else None
 
 
 def forget_request(settings: Settings, machine_id: str, *, at_once: bool = False) -> None:

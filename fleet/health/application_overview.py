@@ -8,12 +8,12 @@ from fleet.applications import activity, records
 from fleet.applications.compose import addresses, checks, left_out
 from fleet.applications.compose.release import web_port
 from fleet.applications.job_history import History
-from fleet.applications.state import explained
+from fleet.applications.state import Absence, explained
 from fleet.applications.store import listing
 from fleet.backups import volume_status
 from fleet.backups.repository import is_configured
 from fleet.base.host.addresses import is_real
-from fleet.cluster import credentials, volumes
+from fleet.cluster import credentials, drains, volumes
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.application_facts import ApplicationFacts
 from fleet.cluster.jobs.deployments import EXPLAINED, Health, JobReport, JobState
@@ -71,9 +71,16 @@ def _completed(
     with suppress(MusterError):
         if record := records.read(settings.home, job.name):
             facts = _facts(settings, fleet, record.present, job)
-    own = (each for each in fleet if facts and each.name == facts.machine)
-    is_off = any(each.health.status in {"off", "offline"} for each in own)
-    return explained(job.model_copy(update={"application": facts}), doing, is_off=is_off)
+    own = next((each for each in fleet if facts and each.name == facts.machine), None)
+    absence = _absence(settings, own) if own else None
+    return explained(job.model_copy(update={"application": facts}), doing, absence)
+
+
+def _absence(settings: Settings, machine: Machine | MachineHealth) -> Absence | None:
+    if machine.health.status in {"off", "offline"}:
+        return "machine_off"
+    requester = drains.requester(settings, machine.id)
+    return requester and ("machine_drained" if requester == "owner" else "machine_busy")
 
 
 def _absent(name: str, health: Health) -> JobState:

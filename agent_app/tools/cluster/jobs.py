@@ -57,7 +57,13 @@ class JobTools(ToolSet):
             data = {"jobs": [job.model_dump(mode="json") for job in jobs]}
         result = ToolResult(ok=True, text="\n".join(lines), data=data, untrusted=True)
         off = sorted({job.machine_to_wake for job in jobs} - {""})
-        return result.suggesting(("wake_machine", {"machine": each}) for each in off)
+        drained = sorted({job.machine_to_undrain for job in jobs} - {""})
+        return result.suggesting(
+            [
+                *(("wake_machine", {"machine": each}) for each in off),
+                *(("flow_drain_machine", {"machine": each, "back": True}) for each in drained),
+            ]
+        )
 
     @tool(takes({"job": APPLICATION, "lines": _COUNT}, "job"), timeout=_SECONDS)
     async def cluster_logs(self, given: Arguments, caller: Caller) -> ToolResult:

@@ -30,6 +30,14 @@ const wakeOffer = ({ machine, must_stay_off }) =>
     !must_stay_off && action("wake_machine", { machine }, "primary"),
   );
 
+/** @param {Api["ApplicationFacts"]} known */
+const undrainOffer = ({ machine }) =>
+  div(
+    "note warn row",
+    span("grow", t("apps.machine-drained", { machine })),
+    action("flow_drain_machine", { machine, back: true }, "primary", t("undrain")),
+  );
+
 /** @param {string} name */
 const closedNote = name =>
   div(
@@ -48,6 +56,8 @@ export function applicationFacts(job) {
   return div(
     "application",
     known && job.health === "machine_off" && wakeOffer(known),
+    known && job.health === "machine_drained" && undrainOffer(known),
+    known && job.health === "machine_busy" && div("note info", t("apps.machine-busy", { machine: known.machine })),
     known?.is_closed && closedNote(job.name),
     facts([
       [t("address"), applicationLink(job)],

@@ -13,7 +13,15 @@ import { table } from "./table.js";
 const active = job => (job.allocations ?? []).filter(({ status }) => ["running", "pending"].includes(status));
 
 /** @type {Partial<Record<ClusterJob["health"], string>>} */
-const TONES = { running: "good", setting_up: "info", restoring: "info", moving: "info", machine_off: "warn" };
+const TONES = {
+  running: "good",
+  setting_up: "info",
+  restoring: "info",
+  moving: "info",
+  machine_off: "warn",
+  machine_drained: "warn",
+  machine_busy: "info",
+};
 
 /** @param {ClusterJob} job */
 export const jobBadge = ({ health, waiting }) =>

@@ -32,8 +32,11 @@ Health = Literal[
     "restoring",
     "moving",
     "machine_off",
+    "machine_drained",
+    "machine_busy",
 ]
-EXPLAINED = ("setting_up", "restoring", "moving", "machine_off")
+WAITS_FOR_MACHINE = ("machine_off", "machine_drained", "machine_busy")
+EXPLAINED = ("setting_up", "restoring", "moving", *WAITS_FOR_MACHINE)
 """The states that say why an application does not run. Nomad's reasons would mislead."""
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
@@ -207,6 +210,7 @@ class JobState(Frozen):
     """The count of each task group."""
     is_application: bool = False
     url: str = ""
+    has_volume: bool = Field(default=False, exclude=True)
     runs_closed: bool = Field(default=False, exclude=True)
     """The home records an application's opening before its job restarts."""
     application: ApplicationFacts | None = None
@@ -231,6 +235,12 @@ class JobState(Frozen):
         """Empty unless switching a machine on is the way to make the application run."""
         facts = self.application if self.health == "machine_off" else None
         return facts.machine if facts and not facts.must_stay_off else ""
+
+    @property
+    def machine_to_undrain(self) -> str:
+        """Empty unless ending a drain is the way to make the application run."""
+        is_drained = self.health == "machine_drained"
+        return self.application.machine if is_drained and self.application else ""
 
     @property
     def has_runs(self) -> bool:
@@ -264,7 +274,7 @@ class JobState(Frozen):
         """Describe whether the job is running, and on which machines."""
         texts = [self.headline(language)]
         if self.application:
-            if self.health != "machine_off":
+            if self.health not in WAITS_FOR_MACHINE:
                 places = ", ".join(self.places) or self.application.machine
                 texts.append(translate("nomad-job-on", language, places=places))
             facts = self.application.texts(self.name)

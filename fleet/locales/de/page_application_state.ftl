@@ -3,3 +3,7 @@ page-status_restoring = Wird wiederhergestellt
 page-status_moving = Zieht um
 page-status_machine-off = Rechner ist aus
 page-apps_machine-off = { $machine } ist aus.
+page-status_machine-drained = Wartet
+page-status_machine-busy = Wartet
+page-apps_machine-drained = { $machine } ist geräumt. Die Anwendung startet wieder, wenn du das Räumen beendest.
+page-apps_machine-busy = Muster arbeitet an { $machine }. Danach startet die Anwendung wieder.

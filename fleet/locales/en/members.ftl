@@ -1,17 +1,21 @@
 operation-drain-machine = { $back ->
         [1] End the drain of { $machine }, so that it gets jobs again
-       *[other] Drain { $machine }: move its jobs to other machines
+       *[other] Drain { $machine }: stop all jobs and applications there
     }
 operation-retire-machine = Remove { $machine } from the cluster
 
-member-will-drain = { $count ->
-        [0] { $machine } runs no jobs now.
-       *[other] These jobs leave { $machine }: { $jobs }.
-    } It gets no jobs until you end the drain.
+member-will-drain = { $down_count ->
+        [0] { "" }
+        [one] { $down } will be down until you end the drain, because its data is on { $machine }. To keep it running, move it to another machine first.{ " " }
+       *[other] { $down } will be down until you end the drain, because their data is on { $machine }. To keep them running, move them to another machine first.{ " " }
+    }{ $count ->
+        [0] { "" }
+       *[other] These jobs move if another machine can take them: { $jobs }.{ " " }
+    }{ $machine } gets no jobs until you end the drain.
 member-will-undrain = { $machine } gets jobs again. Running jobs stay where they are.
 
 result-drained = { $machine } is drained: it runs no jobs now.
-result-drained-jobs-wait = { result-drained } These jobs have no other machine and wait: { $detail }.
+result-drained-jobs-wait = { result-drained } Down and waiting until you end the drain: { $detail }.
 result-undrained = { $machine } gets jobs again.
 result-retired = { $machine } is retired. Its disk is as it was.
 

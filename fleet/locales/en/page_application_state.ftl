@@ -3,3 +3,7 @@ page-status_restoring = Restoring
 page-status_moving = Moving
 page-status_machine-off = Its machine is off
 page-apps_machine-off = { $machine } is off.
+page-status_machine-drained = Waiting
+page-status_machine-busy = Waiting
+page-apps_machine-drained = { $machine } is drained. The application starts again when you end the drain.
+page-apps_machine-busy = Muster is working on { $machine }. The application starts again afterwards.

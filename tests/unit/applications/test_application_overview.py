@@ -7,6 +7,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from catalogue.cluster.members import drain_preview
 from clients.cluster.job_status import Observed
 from clients.ssh.compose import Runner
 from clients.ssh.shell import Shell
@@ -14,7 +15,7 @@ from fleet.applications import activity
 from fleet.applications.job import job_of
 from fleet.applications.state import judged
 from fleet.backups import volume_status
-from fleet.cluster import credentials
+from fleet.cluster import credentials, drains
 from fleet.cluster.jobs.deployments import JobReport, JobState
 from fleet.health import application_overview
 from fleet.home.settings import Settings
@@ -76,6 +77,38 @@ def test_the_home_explains_why_it_does_not_run(tmp_path, job, doing, status, exp
     assert "nas" * (expected == "machine_off") == listed.machine_to_wake
     credentials.mark_as_given_up(settings, fleet[0])
     assert "" == application_overview.listed(settings, fleet, [found])[0].machine_to_wake
+
+
+@pytest.mark.parametrize(
+    ("drain", "job", "expected"),
+    [
+        (drains.request, {"health": "failed", "running": 0, "waiting": 1}, "machine_drained"),
+        (drains.mark, {"health": "failed", "running": 0, "waiting": 1}, "machine_busy"),
+        (drains.request, {"health": "running"}, "running"),
+        (drains.request, {"health": "dead", "is_stopped": True}, "dead"),
+    ],
+)
+def test_on_a_drained_machine_it_waits(tmp_path, drain, job, expected):
+    record(settings := Settings(home=tmp_path), "films", "nas")
+    drain(settings, FLEET[0])
+    found = JobReport(state=JOB.model_copy(update=job), obstacles=("no machine",))
+    report = application_overview.reported(settings, FLEET, found)
+    waits = expected.startswith("machine_")
+    assert (expected, waits) == (report.state.health, "films waits" in report.state.sentence)
+    assert waits == (not report.obstacles)
+    assert "nas" * (expected == "machine_drained") == report.state.machine_to_undrain
+
+
+def test_a_drain_says_what_will_be_down_and_what_moves():
+    plain = JOB.model_copy(update={"is_application": False})
+    others = {"db": {"has_volume": True}, "web": {}, "proxy": {"type": "system"}}
+    jobs = [JOB, *(plain.model_copy(update={"name": n} | more) for n, more in others.items())]
+    assert (
+        "films, db will be down until you end the drain, because their data is on nas. To keep "
+        "them running, move them to another machine first. These jobs move if another machine can "
+        "take them: web. nas gets no jobs until you end the drain."
+    ) == drain_preview("nas", jobs).to("en")
+    assert "nas gets no jobs until you end the drain." == drain_preview("nas", []).to("en")
 
 
 @pytest.mark.parametrize("closed", ["all", ""])

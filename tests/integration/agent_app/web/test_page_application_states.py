@@ -7,7 +7,9 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from fleet.applications import activity
+from fleet.cluster import drains
 from fleet.home.settings import Settings
+from fleet.machines.registry import machines
 from fleet.machines.registry.database import open_registry
 from tests.conftest import free_port
 from tests.support.agent import agent_settings
@@ -70,6 +72,20 @@ def test_an_application_whose_machine_is_off_offers_to_wake_it(
     listed = muster(house, "job", "status")
     for text in "machine wake cellar-1", "state of ledger is unknown", "Only applications are":
         assert text in listed
+
+
+def test_an_application_on_a_drained_machine_waits(fresh: Page, house: Settings) -> None:
+    with closing(open_registry(house.registry_url)) as registry, registry.read() as session:
+        attic = machines.get(session, "attic-1")
+    drains.request(house, attic)
+    try:
+        visit(fresh, "applications/ledger")
+        expect(fresh.locator("h1")).to_contain_text("Waiting")
+        sent = sent_by(fresh, "flow_drain_machine", "End drain")
+        assert {"machine": "attic-1", "back": True} == sent
+        assert "muster machine drain attic-1 --back" in muster(house, "job", "status", "ledger")
+    finally:
+        drains.forget_request(house, attic.id, at_once=True)
 
 
 @pytest.mark.parametrize(

@@ -91,7 +91,8 @@ class UndoTools(ToolSet):
             if place not in self._questions or self._questions[place].step != step:
                 self._questions[place] = _Question(step, self.journal.now())
             self._questions[place].calls.append(call)
-            text = literal(translated(error, caller.language).detail)
+            what = literal(translated(error, caller.language).detail)
+            text = translate("undo-asking", caller.language, what=what)
             answer = {"tool": "confirm_deletion", "arguments": {}}
             return ToolResult(ok=False, text=text, data={"fix": answer})
 

@@ -34,6 +34,7 @@ undo-question = { $count ->
     [one] Das würde auch { $what } löschen.
    *[other] Das würde { $count } Einträge löschen: { $what }.
   }
+undo-asking = { $what } Soll ich das tun?
 undo-no-question = Nichts wurde gelöscht: Dazu ist keine Frage offen. Sag es noch einmal.
 undo-only-owner = Nichts wurde gelöscht. Mehreres lösche ich nur nach deinem eigenen Ja.
 title-confirm-deletion = Löschen

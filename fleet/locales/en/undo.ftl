@@ -34,6 +34,7 @@ undo-question = { $count ->
     [one] That would also delete { $what }.
    *[other] That would delete { $count } things: { $what }.
   }
+undo-asking = { $what } Shall I do that?
 undo-no-question = Nothing was deleted: no question about that is open. Ask again.
 undo-only-owner = Nothing was deleted. Only the owner's own yes deletes several things.
 title-confirm-deletion = Delete them

@@ -310,7 +310,7 @@ def test_a_stored_list_with_signs_keeps_its_name(tmp_path: Path) -> None:
 def test_the_chat_asks_deletes_and_undoes(tmp_path: Path) -> None:
     dialogue = [
         ("put jam and tea on the shopping list", "Added", 2),
-        ("clear the shopping list", "That would delete 2 things", 2),
+        ("clear the shopping list", "on the shopping list. Shall I do that?", 2),
         ("no", "", 2),
         ("clear the shopping list", "That would delete 2 things", 2),
         ("yes", "Removed “jam” and “tea”", 0),

@@ -253,6 +253,18 @@ def test_memory_reaches_neither_a_viewer_nor_its_model(agent: Agent) -> None:
             assert knows == ("marzipan" in str([answer, agent.expert.requests]))
 
 
+def test_a_viewer_undoes_only_its_own_changes(agent: Agent) -> None:
+    carl = agent.new_key("carl", "viewer")
+    agent.send(carl, "POST /api/reminders", {"kind": "timer", "when": "9 minutes", "text": "rice"})
+    agent.send("operator", "POST /api/lists/items", {"items": "saffron"})
+    [newest] = agent.send("operator", "GET /api/changes?limit=1").json()
+    assert "Added: “saffron” on the shopping list." == newest["summary"]["en"]
+    assert not agent.send(carl, "POST /api/undo", {"step": newest["step"]}).json()["is_complete"]
+    assert "Took away Timer “rice”" in agent.say(carl, "undo that")["text"]
+    assert "nothing to undo" in agent.send(carl, "POST /api/undo").json()["text"]
+    assert "saffron" in agent.send("operator", "POST /api/undo").json()["text"]
+
+
 def test_revoking_ends_sessions_links_tickets_and_sockets(agent: Agent) -> None:
     guest = agent.new_key("guest", "operator")
     cookie = {"Cookie": agent.send(guest, "POST /session").headers["set-cookie"].split(";")[0]}

@@ -3,6 +3,7 @@
 import asyncio
 import itertools
 import random
+import sqlite3
 import zipfile
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
@@ -325,3 +326,22 @@ def test_the_chat_asks_deletes_and_undoes(tmp_path: Path) -> None:
                 assert count == len((await stage.services.lists.read(None)).items), text
 
     asyncio.run(talk())
+
+
+def test_after_a_conversation_only_the_journal_has_what_was_forgotten(tmp_path: Path) -> None:
+    async def talk() -> None:
+        async with staged(agent_settings(tmp_path)) as stage:
+            for text in (
+                "remember that the wifi password is Quokka2027!",
+                "what do you remember",
+                "forget the wifi password",
+                "undo that",
+                "forget the wifi password",
+                "set a timer for five minutes",
+            ):
+                await stage.says(text)
+
+    asyncio.run(talk())
+    with closing(sqlite3.connect(tmp_path / "agent/agent.db")) as db:
+        lines = [line for line in db.iterdump() if "quokka" in line.lower()]
+    assert {'"journal"'} == {line.split()[2] for line in lines}

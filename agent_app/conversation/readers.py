@@ -13,12 +13,14 @@ from agent_app.conversation.calls import repeated
 from agent_app.conversation.checks import checked, firm_command, meaning_of
 from agent_app.conversation.code_requests import code_in
 from agent_app.conversation.decision import UNASKED, Candidate, Source
+from agent_app.conversation.dialogue.amendments import MARKERS
 from agent_app.conversation.dialogue.choices import command_of, label_of
 from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.nicknames import is_note
 from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import selection_of
-from agent_app.conversation.dialogue.words import has
+from agent_app.conversation.dialogue.undo import UNDO
+from agent_app.conversation.dialogue.words import has, is_only
 from agent_app.conversation.household_reading import read_household
 from agent_app.conversation.parsing import as_variant, variants_of
 from agent_app.conversation.picking import read_choice
@@ -54,6 +56,13 @@ async def read(sentence: Sentence) -> list[Candidate]:
     return found
 
 
+async def _undoes_at_home(sentence: Sentence) -> bool:
+    """Whether a bare "undo" means the household's last change, of which a model may not know."""
+    is_bare = is_only("<undo>", sentence.text, beside=f"{MARKERS}|<regrets>")
+    found = await _dialogue(sentence) if is_bare else None
+    return bool(found and found.call and found.call.tool == UNDO)
+
+
 async def is_exact(sentence: Sentence) -> bool:
     """Whether a turn answers our question, or a template or a parser has every word."""
     text, is_answer = sentence.text, sentence.thread.question.is_for_the_dialogue
@@ -62,6 +71,8 @@ async def is_exact(sentence: Sentence) -> bool:
     if expression_in(text, sentence.language) or code_in(text) or sentence.query:
         return True
     if await read_household(sentence):
+        return True
+    if await _undoes_at_home(sentence):
         return True
     # A model that is told a file's name can choose its own tool for it.
     name = await _attached(sentence)

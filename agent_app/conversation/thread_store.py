@@ -4,15 +4,17 @@ import json
 import sqlite3
 from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 
 from pydantic import TypeAdapter, ValidationError
 
 from agent_app.conversation.commit import Threads
-from agent_app.conversation.dialogue.thread import Thread
+from agent_app.conversation.dialogue.thread import Exchange, Thread
 from agent_app.events import redacted
 from agent_app.storage.store import Store
 
 _FORMAT = TypeAdapter(Thread)
+_ABOUT_FACTS = frozenset({"remember", "amend_memory", "forget"})
 _PRUNE = (
     "DELETE FROM threads WHERE rowid NOT IN (SELECT rowid FROM threads ORDER BY 1 DESC LIMIT 100)"
 )
@@ -34,7 +36,8 @@ class ThreadStore:
 
     async def save(self, conversation: str) -> None:
         """Store a thread with the next commit; an empty one if it holds a secret."""
-        state = json.dumps(_FORMAT.dump_python(self.threads[conversation]), default=str)
+        thread = _without_facts(self.threads[conversation])
+        state = json.dumps(_FORMAT.dump_python(thread), default=str)
         # A redacted call must not run later, in place of the one that was asked for.
         if redacted(plain := json.loads(state), self._redact) != plain:
             state = "{}"
@@ -44,3 +47,12 @@ class ThreadStore:
             connection.execute(_PRUNE)
 
         await self._store.run(write, shares=True, lazily=True)
+
+
+def _without_facts(thread: Thread) -> Thread:
+    """A fact that is forgotten later must not be stored again with the thread."""
+    exchanges = (
+        Exchange("", []) if any(step.tool in _ABOUT_FACTS for step in each.steps) else each
+        for each in thread.exchanges
+    )
+    return replace(thread, exchanges=tuple(exchanges))

@@ -165,7 +165,7 @@ def test_each_fact_twice_changes_nothing(lab: Settings) -> None:
     assert [("refused",)] == rows(f"reach {ON} --port 1", "result")
 
     assert [("key = [redacted]",)] == rows("file /srv/shop.conf", "content")
-    assert [("café",)] == rows("file /srv/latin", "content")
+    assert [("caf\ufffd",)] == rows("file /srv/latin", "content")  # no code page is guessed
     assert rows("file /srv/long --tail", "content")[0][0].endswith("\n4999\n5000")
     assert [("dump.bin",)] == rows("file /srv/old", "content")
     closed = {

@@ -22,7 +22,8 @@ _STEM = 4
 # Shorter texts, such as "12", also occur by chance.
 _FEWEST_ERASED_WORDS = 3
 _ERASED = "[…]"
-# A command is no remark, and in the conversation "mcp", a client's model speaks for the key.
+# A command is no remark, unless it was only a guess, with other choices below it.
+# In the conversation "mcp", a client's model speaks for the key.
 _SAID = """
     SELECT id, text, at FROM messages AS said
     WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
@@ -35,7 +36,7 @@ _SAID = """
         ) AS answer
         WHERE answer.turn = said.turn AND (
             coalesce(answer.meta ->> 'tool', answer.meta ->> 'approval') IS NOT NULL
-            OR coalesce(answer.meta ->> 'intent', 'talk')
+            OR answer.meta -> 'choices' IS NULL AND coalesce(answer.meta ->> 'intent', 'talk')
                 NOT IN ('talk', 'chat', 'cannot', 'hello', 'thanks', 'goodbye')
         )
     )

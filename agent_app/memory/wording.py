@@ -187,7 +187,8 @@ def _tagged(text: str, language: _Language, names: Collection[str] = ()) -> list
     """The words of a text, each with its class or else its folded spelling."""
     words = [*_split(text, language, {*_first_names(), *names})]
     for at, word in enumerate(words):
-        if word.tag == _PERSON and _has_surname(words, at, language):
+        is_second = language.code == "en" and _line(words[at - 1 : at]) == _PROPER  # Mona Lisa
+        if word.tag == _PERSON and (is_second or _has_surname(words, at, language)):
             words[at] = _Word(word.said, _PROPER)
         elif language.articles.fullmatch(word.tag):
             _tag_thing(words, at + 1, language)

@@ -94,11 +94,12 @@ languages:
       - (a|some|any) (good|nice|cheap|quick|healthy|easy|fun)|best|ideal|recommend\w*|suggest\w*|ideas?|tips?|advice
       - is (it|that|this) (normal|safe|ok|okay|bad|good|possible|true|worth|dangerous|legal|healthy)
       - ^(can|could|would|will|are|do) you(?! (know|remember))
-      - invented|discovered|founded|means?|stand for|difference|(how|what) (does|do) .* (work|do)$|made of|used for|in the world
+      - invented|discovered|founded|means?|stand for|difference|(how|what) (does|do) .* (work|do)$|made of|used for|in the world|backups?|backed up
       - ^(can|may) <we>|^(can|may) (<our>|the) (THING|\w+) (eat|have|drink|go)
     own:
       - (^|(<aux>|<wh>|about|in|on|if|whether) )<our>
       - PERSON s|(about|if|whether|<wh>|for|with|is) PERSON
+      - ^(\w+ ){0,3}(is|are|will|does|do|has|have|can) .*PERSON
       - ^<stranger> s <detail>|(<be>|<wh>) <stranger> s( \w+)? <detail>
       - ^(can|may) <stranger> (have|eat|drink)
       - ^(is|isnt) <stranger> (allergic|vegetarian|vegan|coming|home|at home|free|ill|sick)
@@ -159,10 +160,11 @@ languages:
       - (ein|eine|einen) (gute|schoene|schnelle|gesunde|einfache)[rsn]?|besten?|ideale?|empfiehlst|empfehlen|tipps?|ideen?
       - ist (es|das) (normal|sicher|ok|okay|schlimm|gut|moeglich|wahr|gefaehrlich|erlaubt|gesund)
       - ^(kannst|koenntest|wuerdest|bist) du
-      - erfunden|entdeckt|gegruendet|bedeutet|unterschied|funktioniert|der welt
+      - erfunden|entdeckt|gegruendet|^wer hat .*(geschrieben|gemalt|komponiert|gespielt)|backups?|gesichert|bedeutet|unterschied|funktioniert|der welt
       - ^(darf|kann) (<our>|<the>) .*(fressen|essen|trinken)
     own:
       - (^|(<aux>|<wh>|<filler>|lautet|ich|in|auf|von|ueber|ob) )<our>
+      - ^(\w+ ){0,3}(<be>|hat|haben|holt|bringt|faehrt|kommt|passt|kann|muss|gibt) .*PERSON
       - PERSON s|(von|ueber|ob|<wh>|fuer|mit|bei) PERSON
       - ^(darf|vertraegt|mag) PROPER \w+|^ist PROPER (\w+ ){0,2}allergisch|hat PROPER geburtstag|^wann kommt PROPER$
       - (bin|sind|war|waren) <we>|wann (muss|muessen|fliege|fliegen|fahre|fahren|treffe|treffen|arbeite) <we>

@@ -20,7 +20,7 @@ memory-more = Es gibt noch { $count } mehr. Frag nach einem Thema: „Was hast d
 memory-unknown = Das weiß ich nicht. In dem, was du mir gesagt hast, finde ich dazu nichts.
 memory-related = Das weiß ich nicht. Ich habe nur das:
 memory-empty = Ich habe mir noch nichts gemerkt.
-memory-nothing-said = In Ordnung. Ich habe nichts gespeichert, also gibt es nichts zu vergessen.
+memory-nothing-said = In Ordnung. Es gibt nichts zu vergessen. Mit „rückgängig“ nimmst du eine Änderung zurück.
 memory-forgotten-several = Ich habe { $count } Dinge vergessen. Mit „rückgängig“ bekommst du sie einen Tag lang zurück.
 memory-which =
     Ich habe noch nichts vergessen. Sag „vergiss“ und die Nummer dessen, was du meinst:

@@ -24,7 +24,7 @@ memory-more = There { $count ->
 memory-unknown = I don't know. I have found nothing about that in what you told me.
 memory-related = I don't know. I only have this:
 memory-empty = I remember nothing yet.
-memory-nothing-said = All right. Nothing was stored, so there is nothing to forget.
+memory-nothing-said = All right. There is nothing to forget. To take back a change, say “undo”.
 memory-forgotten-several = I have forgotten { $count } things. Say “undo” within a day to get them back.
 memory-which =
     I have not forgotten anything yet. Say “forget” and the number of the one you mean:

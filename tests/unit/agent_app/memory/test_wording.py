@@ -36,6 +36,8 @@ what am I doing on Friday
 how old is my daughter
 is my son allergic to anything
 why is Tom late
+who is picking up Mia today
+wer holt Leo ab
 what's for dinner tonight
 did the parcel arrive
 how much did we spend on the holiday?
@@ -74,6 +76,9 @@ is it normal that my knee clicks
 do I need a visa for Japan
 when do I add the eggs?
 who is Tom Hanks
+who wrote Emma
+where is the Mona Lisa
+wer hat die Mona Lisa gemalt
 how old is tom hanks
 when was Albert Einstein born
 when was the telephone invented

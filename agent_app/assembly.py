@@ -80,6 +80,7 @@ from agent_app.tools.plan import PlanTools
 from agent_app.tools.provisioning.installation import InstallationTools
 from agent_app.tools.provisioning.membership import MemberTools
 from agent_app.tools.provisioning.new_pcs import NewPcTools
+from agent_app.tools.recollection import Recollection
 from agent_app.tools.reminders import ReminderTools
 from agent_app.tools.rooms import RoomTools
 from agent_app.tools.runs.ansible import AnsibleTools
@@ -187,6 +188,7 @@ async def assembled(settings: Settings) -> AsyncIterator[Services]:
             model=meaning,
             household=household,
             memory=memory,
+            recollection=Recollection(memory, reminders, lists),
             gate=gate,
             approval_queue=approval_queue,
             dialogue=Dialogue(
@@ -386,7 +388,7 @@ def own_tools(services: Services) -> list[Tool]:
         *NewPcTools(api, settings).tools(),
         *vision.make_tools(settings, ask=see, screen=api.screen, camera=in_rooms.take_picture),
         *in_rooms.tools(),
-        *map(undo.recorded, memory_tools.make_tools(services.memory)),
+        *map(undo.recorded, memory_tools.make_tools(services.memory, lambda: settings.zone)),
         *map(undo.recorded, ReminderTools(services.reminders).tools()),
         *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(

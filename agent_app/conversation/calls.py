@@ -245,7 +245,7 @@ class Calls:
             turn.tainted = sources.gate.is_tainted(turn.caller)
         made.data = data = result.data
         made.is_ok = result.ok
-        is_unknown = tool == "recall" and data.get("memories") == []
+        is_unknown = tool == "recall" and data.get("memories") == [] and not data.get("remarks")
         is_unfit = data.get("unfit") or (is_unknown and not asks_for_memory(turn.text))
         # A model would store what the tool has refused, in other words.
         if is_unfit and tool not in CHANGES and sources.model_answers():

@@ -10,6 +10,7 @@ from agent_app.conversation.turns import Turn
 from agent_app.intents.results import Match, Plan, edited
 
 _ABOUT_ALL = frozenset({"awake", "machines", "query_fleet"})
+OF_FACTS = frozenset({"remember", "amend_memory", "forget"})
 _EXCHANGES_KEPT = 12
 # What a later turn may need of a result's data.
 _KEPT = ("run", "approval", "change", "reminder", "which", "list", "changed")
@@ -81,6 +82,8 @@ def committed(thread: Thread, turn: Turn, effects: Effects) -> Thread:
             thread = _begun(thread, turn, made)
         if made.data is not None:
             thread = _ended(thread, made.data)
+        if made.data and made.data.get("forgotten"):
+            thread = replace(thread, exchanges=tuple(map(_without_facts, thread.exchanges)))
     if effects.is_vague and thread.last.turn == turn.id:
         thread = _with_last(thread, replace(thread.last, is_vague=True))
     thread = _on_its_topic(thread, effects)
@@ -138,6 +141,14 @@ def _ended(thread: Thread, data: Mapping[str, Any]) -> Thread:
         has_result=True,
     )
     return replace(_with_last(thread, ended), machine=machine)
+
+
+def _without_facts(exchange: Exchange) -> Exchange:
+    """Threads are stored, so they must not keep the words of what was forgotten."""
+    if any(step.tool not in OF_FACTS for step in exchange.steps):
+        return exchange
+    steps = [edited(step, text="…") for step in exchange.steps]
+    return replace(exchange, text="", steps=steps)
 
 
 def _on_its_topic(thread: Thread, effects: Effects) -> Thread:

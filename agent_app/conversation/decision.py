@@ -31,6 +31,8 @@ class Source(StrEnum):
     PARSER = auto()
     DIALOGUE = auto()
     CLASSIFIER = auto()
+    STORES = auto()
+    """It answers a question about the household with stored words."""
     MODEL = auto()
     LIKELIEST = auto()
 
@@ -151,6 +153,15 @@ def second_opinion(
         return Source.MODEL
     is_open = not _is_for_the_owner(candidates, now) and _is_about_the_fleet(topic, now)
     return Source.LIKELIEST if is_open and Source.LIKELIEST not in asked else None
+
+
+def is_for_the_stores(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> bool:
+    """Whether no tool has a turn that may ask about the household, which a model would invent."""
+    outcome = decide(candidates, topic, now).outcome
+    if topic.names_fleet or isinstance(outcome, Act):
+        return False
+    is_talk = not outcome.from_manual if isinstance(outcome, Talk) else outcome.is_talk
+    return is_talk or not (topic.has_fleet_words or topic.task >= _CLEAR_TASK)
 
 
 def needs_topic(candidates: Sequence[Candidate], now: Circumstances) -> bool:

@@ -8,16 +8,23 @@ from typing import Any
 from agent_app.conversation.approval_answers import asked_in
 from agent_app.conversation.dialogue.planner import is_change
 from agent_app.conversation.dialogue.thread import INSTEAD, Thread
+from agent_app.conversation.dialogue.undo import UNDO
+from agent_app.conversation.household import CONFIRMING
 from agent_app.conversation.sentence import Sentence, Sources, once
 from agent_app.conversation.store_wishes import wish_in
 from agent_app.conversation.turns import Turn
 from agent_app.intents.normalize import phrase
 from agent_app.intents.results import Ambiguity, Match
-from agent_app.memory.amendments import amended, correction_in, dictated
+from agent_app.memory.amendments import (
+    amended,
+    correction_in,
+    dictated,
+    takes_back,
+    topic_of_everything,
+)
 from agent_app.memory.corrections import contradiction
 from agent_app.records import Approval, Origin
 from agent_app.tools.memory import is_news
-from fleet.base.messages import word_list
 
 _AMEND = "amend_memory"
 
@@ -116,12 +123,32 @@ async def _about_a_fact(sentence: Sentence) -> Match | None:
     text = sentence.text
     if fact := dictated(text):
         return sentence.call("remember", "remember", text=fact)
-    if not (sentence.turn.by_operator and (fact := _just_stored(sentence.thread))):
+    if not sentence.turn.by_operator:
         return None
-    said = correction_in(text)
-    if (said or text).casefold().strip(" .!") in word_list("memory-words-forget-that"):
+    fact = _just_stored(sentence.thread)
+    if fact and takes_back(text):
         return sentence.call("forget", "forget", text=fact)
-    return sentence.call(_AMEND, _AMEND, text=text) if said and amended(fact, text) else None
+    if forgetting := _forgetting(sentence):
+        return forgetting
+    is_amended = fact and correction_in(text) and amended(fact, text)
+    return sentence.call(_AMEND, _AMEND, text=text) if is_amended else None
+
+
+def _forgetting(sentence: Sentence) -> Match | None:
+    """Match "forget it" and "forget everything", unless they withdraw an open request."""
+    text, last, question = sentence.text, sentence.thread.last, sentence.thread.question
+    is_waiting = bool(asked_in(sentence.turn.conversation, sentence.waiting))
+    topic = topic_of_everything(text, needs_verb=True)
+    if topic or (topic is not None and not is_waiting):
+        return sentence.call("forget", "forget", text=text)
+    if is_waiting or question.steps or not takes_back(text):
+        return None
+    if question.choices and last.steps:
+        return sentence.call("no", None)
+    is_storing = any(step.tool in CONFIRMING for step in last.steps)
+    if is_storing and (last.data.get("changed") or "id" in last.data.get("reminder", {})):
+        return sentence.call(UNDO, UNDO)
+    return sentence.call("forget", "forget", text=text)
 
 
 def _just_stored(thread: Thread) -> str | None:

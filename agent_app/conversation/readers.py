@@ -9,6 +9,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 
 from agent_app.conversation.attached import READ, Attached
+from agent_app.conversation.big_model import REPEATS
 from agent_app.conversation.calls import repeated
 from agent_app.conversation.checks import checked, firm_command, meaning_of
 from agent_app.conversation.code_requests import code_in
@@ -29,6 +30,7 @@ from agent_app.conversation.topics import topic_of
 from agent_app.intents.meaning.interpreter import SMALL_TALK
 from agent_app.intents.results import Ambiguity, Match
 from agent_app.intents.subjects import has_text_templates
+from agent_app.memory.amendments import takes_back
 from agent_app.sandbox.workspaces import Workspace
 from agent_app.tools.arithmetic import expression_in
 from agent_app.tools.manual.search import manual
@@ -40,6 +42,7 @@ _ERROR = re.compile(rf"\b{word_pattern('meaning-error-words')}\b", re.IGNORECASE
 _DICTATION = r"^(?!<interjections>)<noting>( \w+)?(?=: [^?]+$)"
 # These intents take a turn literally, so a shortened text does not stand for it.
 _LITERAL = frozenset({"named", "remember", "forget"})
+_TAKING_BACK = frozenset({"forget", UNDO})
 
 Reader = Callable[[Sentence], Awaitable[Candidate | None]]
 
@@ -70,13 +73,22 @@ async def is_exact(sentence: Sentence) -> bool:
         return True
     if expression_in(text, sentence.language) or code_in(text) or sentence.query:
         return True
-    if await read_household(sentence):
-        return True
-    if await _undoes_at_home(sentence):
+    if await read_household(sentence) or await _undoes_at_home(sentence):
         return True
     # A model that is told a file's name can choose its own tool for it.
     name = await _attached(sentence)
     return name is not None and name not in text
+
+
+@once
+async def recollected(sentence: Sentence) -> Candidate | None:
+    """The stores' answer to a question about the household, which may be "I don't know"."""
+    if REPEATS in sentence.turn.meta:  # the owner has asked for the big model
+        return None
+    answer = await sentence.sources.recollection.answer(sentence.text, sentence.turn.caller)
+    if answer is None:
+        return None
+    return Candidate(Source.STORES, move=Move(text=answer.text), meta={"intent": answer.intent})
 
 
 async def _challenge(sentence: Sentence) -> Candidate | None:
@@ -108,7 +120,9 @@ async def _free_text(sentence: Sentence) -> Candidate | None:
     """A template that keeps the owner's words, which no other reader may split or reword."""
     found = sentence.command
     is_worded = found and (has_text_templates(found.tool) or not sentence.is_short)
-    return Candidate(Source.LITERAL, found) if is_worded else None
+    # The "it" of "forget it" is no machine.
+    is_forgetting = found and found.tool in _TAKING_BACK and takes_back(sentence.text)
+    return Candidate(Source.LITERAL, found) if is_worded or is_forgetting else None
 
 
 async def _arithmetic(sentence: Sentence) -> Candidate | None:

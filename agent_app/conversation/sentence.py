@@ -23,6 +23,7 @@ from agent_app.intents.tokens import Tokens, clean
 from agent_app.memory.facts import Memory
 from agent_app.records import Approval, Message
 from agent_app.tools.query.question import parse_question
+from agent_app.tools.recollection import Recollection
 from fleet.health.conditions import Status
 
 
@@ -38,6 +39,7 @@ class Sources:
     model: MeaningModel
     household: Household
     memory: Memory
+    recollection: Recollection
     gate: Gate
     approval_queue: ApprovalQueue
     dialogue: Dialogue

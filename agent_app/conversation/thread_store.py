@@ -8,13 +8,12 @@ from dataclasses import replace
 
 from pydantic import TypeAdapter, ValidationError
 
-from agent_app.conversation.commit import Threads
+from agent_app.conversation.commit import OF_FACTS, Threads
 from agent_app.conversation.dialogue.thread import Exchange, Thread
 from agent_app.events import redacted
 from agent_app.storage.store import Store
 
 _FORMAT = TypeAdapter(Thread)
-_ABOUT_FACTS = frozenset({"remember", "amend_memory", "forget"})
 _PRUNE = (
     "DELETE FROM threads WHERE rowid NOT IN (SELECT rowid FROM threads ORDER BY 1 DESC LIMIT 100)"
 )
@@ -52,7 +51,7 @@ class ThreadStore:
 def _without_facts(thread: Thread) -> Thread:
     """A fact that is forgotten later must not be stored again with the thread."""
     exchanges = (
-        Exchange("", []) if any(step.tool in _ABOUT_FACTS for step in each.steps) else each
+        Exchange("", []) if any(step.tool in OF_FACTS for step in each.steps) else each
         for each in thread.exchanges
     )
     return replace(thread, exchanges=tuple(exchanges))

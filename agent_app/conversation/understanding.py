@@ -20,6 +20,7 @@ from agent_app.conversation.decision import (
     Topic,
     UseTools,
     decide,
+    is_for_the_stores,
     models_guess,
     needs_topic,
     second_opinion,
@@ -33,7 +34,7 @@ from agent_app.conversation.household import is_household
 from agent_app.conversation.lanes import Action, Lanes
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
-from agent_app.conversation.readers import is_exact, read
+from agent_app.conversation.readers import is_exact, read, recollected
 from agent_app.conversation.sentence import Sentence, Sources
 from agent_app.conversation.talk import Talk
 from agent_app.conversation.topics import topic_of
@@ -229,7 +230,13 @@ class Understanding:
             if case.has_models and await sentence.classified() is None:
                 steps_in = any(each.tools for each in self._experts(sentence.turn))
                 case.now = replace(case.now, calls_tools=case.now.calls_tools or steps_in)
-        while source := second_opinion(candidates, topic, case.now):
+        while True:
+            is_open = is_for_the_stores(candidates, topic, case.now)
+            if is_open and (stored := await recollected(sentence)):
+                self._record(case, outcome="Act", reason="it asks about the household")
+                return Act(stored)
+            if not (source := second_opinion(candidates, topic, case.now)):
+                break
             guesser = case.guesser = case.guesser or await guesser_of(sentence, case.vetoed)
             if source is Source.MODEL:
                 opinion = await self._read_by_model(case, guesser)

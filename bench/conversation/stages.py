@@ -11,11 +11,16 @@ from agent_app.conversation.dialogue.revisions import Reviser
 from agent_app.conversation.parsing import IN_PART, WHOLE
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.readers import READERS
+from agent_app.tools.recollection import Recollection
 
 Stage = Callable[..., Awaitable[Any]]
 
 _TABLES: Sequence[dict[str, Any]] = (WHOLE, IN_PART, READERS, CHECKS)
-_METHODS = {"revisions": (Reviser, "move"), "planner": (Planner, "read")}
+_METHODS = {
+    "revisions": (Reviser, "move"),
+    "stores": (Recollection, "answer"),
+    "planner": (Planner, "read"),
+}
 NAMES = (*(name for table in _TABLES for name in table), *_METHODS)
 
 
@@ -46,7 +51,8 @@ def counted() -> Iterator[Mapping[str, set[str]]]:
 
 def _text_in(arguments: Sequence[Any]) -> str:
     holders = (getattr(each, "turn", each) for each in arguments)
-    return next(each.text for each in holders if hasattr(each, "text"))
+    texts = (getattr(each, "text", each) for each in holders)
+    return next(each for each in texts if isinstance(each, str))
 
 
 @contextmanager

@@ -24,6 +24,7 @@ from agent_app.memory.embedder import LazyEmbedder
 from agent_app.memory.facts import Memory
 from agent_app.records import ApprovalState, Message, Origin, Role
 from agent_app.reminders.book import Reminders
+from agent_app.tools.recollection import Recollection
 from catalogue.operation import Risk
 from fleet.home.keys import KeyRole
 from tests.support.agent_gate import Calls, Room, open_room, tool
@@ -48,13 +49,15 @@ def sources_in(
     embedder = LazyEmbedder("off", home, home)
     memory = Memory(room.store, embedder, home / "memory")
     model = MeaningModel(MATCHER, embedder, home, home / "examples.json")
+    lists = Lists(room.store, room.hub, gate.redact)
     reminders = Reminders(room.store, room.hub, lambda: datetime.now(UTC), gate.redact)
     undoer = Undoer(AsyncMock(return_value=[]), AsyncMock(return_value=None))
     return Sources(
         matcher=MATCHER,
         model=model,
-        household=Household(embedder, home, Lists(room.store, room.hub, gate.redact), reminders),
+        household=Household(embedder, home, lists, reminders),
         memory=memory,
+        recollection=Recollection(memory, reminders, lists),
         gate=gate,
         approval_queue=queue,
         dialogue=Dialogue(MATCHER, model, gate, queue, memory, tuple, undoer),

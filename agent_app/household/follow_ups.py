@@ -22,7 +22,7 @@ def reply_to(sentence: Sentence, situation: Situation) -> Reading | None:
     if call := answer_to(before.data.get("reminder", {}), sentence.source, language):
         return Reading((call,))
     waiting = before.calls[0].intent if before.calls and not before.is_done else ""
-    if waiting not in {Waiting.YES, Waiting.ITEMS, Waiting.LIST}:
+    if waiting not in {Waiting.YES, Waiting.ITEMS, Waiting.LIST, Waiting.UNIT}:
         return None
     if is_a(re.sub(r" (thanks|thank you|danke)$", "", sentence.masked), "refusing"):
         return Reading((), translate("household-dropped", language))
@@ -51,6 +51,9 @@ def _completing(sentence: Sentence, call: Match, waiting: str) -> Match | None:
         return edited(call, items=said)
     if waiting == Waiting.LIST and _are_things(name, sentence.language):
         return edited(call, list=f"{name} list")
+    units = [piece for piece in sentence.pieces if not is_a(piece.word, "harmless")]
+    if waiting == Waiting.UNIT and [piece.word for piece in units] == [Mark.UNIT]:
+        return edited(call, to=sentence.said(units))
     return None
 
 

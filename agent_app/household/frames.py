@@ -7,11 +7,11 @@ are counted into a model of word pairs, and a sentence is cut where that model e
 import math
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import accumulate, pairwise
 
 from agent_app.household.sentence import Mark, Sentence, example_words
-from agent_app.household.vocabulary import is_a, pattern
+from agent_app.household.vocabulary import Intent, is_a, pattern
 
 WEIGHTY = ("negations", "exceptions", "conditions", "questions")
 _BEGIN, _END, _VALUE = "^", "$", "VALUE"
@@ -24,10 +24,11 @@ _NEW_IN_VALUE, _STRAY_IN_VALUE = 3e-3, 1e-3
 class Frames:
     """The frames of one intent."""
 
-    def __init__(self, examples: Iterable[str]) -> None:
+    def __init__(self, intent: Intent) -> None:
+        self._cue = intent.cue
         self._pairs, self._words = Counter[tuple[str, str]](), Counter[str]()
         self._inside = Counter[str]()
-        for example in examples:
+        for example in intent.examples:
             before, *rest = map(example_words, re.split(r"[\[\]]", example))
             frame = [_BEGIN, *before, *([_VALUE, *rest[1]] if rest else []), _END]
             self._pairs.update(pairwise(frame))
@@ -75,7 +76,8 @@ class Frames:
                 return (word, after) in self._pairs and (
                     after != _END or (before, word) in self._pairs
                 )
-            return word in self._words or word in Mark or is_a(word, "harmless")
+            is_cue = bool(self._cue and self._cue.fullmatch(word))
+            return is_cue or word in self._words or word in Mark or is_a(word, "harmless")
 
         return [at for at in range(len(frame)) if at not in value and not is_explained(at)]
 

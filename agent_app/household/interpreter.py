@@ -19,7 +19,7 @@ from agent_app.household.reading import (
 from agent_app.household.request import Request, quoted
 from agent_app.household.sentence import Mark, Piece, Sentence, spelt
 from agent_app.household.vocabulary import has, intents, is_a
-from agent_app.intents.normalize import phrase
+from agent_app.intents.normalize import phrase, with_digits
 from agent_app.intents.results import Match
 from fleet.base.messages import translate
 
@@ -109,7 +109,7 @@ class Clause:
 class Interpreter:
     def __init__(self, score: Scorer) -> None:
         self.score = score
-        self.frames = {name: Frames(intents()[name].examples) for name in _CALLS}
+        self.frames = {name: Frames(intents()[name]) for name in _CALLS}
 
     async def read(self, sentence: Sentence, situation: Situation) -> Reading | None:
         """The calls that a turn asks for, or a question; None if it is not the household's."""
@@ -138,20 +138,19 @@ class Interpreter:
         has_lists = all(Mark.LIST in each.masked for each in (first.request.sentence, rest))
         if not (has_lists if first.tool in LIST_CHANGES else first.intent in _REPEATABLE):
             return None
-        if is_a(rest.pieces[0].word, "orders", *WEIGHTY):
-            return None
-        # It is read with the first clause's verb in front.
-        opening = [
-            *takewhile(_is_verb, first.request.sentence.pieces[: first.request.span.start or None])
-        ]
-        whole = replace(rest, pieces=[*opening, *rest.pieces])
+        before = first.request.sentence.pieces[: first.request.span.start or None]
+        verb = [*takewhile(_is_verb, before)]
+        whole = replace(rest, pieces=[*verb, *rest.pieces])
         second = self._read_as(first.intent, whole, first.request.situation, first.score)
-        if not second or second.unread or second.request.span.stop - 1 in range(len(opening)):
+        if not second or second.unread or is_a(rest.pieces[0].word, "orders", *WEIGHTY):
             return None
         shared = {piece.word for piece in first.request.frame}
-        new = (piece.word for piece in second.request.frame if piece.word not in shared)
-        is_inside = second.request.span and second.request.span.start < len(opening)
-        return None if is_inside or not all(is_a(word, "determiners") for word in new) else second
+        is_alike = all(
+            p.word in shared or is_a(p.word, "determiners") for p in second.request.frame
+        )
+        # "Cancel all timers and reminders" is one request.
+        is_own = rest.pieces[1:] and not any(piece in verb for piece in second.request.inside)
+        return second if is_alike and is_own else None
 
     async def _clause(self, sentence: Sentence, situation: Situation) -> Clause | None:
         scores = await self.score(sentence)
@@ -230,6 +229,10 @@ def _is_likely(clause: Clause, score: float, against: float) -> bool:
     request, unread = clause.request, len(clause.unread)
     if clause.tool in CHANGES and not _has_cue(clause.intent, spelt(request.frame)):
         return False
+    # "What day is Thanksgiving" is not answered with today's date.
+    before = spelt([request.sentence.pieces[at - 1] for at in clause.unread if at])
+    if clause.tool == "current_time" and has(before, "copulas"):
+        return False
     is_named = has(request.sentence.masked, "subjects")
     if clause.intent in {"add", "lists"} and list_calls.asks_for_advice(request, bool(unread)):
         return False
@@ -244,7 +247,7 @@ def _is_no_order(clause: Clause) -> bool:
     words = [piece.word for piece in clause.request.sentence.pieces]
     doubting = positions(words, "negations", "questions") & {*clause.unread}
     frame = spelt(clause.request.frame)
-    is_asking = has(frame, "asking") and not has(frame, "conditions")
+    is_asking = has(clause.request.sentence.masked, "asking") and not has(frame, "conditions")
     return min(doubting, default=_OPENING) < _OPENING or is_asking or has(frame, "altering")
 
 
@@ -253,7 +256,7 @@ def _names_a_machine(request: Request, reading: Reading) -> bool:
     said = sentence.said(sentence.pieces)
     if request.value and _may_name_a_machine(request, reading.calls[0]):
         said = said.replace(request.value, " ", 1)
-    words = f" {' '.join(phrase(said))} "
+    words = f" {' '.join(with_digits(phrase(said), sentence.language))} "
     return any(f" {' '.join(phrase(name))} " in words for name in request.situation.machines)
 
 
@@ -290,11 +293,12 @@ def _stand_apart(first: Clause, second: Clause) -> bool:
     frame = second.request.frame
     if first.tool not in CHANGES and has(first.request.sentence.masked, "stating"):
         return False  # "I have a meeting at noon, set an alarm"
-    if all(piece.word in Mark or is_a(piece.word, "determiners") for piece in frame):
-        return False  # no verb
+    has_verb = not all(p.word in Mark or is_a(p.word, "determiners", "nouns") for p in frame)
+    if not (has_verb or second.tool in CHANGES):
+        return False
     if second.request.is_value_first:
         return has(spelt(frame), "nouns") and second.tool == "set_timer"
-    is_completion = has_lists[1] and not has_lists[0] and first.tool == second.tool
+    is_completion = has_lists[1] and not has_lists[0] and first.intent == second.intent
     is_pointing = is_a(spelt(second.request.inside), "referring")
     is_unfinished = first.reading.question and first.tool == second.tool
     return not (is_completion or is_unfinished or (is_pointing and has_lists[1]))

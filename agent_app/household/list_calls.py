@@ -11,11 +11,13 @@ from agent_app.household.reading import LIST_TOOLS, Before, Reading, Situation, 
 from agent_app.household.request import Request
 from agent_app.household.sentence import TIMES, Mark, plain_words, spelt
 from agent_app.household.vocabulary import has, is_a, pattern
+from agent_app.intents.tokens import QUOTED, unquoted
 from agent_app.lists.words import SHOPPING, TODO, ListName, are_items, fitting, items_in, list_named
 from agent_app.markdown_text import literal
 from fleet.base.messages import fold, join_and
 
 _LONGEST_GOODS = 5
+_FULL_STOP = re.compile(r"[^\W\d]{4}[.!?] +\w")
 _BULLET = re.compile(r"^\s*(?:[-*•]|\d+[.)])\s+(.+)$", re.MULTILINE)
 
 
@@ -92,7 +94,7 @@ def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None
     if is_a(inside, "quantities"):
         return None
     if is_a(inside, "referring"):
-        is_meant = situation.before.tool in LIST_TOOLS
+        is_meant = situation.before.tool in LIST_TOOLS or request.says("entries")
     else:
         is_named = is_explicit and inside and not has(inside, "fleet")
         is_meant = is_named or is_on_a_list(request.value, situation) or _is_about_entries(request)
@@ -101,7 +103,8 @@ def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None
 
 def clear(request: Request) -> Reading | None:
     name = _list_of(request)
-    return None if name is None else request.call("clear_list", list=name)
+    is_meant = name is not None or request.says("several_lists")
+    return request.call("clear_list", list=name) if is_meant else None
 
 
 def tidy(request: Request) -> Reading | None:
@@ -151,14 +154,11 @@ def is_on_a_list(said: str, situation: Situation) -> bool:
 
 def are_plain_items(said: str, language: str, *, are_tasks: bool = False) -> bool:
     """Whether words are items alone, without an exception, a condition or another request."""
-    items = [
-        " ".join(plain_words(item))
-        for item in items_in(re.sub(r'"[^"]+"|[“„][^“”]+[“”]', "x", said))
-    ]
+    items = [" ".join(plain_words(item)) for item in items_in(QUOTED.sub("x", said))]
     is_ordering = not are_tasks and any(pattern("orders").match(each) for each in items[1:])
     is_qualified = any(has(each, "negations", "exceptions", "conditions") for each in items)
     is_qualified |= any(is_a(each, "orders", "pronouns") for each in items)
-    has_further = has(" ".join(plain_words(said)), "further")
+    has_further = has(" ".join(plain_words(said)), "further") or _FULL_STOP.search(unquoted(said))
     return are_items(said, language) and not (is_ordering or is_qualified or has_further)
 
 

@@ -29,6 +29,7 @@ class Waiting(StrEnum):
     YES = "household_offer"
     ITEMS = "household_items"
     LIST = "household_list"
+    UNIT = "household_unit"
     NOTHING = "household_refused"
 
 

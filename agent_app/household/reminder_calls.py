@@ -15,6 +15,7 @@ from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import named
 from fleet.base.messages import fold
 from fleet.base.times.periods import read_period
+from fleet.base.times.zones import zones_named
 
 _LONGEST_NAME, _LONGEST_BARE_NAME = 5, 2
 _LONGEST_ANSWER = 1000
@@ -28,7 +29,8 @@ def timer(request: Request) -> Reading | None:
     duration = request.sentence.said([length]) if length else ""
     reading = request.call("set_timer", duration=duration, name=request.value.strip('"“”„'))
     is_clause = has(spelt(inside), *WEIGHTY, "nouns", "further") or inside[_LONGEST_NAME:]
-    if is_clause or _has_time(inside) or has(spelt(inside[1:]), "orders"):
+    is_zone = is_a(spelt(inside[-1:]), "zones") and zones_named(request.value)
+    if is_clause or is_zone or _has_time(inside) or has(spelt(inside[1:]), "orders"):
         return request.refuse(reading, request.span)
     is_other = has(spelt(inside), "fleet", "particles", "altering") or has(
         request.sentence.masked, "devices"
@@ -56,7 +58,12 @@ def reminder(request: Request) -> Reading | None:
     if (is_recalling or not request.says("reminding", "calendars")) and not _has_time(pieces):
         return None
     request.span = _whole_text(pieces, span)
-    if pattern("questions").match(spelt(request.inside)):
+    is_asking = (
+        request.sentence.is_question
+        and not _has_time(request.frame)
+        and not request.says("text_openers")
+    )
+    if is_asking or pattern("questions").match(spelt(request.inside)):
         return None  # "remind me what a VLAN is"
     return _to_ring(request)
 
@@ -116,9 +123,11 @@ def _to_ring(request: Request, **arguments: object) -> Reading:
     when = " ".join(piece.value or sentence.said([piece]) for piece in times)
     when = _with_last_day(when, request)
     text = "" if is_pointing else request.value
+    if pattern("conditions", "exceptions").match(spelt(request.inside)):
+        when, text = "", f"{when} {text}".strip()  # it qualifies the time, and the tool asks
     reading = request.call("set_reminder", when=when, text=text, **arguments)
-    further = positions([piece.word for piece in pieces], "further") & {*request.span}
-    return request.refuse(reading, range(min(further), end)) if further else reading
+    further = positions([piece.word for piece in pieces], "further") - {0, 1, 2}
+    return request.refuse(reading, range(min(further), len(pieces))) if further else reading
 
 
 def _with_last_day(when: str, request: Request) -> str:
@@ -134,11 +143,16 @@ def _with_last_day(when: str, request: Request) -> str:
 
 
 def reminders(request: Request) -> Reading | None:
-    noun = not has(request.sentence.masked, "fleet") and pattern("nouns").search(
-        request.sentence.masked
+    masked = request.sentence.masked
+    if has(masked, "fleet") and not _exists(request, request.value):
+        return None
+    noun = pattern("nouns").search(masked)
+    kind = noun[0] if noun else "alarms" if has(masked, "waking") else ""
+    is_general = all(
+        is_a(p.word, "harmless", "quantities", "nouns", "states") for p in request.inside
     )
-    which = _which(request) or (noun[0] if noun else _which(request))
-    if which is None and (request.inside or not request.says("reminding", "waking")):
+    which = (None if is_general and kind else _which(request)) or kind
+    if not (which or request.says("reminding") or _which(request) == ""):
         return None
     day = request.take_one(Mark.DAY, Mark.TIME)
     return request.call("list_reminders", which=which, day=day and request.sentence.said([day]))
@@ -150,7 +164,9 @@ def agenda(request: Request) -> Reading | None:
     if has(sentence.masked, "fleet") or is_a(sentence.pieces[0].word, "entering"):
         return None
     if is_about and not has(sentence.masked, "calendars", "scheduling"):
-        return None
+        if has(sentence.masked, "dating"):
+            return None  # `occasion` has it if it is a reminder, and else the memory may
+        request.span, is_about = range(0), False
     # "Is anything scheduled tonight?" may also mean the machines.
     is_open = has(sentence.masked, "scheduling") and not has(sentence.masked, "calendars")
     if is_open and situation.machines and not situation.reminders:
@@ -276,9 +292,13 @@ def _which(request: Request) -> str | None:
     """The words for the timers or reminders meant: "" for the only timer, None if there is none."""
     inside, situation = spelt(request.inside), request.situation
     before = situation.before
+    if has(inside, "wake_up_calls"):
+        return re.sub(r"(?i)wake.?up( call)?", "alarm", request.value)
     if inside and not is_a(inside, "pronouns"):
         is_named = has(inside, "nouns") or request.says("calendars", "reminding")
-        is_own = is_named and not has(inside, "fleet") and ".timer" not in request.value
+        is_own = (
+            is_named and not has(inside, "fleet") and not re.search(r"\w\.timer|, ", request.value)
+        )
         return request.value if is_own or _exists(request, request.value) else None
     if noun := pattern("nouns").search(spelt(request.frame)):
         return noun[0]

@@ -11,6 +11,8 @@ from agent_app.household.vocabulary import has
 from agent_app.markdown_text import literal
 from fleet.base.messages import join_and, translate
 
+_QUALIFIER_WORDS = 4
+
 
 @dataclass
 class Request:
@@ -69,6 +71,11 @@ class Request:
         if any(call.tool in CHANGES for call in reading.calls):
             marks = (at for at, piece in enumerate(pieces) if piece.word in Mark)
             found |= {at for at in marks if at not in self.span and pieces[at] not in self._taken}
+        # The examples have "if it isn't there", but "if it rains" is unread as a whole.
+        for at in positions(words, "conditions", "exceptions") - {*self.span}:
+            found |= {at} if found.intersection(range(at, at + _QUALIFIER_WORDS)) else set()
+        further = min(positions(words, "further") - {0, 1, 2, *self.span}, default=len(words))
+        found |= {*range(further, len(words))} - {*self.span}
         reason = min(positions(words, "reasons") - {*self.span}, default=len(words))
         rest = spelt(pieces[reason:])
         is_idle = not has(rest, "exceptions", "conditions", "subjects", "further")

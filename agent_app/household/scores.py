@@ -16,7 +16,6 @@ from agent_app.intents.meaning.classifier import Classifier, Matrix
 from agent_app.memory.embedder import Embedder
 from agent_app.memory.vector_cache import cached_vectors
 
-# The middle of a longer sentence is a value, and says nothing about the intent.
 _SIDE = 12
 _BATCH = 64
 # The embedding model knows words, and no placeholders.
@@ -42,17 +41,15 @@ class Scores:
         self._training: asyncio.Task[Classifier] | None = None
 
     async def __call__(self, sentence: Sentence) -> Mapping[str, float]:
-        words = (pattern("reasons").split(sentence.masked)[0] or sentence.masked).split()
-        text, training = " ".join([*words[:_SIDE], *words[_SIDE:][-_SIDE:]]), self._trained()
-        if training.done():
+        if (training := self._trained()).done():
             with suppress(NoEmbedder):
-                [vector] = await self._embedder.embed([_spoken(text)])
-                return training.result().scores(text, vector)
-        return (await asyncio.to_thread(_by_ngrams)).scores(text, _no_vectors(1)[0])
+                classifier, text = training.result(), _gist(sentence)
+                return classifier.scores(text, (await self._embedder.embed([_spoken(text)]))[0])
+        return await asyncio.to_thread(by_ngrams, sentence)
 
     async def prepare(self) -> None:
         """Train ahead of the first turn."""
-        await asyncio.to_thread(_by_ngrams)
+        await asyncio.to_thread(_of_ngrams)
         with suppress(NoEmbedder):
             await asyncio.shield(self._trained())
 
@@ -62,6 +59,7 @@ class Scores:
             self._training.cancel()
 
     def _trained(self) -> asyncio.Task[Classifier]:
+        """Training that failed is tried again, since the model may have been installed."""
         if self._training is None or (self._training.done() and self._training.exception()):
             self._training = asyncio.create_task(self._train())
             # Without an embedding model it fails, and nobody may ask why.
@@ -74,6 +72,17 @@ class Scores:
         spoken = [*map(_spoken, texts)]
         vectors = await cached_vectors(self._embedder, self._cache, spoken, batch=_BATCH)
         return await asyncio.to_thread(Classifier, texts, labels, vectors)
+
+
+def by_ngrams(sentence: Sentence) -> Mapping[str, float]:
+    """The scores without an embedding model. The first call trains."""
+    return _of_ngrams().scores(_gist(sentence), _no_vectors(1)[0])
+
+
+def _gist(sentence: Sentence) -> str:
+    """The masked words, without a reason at the end and without the middle of a long value."""
+    words = (pattern("reasons").split(sentence.masked)[0] or sentence.masked).split()
+    return " ".join([*words[:_SIDE], *words[_SIDE:][-_SIDE:]])
 
 
 @cache
@@ -89,7 +98,7 @@ def _examples() -> tuple[Sequence[str], Sequence[str]]:
 
 
 @cache
-def _by_ngrams() -> Classifier:
+def _of_ngrams() -> Classifier:
     texts, labels = _examples()
     return Classifier(texts, labels, _no_vectors(len(texts)))
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from enum import StrEnum
+from functools import lru_cache
 
 from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.intents.normalize import number_words
@@ -17,10 +18,13 @@ from fleet.base.times.reading import read
 from fleet.base.times.words import is_time_word
 
 _WORD = re.compile(
-    rf"(?P<quoted>{QUOTED.pattern})|\d+(?:[:.,/]\d+)*|[^\W\d_]+(?:['’](?!s\b|re\b)[^\W\d_]+)?|[°½¼¾&]"
+    rf"(?P<quoted>{QUOTED.pattern})"
+    r"|\d\d?\.\d\d?\.(?!\d)"  # 24.12.
+    r"|(?:(?<=\bam )|(?<=\b(?:de[mnr]|vom|zum) ))\d\d?\.(?!\d)"  # am 24.
+    r"|(?:(?<!\S)[-−]?\.?)?\d+(?:[:.,/]\d+)*"
+    r"|[^\W\d_]+(?:['’](?!s\b|re\b)[^\W\d_]+)?|[°&]"
 )
 _LONGEST_TIME, _LONGEST_DAY, _LONGEST_NAME, _LONGEST_UNIT = 20, 6, 3, 3
-_EDGES = " \n\t,;:.!?–—-"
 
 
 class Mark(StrEnum):
@@ -85,13 +89,9 @@ class Sentence:
         if not pieces:
             return ""
         start, end = pieces[0].start, pieces[-1].end
-        while start and self.source[start - 1] in "(#$€£@":
-            start -= 1
-        while end < len(self.source) and self.source[end] in ")%+*€":
-            end += 1
-        while start and self.source[start - 1] == "*":
-            start -= 1
-        return self.source[start:end].strip(_EDGES)
+        before, after = self.source[:start], self.source[end:]
+        start, end = len(before.rstrip("(#$€£@*")), len(self.source) - len(after.lstrip(")%+*€"))
+        return self.source[start:end]
 
     def gap(self, at: int) -> str:
         """What stands between a piece and the one before it."""
@@ -211,18 +211,11 @@ def _name_at(pieces: Pieces, at: int) -> Pieces:
 
 def _time_at(sentence: Sentence, at: int) -> _Found:
     """The longest time that begins here. Its prepositions stay words."""
-    pieces, first = sentence.pieces, sentence.pieces[at].word
-    if not (first[0].isnumeric() or is_time_word(first) or is_a(first, "time_leads")):
-        return None
-    for end in range(min(len(pieces), at + _LONGEST_TIME), at, -1):
+    pieces = sentence.pieces
+    for end in range(at + _reach(pieces[at : at + _LONGEST_TIME]), at, -1):
         span = pieces[at:end]
         if _may_be_time(sentence, at, end) and (mark := _kind_of_time(sentence, span)):
-            core = next(
-                span[n:]
-                for n in range(len(span))
-                if not (span[n + 1 :] and is_a(span[n].word, "time_leads"))
-                or is_a(spelt(span[n + 1 :]), "no_times")
-            )
+            core = _without_leads(span)
             if is_a(spelt(core), "no_times") or is_a(spelt(span), "greetings"):
                 return None
             time = Piece(mark, core[0].start, core[-1].end, sentence.said(span))
@@ -230,10 +223,36 @@ def _time_at(sentence: Sentence, at: int) -> _Found:
     return None
 
 
+def _without_leads(time: Pieces) -> Pieces:
+    """A time without "at" or "for". The "a" of "a week" counts, and stays."""
+    while time[1:] and is_a(time[0].word, "time_leads"):
+        is_counting = is_a(time[0].word, "indefinite") and is_a(time[1].word, "no_times")
+        if is_counting or is_a(spelt(time[1:]), "no_times"):
+            break
+        time = time[1:]
+    return time
+
+
+def _reach(pieces: Pieces) -> int:
+    """How many of these words may be one time. A zone's name is no word of the grammar."""
+    for at, piece in enumerate(pieces):
+        is_zone = at and has(spelt(pieces[at + 1 : at + 1 + _LONGEST_NAME]), "zones")
+        if not (_is_of_times(piece.word) or is_zone):
+            return at
+    return len(pieces)
+
+
+@lru_cache(maxsize=4096)
+def _is_of_times(word: str) -> bool:
+    return word[0].isnumeric() or is_time_word(word) or is_a(word, "time_leads", "time_parts")
+
+
 def _may_be_time(sentence: Sentence, at: int, end: int) -> bool:
     pieces = sentence.pieces
     last, following = pieces[end - 1].word, spelt(pieces[end : end + 1])
-    is_clock = last in {"am", "time", "zeit"} and end - at > 1 and has_digit(pieces[at:end])
+    is_clock = (
+        (last == "am" or is_a(last, "zones")) and end - at > 1 and _has_number(pieces[at:end])
+    )
     if (is_a(last, "time_ends") and not is_clock) or any(p.word in Mark for p in pieces[at:end]):
         return False
     if not sentence.may_cut(at) or not (
@@ -244,7 +263,7 @@ def _may_be_time(sentence: Sentence, at: int, end: int) -> bool:
     return not (_is_number(last) and following and _length(f"{last} {following}"))
 
 
-def has_digit(pieces: Pieces) -> bool:
+def _has_number(pieces: Pieces) -> bool:
     return any(_is_number(piece.word) for piece in pieces)
 
 
@@ -276,7 +295,9 @@ def _direction(text: str, time: Piece) -> Pieces:
 
 def _is_number(word: str) -> bool:
     is_spelt = any((word,) in number_words(language) for language in LANGUAGES)
-    return (word[:1].isnumeric() and " " not in word) or (is_spelt and not is_a(word, "no_times"))
+    return (word.lstrip("-−.")[:1].isnumeric() and " " not in word) or (
+        is_spelt and not is_a(word, "no_times")
+    )
 
 
 def _amount_at(sentence: Sentence, at: int) -> _Found:

@@ -53,6 +53,7 @@ reminders: |
   kannst du mich um halb acht an die Tabletten erinnern => set_reminder(when=um halb acht; text=an die Tabletten)
   ich muss morgen um sechs aufstehen => set_reminder(when=morgen um sechs; is_alarm=True)
   move the dentist reminder to Friday at 9 => change_reminder(which=the dentist reminder; when=Friday at 9)
+  delete the wake up call => cancel_reminder(which=the alarm)
   cancel my reminder to call mum => cancel_reminder(which=my reminder to call mum)
   lösche die Erinnerung an den Zahnarzt => cancel_reminder(which=die Erinnerung an den Zahnarzt)
   skip grandma's birthday next Thursday => skip_reminder(which=grandma's birthday; day=next Thursday)
@@ -155,6 +156,7 @@ not the household's: |
   show me the package list => -
   add lab-1 and nas to the list => -
   tick off that failure => -
+  what date is Thanksgiving => -
   got the flu => -
   rename the tea timer to noodles => -
   remove tree => -

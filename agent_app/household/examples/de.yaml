@@ -218,6 +218,7 @@ clear:
   examples: >-
     leere die LIST | LIST leeren | lösch die LIST | lösche meine ganze LIST | LIST löschen | mach die LIST leer | die LIST kann weg
     | entferne alles von der LIST | lösche alle Einträge aus der LIST | nimm alles von der LIST | wirf die LIST weg
+    | lösche alle Listen
 
 tidy:
   cue: abgehakt\w*, erledigt\w*, gekauft\w*

@@ -65,7 +65,7 @@ reminder:
     | remind me to not forget [the tickets] | remind me not to forget [my badge DAY] | put [the fair] in my calendar
 
 alarm:
-  cue: alarms?, wak\w+, woken, awake, (get|be) (me |us )?up, out of bed
+  cue: alarms?, wak\w+, woken, awake, (get|be) (me |us )?up, out of bed, ring (me )?at TIME
   examples: >-
     set an alarm for TIME | alarm TIME | alarm for TIME | alarm at TIME | TIME alarm | set an alarm | set my alarm
     | wake me at TIME | wake me up TIME | wake us up at TIME | wake me in LENGTH | wake me up DAY | wake me up
@@ -86,9 +86,10 @@ alarm:
     | I must be awake at TIME so set an alarm | can you get an alarm ready | alarm me at TIME | fix an alarm for TIME
     | put on the alarm for TIME | I want my alarm to go off in LENGTH | I have to wake up early DAY set an alarm
     | enable an alarm at TIME | set alarm
+    | ring me at TIME
 
 reminders:
-  cue: timers?, countdown, remind\w*, alarms?, left, longer, remaining, to go, waking, wake, remember
+  cue: timers?, countdown, remind\w*, alarms?, left, longer, remaining, to go, waking, wake, remember, woken
   examples: >-
     what [reminders] do I have | which [alarms] are set | show [my timers] | list [all my alarms] | [my reminders] | [timers]
     | do I have [any alarms] set | are there [any timers] running | is there [an alarm] for DAY | [any reminders] for DAY
@@ -113,11 +114,13 @@ reminders:
     | describe [my alarms] | what's [the earliest alarm] I have | display [active alarms]
     | how much time does [the timer for LENGTH] have | what are [the pending reminders]
     | did I remember to set [my alarm] | which days is [the alarm] on
+    | is there [a wake up call] DAY | am I being woken DAY | is there something I wanted to be reminded of
+    | what am I due to be reminded about | read off [the alarms]
 
 agenda:
   cue: >-
     DAY, TIME, calendar, diary, agenda, schedul\w+, plan\w*, appointments?, events?, meetings?, coming up, day,
-    next, itinerary, commitments, booked
+    next, itinerary, commitments, booked, week, birthdays
   examples: >-
     what's on DAY | what is on for DAY | what have I got on DAY | what do I have DAY | what do we have on DAY
     | anything on DAY | is there anything planned for DAY | do I have anything on DAY | have we got any plans DAY
@@ -146,6 +149,7 @@ agenda:
     | what's my itinerary DAY | anything important DAY | am I supposed to be anywhere DAY | pull up the calendar
     | tell me what's happening on DAY according to my calendar | what did I schedule for DAY
     | what are my commitments DAY | am I booked at TIME
+    | sum up my week | is DAY packed | what must I attend DAY | whose birthday is coming up | which birthdays are DAY
 
 occasion:
   examples: >-
@@ -156,7 +160,7 @@ cancel:
   cue: >-
     cancel\w*, delete, remove, clear, drop, scrap, rid, stop, end, kill, off, erase, disable, deactivate,
     forget, abort, ditch, bin, wipe, unset, (dont|not|no longer|wont) (need|want|wake|remind), never ?mind,
-    take (out|away), no more, removed, deleted
+    take (out|away), no more, removed, deleted, gone
   examples: >-
     cancel [the timer] | cancel [my alarm] | delete [the dentist reminder] | remove [my TIME alarm] | stop [the pasta timer]
     | turn off [the alarm] | switch [my alarm] off | turn [the alarm for DAY] off | get rid of [the reminder about the bins]
@@ -172,6 +176,7 @@ cancel:
     | cancel [the timer for LENGTH] | remove [the earliest alarm] | I won't need [the alarm] DAY
     | take away [my TIME alarm] | no more [alarms] | undo [the alarm I set for DAY] | [alarm] delete
     | can [the DAY alarm] be removed | please turn [all alarms] off | clear [the alarm for my run] | unset [alarm]
+    | stop waking me at TIME | scrap [the wake up call] | I'd like [that alarm] gone
 
 silence:
   cue: silence, dismiss, quiet, shush, shut up
@@ -362,6 +367,7 @@ clear:
     | I want to remove a LIST | can you delete that LIST for me | remove the LIST I made DAY | clean out my LIST
     | clear all entries off the LIST | blank my LIST | I don't need the LIST any more | eliminate the LIST
     | cross everything off my LIST and clear it | purge LIST | nuke the whole LIST
+    | wipe all my lists | remove the lists | move my LIST to the bin
 
 tidy:
   cue: ticked, checked, crossed, done, bought, completed, finished
@@ -451,6 +457,7 @@ clock:
     | if it's TIME here what's the time in [Oslo] | what do the clocks say in [Seoul] | show me the time in [GMT]
     | what's the time difference to [Toronto]
     | how many hours behind is [Vancouver] | how far ahead is [Perth]
+    | what's the difference in time between us and [Chile]
 
 date:
   cue: date, day, weekday, month, year, DAY

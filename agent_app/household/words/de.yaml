@@ -20,7 +20,7 @@ conditions: wenn, falls, sobald, sofern, solange, vielleicht, eventuell
 questions: wie, warum, wieso, wer, wo, welche[mnrs]?, ob, soll ich, sollte, war, hat, hatte, sagte?, er, man, wann, woran, wieviel
 reasons: weil, damit (ich|wir)
 further: >-
-  (und|dann) ((sage?|zeige?|lies|gib|erzähle?) (mir|uns)|was|wie|kannst du)
+  (und|dann) ((sage?|zeige?|lies|gib|erzähle?) (mir|uns)|was|wie|kannst du), (nein )?doch nicht$, nein nicht$, vergiss es$
 orders: >-
   sage?, zeige?, spiele?, schalte?, starte, aktualisiere, installiere, lösche?, entferne, stelle?, setze?,
   erinnere?, wecke?, rufe?, mache?
@@ -50,7 +50,7 @@ years: jahre
 ages: alt
 
 subjects: >-
-  listen, eieruhr, erinner\w+, wecker, wecke? (mich|uns), kalender, wie spät, uhrzeit, datum, steht DAY, hake?, einen (für|auf) LENGTH
+  listen, eieruhr, erinner\w+, wecker, wecke? (mich|uns), kalender, wie spät, uhrzeit, datum, steht DAY, hake?, einen (für|auf) LENGTH, kein\w* (\w+ ){1,3}mehr, (ist|sind) alle, wir brauchen
 openers: haben?, brauchen, alle
 nouns: timer[ns]?, eieruhr, kurzzeitwecker, erinnerung(en)?, weckers?
 # "Eiertimer" is two words.
@@ -140,3 +140,15 @@ entries: >-
   eintrag
 asking: >-
   ^(ist|sind|läuft|laufen|steht|stehen|gibt|wann), ^(habe?|haben) (ich|wir)
+zones: >-
+  zeit
+powers: >-
+  hoch, pro
+bounds: >-
+  zwischen, und, vom, von, bis
+copulas: >-
+  ist, war, fällt
+several_lists: >-
+  listen
+dating: >-
+  wann

@@ -28,9 +28,9 @@ questions: >-
   they, wonder
 # A reason changes nothing, unless it has one of the words above or a time.
 reasons: because, cause, since i, so that, so (i|we)
-# Another request begins, inside a reminder's text or among items.
+# Another request begins, or this one is taken back, inside a reminder's text or among items.
 further: >-
-  (and|then|also) ((tell|show|give|read) (me|us)|what|whats|how|(can|could|would) you)
+  (and|then|also) ((tell|show|give|read) (me|us)|what|whats|how|(can|could|would) you), no wait, (no|actually|wait) dont$, never ?mind$, (scratch|cancel|forget) that$
 orders: >-
   tell, show, play, turn, switch, restart, reboot, update, install, remove, delete, set, start, stop, cancel,
   read, remind, wake, send, call, add, put, take, order
@@ -66,13 +66,13 @@ ages: old
 subjects: >-
   LIST, lists, timers?, countdown, remind\w*, alarms?, wake (me|us), calendar, agenda, what time,
   the (time|date), what day, UNIT (\w+ ){1,3}UNIT, (another|one) (one )?for LENGTH, s on DAY, (out of|low on),
-  (tick|cross|check) off, diary, appointments?, events?, meetings?, my schedule
+  (tick|cross|check) off, diary, appointments?, events?, meetings?, my schedule, we (also )?need
 # A first clause may also begin with these.
 openers: add, put, got, bought, need, remove, LENGTH
 nouns: timers?, countdowns?, reminders?, alarms?
 reminding: remind\w*
 recalling: of
-waking: wake
+waking: wake, waking, woken
 calendars: calendar, diary, agenda, appointments?, events?, meetings?, (my|our|the|s) schedule
 ticking: tick\w*, cross\w*, check\w*( \w+)* off, strike, mark\w*, un ?tick, un ?check
 # The fleet's things, which no timer, list or item is called unless it exists.
@@ -93,7 +93,7 @@ list_nouns: list, checklist, wishlist, shoppinglist, todolist
 # Whole names of the two lists that every household has.
 shopping_list: >-
   (food |grocery )?shopp?ing (list|cart|basket), grocer(y|ies) list, list of (groceries|things to buy|shopping),
-  (?<=to )(the|my|our) (groceries|shopping)(?! list)
+  (?:(?<=to )|(?<=on )|(?<=from ))((the|my|our) (groceries|shopping)|groceries|grocery)(?! list| shopping| store)
 todo_list: >-
   (to ?do|to ?do s|tasks?|chores?|errands?) list, to ?dos, (?<=my )to ?do( s)?,
   list of (\w+ )?(to ?do( s)?|to ?dos|tasks|chores|errands|things|stuff)( (that )?(i|we) (have|need))?( to (do|complete|accomplish|get done)),
@@ -137,7 +137,7 @@ naming: call, name, called, named
 requests: >-
   (tell|show|give|read) (me|us), timers?, remind\w*, alarms?
 fillers: >-
-  already, yet, still, anymore, too
+  already, yet, still, anymore, too, added, removed
 greetings: >-
   (good )?(morning|afternoon|evening), one for .*
 list_names: >-
@@ -166,6 +166,8 @@ devices: >-
   on (my|the|your) (phone|watch|tablet|iphone)
 general: >-
   more, next, upcoming, first, last, other, important
+# They say nothing about which timers are meant.
+states: out, active, times?, pending, list, status, upcoming, running
 entering: >-
   add, put, enter, schedule, book, create, make
 scheduling: >-
@@ -175,10 +177,25 @@ altering: >-
 stating: >-
   ^(i|we) (have|got), ^ive
 guessing: >-
-  is (it|today) .*today, is today
+  is (it|today) .*today, is today, ^is it \w+$
 purposes: >-
   for
 entries: >-
   items?, entry
 asking: >-
-  ^(is|are|has) (?!(it|there) (possible|a way|any way|ok)|you), ^(do|have|am) (i|we), ^(when|where)(?! you)
+  ^(is|are|has)(?! (it|there) (possible|a way|any way|ok)| you), ^(do|have|am) (i|we), ^(when|where)(?! you)
+zones: >-
+  time
+time_parts: >-
+  s, oclock, m, p, utc, gmt
+powers: >-
+  squared, cubed, per
+bounds: >-
+  between, and, from, to, until, till
+copulas: is, s, was, does, will
+wake_up_calls: >-
+  wake ?up call, TIME wake up
+several_lists: >-
+  lists
+dating: >-
+  when, what (day|date|time)

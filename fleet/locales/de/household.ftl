@@ -13,5 +13,6 @@ household-which-items = { $tool ->
 }
 household-these-items = Meinst du { $items }?
 household-which-list = Wie soll die Liste heißen?
+household-which-unit = In welche Einheit?
 household-dropped = Gut, ich habe nichts geändert.
 household-too-long = Das sind mehr als { $most } Zeichen, darum habe ich nichts geändert. Sag es in mehreren Teilen.

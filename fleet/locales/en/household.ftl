@@ -13,5 +13,6 @@ household-which-items = { $tool ->
 }
 household-these-items = Do you mean { $items }?
 household-which-list = What shall the list be called?
+household-which-unit = Into which unit?
 household-dropped = All right, I changed nothing.
 household-too-long = That is more than { $most } characters, so I changed nothing. Say it in several parts.

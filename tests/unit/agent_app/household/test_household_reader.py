@@ -1,28 +1,19 @@
-"""The household's reader, by n-grams alone. All sentences are model-written and model-labelled."""
+"""The household's by n-grams alone. All sentences are model-written and model-labelled."""
 
-import asyncio
-from collections.abc import Iterator
-from contextlib import closing
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 
 import pytest
 import yaml
 
-from agent_app.household.interpreter import Interpreter
-from agent_app.household.objections import objection
 from agent_app.household.reading import Before, Reading, Situation, call_of
-from agent_app.household.scores import Scores
-from agent_app.household.sentence import Sentence
-from agent_app.intents.results import Match
 from agent_app.lists.store import Item
 from agent_app.lists.words import SHOPPING, ListName
-from agent_app.memory.embedder import LazyEmbedder
 from agent_app.reminders.reminder import Reminder
+from tests.support.household_reader import NOW, objection_to, reading_of
 
 TABLES = yaml.safe_load((Path(__file__).parents[3] / "data/household.yaml").read_text())
-NOW = datetime(2027, 1, 8, 12, tzinfo=UTC)
 OWN = {"owner": "", "conversation": "main", "language": "en"}
 HOME = Situation(
     NOW,
@@ -42,32 +33,6 @@ HOME = Situation(
     },
     machines=("lab-1", "nas"),
 )
-GERMAN = {"die", "den", "der", "mich", "um", "ist", "wir", "sind", "bitte", "was", "auf", "vom"}
-
-
-class Reader:
-    """The reader and the check of a model's calls, as plain functions."""
-
-    def __init__(self, runner: asyncio.Runner, interpreter: Interpreter) -> None:
-        self._run, self._interpreter = runner.run, interpreter
-
-    def read(self, text: str, situation: Situation = HOME) -> Reading | None:
-        return self._run(self._interpreter.read(sentence(text), situation))
-
-    def objection(self, text: str, call: Match, *, is_whole: bool = True) -> str:
-        said = sentence(text)
-        return self._run(objection(self._interpreter, said, HOME, [call], is_whole=is_whole))
-
-
-@pytest.fixture(scope="module")
-def reader(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Reader]:
-    folder = tmp_path_factory.mktemp("household")
-    with asyncio.Runner() as runner, closing(LazyEmbedder("off", folder, folder)) as embedder:
-        yield Reader(runner, Interpreter(Scores(embedder, folder)))
-
-
-def sentence(text: str) -> Sentence:
-    return Sentence.of(text, "de" if GERMAN & {*text.split()} else "en")
 
 
 def shown(reading: Reading | None) -> str:
@@ -80,9 +45,9 @@ def shown(reading: Reading | None) -> str:
 
 
 @pytest.mark.parametrize("table", TABLES)
-def test_a_turn_is_read_with_its_values(reader: Reader, table: str) -> None:
+def test_a_turn_is_read_with_its_values(table: str) -> None:
     expected = dict(line.split(" => ") for line in TABLES[table].splitlines())
-    assert expected == {said: shown(reader.read(said)) for said in expected}
+    assert expected == {said: shown(reading_of(said, HOME)) for said in expected}
 
 
 @pytest.mark.parametrize(
@@ -111,6 +76,7 @@ def test_a_turn_is_read_with_its_values(reader: Reader, table: str) -> None:
             "tent pegs and a torch",
             "add_to_list(list=camping list; items=tent pegs and a torch)",
         ),
+        ("what is 4 inches", "in cm", "convert_units(quantity=4 inches; to=cm)"),
         ("start a camping list", "never mind", "?"),
         ("start a camping list", "what is the capital of Peru", "-"),
         (
@@ -122,10 +88,10 @@ def test_a_turn_is_read_with_its_values(reader: Reader, table: str) -> None:
         ("cancel all alarms except the early one", "yes", "-"),
     ],
 )
-def test_a_turn_continues_the_last(reader: Reader, first, then, expected) -> None:
-    last = reader.read(first)
+def test_a_turn_continues_the_last(first, then, expected) -> None:
+    last = reading_of(first, HOME)
     after = replace(HOME, before=Before(last.calls, is_done=not last.question))
-    assert expected == shown(reader.read(then, after))
+    assert expected == shown(reading_of(then, after))
 
 
 @pytest.mark.parametrize(
@@ -140,9 +106,9 @@ def test_a_turn_continues_the_last(reader: Reader, first, then, expected) -> Non
         ("1. Boil the rice for ten minutes in salted water\n2. Serve", None),
     ],
 )
-def test_those_things_are_the_last_answers(reader: Reader, answer, items) -> None:
+def test_those_things_are_the_last_answers(answer, items) -> None:
     situation = replace(HOME, before=Before(answer=answer))
-    reading = reader.read("put what I need for that on the list", situation)
+    reading = reading_of("put what I need for that on the list", situation)
     assert (f"add_to_list(items={items})" if items else "?") == shown(reading)
 
 
@@ -178,14 +144,14 @@ def test_those_things_are_the_last_answers(reader: Reader, answer, items) -> Non
         ("add tea to the list and wake me at 6", "add_to_list", {"items": "tea"}, False),
     ],
 )
-def test_a_models_call_is_held_to_every_word(reader, said, tool, arguments, is_sound) -> None:
-    assert is_sound == (not reader.objection(said, call_of(tool, "en", **arguments)))
+def test_a_models_call_is_held_to_every_word(said, tool, arguments, is_sound) -> None:
+    assert is_sound == (not objection_to(said, call_of(tool, "en", **arguments), HOME))
 
 
-def test_a_model_may_answer_two_requests_one_by_one(reader: Reader) -> None:
+def test_a_model_may_answer_two_requests_one_by_one() -> None:
     said = "add tea to the list and wake me at 6"
     for call in (
         call_of("add_to_list", "en", items="tea"),
         call_of("set_reminder", "en", when="at 6"),
     ):
-        assert "" == reader.objection(said, call, is_whole=False)
+        assert "" == objection_to(said, call, HOME, is_whole=False)

@@ -5,6 +5,7 @@ import pytest
 from agent_app.intents.matcher import Matcher
 from agent_app.intents.subjects import has_text_templates
 from agent_app.lists.words import fitting, items_in, list_named
+from tests.support.household_reader import call_in
 
 MATCHER = Matcher.load()
 ADD, READ, TICK, REMOVE = "add_to_list", "read_list", "tick_off", "remove_from_list"
@@ -57,7 +58,7 @@ ADD, READ, TICK, REMOVE = "add_to_list", "read_list", "tick_off", "remove_from_l
     ],
 )  # fmt: skip
 def test_a_plain_wording_needs_no_model(text, tool, items, key):
-    found = MATCHER.match(text, machines=["lab-1"], about="lab-1")
+    found = call_in(text)
     named = list_named(found.arguments.get("list", ""))
     said = items_in(found.arguments.get("items", ""))
     assert (tool, items, key) == (found.tool, said, named and named.key)
@@ -66,7 +67,6 @@ def test_a_plain_wording_needs_no_model(text, tool, items, key):
 @pytest.mark.parametrize(
     "text",
     [
-        "we're out of milk, add it to the list",
         "add that to my shopping list",
         "don't add milk to the shopping list",
         "add nothing to the list",
@@ -99,6 +99,7 @@ def test_a_plain_wording_needs_no_model(text, tool, items, key):
 def test_other_sentences_touch_no_list(text):
     found = MATCHER.match(text, machines=["lab-1", "lab-2"])
     assert not (found and has_text_templates(found.tool))
+    assert call_in(text) is None
 
 
 @pytest.mark.parametrize("text", ["todo", "what is on the todo list", "show my to-do list"])

@@ -245,7 +245,7 @@ def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:
     if call and call.intent in SMALL_TALK:
         return "it is small talk" if call.intent == "chat" and now.talks else ""
     is_own = call and source not in GUESSING and (is_household(call.tool) or takes_text(call.tool))
-    if is_own or source is Source.HOUSEHOLD:
+    if is_own or source in {Source.HOUSEHOLD, Source.STORES}:
         return ""
     if now.follows_talk or (now.talks and best is None):
         is_task = is_command or topic.has_fleet_words or _resembles_task(topic, now)

@@ -1,5 +1,6 @@
-"""The household's reader in the pipeline: timers, reminders, lists, the clock, dates and units."""
+"""The household's readers in the pipeline: of its requests, and of questions to its stores."""
 
+from agent_app.conversation.big_model import REPEATS
 from agent_app.conversation.checks import firm_command
 from agent_app.conversation.decision import Candidate, Source
 from agent_app.conversation.dialogue.moves import Move
@@ -10,6 +11,7 @@ from agent_app.household.reading import Before
 from agent_app.intents.results import Match, Plan
 from agent_app.records import Role
 from agent_app.reminders.book import owner_of
+from agent_app.tools.recollection import RECALLED
 
 
 @once
@@ -30,7 +32,22 @@ async def read_household(sentence: Sentence) -> Candidate | None:
     if not reading.calls:
         return Candidate(Source.HOUSEHOLD, move=Move(text=reading.question))
     first, move = reading.calls[0], Move(Plan(steps=reading.calls), reading.question)
+    # A fact or a remark may tell when the dentist is, too.
+    is_search = first.tool == "agenda" and "about" in first.arguments and not reading.calls[1:]
+    if is_search and (stored := await recollected(sentence)) and stored.meta["intent"] == RECALLED:
+        return stored
     return Candidate(Source.HOUSEHOLD, first, move=move, meta={"tool": first.tool})
+
+
+@once
+async def recollected(sentence: Sentence) -> Candidate | None:
+    """The stores' answer to a question about the household, which may be "I don't know"."""
+    if REPEATS in sentence.turn.meta:  # the owner has asked for the big model
+        return None
+    answer = await sentence.sources.recollection.answer(sentence.text, sentence.turn.caller)
+    if answer is None:
+        return None
+    return Candidate(Source.STORES, move=Move(text=answer.text), meta={"intent": answer.intent})
 
 
 async def _before(sentence: Sentence) -> Before:

@@ -9,7 +9,6 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 
 from agent_app.conversation.attached import READ, Attached
-from agent_app.conversation.big_model import REPEATS
 from agent_app.conversation.calls import repeated
 from agent_app.conversation.checks import checked, firm_command, meaning_of
 from agent_app.conversation.code_requests import code_in
@@ -78,17 +77,6 @@ async def is_exact(sentence: Sentence) -> bool:
     # A model that is told a file's name can choose its own tool for it.
     name = await _attached(sentence)
     return name is not None and name not in text
-
-
-@once
-async def recollected(sentence: Sentence) -> Candidate | None:
-    """The stores' answer to a question about the household, which may be "I don't know"."""
-    if REPEATS in sentence.turn.meta:  # the owner has asked for the big model
-        return None
-    answer = await sentence.sources.recollection.answer(sentence.text, sentence.turn.caller)
-    if answer is None:
-        return None
-    return Candidate(Source.STORES, move=Move(text=answer.text), meta={"intent": answer.intent})
 
 
 async def _challenge(sentence: Sentence) -> Candidate | None:

@@ -31,10 +31,11 @@ from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.doubt import guesser_of, likeliest_look, other_choices, question_for
 from agent_app.conversation.guesses import Guesser, is_question
 from agent_app.conversation.household import is_household
+from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.lanes import Action, Lanes
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
-from agent_app.conversation.readers import is_exact, read, recollected
+from agent_app.conversation.readers import is_exact, read
 from agent_app.conversation.sentence import Sentence, Sources
 from agent_app.conversation.talk import Talk
 from agent_app.conversation.topics import topic_of

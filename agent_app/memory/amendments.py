@@ -73,11 +73,11 @@ _FILLER = _compiled(rf"{_PRONOUN}|{_COPULA}|{_ARTICLE}|{_any('memory-words-it-is
 _PLEASE = _any("memory-words-please")
 _REQUEST = _compiled(
     rf"(?s)(?P<fact>.+?\S)(?:[,.;]| [–-]|(?<=[!?])|(?P<unpunctuated>)) "
-    rf"(?:{_PLEASE},? )*"
+    rf"(?:{_PLEASE},? ){{0,3}}"
     rf"{_any('memory-words-keep-that')}(?:,? {_PLEASE})?[.! ]*"
 )
 _DICTATION = _compiled(
-    rf"(?s)(?:{_PLEASE},? )*{_any('memory-words-dictating')}[,:]?\s+(?P<fact>.+)"
+    rf"(?s)(?:{_PLEASE},? ){{0,3}}{_any('memory-words-dictating')}[,:]?\s+(?P<fact>.+)"
 )
 _FORGET = rf"(?:{_any('memory-words-please', 'words-requesting')},? )*{_any('memory-words-forget')}"
 _EVERYTHING = _compiled(

@@ -66,11 +66,13 @@ class Messages(Subject):
 
     @override
     def is_loss(self, row: Row) -> bool:
-        return False
+        return row["role"] == "user"
 
     @override
     def describe(self, rows: Sequence[Row], language: str) -> str:
-        return translate("undo-some-messages", language, count=len(rows))
+        if not all(map(self.is_loss, rows)):
+            return translate("undo-some-messages", language, count=len(rows))
+        return join_and([translate("quoted", language, text=r["text"]) for r in rows], language)
 
     @override
     async def announce(self, changes: Sequence[Change]) -> None:

@@ -126,17 +126,15 @@ class Journal:
     ) -> None:
         """Raises NeedsConfirmation. Deleting one thing after the other is deleting several."""
         allowed = self._asked_about.get(step, set()) if consent is Consent.GIVEN else set()
-        for subject in self.subjects.values():
-            doomed = _deleted(subject, changes)
-            keys = {each.key for each in doomed}
-            if len(doomed) + len(_deleted(subject, earlier)) > 1 and not keys <= allowed:
-                self._asked_about[step] |= keys
-                if len(self._asked_about) > _KEPT_QUESTIONS:
-                    del self._asked_about[next(iter(self._asked_about))]
-                asked = wording.question(subject, [each.row for each in doomed])
-                raise localized(NeedsConfirmation, asked.key, **asked.values)
+        doomed = self._deleted(changes)
+        keys, tables = {each.key for each in doomed}, {each.table for each in doomed}
+        before = [each for each in self._deleted(earlier) if each.table in tables]
+        if len(doomed) + len(before) > 1 and not keys <= allowed:
+            self._asked_about[step] |= keys
+            if len(self._asked_about) > _KEPT_QUESTIONS:
+                del self._asked_about[next(iter(self._asked_about))]
+            asked = wording.question(self.subjects, doomed)
+            raise localized(NeedsConfirmation, asked.key, **asked.values)
 
-
-def _deleted(subject: Subject, changes: Iterable[Change]) -> list[Change]:
-    own = (each for each in changes if each.table == subject.table)
-    return [each for each in own if each.after is None and subject.is_loss(each.row)]
+    def _deleted(self, changes: Iterable[Change]) -> list[Change]:
+        return [c for c in changes if c.after is None and self.subjects[c.table].is_loss(c.row)]

@@ -41,9 +41,15 @@ def report(subjects: Subjects, undone: Undone, language: str) -> str:
     return " ".join(sentences) or translate("undo-done", language)
 
 
-def question(subject: Subject, rows: Sequence[Row]) -> Text:
-    what = Worded(lambda language: _first_few(subject, rows, language))
-    return Text("undo-question", count=len(rows), what=what)
+def question(subjects: Subjects, doomed: Sequence[Change]) -> Text:
+    rows = defaultdict[str, list[Row]](list)
+    for change in doomed:
+        rows[change.table].append(change.row)
+
+    def what(language: str) -> str:
+        return "; ".join(_first_few(subjects[table], rows[table], language) for table in rows)
+
+    return Text("undo-question", count=len(doomed), what=Worded(what))
 
 
 def _first_few(subject: Subject, rows: Sequence[Row], language: str) -> str:

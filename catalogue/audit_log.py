@@ -20,7 +20,7 @@ from fleet.applications.known_secrets import redactor
 from fleet.home.audit import AuditReport, Outcome, Requester
 from fleet.home.audit_spool import DEFERRED, AuditSpool
 from fleet.home.settings import Settings
-from fleet.machines.operations.results import AuditEntry, MachineResult
+from fleet.machines.operations.results import AuditEntry, MachineResult, read_results
 from fleet.machines.registry import audit
 from fleet.machines.registry.database import Registry
 from standalone.base.errors import MusterError
@@ -71,7 +71,8 @@ class AuditLog:
             if (run := runs.get(each.run)) is None:
                 self.record(each.ended("failed", "Prefect no longer has its run."))
             elif run.has_ended:
-                self.record(each.ended(*_end_of(run)))
+                outcome, detail = _end_of(run)
+                self.record(each.ended(outcome, _before_cancellation(prefect, run) or detail))
 
     def add_runs(self, ended: Sequence[FlowRun]) -> None:
         """Record the runs that a schedule or Prefect's own page has started, or retried."""
@@ -111,6 +112,14 @@ def _is_requested_change(run: FlowRun) -> bool:
 
     is_routine = PREVIEW in run.tags or "auto-scheduled" in run.tags
     return run.is_operation or (run.deployment in all_operations() and not is_routine)
+
+
+def _before_cancellation(prefect: Prefect, run: FlowRun) -> str:
+    """What a cancelled run has done. A retry's results may be those of an earlier attempt."""
+    if run.state_type != "CANCELLED" or run.run_count != 1 or not run.is_operation:
+        return ""
+    results = sorted(read_results(prefect.artifacts(run.id)), key=lambda x: x.status == "skipped")
+    return " ".join(each.sentence() for each in results)
 
 
 def _end_of(run: FlowRun) -> tuple[Outcome, str]:

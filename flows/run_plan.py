@@ -12,6 +12,7 @@ from catalogue.plans import PLAN_FLOW, is_done, results_of
 from catalogue.requests import flow_parameters
 from clients.prefect.client import RetryingPrefect
 from fleet.machines.operations.results import read_results
+from flows.runtime import finishing
 from flows.runtime.hooks import lifecycle_flow
 from flows.runtime.runs import current_run, in_step, label_run
 from flows.runtime.step import logged_as_step
@@ -44,6 +45,7 @@ def run_plan(
     for number, step in changes.items():
         if is_done(step, results_of(number, earlier)):
             continue
+        finishing.stop_if_requested(run)
         operation = known[step["tool"]]
         log.info("Step %d of %d: %s.", number, len(steps), operation.name)
         with in_step(number), logged_as_step(f"step {number} of {len(steps)} ({operation.name})"):

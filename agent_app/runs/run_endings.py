@@ -46,6 +46,8 @@ def ending_text(ending: Ending, language: str = "en") -> str:
     if key in {"check", "ready", "done"} and (changed := _CHANGED.search(ending.recap or "")):
         count, check = int(changed[1]), key == "check"
         text += " " + translate("run-changed", language, count=count, check=check)
+    if key == "cancelled" and ending.results and run.run_count == 1:
+        return f"{text}\n{results_text(ending.results, language)}"
     changes = (ending.changes or "").strip() if key in {"check", "plan"} else ""
     if not changes:
         return text

@@ -17,6 +17,7 @@ from catalogue.state import Host, State
 from fleet.base.messages import Text
 
 if TYPE_CHECKING:
+    from clients.prefect.cancellation import Cancellation
     from clients.prefect.client import Prefect
 
 Name = Annotated[str, line("What it applies to.")]
@@ -127,9 +128,17 @@ def retry_run(host: Host, run: Name, name: Name = "", parameters: Found = None) 
 def cancel_run(host: Host, run: Name, name: Name = "") -> HostSteps:
     """Cancel a run."""
     with _prefect(host) as prefect:
-        if prefect.run(run).has_ended:
+        if (found := prefect.run(run)).has_ended:
             raise refusal("run-has-ended")
-        return (yield from _steps(Text("state-plan-cancel"), partial(prefect.cancel, run)))
+        preview = cancel_preview(prefect.cancellation(run, found.run_count))
+        return (yield from _steps(preview, partial(prefect.cancel_after_finishing, found)))
+
+
+def cancel_preview(cancellation: Cancellation) -> Text:
+    if not cancellation.finishing:
+        return Text("state-plan-cancel")
+    key = "state-plan-cancel-waits" if cancellation.waits_for else "state-plan-cancel-abandons"
+    return Text(key, machines=", ".join(cancellation.finishing))
 
 
 @local("runs retry (a provisioning)")

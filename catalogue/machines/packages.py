@@ -60,7 +60,7 @@ def install_packages(shell: Shell, packages: Wanted) -> Steps:
     _require_possible(shell, plan)
     actor = yield Change(plan_text(plan), Disturbance(removes=plan.removes))
     command = apt.install(*packages, may_remove=bool(plan.removes))
-    done = actor.step("install", lambda: _apt(shell, command), retry=actor.is_expected_up)
+    done = _apt(actor, "install", command, retry=actor.is_expected_up)
     _verify(shell, [name for name in names if not done.state(name).works])
     _forget(actor, plan.removes)
     actor.run.records.remember_packages(actor.machine.id, names)
@@ -94,7 +94,7 @@ def remove_packages(shell: Shell, packages: Packages) -> Steps:
     actor = yield Change(plan_text(plan), Disturbance(removes=plan.removes))
     if plan.removes:
         command = apt.remove(*plan.removes)
-        done = actor.step("remove", lambda: _apt(shell, command), retry=actor.is_expected_up)
+        done = _apt(actor, "remove", command, retry=actor.is_expected_up)
         _verify(shell, [name for name in plan.removes if done.state(name).is_present])
     _forget(actor, [*packages, *real, *plan.removes])
     if not plan.removes:
@@ -133,7 +133,7 @@ def update_machines(shell: Shell, reboot: Reboot = False) -> Steps:
     count = 0
     if has_work or actor.was_interrupted:
         with actor.out_of_service():
-            count = actor.step("upgrade", lambda: _apt(shell, apt.upgrade()), retry=True).changes
+            count = _apt(actor, "upgrade", apt.upgrade(), retry=True).changes
             if reboot and not actor.is_control_node and needs_reboot():
                 actor.reboot()
     kept = apt.kept_back_in(shell.output(apt.KEPT_BACK, seconds=_SECONDS))
@@ -213,11 +213,14 @@ def _forget(actor: MachineActor, removed: Sequence[str]) -> None:
     actor.run.records.forget_packages(actor.machine.id, [*removed, *given])
 
 
-def _apt(shell: Shell, command: Sequence[str]) -> apt.Report:
-    done = shell.run(command, seconds=shell.settings.run_timeout)
-    if done.exit_code:
-        raise apt.error_in(f"{done.stdout}\n{done.stderr}")
-    return apt.report_in(done.stdout)
+def _apt(actor: MachineActor, step: str, command: Sequence[str], *, retry: bool) -> apt.Report:
+    def run() -> apt.Report:
+        done = actor.shell.run(command, seconds=actor.shell.settings.run_timeout)
+        if done.exit_code:
+            raise apt.error_in(f"{done.stdout}\n{done.stderr}")
+        return apt.report_in(done.stdout)
+
+    return actor.step(step, run, retry=retry, finishes=True)
 
 
 def _failing(shell: Shell, packages: Sequence[str]) -> dict[str, str]:

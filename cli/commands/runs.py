@@ -157,15 +157,18 @@ def cancel(run: Run, plan: Plan = False, yes: Yes = False, as_json: AsJson = Fal
 
     A machine's name also finds its provisioning, if that still waits for Prefect.
     """
+    from fleet.base.messages import translate
+
     if unsubmitted := _provisioning_without_run(run):
         _cancel_provisioning(unsubmitted, plan=plan, yes=yes, as_json=as_json)
         return
     with _opened(run) as (loaded, prefect, found):
         given = {"name": _title(loaded, found), "run": found.id}
-        change(own_host.cancel_run, given, plan, yes, as_json)
+        finishing = change(own_host.cancel_run, given, plan, yes, as_json)
         after = prefect.run(found.id)
         state = after.state_type.lower() if after.has_ended else "being cancelled"
-        print_result(_facts(loaded, after), f"The run is {state}.", as_json)
+        waits = finishing and translate("run-finishing", "en", machines=", ".join(finishing))
+        print_result(_facts(loaded, after), waits or f"The run is {state}.", as_json)
 
 
 @contextmanager

@@ -11,6 +11,7 @@ from pydantic import TypeAdapter
 
 from clients.errors import NotFound, Refused, ServiceUnreachable
 from clients.http import Async, Blocking, Steps, operation
+from clients.prefect.cancellation import Cancellations
 from clients.prefect.deployments import NAMED, PAGE
 from clients.prefect.responses import (
     FINAL_STATES,
@@ -23,7 +24,6 @@ from clients.prefect.responses import (
     Worker,
     WorkPool,
 )
-from clients.prefect.schedules import Schedules
 from standalone.base.errors import DeadlineExceeded
 
 _POLL_SECONDS = 0.5
@@ -47,7 +47,7 @@ _LOGS = TypeAdapter(tuple[LogLine, ...])
 _ARTIFACTS = TypeAdapter(tuple[Artifact, ...])
 
 
-class _Runs(Schedules):
+class _Runs(Cancellations):
     """Operations on flow runs. Each raises ServiceUnreachable (no response, 5xx, wrong password) or
     Refused.
     """
@@ -59,7 +59,7 @@ class _Runs(Schedules):
         """One run. Raises NotFound."""
         found = yield from self._filter({"id": {"any_": [run_id]}})
         if not found:
-            raise NotFound(f"Prefect has no flow run {run_id[:40]!r}.", remedy="See list_runs.")
+            raise NotFound(f"There is no run {run_id[:40]!r}.", remedy="Old runs are deleted.")
         return found[0]
 
     @operation
@@ -203,8 +203,16 @@ class _Runs(Schedules):
     @operation
     def cancel(self, run_id: str) -> Steps[None]:
         """Cancel a flow run: through its worker if it is running, otherwise immediately."""
-        message = f"Cancelled {self.who}"
-        yield from self._set_state(run_id, "CANCELLING", "Cancelling", message, force=False)
+        yield from self._cancel(run_id)
+
+    @operation
+    def cancel_after_finishing(self, run: FlowRun) -> Steps[tuple[str, ...]]:
+        """Like `cancel`, but let machines finish what cannot be stopped. Returns their names."""
+        is_running = run.state_type == "RUNNING"
+        if is_running and (names := (yield from self._request_cancellation(run.id, run.run_count))):
+            return names
+        yield from self._cancel(run.id)
+        return ()
 
     @operation
     def settle(self, run_id: str, state_type: str, message: str) -> Steps[None]:
@@ -218,6 +226,10 @@ class _Runs(Schedules):
             if not child.has_ended:
                 name = state_type.capitalize()
                 yield from self._set_state(child.id, state_type, name, message)
+
+    def _cancel(self, run_id: str) -> Steps[None]:
+        message = f"Cancelled {self.who}"
+        yield from self._set_state(run_id, "CANCELLING", "Cancelling", message, force=False)
 
     def _set_state(
         self, run_id: str, state_type: str, name: str, message: str, *, force: bool = True

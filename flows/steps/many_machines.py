@@ -23,6 +23,7 @@ from clients.prefect.failures import WATCHED, attempts
 from fleet.home import todo
 from fleet.machines.groups import without_groups
 from fleet.machines.operations.results import RESULTS, MachineResult
+from flows.runtime import finishing
 from flows.runtime.masking import masked
 from flows.runtime.runs import current_run, label_run, machines_held, now
 from flows.steps.target import Target
@@ -41,6 +42,7 @@ _MAX_PARALLEL = 16
 # A Prefect task costs flow and server about 0.1 s of CPU, more than most steps on a machine.
 _MAX_WITH_TASKS = 8
 _MAX_LATENESS = timedelta(hours=2)
+_ONLY_LOOKING = {"connect", "look", "guard"}
 
 
 class Batch:
@@ -99,15 +101,36 @@ class Batch:
         """Apply the action to one machine under its lock, and record the result."""
         began = time.monotonic()
         try:
+            result = self._attempt(action, target)
+            notes = result.notes
+            if finishing.has_outlasted_request(self.run, target.machine):
+                notes = notes | {"not-cancelled": ""}
+            seconds = round(time.monotonic() - began, 1)
+            self.record(target, result.model_copy(update={"seconds": seconds, "notes": notes}))
+        finally:
+            finishing.end(self.run, target.machine)
+        finishing.stop_if_requested(self.run, lambda: bool(self._without_result()))
+        return result
+
+    def record_interruption(self) -> None:
+        """The run is being stopped: record how far it has come on the remaining machines."""
+        for target in self._without_result():
+            if changes := [step for step in target.steps if step not in _ONLY_LOOKING]:
+                self.record(target, target.result("interrupted", "failed", detail=changes[-1]))
+            else:
+                self.record(target, target.result("not-begun", "skipped"))
+
+    def _without_result(self) -> list[Target]:
+        return [target for target in self.pending if target.name not in self.results]
+
+    def _attempt(self, action: Action, target: Target) -> MachineResult:
+        try:
             with machines_held(self.run, [target.machine], self.log):
                 self._begin(target)
                 is_late = self._is_superseded(target)
-                result = target.result("superseded", "skipped") if is_late else action(target)
+                return target.result("superseded", "skipped") if is_late else action(target)
         except MusterError as error:
-            result = _failure(target.name, error)
-        seconds = round(time.monotonic() - began, 1)
-        self.record(target, result.model_copy(update={"seconds": seconds}))
-        return result
+            return _failure(target.name, error)
 
     def record(self, target: Target, result: MachineResult) -> None:
         """Store a result without secrets. A success resolves the machine's TODO.md entries."""

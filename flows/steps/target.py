@@ -9,6 +9,7 @@ from clients.ssh.shell import Shell
 from fleet.machines.cluster_label import LABEL
 from fleet.machines.operations.results import MachineResult, Status
 from fleet.machines.records import Machine
+from flows.runtime import finishing
 from flows.runtime.runs import Run
 from flows.runtime.step import run_step
 
@@ -64,8 +65,15 @@ class Target:
         health = self.machine.health
         return health.status not in {"off", "offline"} and health.downtime is None
 
-    def step[T](self, name: str, call: Callable[[], T], *, retry: bool = False) -> T:
-        """Run `call` as a named step of this machine."""
+    def step[T](
+        self, name: str, call: Callable[[], T], *, retry: bool = False, finishes: bool = False
+    ) -> T:
+        """Run `call` as a named step of this machine.
+
+        A cancellation waits for the result if the machine `finishes` the work without Muster.
+        """
+        if finishes:
+            finishing.begin(self.run, self.machine)
         self.steps.append(name)
         return run_step(f"{self.name}: {name}", call, retry=retry, as_task=self.has_tasks)
 

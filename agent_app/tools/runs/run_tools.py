@@ -182,10 +182,19 @@ class RunTools(ToolSet):
         run = await self.prefect.run(given["run"])
         return Preview.of(partial(run_sentence, run, machines_of(run), None, None))
 
-    def _done(self, run: FlowRun, key: str, language: str) -> ToolResult:
+    async def _describe_cancellation(self, given: Arguments) -> Preview:
+        run = await self.prefect.run(given["run"])
+        cancellation = await self.prefect.cancellation(run.id, run.run_count)
+        described = partial(run_sentence, run, machines_of(run), None, None)
+        if not cancellation.finishing:
+            return Preview.of(described)
+        effect = own_host.cancel_preview(cancellation)
+        return Preview.of(lambda language: f"{described(language)} {effect.to(language)}")
+
+    def _done(self, run: FlowRun, key: str, language: str, **more: str) -> ToolResult:
         return ToolResult(
             ok=True,
-            text=translate(key, language, **subject(run, language, machines_of(run))),
+            text=translate(key, language, **subject(run, language, machines_of(run)), **more),
             data={"run": run.id},
             link=self.settings.flow_run_url(run.id),
         )
@@ -272,14 +281,15 @@ class RunTools(ToolSet):
         RUN_PARAMETERS,
         own_host.cancel_run.risk,
         settle=partial(_settle, ended=False),
-        preview=_describe,
+        preview=_describe_cancellation,
     )
     async def cancel_run(self, given: Arguments, caller: Caller) -> ToolResult:
         """End a flow run that has not ended yet."""
         run = await self.prefect.run(given["run"])
-        await submit(self.settings, own_host.cancel_run, run=run.id)
+        finishing = await submit(self.settings, own_host.cancel_run, run=run.id)
         await self.watcher.watch_for(caller, run)
-        return self._done(run, "run-cancelling", caller.language)
+        key = "run-finishing" if finishing else "run-cancelling"
+        return self._done(run, key, caller.language, machines=", ".join(finishing))
 
 
 def _risk(deployment: Deployment) -> Risk | None:

@@ -103,6 +103,7 @@ run-changed =
     }
 run-retried = { run-subject } beginnt von vorn. Ich melde das Ergebnis hier.
 run-cancelling = { run-subject } wird abgebrochen.
+run-finishing = Die Änderung auf { $machines } lässt sich nicht gefahrlos anhalten und läuft erst zu Ende. Muster hält das Ergebnis fest und beginnt nichts Weiteres.
 output-of = Auf { $machine }:
 run-waiting = { run-subject } wartet auf den Start. Muster versucht es erneut, und ich melde das Ergebnis hier.
 run-gone = Wie dein Auftrag ausging, weiß ich nicht: Sein Lauf wurde in Prefect gelöscht.

@@ -103,6 +103,7 @@ run-changed =
     }
 run-retried = { run-subject } starts again. I will report the result here.
 run-cancelling = { run-subject } is being cancelled.
+run-finishing = The change on { $machines } cannot be stopped safely, so it finishes first. Muster records the result, and starts nothing more.
 output-of = On { $machine }:
 run-waiting = { run-subject } is waiting to start. Muster tries again, and I will tell you the result here.
 run-gone = I cannot tell you how your request ended: its run was deleted in Prefect.

@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, cast
 
+from prefect.exceptions import TerminationSignal
 from prefect.logging import get_run_logger
 
 from catalogue import guard
@@ -51,6 +52,9 @@ def perform(operation: Operation, given: Mapping[str, Any]) -> str:
     try:
         batch.skip_if_missed()
         _on_machines(batch, operation, values, accepted, given)
+    except TerminationSignal:
+        batch.record_interruption()
+        raise
     finally:
         publish(batch.results.values())
         inventory.refresh(batch.run.settings, batch.run.records.fleet)  # with what was remembered

@@ -73,7 +73,7 @@ systemctl daemon-reload; systemctl start base
 
 
 class ActorWithoutPrefect(MachineActor):
-    def step(self, name, call, *, retry=False):
+    def step(self, name, call, **_):
         return call()
 
 

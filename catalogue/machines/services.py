@@ -1,5 +1,6 @@
 """systemd services on machines."""
 
+from functools import partial
 from typing import TYPE_CHECKING, Annotated
 
 from catalogue.disturbance import Disturbance
@@ -102,7 +103,12 @@ def _set_enabled(shell: Shell, service: str, *, enabled: bool) -> Steps:
 def _command(actor: MachineActor, verb: str, unit: Unit) -> Unit:
     """Run systemctl, and return the unit as it is afterwards."""
     command = units.changed(verb, unit["Id"])
-    return units.unit_in(actor.step(verb, lambda: actor.shell.output(command, seconds=_SECONDS)))
+    return _systemctl(actor, verb, command)
+
+
+def _systemctl(actor: MachineActor, verb: str, command: list[str], watch: int = 0) -> Unit:
+    run = partial(actor.shell.output, command, seconds=_SECONDS + watch)
+    return units.unit_in(actor.step(verb, run, finishes=True))
 
 
 def _remember(actor: MachineActor, unit: Unit, **state: bool | None) -> None:
@@ -148,10 +154,16 @@ def _preview(unit: Unit) -> Text:
 
 def _start(actor: MachineActor, unit: Unit, service: str, verb: str) -> MachineResult:
     shell, name = actor.shell, unit["Id"]
-    after = actor.step(verb, lambda: shell.output(units.watched(verb, name), seconds=_SECONDS))
-    end = units.unit_in(after).after_start
+    reported = {x.subject for x in actor.machine.health.problems if x.kind == "unit_failed"}
+    is_troubled = unit.has_failed or name in reported
+    seconds = unit.watch_seconds(is_troubled=is_troubled)
+    end = _systemctl(actor, verb, units.watched(verb, name, seconds), seconds).after_start
+    if is_troubled:
+        actor.run.records.record_unit_restart(actor.machine.id, name)
     if end not in {"runs", "finished"}:
         cause = translate("service-not-running", "en", service=service, cause=end)
+        if is_troubled and end != "condition":
+            cause += " " + translate("service-restart-no-help", "en")
         log = shell.run(units.last_log_lines(name)).stdout
         return actor.result("failed", "failed", detail=cause, stderr=log)
     if name in _AGENTS and actor.is_member:

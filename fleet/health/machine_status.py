@@ -71,6 +71,7 @@ def after_check(before: Health, check: Check, settings: Settings, name: str = ""
         refusal=refusal,
         downtime=downtime,
         wake=before.wake,
+        restarted_units=before.restarted_units,
     )
     return _with_findings(name, health, before, settings, check.at)
 

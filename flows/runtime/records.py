@@ -172,6 +172,10 @@ class Records:
             woke = seconds is not None
             health.record_wake(session, machine_id, succeeded=woke, seconds=seconds, now=now())
 
+    def record_unit_restart(self, machine_id: str, unit: str) -> None:
+        with self._registry.write() as session:
+            health.record_unit_restart(session, machine_id, unit, now=now())
+
     def note(self, kind: str, notes: Iterable[Note]) -> None:
         """Add the notes to the timelines of their machines."""
         with self._registry.write() as session:

@@ -20,6 +20,8 @@ _NO_WRITES = {"filesystem_read_only", "filesystem_unusable", "filesystem_missing
 _NO_SPACE = {"disk_full", "inodes_full", "tmpfs_full"}
 # Readings come twice a minute, so a unit can be seen to fail shortly before its cause.
 _SHORTLY_BEFORE = timedelta(seconds=30)
+# A unit that fails so soon after Muster's restart needs more than another one.
+_RELAPSE_WITHIN = timedelta(hours=1)
 
 
 @rule("warning", hold=SHORT_HOLD)
@@ -33,19 +35,24 @@ def unit_failed(seen: Seen, before: Before) -> Iterator[Finding]:
     since = {each.subject: each.since for each in before}
     for unit in sorted(states.keys() - _IGNORED):
         can_restart = unit.endswith((".service", ".socket", ".timer")) and re.match(SERVICE, unit)
-        is_ours = unit.startswith("muster-")
+        is_ours, began = unit.startswith("muster-"), since.get(unit) or now
+        restarted = seen.health.restarted_units.get(unit)
+        is_relapse = restarted and began - _RELAPSE_WITHIN <= restarted <= now
+        state = f"{states[unit]}-again" if is_relapse else states[unit]
         yield Finding(
             subject=unit,
-            values={"state": states[unit], "restates": int(unit in _RESTATING or is_ours)},
-            causes=tuple(_causes(seen, unit, since.get(unit) or now)),
-            fix=seen.fix("restart_service", service=unit) if can_restart else None,
+            values={"state": state, "restates": int(unit in _RESTATING or is_ours)},
+            causes=tuple(_causes(seen, unit, began)),
+            fix=seen.fix("restart_service", service=unit)
+            if can_restart and not is_relapse
+            else None,
         )
 
 
 def is_failed_agent(finding: Finding) -> bool:
     """On a member, `agent_down` reports this, and can see the recovery before the next reading."""
     is_agent = finding.kind == unit_failed.kind and finding.subject in _AGENTS
-    return is_agent and finding.values.get("state") == "failed"
+    return is_agent and finding.values.get("state") in {"failed", "failed-again"}
 
 
 def _causes(seen: Seen, unit: str, since: datetime) -> Iterator[str]:

@@ -97,6 +97,8 @@ condition-kernel-table-full-remedy = Starte das Programm neu, das sie verbraucht
 
 condition-unit-failed = { $subject } { $state ->
         [looping] startet immer wieder neu
+        [looping-again] stürzt weiter ab; der Neustart hat nicht geholfen
+        [failed-again] ist wieder fehlgeschlagen; der Neustart hat nicht geholfen
        *[failed] ist fehlgeschlagen
     }
 condition-unit-failed-consequence = { $restates ->

@@ -21,6 +21,7 @@ service-not-running = { $service } läuft nicht: { $cause ->
         [condition] systemd hat ihn übersprungen, weil eine seiner Bedingungen nicht erfüllt ist
        *[other] Der Dienst ist fehlgeschlagen
     }.
+service-restart-no-help = Der Neustart hat nicht geholfen. Suche die Ursache im Protokoll des Dienstes.
 result-service-finished = { $detail } ist auf { $machine } gelaufen und hat ohne Fehler geendet.
 operation-start-service = Den Dienst { $service } auf { $machines } starten
 operation-stop-service = Den Dienst { $service } auf { $machines } stoppen

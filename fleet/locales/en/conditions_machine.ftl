@@ -89,6 +89,8 @@ condition-kernel-table-full-remedy = Restart the program that leaks them (muster
 
 condition-unit-failed = { $subject } { $state ->
         [looping] keeps restarting
+        [looping-again] still crashes; restarting it did not help
+        [failed-again] has failed again; restarting it did not help
        *[failed] has failed
     }
 condition-unit-failed-consequence = { $restates ->

@@ -21,6 +21,7 @@ service-not-running = { $service } does not run: { $cause ->
         [condition] systemd skipped it, because one of its conditions is not met
        *[other] it has failed
     }.
+service-restart-no-help = Restarting it did not help. Look for the cause in its log.
 result-service-finished = { $detail } has run on { $machine }, and has ended without an error.
 operation-start-service = Start the service { $service } on { $machines }
 operation-stop-service = Stop the service { $service } on { $machines }

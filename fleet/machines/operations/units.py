@@ -14,11 +14,14 @@ POWER_UNITS = re.compile(
     r"systemd-(poweroff|reboot|soft-reboot|halt|kexec|exit|suspend|hibernate|hybrid-sleep)"
 )
 
+_WATCH_SECONDS, _WATCH_AFTER_FAILURE, _LONGEST_WATCH = 10, 30, 120
+
 # A stop or restart spreads to the units that require this one, or are bound to it or part of it.
 _NEEDED_BY = "RequiredBy,RequisiteOf,BoundBy,ConsistsOf"
 _SHOW = f"""
 set -f
 shown=$(systemctl show -p Id,LoadState,ActiveState,SubState,Result,{_NEEDED_BY} \
+    -p ExecMainStartTimestampMonotonic,ExecMainExitTimestampMonotonic \
     -p InvocationID,Conflicts,TriggeredBy,SuccessAction,RefuseManualStart,RefuseManualStop \
     -- "$1") || exit
 for word in $shown; do case $word in Id=*) id=${{word#Id=}} ;; esac; done
@@ -37,8 +40,14 @@ echo "Dependents=$all"
 # systemd forgets a unit that has ended, so only the journal knows whether a condition skipped it.
 _WATCHED = f"""
 systemctl "$2" -- "$1" || echo "Error=$?"
-echo "First=$(systemctl show --value -p InvocationID -- "$1")"
+first=$(systemctl show --value -p InvocationID -- "$1")
+echo "First=$first"
 sleep 2
+waited=2
+while [ $((waited += 1)) -le "$3" ] && now=$(systemctl show -p SubState,InvocationID -- "$1"); do
+    case $now in *SubState=running* | *SubState=reload*) ;; *) break ;; esac
+    case $now in *"InvocationID=$first"*) sleep 1 ;; *) break ;; esac
+done
 {_SHOW}
 journalctl -q -o cat -n 1 -u "$1" |
     grep -Eq "unmet condition|ondition check|'exec-condition'" && echo Skipped=yes
@@ -77,6 +86,20 @@ class Unit:
     def starts_at_boot(self) -> bool:
         return self["Enabled"] in {"enabled", "enabled-runtime"}
 
+    @property
+    def has_failed(self) -> bool:
+        return self["ActiveState"] == "failed" or self["SubState"].startswith("auto-restart")
+
+    def watch_seconds(self, *, is_troubled: bool) -> int:
+        """How long it must stay up after a start: longer than it lasted before, within reason."""
+        if not is_troubled:
+            return _WATCH_SECONDS
+        began, ended = (int(self[f"ExecMain{x}TimestampMonotonic"] or 0) for x in ("Start", "Exit"))
+        lasted = (ended - began) // 1_000_000
+        if lasted >= _LONGEST_WATCH:
+            return _WATCH_AFTER_FAILURE
+        return min(max(2 * lasted, _WATCH_AFTER_FAILURE), _LONGEST_WATCH)
+
     def cannot_be(self, *, enabled: bool) -> str:
         """Why it cannot be enabled or disabled; see `is-enabled` in systemctl(1)."""
         state = self["Enabled"].removesuffix("-runtime")
@@ -114,9 +137,9 @@ def changed(verb: str, unit: str) -> list[str]:
     return ["sh", "-c", f'systemctl "$2" -- "$1" >&2 || exit{_SHOW}', "sh", unit, verb]
 
 
-def watched(verb: str, unit: str) -> list[str]:
-    """Start or restart a unit, and show it a moment later."""
-    return ["sh", "-c", _WATCHED, "sh", unit, verb]
+def watched(verb: str, unit: str, seconds: int) -> list[str]:
+    """Start or restart a unit, and show it once its process has ended or has run for `seconds`."""
+    return ["sh", "-c", _WATCHED, "sh", unit, verb, str(seconds)]
 
 
 def failing(*packages: str) -> list[str]:

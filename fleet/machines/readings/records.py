@@ -14,6 +14,8 @@ Status = Literal["online", "offline", "off", "unknown"]
 """`off` means switched off on purpose; `unknown` means not recently checked, or no login."""
 RefusalReason = Literal["port", "key", "host_key", "account", "sudo", "other"]
 DowntimeKind = Literal["reboot", "off", "asleep"]
+TEST_SECONDS = 30.0
+"""How long a test notification may take. The API's clients wait longer."""
 
 
 class _Model(BaseModel):
@@ -70,6 +72,8 @@ class Health(_Model):
     refusal: Refusal | None = None
     downtime: Downtime | None = None
     wake: Wake | None = None
+    restarted_units: dict[str, datetime] = {}
+    """When Muster last restarted each unit that had failed."""
 
     def findings(self, now: datetime) -> tuple[Finding, ...]:
         """All findings. A pending one does not count until a check has confirmed it."""

@@ -121,6 +121,12 @@ def end_downtime(session: Session, reference: str, *, now: datetime) -> None:
     _change(row, downtime=None, failing_since=row.health.failing_since and now)
 
 
+def record_unit_restart(session: Session, reference: str, unit: str, *, now: datetime) -> None:
+    """Record that Muster has restarted a failed unit."""
+    row = machines.locked(session, reference)
+    _change(row, restarted_units=(row.stored_health or Health()).restarted_units | {unit: now})
+
+
 def record_wake(
     session: Session,
     reference: str,

@@ -34,6 +34,7 @@ from fleet.machines.operations.changes import ChangePreview, ChangeReceipt, Chan
 from fleet.machines.operations.results import AuditEntry
 from fleet.machines.readings.disk_history import DiskHistory
 from fleet.machines.readings.records import (
+    TEST_SECONDS,
     Delivery,
     FleetRow,
     History,
@@ -387,7 +388,8 @@ class MusterApi(Async):
     async def test_notifications(self, number: int | None = None) -> tuple[Delivery, ...]:
         """Send a test message to each notification URL, or to the one with this number."""
         only = "" if number is None else f"?number={number}"
-        return await self._post(_DELIVERIES, f"/api/v1/notifications/test{only}")
+        path, timeout = f"/api/v1/notifications/test{only}", TEST_SECONDS + _TIMEOUT_SECONDS
+        return await self.run_steps(self.ask(_DELIVERIES, "POST", path, timeout=timeout))
 
     async def settings(self) -> tuple[Setting, ...]:
         """The editable settings, with their secrets masked."""

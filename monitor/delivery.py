@@ -2,16 +2,18 @@
 
 import hashlib
 import os
+import time
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from threading import Thread
 from typing import TYPE_CHECKING
 
 from catalogue.home.editable.addresses import plugin_of
 from fleet.base.messages import language_of, translate
 from fleet.health.outbox import Message
 from fleet.home.settings import Settings
-from fleet.machines.readings.records import Delivery
+from fleet.machines.readings.records import TEST_SECONDS, Delivery
 
 if TYPE_CHECKING:
     from apprise import NotifyBase
@@ -94,16 +96,31 @@ def services(settings: Settings) -> tuple[str, ...]:
 
 
 def send_test(settings: Settings, only: int | None = None) -> list[Delivery]:
-    """Send a test message to every URL, or to one by its number. Failures are never raised."""
+    """Send a test message to every URL, or to one by its number. Failures are never raised.
+
+    All are tried at once, and one that hangs has failed after `TEST_SECONDS`.
+    """
     title, body = (translate(key, language(settings)) for key in ("notify-test", "notify-works"))
     message = Message(title=title, body=body)
-    results = list[Delivery]()
-    for number, url in enumerate(_urls(settings), 1):
-        if only in {None, number}:
-            own = list(_targets_of(url, number))
-            sent = [target.send(message) for target in own]
-            results.append(Delivery(number=number, service=own[0].service, delivered=all(sent)))
-    return results
+    urls = {n: url for n, url in enumerate(_urls(settings), 1) if only in {None, n}}
+    own = {number: list(_targets_of(url, number)) for number, url in urls.items()}
+    delivered = set[int]()
+
+    def send(number: int) -> None:
+        sent = [target.send(message) for target in own[number]]
+        if all(sent):
+            delivered.add(number)
+
+    threads = [Thread(target=send, args=[number], daemon=True) for number in own]
+    deadline = time.monotonic() + TEST_SECONDS
+    for thread in threads:
+        thread.start()
+    for thread in threads:
+        thread.join(max(deadline - time.monotonic(), 0))
+    return [
+        Delivery(number=number, service=first.service, delivered=number in delivered)
+        for number, (first, *_) in own.items()
+    ]
 
 
 def _targets_of(url: str, number: int) -> Iterator[Target]:

@@ -131,6 +131,8 @@ class AdministrationTools:
         sent = await self.api.test_notifications()
         delivered = sum(each.delivered for each in sent)
         text = translate("admin-notified", caller.language, count=len(sent), delivered=delivered)
+        if failed := ", ".join(f"{x.service} ({x.number})" for x in sent if not x.delivered):
+            text += " " + translate("admin-not-notified", caller.language, targets=failed)
         return ToolResult(ok=0 < delivered == len(sent), text=text)
 
     async def _with_id(self, given: Arguments) -> Arguments:

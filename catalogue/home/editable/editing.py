@@ -160,6 +160,8 @@ def _new_values(settings: Settings, edits: Sequence[Edit]) -> dict[str, Any]:
             new[name] = validated({name: text})[name] if text else default
         except ValidationError:
             raise _invalid(name) from None
+        if (within := _mark(name).within) and not within[0] <= new[name] <= within[1]:
+            raise _invalid(name)
     return new
 
 
@@ -189,6 +191,8 @@ def _invalid(name: str) -> MusterError:
         for key in ("ge", "gt", "le")
         if hasattr(each, key)
     }
+    if mark.within:
+        bounds = dict(zip(("ge", "le"), mark.within, strict=True))
     ranged = "-".join(["setting-invalid", mark.kind, *sorted(bounds)])
     key = ranged if has_message(ranged) else f"setting-invalid-{mark.kind}"
     whole = "yes" if field.annotation is int else "no"
@@ -200,10 +204,16 @@ def _differences(settings: Settings, new: dict[str, Any]) -> list[Difference]:
     found = []
     for name, value in new.items():
         if value != (old := present(settings, name)):
-            before, after = in_words(name, old), in_words(name, value)
+            among = _all_targets(old, value) if EDITABLE[name].kind == "targets" else ()
+            before, after = in_words(name, old, among), in_words(name, value, among)
             text = Text("setting-difference", label=label(name), old=before, new=after)
             deletes = name.startswith("backup_keep_") and value < old and is_configured(settings)
             found.append(
                 Difference(name=name, words=words(text), new=words(after), deletes_backups=deletes)
             )
     return found
+
+
+def _all_targets(old: SecretStr | None, new: SecretStr | None) -> list[str]:
+    """Both lists as one, so that a target has the same number before and after."""
+    return list(dict.fromkeys([*lines(old), *lines(new)]))

@@ -1,5 +1,7 @@
 """Describe the editable settings in words, with their secrets masked."""
 
+from collections import Counter
+from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -34,15 +36,16 @@ def present(settings: Settings, name: str) -> Any:
     return value
 
 
-def in_words(name: str, value: Any) -> Text:
-    """A value as people read it, such as "30 minutes"."""
+def in_words(name: str, value: Any, among: Sequence[str] = ()) -> Text:
+    """A value as people read it, such as "30 minutes". Addresses are numbered as in `among`."""
     if value is None or value == ():
         unset = f"{_key(name)}-unset"
         return Text(unset if has_message(unset) else "setting-none")
     if isinstance(value, bool):
         return Text("setting-on" if value else "setting-off")
     if isinstance(value, SecretStr):
-        value = tuple(_masked(name, each) for each in lines(value))
+        names = _names(name, [*among, *lines(value)])
+        value = tuple(names[each] for each in lines(value))
     own = f"{_key(name)}-value"
     shown = ", ".join(value) if isinstance(value, tuple) else value
     shown = int(shown) if isinstance(shown, float) and shown.is_integer() else shown
@@ -109,15 +112,23 @@ def _entries(name: str, secret: SecretStr | None) -> tuple[Entry, ...]:
         plugin = addresses.plugin_of(url) if EDITABLE[name].kind == "targets" else None
         return "" if plugin is None else str(plugin.service_name)
 
+    names = _names(name, lines(secret))
     return tuple(
-        Entry(number=number, name=_masked(name, each), service=service(each))
+        Entry(number=number, name=names[each], service=service(each))
         for number, each in enumerate(lines(secret), 1)
     )
 
 
-def _masked(name: str, address: str) -> str:
+def _names(name: str, secrets: Sequence[str]) -> dict[str, str]:
+    """The masked name of each address. Those that would look alike get their number in the list."""
     is_repository = EDITABLE[name].kind == "repository"
-    return addresses.masked_repository(address) if is_repository else addresses.masked(address)
+    mask = addresses.masked_repository if is_repository else addresses.masked
+    masked = {each: mask(each) for each in secrets}
+    counts = Counter(masked.values())
+    return {
+        each: f"{text} ({secrets.index(each) + 1})" if counts[text] > 1 else text
+        for each, text in masked.items()
+    }
 
 
 def _as_text(value: Any) -> str:

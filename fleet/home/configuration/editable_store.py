@@ -27,6 +27,8 @@ class Editable:
     section: Section
     kind: Kind = "number"
     choices: tuple[str, ...] = ()
+    within: tuple[int, int] | None = None
+    """Narrower bounds for new values. A value that is stored already must still load."""
 
     @property
     def is_secret(self) -> bool:

@@ -32,6 +32,7 @@ admin-keys =
        *[other] Es gibt { $count } Schlüssel:
     }
 admin-revoked = Der Schlüssel { $name } ist widerrufen.
+admin-not-notified = Abgelehnt oder nicht geantwortet: { $targets }.
 admin-notified =
     { $count ->
         [0] Es sind keine Benachrichtigungen eingerichtet. Füge auf der Seite unter Einstellungen ein Ziel hinzu.

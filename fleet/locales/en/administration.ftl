@@ -32,6 +32,7 @@ admin-keys =
        *[other] There are { $count } keys:
     }
 admin-revoked = Revoked the key { $name }.
+admin-not-notified = These refused it or did not answer: { $targets }.
 admin-notified =
     { $count ->
         [0] No notifications are configured. Add a target on the page, under Settings.

@@ -2,6 +2,7 @@
 
 import json
 import os
+import socket
 import time
 from pathlib import Path
 
@@ -16,6 +17,7 @@ from fleet.home.configuration import editable_store
 from fleet.home.editable import drafts
 from fleet.home.editable.views import Change, Edit
 from fleet.home.settings import EDITABLE, Settings, load_settings
+from monitor import delivery
 from standalone.base.errors import InvalidRequest, SetupFailed
 
 SECRET = "hush-4711"
@@ -88,7 +90,7 @@ def test_the_control_nodes_role_sets_no_editable_setting() -> None:
     ("name", "value", "problem"),
     [
         ("notify_delay", "-1", "a number from 0 to 86400"),
-        ("offline_after", "inf", "a number of at least 0"),
+        *(("offline_after", x, "a number from 10 to 86400") for x in ("inf", "0", "99999999999")),
         ("sleep_idle_minutes", "nan", "a number above 0"),
         ("backup_keep_daily", "1.5", "a whole number from 1 to 1000"),
         ("backup_interval_hours", "5", "24, 12, 6"),
@@ -184,6 +186,26 @@ def test_a_secret_waits_in_a_draft_and_is_never_shown(site) -> None:
     for removal in [proposed("remove", "1"), proposed("remove", "1")]:
         editing.apply(site, removal)
     assert ["ntfy://127.0.0.1/two"] == listing.lines(site.notify_urls)
+
+
+def test_targets_on_one_host_can_be_told_apart(site) -> None:
+    urls = [f"json://127.0.0.1:9/{SECRET}-{each}" for each in "ab"]
+    for url in urls:
+        editing.edit_now(site, Edit(name="notify_urls", action="add", value=url))
+    first, second = (each.name for each in shown(site, "notify_urls").entries)
+    assert ("json://127.0.0.1:9/… (1)", "json://127.0.0.1:9/… (2)") == (first, second)
+    [removal] = editing.edit_now(site, Edit(name="notify_urls", action="remove", value="1"))
+    assert removal.words["en"].endswith(f"{first}, {second} → {second}")
+
+
+def test_a_target_that_hangs_fails_its_own_test(site, monkeypatch) -> None:
+    monkeypatch.setattr(delivery, "TEST_SECONDS", 0.2)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        url = f"json://127.0.0.1:{silent.getsockname()[1]}/a"
+        editing.edit_now(site, Edit(name="notify_urls", action="add", value=url))
+        began = time.monotonic()
+        assert [False] == [each.delivered for each in delivery.send_test(site)]
+        assert time.monotonic() - began < 15  # its own timeout is 20 s
 
 
 def test_a_draft_that_nobody_approves_is_deleted(site) -> None:

@@ -14,7 +14,7 @@ from fleet.home.configuration.editable_store import Editable
 
 class HealthSettings(BaseModel, defer_build=True):
     health_every: float = Field(default=10.0, ge=0, le=3600)
-    offline_after: Annotated[float, Editable("limits")] = Field(
+    offline_after: Annotated[float, Editable("limits", within=(10, 86_400))] = Field(
         default=15.0, ge=0, allow_inf_nan=False
     )
     disk_full_percent: float = Field(default=90.0, gt=0, le=100)

@@ -49,7 +49,7 @@ class LiveFacts:
     def __init__(self, services: Services, clock: Callable[[], float] = time.monotonic) -> None:
         self._services = services
         self._clock = clock
-        self._reads: dict[tuple[str, str, str], _Read] = {}
+        self._reads: dict[tuple[str, ...], _Read] = {}
         self._sessions: dict[tuple[object, ...], Session] = {}
         self._audited: dict[tuple[str, str], float] = {}
 
@@ -67,7 +67,8 @@ class LiveFacts:
         """The answer of an allowed read, and its time."""
         now, seq = self._clock(), self._services.hub.seq
         self._reads = {key: each for key, each in self._reads.items() if each.valid_until > now}
-        key = machine.id, fact.name, canonical(values)
+        # With the status, so that "is offline" is not shown for a machine that is back.
+        key = machine.id, machine.health.status, fact.name, canonical(values)
         read = self._reads.get(key)
         # A signal, such as the end of a run, may mean that the machine has changed.
         if not read or (read.seq != seq and read.task.done() and not _has_failed(read.task)):

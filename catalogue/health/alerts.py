@@ -1,6 +1,7 @@
 """What the owner is told about: mutes, dismissed requests and limits."""
 # ruff: noqa: PLC0415 - the registry is slow to import
 
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Annotated
 
@@ -23,7 +24,25 @@ _UNITS = {"percent": " %", "celsius": " °C", "hours": " h"}
 _SOMEBODY = "an operator"
 
 
-@adapted("alert mute", is_harmless=True, title_words=lambda given: {"names": given["target"]})
+def targets_in_words(targets: Sequence[str]) -> Worded:
+    """What is muted. A condition's id is given by its machine and subject."""
+
+    def one(target: str, language: str) -> str:
+        where = one_line(" ".join(target.split(":", 2)[1:]), 80)
+        return (
+            Text("state-muted-condition", where=where).to(language)
+            if where
+            else one_line(target, 80)
+        )
+
+    return Worded(lambda language: ", ".join(one(each, language) for each in targets))
+
+
+@adapted(
+    "alert mute",
+    is_harmless=True,
+    title_words=lambda given: {"names": targets_in_words([given["target"]])},
+)
 def mute(
     state: State,
     target: Annotated[str, line("A machine, a kind of condition, or a condition's id.")],
@@ -48,7 +67,7 @@ def mute(
 @adapted(
     "alert unmute",
     is_harmless=True,
-    title_words=lambda given: {"names": ", ".join(given["targets"])},
+    title_words=lambda given: {"names": targets_in_words(given["targets"])},
 )
 def unmute(
     state: State, targets: Annotated[list[str], Arg("What is muted.", schema=LINES)]

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 from typing import Literal
 
 from fleet.base.frozen import Frozen
-from fleet.base.messages import localized
+from fleet.base.messages import Text, localized
 from fleet.machines.readings.table import LIMITED, Reading
 from fleet.machines.records import Machine
 from standalone.base.errors import InvalidRequest
@@ -41,7 +41,8 @@ def new_limit(name: str, value: float, target: str, fleet: Collection[Machine], 
     reading = reading_named(name)
     highest = _HIGHEST.get(reading.unit, _HIGHEST_COUNT)
     if not 0 < value <= highest:
-        raise localized(InvalidRequest, "limit-out-of-range", reading=reading.name, highest=highest)
+        label = Text("query-label", attribute=reading.name)
+        raise localized(InvalidRequest, "limit-out-of-range", reading=label, highest=highest)
     scope: Scope
     if target == ALL:
         scope = "all"

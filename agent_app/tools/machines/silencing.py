@@ -170,8 +170,8 @@ def _target(given: Mapping[str, Any]) -> str:
 
 
 def _text(key: str, names: Iterable[str], language: str, **values: str) -> str:
-    listed = [one_line(each, 80) for each in names]
-    return translate(key, language, count=len(listed), names=", ".join(listed), **values)
+    words = alerts.targets_in_words(listed := list(names)).to(language)
+    return translate(key, language, count=len(listed), names=words, **values)
 
 
 def _title(name: str, names: Iterable[str], language: str, **values: str) -> str:

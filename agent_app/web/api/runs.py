@@ -164,7 +164,7 @@ async def _detail(services: Services, run_id: str) -> RunDetail:
         step=None if run.state_type == "COMPLETED" else step,
         parameters=run.parameters,
         log=[e.model_copy(update={"message": without_own_traceback(e.message)}) for e in log],
-        artifacts=list(artifacts),
+        artifacts=[each for each in artifacts if each.data not in ([], "[]")],
         results=[
             WordedResult(**dict(each), texts=result_texts(each))
             for each in read_results(artifacts if run.is_operation else ())

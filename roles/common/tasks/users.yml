@@ -17,8 +17,9 @@
     shell: "{{ common_admin_shell }}"
     comment: Administrator
     create_home: true
-    # An sshd without PAM refuses a locked account, its keys included. No password matches `*`.
-    password: "{{ '*' if __common_careful else omit }}"
+    # An sshd without PAM refuses a locked account, its keys included. No password matches asterisks.
+    # Ansible masks this value in all later output, so a single one would hide every `*`.
+    password: "{{ '*************' if __common_careful else omit }}"
     update_password: on_create
     password_lock: "{{ omit if __common_careful else true }}"
 

@@ -112,7 +112,7 @@ def erased(machine: FakeMachine) -> list[str]:
     return found
 
 
-@pytest.mark.parametrize("typed", ["2\nERASE\n", " 2 \n erase\n", "1\n\n9\n2\nErase\n"])
+@pytest.mark.parametrize("typed", ["2\nERASE\n", " 2 \n erqse\n", "1\n\n9\n2\nErase\n"])
 def test_the_confirmed_disk_is_erased_and_no_other(machine: FakeMachine, typed: str) -> None:
     is_started, screens = start(machine, typed)
     assert is_started

@@ -92,12 +92,13 @@ def _renewed(settings: Settings, source: str, old: Listing | None) -> Listing:
     tried = Listing(source=source, tried_at=now, stamp="" if _url(source) else _stamp(Path(source)))
     try:
         with _opened(settings, source) as files:
-            entries, skipped = _read(files, listing.folder(settings.home) / "icons")
+            entries, skipped, broken = _read(files, listing.folder(settings.home) / "icons")
     except (*_FAILURES, DownloadError) as error:
         cause = one_line(getattr(error, "strerror", "") or str(error) or type(error).__name__)
         failed = {"tried_at": now, "stamp": tried.stamp, "error": cause.rstrip(".")}
         return (old or tried).model_copy(update=failed)
-    return tried.model_copy(update={"entries": entries, "skipped": skipped, "read_at": now})
+    read = {"entries": entries, "skipped": skipped, "broken": broken, "read_at": now}
+    return tried.model_copy(update=read)
 
 
 @contextmanager
@@ -125,14 +126,15 @@ def _download(
         download(client, url, file, limit=limit, seconds=seconds)
 
 
-def _read(files: Files, icons: Path) -> tuple[tuple[Entry, ...], tuple[str, ...]]:
-    """The entries, and why each other file is none. Replaces the icons."""
+def _read(files: Files, icons: Path) -> tuple[tuple[Entry, ...], tuple[str, ...], dict[str, str]]:
+    """The entries, and `skipped` and `broken` for their listing. Replaces the icons."""
     found = [(match, opener) for name, opener in files.items() if (match := _MEMBER.search(name))]
     texts = {match[1]: opener for match, opener in found if not match[2]}
     pictures = {match[1]: opener for match, opener in found if match[2]}
     if len(texts) > MAX_APPLICATIONS:
         raise ValueError(f"it has more than {MAX_APPLICATIONS} applications, the limit")
     entries, skipped, size = dict[str, tuple[Entry, str]](), list[str](), 0
+    broken = dict[str, str]()
     for folder, opener in texts.items():
         with opener() as file:
             size += len(data := file.read(MAX_BYTES + 1))
@@ -142,18 +144,19 @@ def _read(files: Files, icons: Path) -> tuple[tuple[Entry, ...], tuple[str, ...]
             entry = entry_of(folder, data)
         except MusterError as error:
             skipped.append(error.detail)
+            broken[one_line(folder, 60)] = error.detail
             continue
         if entries.setdefault(entry.name, (entry, folder))[1] != folder:
             skipped.append(Text("store-twice", file=one_line(folder, 60), name=entry.name).to("en"))
     if not entries:
-        raise ValueError("it has no usable Apps/NAME/docker-compose.yml")
+        raise ValueError(". ".join(["it has no usable Apps/NAME/docker-compose.yml", *skipped[:1]]))
     icons.mkdir(exist_ok=True)
     for name, (_, folder) in entries.items():
         (path := icons / f"{name}.png").unlink(missing_ok=True)
         if folder in pictures:
             with suppress(*_FAILURES), pictures[folder]() as file:
                 path.write_bytes(_redrawn(file.read(_MAX_ICON_BYTES)))
-    return tuple(entry for entry, _ in entries.values()), tuple(skipped)
+    return tuple(entry for entry, _ in entries.values()), tuple(skipped), broken
 
 
 def icon(settings: Settings, name: str) -> bytes:

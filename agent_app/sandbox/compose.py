@@ -254,8 +254,7 @@ def _parse(
     owners = source.env | {k: v for k, v in values.items() if k in source.fields}
     ended = _run(settings, source, values, {k: v for k, v in provided.items() if not owners.get(k)})
     said = plain(ended.stderr)
-    written = " ".join(source.written_secrets)  # what follows a password's `$` is read as a name
-    unset = ", ".join(sorted({"***" if f"${x}" in written else x for x in _UNSET.findall(said)}))
+    unset = ", ".join(sorted(set(map(source.shown_name, _UNSET.findall(said)))))
     if ended.stopped or ended.cut:
         raise refusal("compose-too-deep", file=source.file)
     if ended.exit_code == 0:

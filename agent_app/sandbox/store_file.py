@@ -26,6 +26,8 @@ def find(listing: Listing, name: str) -> Entry:
     known = listing.entries
     if entry := entries.named(known, name):
         return entry
+    if folder := entries.by_folder(listing.broken, name):
+        raise InvalidRequest(listing.broken[folder])
     near = ", ".join(near_names(name.lower(), [each.name for each in known]))
     raise refusal("store-unknown", name=one_line(name, 60), near=near or "none")
 

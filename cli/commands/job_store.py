@@ -39,6 +39,9 @@ def search(
 
     listing = read_listing(loaded := settings(), refresh=refresh)
     found = entries.search(listing.entries, " ".join(words or ()))
+    if listing.skipped and not check:
+        count = len(listing.skipped)
+        typer.echo(f"Unusable store files: {count}. See: muster job search --check", err=True)
     if check:
         _check(loaded, found, () if words else listing.skipped, as_json=as_json)
     elif as_json:

@@ -1,7 +1,7 @@
 """What a plan says about an application's images, and about those that it replaces. Pure."""
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from fleet.applications.compose import image_names, known_images
 from fleet.applications.compose.addresses import PROXY_RANGE, plain_url
@@ -78,13 +78,20 @@ def databases(
         if was_kind != kind or (was_image == image and image not in repulled):
             continue
         was, now = major(kind, was_image), major(kind, image)
-        words = {"service": service, "database": kind, "way": Text("database-way", kind=kind)}
+        way = Text("database-way", kind="converting" if _converts(image, was) else kind)
+        words = {"service": service, "database": kind, "way": way}
         if any(a != b for a, b in zip(was, now, strict=False)):
             key = "database-goes-back" if is_rollback else "database-major"
             yield Text(key, old=".".join(was), new=".".join(now), **words)
         elif min(len(was), len(now)) < _MAJOR_NUMBERS[kind] and not is_rollback:
             vague = was_image if len(was) < len(now) else image
             yield Text("database-maybe-major", image=vague, **words)
+
+
+def _converts(image: str, was: Sequence[str]) -> bool:
+    """Immich's `…-upgrade` images convert the data of PostgreSQL 14 at their start."""
+    is_immichs = image_names.repository(image).endswith("immich-app/postgres")
+    return is_immichs and image.partition("@")[0].endswith("-upgrade") and [*was] == ["14"]
 
 
 def databases_since(record: Record, new: Application) -> list[Text]:

@@ -126,7 +126,7 @@ def set_own(
 
 def _is_needed(application: Application, service: str, key: str) -> bool:
     entry = known_images.find(application.images[service])
-    return bool(entry and key in {*entry.environment, *entry.generated})
+    return bool(entry and key in {*entry.environment, *entry.generated, entry.port_variable})
 
 
 def _places(application: Application, name: str) -> tuple[str, list[str]]:
@@ -157,7 +157,8 @@ def set_known(
     without a variable only gets advice: its own settings may have a value that this would override.
     """
     said = list[Text]()
-    known = known_images.of_services(application.services) if web_port(application) else {}
+    web = web_port(application)
+    known = known_images.of_services(application.services) if web else {}
     for service, entry in known.items():
         variables, applied = application.services[service]["environment"], list[str]()
         before = deployed.services.get(service, {}) if deployed else {}
@@ -179,6 +180,11 @@ def set_known(
             elif not present or ("$" in template and needed.rstrip("/") not in present):
                 words = {"name": f"{service}.{key}", "value": template, "app": entry.name}
                 said.append(Text("environment-advised", **words, url=provided["MUSTER_URL"]))
+        key = entry.port_variable
+        is_unset = key and key not in variables and not {key, f"{service}.{key}"} & values.keys()
+        if web and web[0] == service and is_unset and (is_new or key in before["environment"]):
+            variables[key] = str(web[1])
+            applied.append(f"{key}={web[1]}")
         if applied:
             words = {"app": entry.name, "service": service, "values": ", ".join(applied)}
             said.append(Text("environment-applied", **words))

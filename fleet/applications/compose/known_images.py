@@ -33,6 +33,10 @@ class KnownImage(Frozen):
     web_port: int = 0
     setup_port: int = 0
     """Where it listens until its owner has set it up."""
+    port_variable: str = ""
+    """The variable with the port to which its set-up moves the page."""
+    user: tuple[int, int] | None = None
+    """The ids that write its data, if it starts as root and takes no PUID."""
     memory_mb: int = 0
     """The least that its makers ask for, for the whole application."""
     cpu_level: int = Field(default=0, le=4)

@@ -6,9 +6,11 @@
   repositories: [adguard/adguardhome]
   sources:
     - https://github.com/AdguardTeam/AdGuardHome/blob/master/internal/home/config.go
+    - https://github.com/AdguardTeam/AdGuardHome/blob/master/internal/home/home.go
     - https://github.com/AdguardTeam/AdGuardHome/blob/master/docker/Dockerfile
   data: [/opt/adguardhome/conf, /opt/adguardhome/work]
   setup_port: 3000
+  port_variable: ADGUARD_HOME_DEFAULT_WEB_PORT
 
 - name: Audiobookshelf
   repositories: [advplyr/audiobookshelf]
@@ -183,3 +185,4 @@
   environment: {SYMFONY__ENV__DOMAIN_NAME: $MUSTER_URL}
   web_port: 80
   data: [/var/www/wallabag/data, /var/www/wallabag/web/assets/images]
+  user: [65534, 65534]  # PHP runs as nobody

@@ -101,6 +101,7 @@ def release_of(
         "is_root": application.avoids_control_node,
     }
     optional = _outside_folders(application) | _setup_port(application) | _gate(application)
+    optional |= _users(application)
     return json.dumps(release | optional, indent=1, sort_keys=True)
 
 
@@ -116,6 +117,13 @@ def _setup_port(application: Application) -> dict[str, int]:
     web = web_port(application)
     known = web and known_images.find(application.services[web[0]]["image"])
     return {"setup_port": known.setup_port} if known and known.setup_port else {}
+
+
+def _users(application: Application) -> dict[str, Any]:
+    """Who gets a service's new folders, where the runner cannot tell that from the image."""
+    known = known_images.of_services(application.services).items()
+    users = {n: x.user for n, x in known if x.user and not application.services[n].get("user")}
+    return {"users": users} if users else {}
 
 
 def _outside_folders(application: Application) -> dict[str, Any]:

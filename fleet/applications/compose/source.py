@@ -160,6 +160,19 @@ class Source:
         """The secrets that stand in the files, also as defaults and in unused profiles."""
         return {m[3] or "" if (m := _REFERENCE.fullmatch(x)) else x for x in self._passwords} - {""}
 
+    def shown_name(self, name: str) -> str:
+        """A variable's name; or where it stands, if it is what follows a `$` in a password."""
+        if not any(f"${name}" in each for each in self.written_secrets):
+            return name
+        in_files = (pair for path in self.env_files for pair in self._entries(path).items())
+        holders = dict[str, None]()
+        for keys, value in (*self._scalars, *in_files):
+            if f"${name}" in value:
+                key = keys.rpartition("/")[2]
+                holders[value.partition("=")[0] if key == "environment" else key] = None
+        named = ", ".join(each for each in holders if "$" not in each)
+        return translate("compose-after-dollar", self.language, names=named) if named else "***"
+
     @cached_property
     def _uses(self) -> dict[str, dict[str, str]]:
         """Compose's variables, each with the words after its operators.

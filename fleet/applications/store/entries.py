@@ -87,6 +87,9 @@ def loaded(file: str, text: str) -> Config:
         for service in found["services"].values():
             for key in service.keys() & {"environment", "labels"}:
                 service[key] = _mapping(service[key])
+    except yaml.MarkedYAMLError as error:
+        cause = one_line(str(written.yaml_error(text, error)))
+        raise refusal("store-undecodable", file=file, cause=cause) from None
     except yaml.YAMLError, ValueError, TypeError, LookupError, AttributeError:
         raise refusal("store-no-compose", file=file) from None
     return found
@@ -206,6 +209,11 @@ def named(entries: Iterable[Entry], said: str) -> Entry | None:
     wanted = _squeezed(said)
     found = [x for x in entries if wanted and wanted in {_squeezed(x.name), _squeezed(x.title)}]
     return min(found, key=lambda x: (x.name != said, _squeezed(x.name) != wanted), default=None)
+
+
+def by_folder(folders: Iterable[str], said: str) -> str | None:
+    """Like `named`, for the folder of a file that could not be read."""
+    return next((each for each in folders if _squeezed(each) == _squeezed(said) != ""), None)
 
 
 def _squeezed(name: str) -> str:

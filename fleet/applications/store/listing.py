@@ -1,5 +1,6 @@
 """The last copy of the store, `store/listing.json` in the home, and what it offers as updates."""
 
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 from functools import lru_cache
 from pathlib import Path
@@ -18,12 +19,14 @@ _FRESH, _RETRY = timedelta(days=1), timedelta(hours=1)
 class Listing(Frozen):
     """`skipped` says which files are unusable. `error` is why the last try failed, if it did.
 
+    `broken` repeats the reasons of the unreadable files, by folder.
     `stamp` changes with the files of a local store.
     """
 
     source: str
     entries: tuple[Entry, ...] = ()
     skipped: tuple[str, ...] = ()
+    broken: Mapping[str, str] = {}
     read_at: datetime | None = None
     tried_at: datetime
     error: str = ""

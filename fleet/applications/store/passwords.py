@@ -233,6 +233,7 @@ def in_notes(text: str, generated: list[Generated]) -> str:
     """Name the variable where the notes give a published password, but not a user of that name."""
     label = r"(?:passw|kennw|authcode|token)(?:(?!user|benutzer|name)[^\n]){0,40}?"
     for each in (each for each in generated if each.is_password and each.published):
-        value = rf"(?<![\w@./{{-])(?-i:{re.escape(each.published)})(?![\w@/-])"
+        value = rf"(?<![\w@./{{-])(?-i:{re.escape(each.published)})(?![\w@/-]| / )"
         text = re.sub(rf"(?i)({label}){value}", rf"\1${{{each.name}}}", text)
+        text = re.sub(rf"(\w / ){value}", rf"\1${{{each.name}}}", text)  # user / password
     return text

@@ -39,6 +39,7 @@ compose-ignored = Compose 2.26.1 aus Debian 13 startet die Anwendung ohne diese 
 compose-secret-replaced = Der geänderte Wert in der env-Datei ersetzt das gespeicherte Geheimnis: { $names }. Eine vorhandene Datenbank erwartet vielleicht noch das alte.
 compose-secret-kept = Der Wert in der env-Datei wird NICHT verwendet, weil schon ein Geheimnis gespeichert ist: { $names }. Um es zu ersetzen, gib es im Formular oder mit --set an. Um es zu behalten, entferne den Wert aus der Datei.
 compose-external = { $name } ist extern und muss auf der Maschine schon vorhanden sein. Ohne `external` legt Muster es an.
+compose-after-dollar = was in { $names } auf das $ folgt
 compose-empty = Diese Variablen haben keinen Wert und bleiben leer: { $names }. Ein echtes $ wird als $$ geschrieben.
 compose-not-copied = { $path } wird nicht auf die Maschine kopiert: Die Dateien einer Anwendung sind auf { $count } Stück und { $size } KiB begrenzt.
 compose-starts-empty = { $path } liegt der Compose-Datei nicht bei und beginnt daher als leerer Ordner.

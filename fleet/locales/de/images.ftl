@@ -31,6 +31,7 @@ database-major = { $service } wechselt von { $database } { $old } auf { $new }, 
 database-maybe-major = { $service } bekommt vielleicht eine andere Hauptversion von { $database }, weil der Tag von { $image } keine festlegt. { $way }
 database-way = { $kind ->
         [MariaDB] Eine neuere braucht MARIADB_AUTO_UPGRADE=1 oder mariadb-upgrade. Sicher zurück führt nur eine Sicherung.
+        [converting] Dieses Image wandelt die Daten beim ersten Start um. Sicher zurück führt nur eine Sicherung.
        *[PostgreSQL] Eine andere Hauptversion kann die vorhandenen Daten nicht lesen. Behalte die alte, oder übertrage die Daten mit pg_dumpall.
     }
 database-goes-back = { $service } geht von { $database } { $old } auf { $new } zurück, eine andere Hauptversion. Die Sicherung enthält die passenden Daten, aber ein Datenordner außerhalb der Sicherung funktioniert damit vielleicht nicht.

@@ -39,6 +39,7 @@ compose-ignored = Debian 13's Compose 2.26.1 runs the application without these 
 compose-secret-replaced = The edited value in the env file replaces the stored secret: { $names }. An existing database may still expect the old one.
 compose-secret-kept = The value in the env file is NOT used, because a secret is already stored: { $names }. To replace the secret, enter it in the form or with --set. To keep it, remove the value from the file.
 compose-external = { $name } is external, so it must already exist on the machine. Without `external`, Muster makes it.
+compose-after-dollar = what follows the $ in { $names }
 compose-empty = These variables have no value, and stay empty: { $names }. Write a literal $ as $$.
 compose-not-copied = { $path } is not copied to the machine: an application's files are limited to { $count } and { $size } KiB.
 compose-starts-empty = { $path } was not given with the Compose file, so it starts as an empty folder.

@@ -31,6 +31,7 @@ database-major = { $service } goes from { $database } { $old } to { $new }, anot
 database-maybe-major = { $service } may get another major version of { $database }, because the tag of { $image } does not fix one. { $way }
 database-way = { $kind ->
         [MariaDB] A newer one needs MARIADB_AUTO_UPGRADE=1 or mariadb-upgrade. The only safe way back is a backup.
+        [converting] This image converts the data at its first start. The only safe way back is a backup.
        *[PostgreSQL] Another major version cannot read the present data. Keep the old one, or move the data with pg_dumpall.
     }
 database-goes-back = { $service } goes back from { $database } { $old } to { $new }, another major version. The backup has the data for it, but a data folder outside the backup may not work with it.

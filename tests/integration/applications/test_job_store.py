@@ -54,6 +54,13 @@ def deploy(settings: Settings, file: JobFile) -> None:
     job_secrets.keep(settings.home, file.application.name, file.secrets())
 
 
+def test_a_broken_entry_says_what_is_wrong(tmp_path: Path) -> None:
+    files = {"Wiki": plain_application("wiki"), "Tabs": "services:\n\tweb: {image: a}\n"}
+    own = Settings(home=tmp_path / "home", app_store=str(write_store(tmp_path / "store", files)))
+    with pytest.raises(InvalidRequest, match=r"Tabs cannot be read: .*2.* indented with a tab"):
+        store_file.find(app_store.current(own), "tabs")
+
+
 def test_search_and_its_errors(settings: Settings) -> None:
     assert "album 1.10 Media Keeps your photos" in muster(settings, "job", "search", "photos")
     (found,) = json.loads(muster(settings, "job", "search", "photos", "--json"))
@@ -75,7 +82,7 @@ def test_validate_shows_the_usual_summary_and_the_notes(settings: Settings) -> N
 def test_check_counts_every_file_and_gives_reasons(settings: Settings) -> None:
     said = muster(settings, "job", "search", "--check")
     assert "valid: 3 of 4 (75%) with an address: 2 of 4 (50%)" in said
-    assert all(each in said for each in ("/var/lib/tool", "no web port", "for Broken is not"))
+    assert all(each in said for each in ("/var/lib/tool", "no web port", "for Broken cannot"))
 
 
 def test_roots_rights_are_those_of_a_pasted_file(settings: Settings) -> None:

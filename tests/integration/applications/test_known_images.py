@@ -7,9 +7,9 @@ from typing import Any
 import pytest
 
 from agent_app.sandbox.compose import read_compose
-from fleet.applications import job_secrets, records
+from fleet.applications import advice, job_secrets, records
 from fleet.applications.compose.portable import ComposeChoices
-from fleet.applications.compose.release import web_port
+from fleet.applications.compose.release import release_of, web_port
 from fleet.applications.compose.source import Source, uploaded
 from fleet.applications.job_files import JobFile
 from fleet.cluster.jobs import variables as job_variables
@@ -56,6 +56,32 @@ def test_a_known_image_gets_its_address_each_time_and_the_plan_says_so():
     assert {"TZ": "UTC", "PAPERLESS_URL": "https://papers.local"} == variables(first)
     assert ["PAPERLESS_URL=https://papers.local" in each for each in first.warnings] == [True]
     assert first == read(PAPERS)
+
+
+def test_a_wizard_proposes_the_port_that_the_name_leads_to():
+    text = "name: dns\nservices: {web: {image: adguard/adguardhome, ports: ['3001:3000']}}"
+    assert {"ADGUARD_HOME_DEFAULT_WEB_PORT": "3000"} == variables(first := deploy(read(text)))
+    assert first.application == read(text).application
+
+
+def test_an_image_that_drops_root_by_itself_gets_its_folders():
+    application, image = read(web("wallabag/wallabag"), name="a").application, "wallabag/wallabag"
+    release = json.loads(release_of(application, {image: image}, {image: ()}))
+    assert {"web": [65534, 65534]} == release["users"]
+
+
+def test_a_database_that_converts_its_data_needs_no_dump():
+    tags = "14-vectorchord0.4.3", "19-vectorchord1.1.1-upgrade"
+    old, new = (read(web(f"immich-app/postgres:{x}"), name="a").application for x in tags)
+    [said] = advice.databases(old, new)
+    assert "converts the data" in said.to("en")
+
+
+@pytest.mark.parametrize("written", ["{ADMIN_PASSWORD: rq7$kw9Lm}", "[ADMIN_PASSWORD=rq7$kw9Lm]"])
+def test_a_dollar_sign_in_a_password_names_its_variable(written):
+    said = " ".join(read(web("busybox", f"environment: {written}"), name="a").warnings)
+    assert "what follows the $ in ADMIN_PASSWORD" in said
+    assert "kw9Lm" not in said
 
 
 def test_a_known_images_web_port_is_the_guess_only_if_it_is_published():

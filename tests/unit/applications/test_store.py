@@ -164,6 +164,8 @@ def test_a_key_keeps_its_shape(published: str, shape: str) -> None:
     [
         ('The admin password is "admin".', 'The admin password is "${P}".'),
         ("Password: admin, user: admin", "Password: ${P}, user: admin"),
+        ("Sign in with admin / admin.", "Sign in with admin / ${P}."),
+        ("User and password: admin / admin", "User and password: admin / ${P}"),
         ("Change the password at /admin", "Change the password at /admin"),
     ],
 )

@@ -112,8 +112,11 @@ class Project:
         return ["docker", "compose", *options, *arguments]
 
 
-def user_of(service: Any) -> User:
+def user_of(release: Any, name: str) -> User:
     """The ids that a service runs with. Many images start as root, and switch to PUID and PGID."""
+    if known := release.get("users", {}).get(name):
+        return known[0], known[1]
+    service = release["compose"]["services"][name]
     image, variables = service["image"], service.get("environment", {})
     named = service.get("user") or _config_of(image).get("User")
     user, _, group = (

@@ -135,7 +135,7 @@ class Watch:
             gate.block_detours()
         for service in services.values():
             engine.pull(service["image"], service.get("platform", ""), print)
-        Layout(self._folder, self.release).apply(cache(lambda name: user_of(services[name])))
+        Layout(self._folder, self.release).apply(cache(lambda name: user_of(self.release, name)))
         layers.fill_new_mounts(self._folder, self.release["compose"], project.containers())
         project.remove_if_stale(self._folder, self.release["compose"])
         if not self._has_run:

@@ -1,0 +1,187 @@
+"""Questions about the household in the whole agent, beside a scripted model that invents."""
+
+import asyncio
+import json
+from collections.abc import Iterator
+from contextlib import AsyncExitStack
+from datetime import UTC, datetime
+from uuid import uuid4
+
+import pytest
+
+from agent_app.records import Origin
+from bench.conversation.player import player
+from fleet.home.keys import KeyRole
+from tests.support.agent import TURN_SECONDS
+from tests.support.scripted_expert import Script, ScriptedExpert
+
+INVENTED = "Yes, certainly, in the drawer."
+ALLERGY = "Mia is allergic to hazelnuts"
+
+
+def fake_model(body: dict) -> Script:
+    return Script(say=["chat()" if "grammar" in body else INVENTED])
+
+
+class House:
+    def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
+        props = {"default_generation_settings": {"n_ctx": 8192}}
+        expert = ScriptedExpert(fake_model, "fake-2.7b", pages={"/props": lambda _: props})
+        self.expert, self.run = stack.enter_context(expert), runner.run
+        self.player = runner.run(stack.enter_async_context(player(f"a={expert.url}")))
+        self.services = self.player.stage.services
+
+    def say(
+        self, *texts: str, who: str = "operator:ann", origin: Origin = Origin.CHAT, where: str = ""
+    ) -> str:
+        """Say the texts in a new conversation; return the last answer."""
+        conversation, role = where or uuid4().hex, KeyRole(who.partition(":")[0])
+
+        async def answer_to(text: str) -> str:
+            with self.services.hub.watching() as watcher:
+                await self.services.conversations.say(
+                    conversation, text, requester=who, role=role, origin=origin
+                )
+                async with asyncio.timeout(TURN_SECONDS):
+                    while (await watcher.next()).kind != "turn-end":
+                        pass
+            return (await self.services.log.messages(conversation, limit=1))[0].text
+
+        return [self.run(answer_to(text)) for text in texts][-1]
+
+    @property
+    def facts(self) -> list[str]:
+        return [each.text for each in self.run(self.services.memory.listing())]
+
+    @property
+    def messages(self) -> list[str]:
+        rows = self.run(self.services.store.execute("SELECT text || meta FROM messages"))
+        return [text for (text,) in rows]
+
+
+@pytest.fixture(scope="module")
+def whole_house() -> Iterator[House]:
+    with asyncio.Runner() as runner:
+        stack = AsyncExitStack()
+        yield House(runner, stack)
+        runner.run(stack.aclose())
+
+
+@pytest.fixture
+def house(whole_house: House) -> House:
+    whole_house.run(whole_house.player.begin())
+    whole_house.expert.requests.clear()
+    return whole_house
+
+
+@pytest.mark.parametrize("who", ["operator:ann", "viewer:bo", "viewer:hall@room"])
+def test_no_model_is_asked_about_the_household(house: House, who: str) -> None:
+    for text in ("can Mia have Nutella?", "when is grandma's birthday", "what's in the freezer"):
+        assert house.say(text, who=who).startswith("I don't know"), text
+    assert house.say("wo ist der Ersatzschlüssel?", who=who).startswith("Das weiß ich nicht")
+    assert [] == house.expert.requests
+
+
+@pytest.mark.parametrize(
+    "text", ["who wrote Faust", "how do I boil an egg", "what should I cook for my kids"]
+)
+def test_a_general_question_reaches_talk(house: House, text: str) -> None:
+    house.say("I boiled an egg for my kids while reading Faust")
+    assert INVENTED == house.say(text)
+
+
+def test_a_remark_is_quoted_with_its_date(house: House) -> None:
+    house.say(ALLERGY)
+    today = datetime.now(UTC)
+    quote = f"On {today.day} {today:%B %Y} you said: “{ALLERGY}”"
+    assert quote == house.say("what is Mia allergic to?")
+    assert quote == house.say("what did I tell you about Mia")
+    assert f"I don't know. I only have this: {quote}" == house.say("can Mia have Nutella?")
+    assert ALLERGY in house.say("wogegen ist Mia allergisch?")
+    assert ALLERGY in house.say("Mia is coming for tea", "can she have Nutella?")
+    assert ALLERGY not in house.say("what is Leo allergic to?")
+
+
+def test_nobody_elses_words_are_recalled(house: House) -> None:
+    house.say(ALLERGY, who="operator:cy")
+    house.say("Mia is allergic to cats", origin=Origin.MCP, where="mcp")
+    house.say("write a story in which Mia is allergic to dragons")
+    assert "Mia" not in house.say("what is Mia allergic to?")
+    assert "drawer" not in house.say("what do you remember about the drawer")
+
+
+def test_a_viewer_finds_its_own_remarks_but_no_facts(house: House) -> None:
+    house.say("remember that the spare key is under the mat")
+    house.say("my bike is at the station", who="viewer:bo")
+    assert "mat" not in house.say("where is the spare key", who="viewer:bo")
+    assert "at the station" in house.say("where is my bike", who="viewer:bo")
+
+
+def test_each_store_answers_in_its_own_words(house: House) -> None:
+    house.say(
+        "remember that my dentist appointment is on 4 May",
+        "remind me every year on 3 June at 9 that it's grandpa's birthday",
+        "add peas to the pantry list",
+    )
+    assert "“my dentist appointment is on 4 May”" in house.say("when is my dentist appointment")
+    assert "3. Juni" in house.say("wann hat Opa Geburtstag?")
+    assert "peas" in house.say("what's in the pantry")
+    assert [] == house.expert.requests
+
+
+def test_a_second_fact_erases_no_first_one(house: House) -> None:
+    told = ["the party is on Saturday at 8", "the party is in the garden", "the party is in a tent"]
+    answer = house.say(*(f"remember that {each}" for each in told))
+    assert told == house.facts[::-1]
+    assert "I also still know: “the party is in the garden”" in answer
+
+
+def test_a_forgotten_remark_leaves_every_conversation_until_undo(house: House) -> None:
+    house.say(ALLERGY, where="first")
+    house.say("can Mia have Nutella?")
+    house.say("forget that Mia is allergic", "thanks")
+    assert [] == [each for each in house.messages if "hazelnuts" in each]
+    house.say("tell me a joke", where="first")
+    assert "hazelnuts" not in json.dumps(house.expert.requests[-1])
+    assert "hazelnuts" not in house.say("what is Mia allergic to?")
+    house.say("undo")
+    assert ALLERGY in house.say("what is Mia allergic to?")
+
+
+def test_forget_takes_whole_names(house: House) -> None:
+    house.say("remember that Daniela likes olives", "Daniela hates plums", "forget about Daniel")
+    assert all(each in house.say("what do you remember") for each in ("olives", "plums"))
+
+
+@pytest.mark.parametrize(
+    "before", [ALLERGY, f"remember that {ALLERGY}", f"{ALLERGY}|who wrote Faust|tell me about Mia"]
+)
+def test_forget_it_takes_what_was_just_said(house: House, before: str) -> None:
+    house.say("remember that the ladder is in the shed")
+    assert "Forgotten: Mia is allergic …" == house.say(*before.split("|"), "forget it")
+    assert "I know: “the ladder is in the shed”" == house.say("what do you remember")
+
+
+def test_forget_it_undoes_a_change_to_a_list(house: House) -> None:
+    house.say("add capers to the deli list", "forget it")
+    assert "capers" not in house.say("read the deli list")
+
+
+def test_forget_everything_asks_first_and_can_be_undone(house: House) -> None:
+    house.say("remember that the ladder is in the shed", ALLERGY)
+    house.say("Leo hates olives", who="operator:cy")
+    assert "2 things" in house.say("forget everything")
+    assert house.facts
+    house.say("forget everything", "yes")
+    assert "I remember nothing yet." == house.say("what do you remember")
+    assert "olives" in house.say("what do you remember", who="operator:cy")
+    house.say("undo")
+    assert all(each in house.say("was hast du dir gemerkt") for each in ("ladder", ALLERGY))
+
+
+@pytest.mark.parametrize("text", ["forget it", "forget everything", "vergiss es", "vergiss alles"])
+def test_forgetting_offers_no_change_to_a_machine(house: House, text: str) -> None:
+    answer = house.say("restart lab-1", "no", text)
+    assert "lab-1" not in answer
+    assert "\n1. " not in answer
+    assert [] == house.run(house.services.approval_queue.open())

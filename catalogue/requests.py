@@ -113,7 +113,8 @@ def examine(
         look = partial(_change, operation, target, values, is_early="" in changed_before)
         change, pinned = _with_job_pinned(settings, operation, values, look)
         disturbances, is_needed = change.disturbances(expected), change.is_needed
-        exact, values = exact | dict(change.pins), values | dict(change.pins)
+        pins = _declared(operation, change.pins)
+        exact, values = exact | pins, values | pins
         lines.append(change.preview)
         chosen = _named(values.get("machine"), known)
     else:
@@ -148,6 +149,14 @@ def assess(
     losses = guard.losses(changes, observe(settings, known, changes, own_run))
     guard.enforce(losses)
     return Request({}, losses)
+
+
+def _declared(operation: Operation, pins: Values) -> dict[str, Any]:
+    """A command would ignore a pin that is no parameter, and every other entrance refuse it."""
+    known = {each.name for each in (*operation.public, *operation.filled)}
+    if unknown := sorted(pins.keys() - known):
+        raise TypeError(f"The preview of {operation.name} pins undeclared parameters: {unknown}")
+    return dict(pins)
 
 
 def _is_for_later(operation: Operation, given: Arguments) -> bool:

@@ -120,12 +120,15 @@ def move_volume(
     source: Source = "",
     path: Folder = "",
     newer_images: NewerImages = False,
+    machine_id: Pinned = "",
+    machines: PinnedNames = None,
     to: Pinned = "",
+    is_there: PinnedFlag = False,
     plan: FromCommand = None,
 ) -> Change:
     """Move a host volume, and the jobs that use it, to another machine."""
     from catalogue.backups.previews.volume_placing import Wanted, change  # noqa: PLC0415 - slow
 
-    del to
-    wanted = Wanted(volume, source, machine, path, newer_images=newer_images)
+    del machine_id, machines, to, is_there
+    wanted = Wanted(volume, source, machine, path, newer_images=newer_images, is_move=True)
     return change(cluster, wanted, plan)

@@ -220,11 +220,11 @@ def _ago(days: float) -> datetime:
 
 
 @asynccontextmanager
-async def application_site(folder: Path) -> AsyncIterator[ApplicationSite]:
+async def application_site(folder: Path, **chosen: Any) -> AsyncIterator[ApplicationSite]:
     backups = {"backup_repository": str(folder / "repository"), "backup_password": PASSWORD}
 
     def settings(home: Path, **values: Any) -> Settings:
-        return agent_settings(home, **values | backups | {"embedder": "off"})
+        return agent_settings(home, **values | backups | {"embedder": "off"} | chosen)
 
     with ExitStack() as stack:
         stack.enter_context(patch("bench.conversation.player.agent_settings", settings))

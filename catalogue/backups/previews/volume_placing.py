@@ -45,6 +45,8 @@ class Wanted:
     backup: str = ""
     only: str = ""
     newer_images: bool = False
+    is_move: bool = False
+    """It takes the present files, not a backup."""
 
 
 def history(
@@ -88,25 +90,25 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     ids = volume_ids(cluster.settings) if plan else ()
     placement, known = history(state, wanted.volume, wanted.source, ids)
     if not known.present:
-        backup = plan().backup if plan else _listed(known, state.listing, wanted)
-        return _revival(cluster, placement, wanted, backup)
+        return _revival(cluster, placement, wanted, _backup(known, state.listing, wanted, plan))
     before, after, target = _route(cluster, placement, known.present, wanted)
     if only and after != before:
         raise refusal("restore-volume-only-here")
     cluster.repository()
     pins: dict[str, Any] = {"source": before.machine, "machine": target.name}
     pins |= {"machine_id": target.id} | ({"only": only} if only else {})
-    if plan and wanted.machine:  # with `to`, the flow spares files that have arrived meanwhile
+    # With `to`, the flow spares files that have arrived meanwhile.
+    if wanted.is_move or (plan and wanted.machine):
         pins["to"] = target.name
     notes = [Text("application-may-use-newer")] if wanted.newer_images else []
-    if plan and plan().is_there:
+    if plan().is_there if plan else wanted.is_move and after == before:
         said = Text("restore-volume-is-there", volume=after.name, machine=target.name)
         return Change(paragraphs([said, *notes]), pins=pins | {"is_there": True})
-    if backup := plan().backup if plan else _listed(known, state.listing, wanted):
+    if backup := _backup(known, state.listing, wanted, plan):
         pins |= {"backup": backup.id, "time": shown_time(cluster.settings, backup.time)}
         notes += _about(cluster.settings, before, backup, only)
-    if not plan and target.health.status in {"off", "offline"}:
-        raise refusal("restore-volume-machine-down", machine=target.name)
+    if not plan:
+        _require_online(cluster, before, target, is_move=wanted.is_move)
     shell = Shell(cluster.settings, target, is_preview=True)
     if only and plan:
         pins["only"] = plan().only
@@ -128,10 +130,20 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     jobs = _jobs(cluster, before.machine, shared.names)
     words = pins | {"path": after.path, "old_path": before.path}
     words |= {"count": len(jobs), "jobs": ", ".join(jobs)}
-    lines = [Text(f"restore-volume-{key}", **words) for key in (*keys, "jobs")]
+    lines = [Text(f"restore-volume-{key}", **words) for key in keys]
+    lines.append(Text("move-volume-jobs" if wanted.is_move else "restore-volume-jobs", **words))
     disturbs = shared.disturbances(jobs)
     own = disturbs.pop(before.machine)
     return Change(paragraphs([*lines, *shared.lines(), *notes]), own, pins=pins, others=disturbs)
+
+
+def _require_online(cluster: Cluster, volume: Volume, target: Machine, *, is_move: bool) -> None:
+    online = {each.name for each in cluster.fleet if each.health.status not in {"off", "offline"}}
+    if is_move and volume.machine not in online:
+        raise refusal("move-volume-source-down", machine=volume.machine, volume=volume.name)
+    if target.name not in online:
+        key = "move-volume-target-down" if is_move else "restore-volume-machine-down"
+        raise refusal(key, machine=target.name)
 
 
 def _jobs(cluster: Cluster, machine: str, names: Iterable[str]) -> list[str]:
@@ -191,6 +203,17 @@ def _route(
     if after.path != before.path and not before.is_old_copy(target.name, after.path):
         refuse_system_folder(cluster.settings, after.path)
     return before, after, target
+
+
+def _backup(
+    known: History, listing: Listing, wanted: Wanted, plan: Callable[[], Any] | None
+) -> Any:
+    """The backup to restore, or None for a move. A deleted volume has no files to move."""
+    if not wanted.is_move:
+        return plan().backup if plan else _listed(known, listing, wanted)
+    if not known.present:
+        raise refusal("restore-volume-unknown", volume=wanted.volume[:200])
+    return None
 
 
 def _listed(known: History, listing: Listing, request: Wanted) -> StoredBackup:

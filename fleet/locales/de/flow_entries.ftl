@@ -54,6 +54,16 @@ backup-copy-same-place = Dort liegen die Sicherungen schon. Wähle für die zwei
 backup-setup-needs-target = Nenne entweder einen Computer oder einen Ordner für die Sicherungen.
 restore-volume-is-there = { $volume } ist schon auf { $machine } und behält seine Dateien.
 restore-volume-present-files = Die jetzigen Dateien des Volumes werden nach { $path } auf { $machine } kopiert. Die in { $old_path } auf { $source } bleiben ungenutzt liegen.
+move-volume-jobs =
+    { $count ->
+        [0] Kein laufender Job nutzt das Volume.
+        [one] { $jobs } stoppt, während die Dateien kopiert werden, und startet dann auf { $machine }.
+       *[other] { $jobs } stoppen, während die Dateien kopiert werden, und starten dann auf { $machine }.
+    }
+move-volume-source-down = { $machine } ist nicht online und hat die Dateien von { $volume }.
+move-volume-source-down-remedy = Schalte den Computer ein. Ist er kaputt, stelle { $volume } aus der Sicherung auf einem anderen wieder her.
+move-volume-target-down = { $machine } ist nicht online.
+move-volume-target-down-remedy = Schalte den Computer ein, oder wähle einen anderen.
 restore-volume-retired = Das Volume { $volume } liegt auf { $machine }, und dieser Computer ist ausgemustert.
 restore-volume-retired-remedy = Stelle es auf einem anderen Computer wieder her: muster volume restore { $volume } --to MACHINE
 restore-cluster-unchecked = Die laufenden Jobs ließen sich nicht prüfen. { $reason }

@@ -54,6 +54,16 @@ backup-copy-same-place = The backups are there already. Choose another place for
 backup-setup-needs-target = Name either a machine or a folder for the backups.
 restore-volume-is-there = { $volume } is already on { $machine }, and keeps its files.
 restore-volume-present-files = The volume's present files are copied to { $path } on { $machine }. Those in { $old_path } on { $source } stay there, unused.
+move-volume-jobs =
+    { $count ->
+        [0] No running job uses the volume.
+        [one] { $jobs } stops while its files are copied, and then starts on { $machine }.
+       *[other] { $jobs } stop while their files are copied, and then start on { $machine }.
+    }
+move-volume-source-down = { $machine } is not online, and has the files of { $volume }.
+move-volume-source-down-remedy = Switch it on. If it is broken, restore { $volume } from its backup on another machine.
+move-volume-target-down = { $machine } is not online.
+move-volume-target-down-remedy = Switch it on, or choose another machine.
 restore-volume-retired = The volume { $volume } is on { $machine }, which is retired.
 restore-volume-retired-remedy = Restore it on another machine: muster volume restore { $volume } --to MACHINE
 restore-cluster-unchecked = The check for running jobs failed. { $reason }

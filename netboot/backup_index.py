@@ -30,7 +30,10 @@ _SEARCH_SECONDS = 25.0
 
 
 class BackupIndex:
-    """Reads the repository when asked, if a backup was made or the last reading is old."""
+    """Reads the repository when asked, if a backup was made or the last reading is old.
+
+    Reading takes no lock, so it also works while another backup runs.
+    """
 
     def __init__(self) -> None:
         self._guard, self._one_manifest = threading.Lock(), threading.Lock()
@@ -39,6 +42,7 @@ class BackupIndex:
         self._contents: dict[str, BackupContents] = {}
         self._reader: threading.Thread | None = None
         self._records: object = None
+        self._was_busy = False
         self._due = 0.0
 
     def listing(self, settings: Settings, *, again: bool = False) -> Listing:
@@ -54,12 +58,12 @@ class BackupIndex:
             if repository != self._repository:
                 self._repository, self._listing, self._contents = repository, Listing(), {}
                 self._reader, self._records = None, None
-            is_stale = records != self._records or time.monotonic() > self._due
-            is_wanted = again or self._records is None or (is_stale and not is_busy)
+            # A backup that is under way changes the repository after its last record.
+            has_changed = records != self._records or (self._was_busy and not is_busy)
+            is_wanted = again or has_changed or time.monotonic() > self._due
             if not is_wanted or (self._reader and self._reader.is_alive()):
                 return self._listing
-            # A backup that is under way changes the repository after its last record.
-            self._records = (records, "busy") if is_busy else records
+            self._records, self._was_busy = records, is_busy
             reader = threading.Thread(target=self._read, args=(settings, repository), daemon=True)
             self._reader = reader
             reader.start()
@@ -119,7 +123,7 @@ class BackupIndex:
 
     def _read(self, settings: Settings, repository: Repository) -> None:
         try:
-            listing = _listing_of(settings, repository)
+            listing = _listing_of(settings, repository, self._listing)
         except (MusterError, OSError, ValueError) as error:
             listing = self._listing.model_copy(update={"error": str(error)})
         with self._guard:
@@ -132,15 +136,23 @@ def _readable(settings: Settings) -> VolumeBackups:
     return VolumeBackups(settings, answering(settings, repository_of(settings)), RESTIC_SECONDS)
 
 
-def _listing_of(settings: Settings, repository: Repository) -> Listing:
+def _listing_of(settings: Settings, repository: Repository, before: Listing) -> Listing:
     latest, found, free = status.read(settings.home), (), None
     first, repository = repository, answering(settings, repository)
     try:
         stored = VolumeBackups(settings, repository, RESTIC_SECONDS)
         found = stored.of_home(latest.home_id)
         for volume in _volume_ids(settings):
-            with suppress(BackupFailed):  # its backup and its check report that
+            try:
                 found += map(StoredBackup.model_validate, stored.stored_as_files(volume))
+            except BackupFailed:  # its backup and its check report that
+                # A backup that runs may have pruned a file while it was read.
+                is_busy = locks.is_held(contents.lock_path(settings))
+                found += [
+                    each
+                    for each in before.backups
+                    if is_busy and each.volume == volume and each not in found
+                ]
     except NoRepository:
         if latest.repository == repository.name:  # else the first backup creates it
             raise

@@ -20,6 +20,7 @@ from standalone.base import locks
 from standalone.base.errors import BackupFailed, SetupFailed
 
 _ABSENT = "Its machine or its disk is not there."
+_SETUP = "setup-backup"
 _UNUSUAL = re.compile(r"[=?]|://.*@")
 
 
@@ -92,6 +93,8 @@ class BackupOverview(Frozen):
     """Whether the owner has chosen no place yet, so all backups are on Muster's own disk."""
     absent: tuple[str, ...] = ()
     """The repositories that count for nothing, because their machine is dead or their disk gone."""
+    setup_failure: str | None = None
+    """Why the last set-up failed, until one succeeds or its entry in TODO.md is dismissed."""
 
 
 class BackupContents(Frozen):
@@ -143,6 +146,9 @@ def read(settings: Settings, listing: Listing, fleet: Sequence[Machine] = ()) ->
         lacks_kit=bool(kit and kit_copy.is_missing(settings.home, kit)),
         is_only_local=bool(kit and all(each.is_own for each in kit.both)),
         absent=tuple(map(shown_address, absent)),
+        setup_failure=next(
+            (_reason(x) for x in entries[::-1] if x.flow == _SETUP and x.open), None
+        ),
     )
 
 
@@ -151,13 +157,17 @@ def outcome(
 ) -> Outcome:
     """A failed run counts until a success, also if its entry was dismissed. Pure."""
     failed = [
-        each.summary.partition(": ")[2] or each.summary
+        _reason(each)
         for each in entries
         if each.flow == status.FLOWS[work]
         if each.open or (each.at and not (succeeded_at and succeeded_at >= each.at))
     ]
     failure = failed[-1] if failed else latest.failures.get(work)
     return Outcome(succeeded_at=succeeded_at, failure=failure)
+
+
+def _reason(entry: todo.Listed) -> str:
+    return entry.summary.partition(": ")[2] or entry.summary
 
 
 def shown_address(repository: Repository) -> str:

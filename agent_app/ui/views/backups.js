@@ -348,6 +348,7 @@ export function Backups() {
     ),
     loaded(backups, state => [
       failure(state.problem),
+      failure(state.setup_failure, t("backups.setup-failed")),
       h(LinkedRestore, { state }),
       (!state.repository || state.is_only_local) && notSetUp(state),
       state.repository && summary(state),

@@ -21,6 +21,7 @@ page-backups_stored = Vorhandene Sicherungen
 page-backups_free = { $size } frei
 page-backups_never = Nie
 page-backups_failed = Die letzte Sicherung ist fehlgeschlagen:
+page-backups_setup-failed = Das Einrichten der Sicherungen ist fehlgeschlagen:
 page-backups_check-failed = Die letzte Prüfung ist fehlgeschlagen:
 page-backups_same-disk = Die Sicherungen liegen nicht auf einer zweiten Platte und gingen mit dieser verloren.
 

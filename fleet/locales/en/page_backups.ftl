@@ -21,6 +21,7 @@ page-backups_stored = Stored backups
 page-backups_free = { $size } free
 page-backups_never = Never
 page-backups_failed = The last backup failed:
+page-backups_setup-failed = Setting up backups failed:
 page-backups_check-failed = The last check failed:
 page-backups_same-disk = The backups are not on a second disk, so they would be lost with this one.
 

@@ -11,7 +11,7 @@ from fastapi.testclient import TestClient
 
 from clients.prefect.client import Prefect
 from clients.restic import Restic
-from fleet.backups import overview, status
+from fleet.backups import contents, overview, status
 from fleet.backups.overview import BackupOverview, Listing
 from fleet.backups.repository import Repository
 from fleet.home import todo
@@ -21,6 +21,7 @@ from fleet.home.settings import Settings
 from fleet.machines.registry.database import open_registry
 from netboot.app import create_app
 from netboot.backup_index import BackupIndex
+from standalone.base import locks
 from tasks.backups.fetch import check
 from tasks.backups.save import save
 from tests.support.backups import PASSWORD, create_cheap_repository, settings_below, small_disk, use
@@ -73,6 +74,25 @@ def test_restic_runs_again_only_after_a_backup(
     assert ["registry", "agent"] == api.get(f"/api/v1/backups/{saved.id}").json()["databases"]
     assert 422 == api.get("/api/v1/backups/00000000").status_code
     assert PASSWORD not in api.get("/api/v1/backups").text
+
+
+def test_a_backup_is_listed_while_the_next_one_runs(home: Settings, api: TestClient) -> None:
+    """The first run saves the home, and may then spend hours on the volumes."""
+    create_cheap_repository(home.home.parent / "repository")
+    state_with(api, 0)
+    saved = save(home)
+    with locks.exclusively(contents.lock_path(home), what="a backup", timeout=1):
+        state = state_with(api, 1)
+        assert (True, saved.id) == (state.is_busy, state.listing.backups[0].id)
+        assert api.get(f"/api/v1/backups/{saved.id}").is_success
+
+
+def test_a_failed_set_up_is_shown_until_it_is_ticked(home: Settings) -> None:
+    entry = todo.Entry(datetime.now(UTC), "setup-backup", "nas", "open", "No room.", "r", 1, "", "")
+    todo.update(home.todo_file, [entry])
+    assert "No room." == overview.read(home, Listing()).setup_failure
+    home.todo_file.write_text(home.todo_file.read_text().replace("[ ]", "[x]"))
+    assert overview.read(home, Listing()).setup_failure is None
 
 
 @pytest.mark.root

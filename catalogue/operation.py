@@ -193,6 +193,9 @@ class Operation:
     """The tool that undoes it. A result that changed something has the arguments in `undo`."""
     enables: tuple[str, ...] = ()
     """Patterns of the commands that it can make possible, as an earlier step of a plan."""
+    needs: tuple[Literal["restic", "gpg", "compiler"], ...] = ()
+    """The programs that it runs on Muster's own host (clients/host_programs.py). Its preview says
+    how a missing one gets there, and its flow installs it."""
     rolling: bool = False
     """It takes one machine at a time, and stops at the first failure."""
     button: Literal["on", "off"] | None = None

@@ -1,5 +1,6 @@
 """A request for an operation, from any entrance: its check, preview, title and flow parameters."""
 
+import os
 from collections.abc import Callable, Collection, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import closing
@@ -104,7 +105,7 @@ def examine(
         when = parse_when(given["when"], datetime.now(settings.zone))
         exact["when"], first = dump_when(when), next_run(when, datetime.now(settings.zone))
         lines.append(Text("schedule-preview", first=f"{first:%F %H:%M}", zone=settings.zone.key))
-    lines += operation.heading(values)
+    lines += [*_of_programs(settings, operation), *operation.heading(values)]
     expected, is_needed = operation.disturbs(values), True
     if operation.on_cluster:
         target: Cluster | Host = Cluster(settings, list(known), backups)
@@ -149,6 +150,16 @@ def assess(
     losses = guard.losses(changes, observe(settings, known, changes, own_run))
     guard.enforce(losses)
     return Request({}, losses)
+
+
+def _of_programs(settings: Settings, operation: Operation) -> list[Text]:
+    # An agent without the registry is on another computer, whose programs do not matter.
+    is_host = settings.database_url or os.path.exists(settings.home / "registry.db")
+    if not (operation.needs and is_host):
+        return []
+    from clients import host_programs  # noqa: PLC0415 - slow
+
+    return host_programs.notes(settings, operation.needs)
 
 
 def _declared(operation: Operation, pins: Values) -> dict[str, Any]:

@@ -23,9 +23,13 @@ def from_conda_forge(
     return cached(settings, name, version, lambda scratch: run_blocking(download(scratch)))
 
 
+def cache_path(settings: Settings, name: str, version: str) -> Path:
+    return settings.cache_dir / name / f"{name}-{version}"
+
+
 def cached(settings: Settings, name: str, version: str, download: Callable[[Path], Path]) -> Path:
-    folder = settings.cache_dir / name
-    binary = folder / f"{name}-{version}"
+    binary = cache_path(settings, name, version)
+    folder = binary.parent
     what = f"the download of {name.capitalize()}"
     with locks.exclusively(folder / "fetch.lock", what=what, timeout=_DOWNLOAD_SECONDS):
         if not binary.exists():

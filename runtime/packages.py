@@ -4,6 +4,7 @@ import os
 import shutil
 from collections.abc import Sequence
 
+from clients.host_programs import PROGRAMS
 from fleet.home.apt.packages import install_packages, missing_packages
 from fleet.machines.installation.assets import STICK_PACKAGES
 from fleet.models.toolchain import DEBIAN_PACKAGES, find_toolchain
@@ -14,13 +15,12 @@ from standalone.base.errors import SetupFailed
 # Ansible connects with ssh.
 CONTROL_PLANE = ("openssh-client",)
 # Optional: without the package, Muster downloads restic when it first needs it.
-BACKUPS = ("restic",)
+BACKUPS = PROGRAMS["restic"].packages
 
 # For running code in a sandbox and reading text in pictures; without them the agent refuses both.
 AGENT = ("bubblewrap", "libseccomp2", "tesseract-ocr")
 
-# apt verifies the packages for the frozen mirror, gpg signs it.
-ASSETS = ("debian-archive-keyring", "gpg", "gpg-agent")
+ASSETS = PROGRAMS["gpg"].packages
 # As root, the base system of all PCs is built too.
 ASSETS_AS_ROOT = (*ASSETS, "mmdebstrap")
 

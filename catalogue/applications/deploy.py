@@ -43,6 +43,7 @@ def _stage(settings: Settings, values: Values) -> None:
     *("create_cluster", "backup_on", "copy_on", "basis", "keeps_nomad"),
     asks=True,
     stage=_stage,
+    needs=("restic",),
     risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("as_root") else Risk.WRITE,
     challenge=lambda exact: exact.get("name"),
 )

@@ -17,7 +17,7 @@ Name = Annotated[
 DeleteData = Annotated[bool, Arg("Also delete its volume with all its files. Backups stay.")]
 
 
-@operation("job update", asks=True)
+@operation("job update", asks=True, needs=("restic",))
 def update_job(cluster: Cluster, name: Name) -> ClusterSteps:
     """Update a Compose application to the newest images of its tags, after a backup."""
     from clients.ssh.compose import Runner  # noqa: PLC0415 - slow

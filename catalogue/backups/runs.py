@@ -22,6 +22,7 @@ _DRAFT = Arg(
     "copy_on",
     "as_copy",
     asks=lambda exact: "is_proposed" in exact,
+    needs=("restic",),
 )
 def setup_backup(
     cluster: Cluster,
@@ -85,19 +86,19 @@ def _machine_with_folder(cluster: Cluster, draft: str) -> str | None:
     return None
 
 
-@flow_entry("backup create", is_harmless=True)
+@flow_entry("backup create", is_harmless=True, needs=("restic",))
 def backup_home(cluster: Cluster) -> Change:
     """Back up Muster's home, its databases, the site folder and jobs' volumes."""
     return Change(Text("preview-backup-home", repository=cluster.repository()))
 
 
-@flow_entry("backup check", is_harmless=True)
+@flow_entry("backup check", is_harmless=True, needs=("restic",))
 def check_backup(cluster: Cluster) -> Change:
     """Read the newest backup back, and open its databases."""
     return Change(Text("preview-check-backup", repository=cluster.repository()))
 
 
-@flow_entry("backup prune", tool="prune_backups", has_tool=False, is_local=True)
+@flow_entry("backup prune", tool="prune_backups", has_tool=False, is_local=True, needs=("restic",))
 def prune_backups(cluster: Cluster) -> Change:
     """Delete the backups that are past their retention. Only the command offers this."""
     return Change(Text("preview-prune-backups", repository=cluster.repository()))

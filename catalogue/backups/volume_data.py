@@ -40,6 +40,7 @@ def _file_name(exact: Values) -> Values:
     tool="backup_volume_as_is",
     only_reads_job=True,
     by_hand=True,
+    needs=("restic",),
 )
 def backup_volume(
     cluster: Cluster,
@@ -68,6 +69,7 @@ def backup_volume(
     asks=_copies,
     title_words=_file_name,
     by_hand=True,
+    needs=("restic",),
 )
 def restore_volume(
     cluster: Cluster,
@@ -111,6 +113,7 @@ def restore_volume(
     tool="move_volume",
     asks=_copies,
     by_hand=True,
+    needs=("restic",),
 )
 def move_volume(
     cluster: Cluster,

@@ -118,6 +118,7 @@ def scale_job(cluster: Cluster, name: JobName, count: Count, group: Group = None
     "job rollback",
     name="roll-back-expert",
     tool="flow_roll_back_expert",
+    needs=("restic",),
     button="on",
     risk_for=lambda exact: Risk.DESTRUCTIVE if exact.get("backup") else Risk.WRITE,
     asks=lambda exact: bool(exact.get("backup")),

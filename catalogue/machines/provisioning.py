@@ -17,7 +17,7 @@ _TAG = {"type": "string", "pattern": "^[A-Za-z0-9_][A-Za-z0-9_.-]*$", "maxLength
 _TAGS = Arg("Run only tasks with one of these tags.", schema={"type": "array", "items": _TAG})
 
 
-@flow_entry("assets build")
+@flow_entry("assets build", needs=("gpg",))
 def build_netboot_assets(_: Cluster) -> Change:
     """Freeze what PCs boot and install from, verify it, and make it live."""
     return Change(Text("preview-build-netboot-assets"))

@@ -65,7 +65,7 @@ def add_model(cluster: Cluster, source: Annotated[str, _SOURCE]) -> Change:
     return Change(Text("preview-add-model", files=names, size=gigabytes(size)))
 
 
-@flow_entry("model build")
+@flow_entry("model build", needs=("compiler",))
 def build_llama_cpp(_: Cluster) -> Change:
     """Build the program that serves language models, for all machines of the cluster."""
     return Change(Text("preview-build-llama-cpp"))

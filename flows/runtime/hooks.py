@@ -16,6 +16,8 @@ from prefect.flows import Flow
 from prefect.logging.handlers import APILogWorker
 from prefect.logging.loggers import flow_run_logger
 
+from catalogue.entries import all_operations
+from clients import host_programs
 from clients.prefect.failures import reason_of, subject_of, work_name
 from clients.prefect.responses import machine_of
 from fleet.base.processes import marked
@@ -41,12 +43,15 @@ def lifecycle_flow[**P, R](
     Failure adds a TODO.md entry and ends provisioning for `job_id` or `machine`. Cancellation only
     ends provisioning. Success resolves matching entries. The result is persisted, so a retried
     parent does not rerun the flow. Only the active Muster runs a flow that `is_fenced`.
+    It first installs the programs that its entry in the catalogue `needs`.
     """
 
     def decorate(body: Callable[P, R]) -> Flow[P, R]:
         @wraps(body)
         def run(*args: P.args, **kwargs: P.kwargs) -> R:
-            with masked_errors(), entered(flow_run_id(), is_fenced=is_fenced):
+            with masked_errors(), entered(flow_run_id(), is_fenced=is_fenced) as current:
+                if entry := all_operations().get(name):
+                    host_programs.provide(current.settings, entry.needs)
                 return masked(body(*args, **kwargs))
 
         return prefect.flow(

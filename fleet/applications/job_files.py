@@ -36,6 +36,9 @@ _PLAIN = re.compile(
     r"(?P<name>.+?)(?P<ending>\.nomad(\.hcl|\.json)?|\.hcl|\.json|\.job)(\.txt)?", re.IGNORECASE
 )
 _HAS_JOB = re.compile(r'^[ \t]*job\s+"|"(job|taskgroups)"\s*:', re.IGNORECASE | re.MULTILINE)
+_DOCKER_RUN = re.compile(
+    r"^[ \t\xa0$>`]*(sudo +)?(docker|podman) +(container +)?(run|create)\b", re.MULTILINE
+)
 _HAS_SERVICES = re.compile(r"""^[ \t\xa0{]*["']?(services|include)["']?\s*:""", re.MULTILINE)
 _YAML = re.compile(r".*\.ya?ml(\.txt)?", re.IGNORECASE)
 _MAX_BYTES = 4 << 20
@@ -179,6 +182,7 @@ def load(
             text = templates.render_file(path, templates.with_members(machines, values))
         else:
             text = read_written(path)
+            _refuse_command(text)
         # Like `nomad job run`, a job that is given by its path starts at the current folder.
         folders = (cwd, path.parent) if cwd and path == cwd / name else (path.parent, site)
         job = JobFile(
@@ -224,9 +228,17 @@ def from_stream(stream: BinaryIO, folders: Sequence[Path]) -> JobFile:
     if len(data) > _MAX_BYTES:
         raise InvalidRequest(f"The job is larger than {_MAX_BYTES >> 20} MiB, the limit.")
     try:
-        return JobFile(text=decoded(data), source="stdin", folders=tuple(folders))
+        text = decoded(data)
     except UndecodableText as error:
         raise InvalidRequest(f"The job cannot be read: {error}.") from None
+    _refuse_command(text)
+    return JobFile(text=text, source="stdin", folders=tuple(folders))
+
+
+def _refuse_command(text: str) -> None:
+    """Many applications' guides show `docker run`, which Nomad would try to parse."""
+    if _DOCKER_RUN.search(text) and not (_HAS_SERVICES.search(text) or _HAS_JOB.search(text)):
+        raise localized(InvalidRequest, "job-file-is-command")
 
 
 def with_variables(

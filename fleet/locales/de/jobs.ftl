@@ -98,6 +98,8 @@ job-takes-no-payload = { $job } nimmt keine Payload an.
 job-still-runs = { $job } läuft noch.
 
 job-no-such-version = Nomad hat keine Version { $number } von { $job }.
+job-file-is-command = Das ist ein Befehl für Docker, aber Muster braucht eine Compose-Datei: einen Text mit einer Zeile „services:“.
+job-file-is-command-remedy = Suche in der Anleitung der Anwendung nach „Docker Compose“, und nimm stattdessen diesen Text.
 job-file-empty = Die Job-Datei ist leer.
 job-file-reserved-name = { $job } ist der Name eines Jobs von Muster. Ein eingefügter oder hochgeladener Job darf ihn nicht ersetzen.
 job-file-reserved-name-remedy = Gib dem Job einen anderen Namen, oder wähle Musters Job aus der Liste.

@@ -98,6 +98,8 @@ job-takes-no-payload = { $job } takes no payload.
 job-still-runs = { $job } is still running.
 
 job-no-such-version = Nomad has no version { $number } of { $job }.
+job-file-is-command = This is a command for Docker, but Muster needs a Compose file: a text with a line “services:”.
+job-file-is-command-remedy = Look for “Docker Compose” in the application's instructions, and use that text instead.
 job-file-empty = The job file is empty.
 job-file-reserved-name = { $job } is the name of one of Muster's own jobs, which a pasted or uploaded job cannot replace.
 job-file-reserved-name-remedy = Give the job another name, or choose Muster's job from the list.

@@ -112,3 +112,21 @@ def test_any_text_is_scanned_without_moving_a_character(parts):
     assert len(text) == len(hcl.mask(text))
     assert all(text[call.closing] == ")" for call in hcl.calls(text, ["file"]))
     assert isinstance(variables.declared(text), dict)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "docker run -d -p 80:80 nginx",
+        "$ sudo docker container run \\\n  --name web nginx",
+        "docker volume create data\n  podman run -v data:/data redis",
+    ],
+)
+def test_a_pasted_docker_command_is_explained(text):
+    with pytest.raises(InvalidRequest, match="Muster needs a Compose file"):
+        job_files.pasted(text)
+
+
+@pytest.mark.parametrize("start", ['job "a" {', "services:"])
+def test_a_job_may_contain_a_docker_command(start):
+    assert job_files.pasted(f"{start}\n  docker run nginx\n")

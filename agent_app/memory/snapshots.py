@@ -2,7 +2,6 @@
 
 import asyncio
 import logging
-import re
 import shutil
 import sqlite3
 import tempfile
@@ -19,18 +18,24 @@ from agent_app.memory.archive import Manifest
 from agent_app.memory.restoring import Content, read, restore
 from agent_app.storage.store import Store
 from fleet.base.frozen import Frozen
+from fleet.base.given_names import given_name
 from standalone.base.atomic_files import atomic_replace, remove_leftovers, sync_paths
 from standalone.base.errors import InvalidRequest
 from standalone.base.redaction import Redactor
 
 _log = logging.getLogger(__name__)
 
-_NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,63}")
+_LONGEST_NAME = 64
 _SUFFIX = ".zip"
 _AUTOMATIC = "auto-before-load-"
 # How many automatic snapshots, made before loading another one, are kept.
 AUTOMATIC_KEPT = 10
 _LARGEST_FILE = 1 << 30
+
+
+def check_name(name: str) -> str:
+    """The name under which a snapshot is kept. Pure. Raises InvalidRequest."""
+    return given_name(name, "snapshot", _LONGEST_NAME)
 
 
 class Snapshot(Frozen):
@@ -71,7 +76,7 @@ class Snapshots:
         """
         path = self._path(name)
         async with self._alone:
-            return await asyncio.to_thread(self._write, path, name)
+            return await asyncio.to_thread(self._write, path, path.stem)
 
     async def list(self) -> Sequence[Snapshot]:
         """List the snapshots, newest first, ignoring other files."""
@@ -135,12 +140,10 @@ class Snapshots:
             )
 
     def _path(self, name: str) -> Path:
-        if _NAME.fullmatch(name) is None:
-            raise InvalidRequest(
-                "Invalid snapshot name.",
-                remedy="Up to 64 of a-z, 0-9, '.', '_' and '-', beginning with a letter or digit.",
-            )
-        return self.directory / f"{name}{_SUFFIX}"
+        """A snapshot keeps its first spelling, and is found in any case of letters."""
+        name = check_name(name)
+        same = (each for each in self._archives() if each.stem.casefold() == name.casefold())
+        return next(same, self.directory / f"{name}{_SUFFIX}")
 
     def _existing(self, name: str) -> Path:
         path = self._path(name)
@@ -179,7 +182,7 @@ class Snapshots:
             atomic_replace(written, path)
         finally:
             written.unlink(missing_ok=True)
-        return _snapshot(name or manifest.name, path, manifest)
+        return _snapshot(path.stem, path, manifest)
 
     def _read(self, path: Path) -> Content:
         """Read and verify the rows before the transaction, to keep it short."""
@@ -198,7 +201,7 @@ class Snapshots:
         return sorted(found, key=lambda snapshot: snapshot.created, reverse=True)
 
     def _archives(self) -> Iterable[Path]:
-        return (path for path in self.directory.glob(f"*{_SUFFIX}") if _NAME.fullmatch(path.stem))
+        return (path for path in self.directory.glob(f"*{_SUFFIX}") if _is_name(path.stem))
 
     def _prune(self) -> None:
         automatic = sorted(p for p in self._archives() if p.name.startswith(_AUTOMATIC))
@@ -229,6 +232,13 @@ def _copy(source: Path | bytes, target: Path) -> None:
 def _delete(path: Path) -> None:
     path.unlink(missing_ok=True)
     sync_paths(path.parent)
+
+
+def _is_name(text: str) -> bool:
+    try:
+        return check_name(text) == text
+    except InvalidRequest:
+        return False
 
 
 def _snapshot(name: str, path: Path, manifest: Manifest) -> Snapshot:

@@ -3,35 +3,24 @@
 import contextlib
 import hashlib
 import os
-import re
 import secrets
 import stat
-import unicodedata
 from pathlib import Path
 
 from agent_app.errors import ToolFailed, ToolRefused
+from fleet.base.given_names import given_name
 from fleet.base.plain_text import one_line
 from fleet.home.settings import Settings
 
 FILE_LIMIT = 32 * 1024 * 1024
 TOTAL_LIMIT = 128 * 1024 * 1024
 COUNT_LIMIT = 100
-_NAME = re.compile(r"\w[\w .()+-]{0,99}")
+LONGEST_NAME = 200
 
 
 def check_name(name: str) -> str:
-    """Validate a file name (no path, leading dot or control character) and return it in NFC.
-
-    Pure. Raises ToolRefused.
-    """
-    normal = unicodedata.normalize("NFC", name)
-    if not _NAME.fullmatch(normal) or normal[-1] in ". ":
-        raise ToolRefused(
-            f"{one_line(repr(name), 120)} is not a valid file name.",
-            remedy="Use 1 to 100 letters, digits, spaces and _ - . ( ) +, starting with a letter "
-            "or digit.",
-        )
-    return normal
+    """The name under which a file is kept. Pure. Raises ToolRefused."""
+    return given_name(name, "file", LONGEST_NAME, error=ToolRefused)
 
 
 class Workspace:

@@ -4,9 +4,12 @@ from collections.abc import Mapping
 
 from starlette.types import ASGIApp
 
-from agent_app.web.problems import PROBLEMS
+from agent_app.sandbox.workspaces import FILE_LIMIT
+from agent_app.web.problems import PROBLEMS, FileTooLarge
 from fleet.base.web import boundary
+from standalone.base.errors import MusterError
 
+_UPLOAD = "/api/upload"
 # Conversations need only text; pictures use the gateway, and snapshots the import.
 BODY_BYTES = 256 * 1024
 LARGER_BODIES: Mapping[str, int] = {
@@ -15,7 +18,7 @@ LARGER_BODIES: Mapping[str, int] = {
     "/v1/audio/transcriptions": 25 * 1024 * 1024,
     # Twice the limit of a job file, so that its routes can name that.
     **{f"/api/job-files/{name}": 9 * 1024 * 1024 for name in ("text", "variables", "plan")},
-    "/api/upload": 33 * 1024 * 1024,
+    _UPLOAD: FILE_LIMIT + 1024 * 1024,
 }
 # Their routes read the body in pieces and limit it themselves.
 STREAMED = frozenset({"/api/state/import", "/api/application-file"})
@@ -44,6 +47,10 @@ class BodyLimit(boundary.BodyLimit):
 
     def __init__(self, app: ASGIApp, seconds: float = boundary.BODY_SECONDS) -> None:
         super().__init__(app, _limit_of, seconds=seconds)
+
+    def too_large(self, path: str, limit: int) -> MusterError:
+        is_file = path.rstrip("/") == _UPLOAD
+        return FileTooLarge(FILE_LIMIT) if is_file else super().too_large(path, limit)
 
 
 def _limit_of(path: str) -> int | None:

@@ -52,6 +52,15 @@ class UnknownFile(MusterError):
     title = "There is no such file"
 
 
+class FileTooLarge(BodyTooLarge):
+    slug = "file-too-large"
+    title = "The file is too large"
+
+    def __init__(self, limit: int) -> None:
+        remedy = f"You can attach files of up to {limit >> 20} MB."
+        super().__init__("This file is too large.", remedy=remedy)
+
+
 class NoAnswerInTime(MusterError):
     slug = "no-answer-in-time"
     title = "The agent did not answer in time"

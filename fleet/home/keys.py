@@ -10,6 +10,8 @@ import hmac
 import os
 import re
 import secrets
+import shlex
+import unicodedata
 from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
@@ -20,6 +22,7 @@ from typing import Literal
 from pydantic import Field, ValidationError
 
 from fleet.base.frozen import Frozen
+from fleet.base.given_names import given_name
 from fleet.base.messages import localized
 from fleet.home import backup_wanted, room_rights
 from fleet.home.settings import Settings
@@ -29,9 +32,9 @@ from standalone.base.errors import InvalidRequest, MusterError, SetupFailed
 
 MAX_KEYS = 1_000
 OWNER = "owner"
-_NAME = re.compile(r"[a-z0-9][a-z0-9._-]{0,39}")
+_LONGEST_NAME = 40
 # A named key, a key from the settings, the home's own, or the user of an agent open on loopback.
-_OPERATOR = re.compile(rf"operator:{_NAME.pattern}(@room)?|[0-9a-f]{{8}}|{OWNER}|local")
+_OPERATOR = re.compile(rf"operator:[^:]+|[0-9a-f]{{8}}|{OWNER}|local")
 _LOCK_SECONDS = 10
 _ROOM = "room-"
 # Known only to this process, and to the room service that the agent starts.
@@ -125,6 +128,11 @@ def is_operator(requester: str) -> bool:
     For programs that have only the name. Muster itself passes `Key.role`.
     """
     return _OPERATOR.fullmatch(requester) is not None
+
+
+def _folded(name: str) -> str:
+    """Names are kept in lower case, which is also how earlier versions look them up."""
+    return unicodedata.normalize("NFC", name.strip().lower())
 
 
 def room_secret(token: str, room: str) -> str:
@@ -236,7 +244,7 @@ class Keyring:
 
     def named(self, name: str) -> Key:
         """The key with this name. Raises UnknownKey."""
-        name = name.strip().lower()
+        name = _folded(name)
         for key in self.listing():
             if key.name == name:
                 return key
@@ -261,16 +269,14 @@ class Keyring:
 
     def check_new(self, name: str) -> str:
         """The normalised name for a new key. Raises InvalidRequest if it cannot be created."""
-        name = name.strip().lower()
-        if not _NAME.fullmatch(name):
-            raise InvalidRequest(
-                f"{name[:60]!r} is not a valid key name.",
-                remedy="Use up to 40 of a-z, 0-9 and . _ -, starting with a letter or digit.",
-            )
+        # `Key.requester` has the role before a colon, and marks a room's key with @room.
+        name = given_name(_folded(name), "key", _LONGEST_NAME, reserved=":")
+        if name.endswith("@room"):
+            raise localized(InvalidRequest, "key-name-of-room")
         if any(other.name == name for other in self._by_digest().values()):
             raise InvalidRequest(
                 f"A key named {name} already exists.",
-                remedy=f"Choose another name, or revoke it: muster key revoke {name}",
+                remedy=f"Choose another name, or revoke it: muster key revoke {shlex.quote(name)}",
             )
         if len(self._stored().named) >= MAX_KEYS:
             raise InvalidRequest(
@@ -310,7 +316,7 @@ class Keyring:
 
     def revocable(self, name: str) -> str:
         """The digest of a named key. Raises the same errors as `revoke`."""
-        name = name.strip().lower()
+        name = _folded(name)
         for digest, key in self._stored().named.items():
             if key.name == name:
                 return digest

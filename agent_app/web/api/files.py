@@ -7,11 +7,10 @@ from urllib.parse import quote
 from fastapi import APIRouter, File, Form, Path, Response, UploadFile
 from pydantic import BaseModel
 
-from agent_app.sandbox.workspaces import FILE_LIMIT, Workspace
+from agent_app.sandbox.workspaces import FILE_LIMIT, LONGEST_NAME, Workspace, check_name
 from agent_app.web.api.chat import MAIN
 from agent_app.web.context import CONVERSATION_PATTERN, ConversationName, Use
-from agent_app.web.problems import UnknownFile
-from standalone.base.errors import InvalidRequest
+from agent_app.web.problems import FileTooLarge, UnknownFile
 
 router = APIRouter(tags=["files"])
 
@@ -33,8 +32,8 @@ async def upload(
     """Upload a file to a conversation, replacing any file with the same name."""
     data = await file.read(FILE_LIMIT + 1)
     if len(data) > FILE_LIMIT:
-        raise InvalidRequest(f"A file may be at most {FILE_LIMIT >> 20} MiB.")
-    name = file.filename or ""
+        raise FileTooLarge(FILE_LIMIT)
+    name = check_name((file.filename or "").replace("%22", '"'))  # as browsers send a quote
     await asyncio.to_thread(Workspace(services.settings, conversation).write, name, data)
     return Uploaded(conversation=conversation, name=name, bytes=len(data))
 
@@ -48,7 +47,7 @@ async def names(conversation: ConversationName, services: Use) -> list[str]:
 @router.get("/api/conversations/{conversation}/files/{name}", response_class=Response)
 async def download(
     conversation: ConversationName,
-    name: Annotated[str, Path(min_length=1, max_length=100)],
+    name: Annotated[str, Path(min_length=1, max_length=LONGEST_NAME)],
     services: Use,
 ) -> Response:
     """A file's bytes, always as an attachment, because its content is untrusted."""

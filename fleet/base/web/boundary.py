@@ -13,6 +13,7 @@ from starlette.datastructures import MutableHeaders
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from fleet.base.web.problems import REQUEST_ID, BodyTooLarge, BodyTooSlow, Problems, respond
+from standalone.base.errors import MusterError
 
 BODY_SECONDS = 30.0
 _WITH_HEADERS = frozenset({"http.response.start", "websocket.http.response.start"})
@@ -78,14 +79,15 @@ class BodyLimit:
     seconds: float = BODY_SECONDS
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        limit = self.limit_of(scope.get("path", "")) if scope["type"] == "http" else None
+        path = scope.get("path", "")
+        limit = self.limit_of(path) if scope["type"] == "http" else None
         if limit is None:
             await self.app(scope, receive, send)
             return
-        self._check(_announced(scope), limit)
+        self._check(_announced(scope), path, limit)
         try:
             async with asyncio.timeout(self.seconds):
-                body = await self._read(receive, limit)
+                body = await self._read(receive, path, limit)
         except TimeoutError as error:
             raise BodyTooSlow(
                 f"The body was not complete after {self.seconds:.0f} s.",
@@ -95,7 +97,7 @@ class BodyLimit:
             return  # the client has disconnected
         await self.app(scope, _replay(body, receive), send)
 
-    async def _read(self, receive: Receive, limit: int) -> bytes | None:
+    async def _read(self, receive: Receive, path: str, limit: int) -> bytes | None:
         chunks: list[bytes] = []
         size = 0
         while True:
@@ -104,14 +106,18 @@ class BodyLimit:
                 return None
             chunk = message.get("body", b"")
             size += len(chunk)
-            self._check(size, limit)
+            self._check(size, path, limit)
             chunks.append(chunk)
             if not message.get("more_body", False):
                 return b"".join(chunks)
 
-    def _check(self, size: int, limit: int) -> None:
+    def too_large(self, path: str, limit: int) -> MusterError:
+        del path
+        return BodyTooLarge(f"The body exceeds {limit} bytes.", remedy=self.remedy)
+
+    def _check(self, size: int, path: str, limit: int) -> None:
         if size > limit:
-            raise BodyTooLarge(f"The body exceeds {limit} bytes.", remedy=self.remedy)
+            raise self.too_large(path, limit)
 
 
 def _replay(body: bytes, receive: Receive) -> Receive:

@@ -71,27 +71,27 @@ def test_one_line_is_short() -> None:
         "a\0b",
         "a\x1bb",
         "-rf",
-        " a",
-        "a ",
-        "a.",
-        "x" * 101,
-        "a:b",
-        "a*",
+        " .a",
+        "x" * 201,
+        "漢" * 90,
         "a\u202eb",
-        "$(x)",
         "`x`",
-        "~",
-        "a;b",
+        "<b>",
     ],
 )
 def test_what_is_no_name_is_refused(name: str) -> None:
-    """No path, no option, nothing hidden, nothing that a shell or terminal would interpret."""
+    """No path, no option, nothing hidden, nothing that a terminal or Markdown would interpret."""
     with pytest.raises(ToolRefused, match="not a valid file name"):
         check_name(name)
 
 
 @pytest.mark.parametrize(
-    "name", ["a", "Bild 1.png", "über-uns_(2)+x.tar.gz", "漢字.txt", "x" * 100]
+    "name",
+    [
+        *("a", "Bild 1.png", "über-uns_(2)+x.tar.gz", "漢字.txt", "x" * 200),
+        *("Anna's lease.pdf", "Gas & Water.pdf", "Invoice #12, May.pdf", "50% off: €5?.txt"),
+        "Screenshot at 9.41.07\u202fAM.png",
+    ],
 )
 def test_ordinary_names_are_names(name: str) -> None:
     """Also those of other languages, in their composed form."""

@@ -1,6 +1,7 @@
 """Named keys, and `muster key`."""
 
 import json
+import unicodedata
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -33,10 +34,23 @@ def test_the_command_line_changes_the_keys_of_a_running_agent(tmp_path: Path) ->
     assert "no key 'anna'" in muster("revoke", "anna")
 
 
-@pytest.mark.parametrize("name", ["", "a b", "operator:x", "../x", "x" * 41, "<b>"])
+@pytest.mark.parametrize("name", ["", "a\nb", "operator:x", "../x", "x" * 41, "<b>"])
 def test_invalid_names_are_refused(tmp_path: Path, name: str) -> None:
     with pytest.raises(InvalidRequest, match="not a valid key name"):
         Keyring(Settings(home=tmp_path)).create(name, KeyRole.VIEWER, by="test")
+
+
+@pytest.mark.parametrize("name", ["Oma Käthe", "Open WebUI", "Anna's phone", "ben@laptop"])
+def test_a_name_may_have_spaces_accents_and_punctuation(tmp_path: Path, name: str) -> None:
+    keys = Keyring(Settings(home=tmp_path))
+    key = keys.create(name, KeyRole.OPERATOR, by="test")
+    assert is_operator(key.requester)
+    assert key.id == keys.revoke(unicodedata.normalize("NFD", name.upper())).id
+
+
+def test_no_name_passes_for_a_room(tmp_path: Path) -> None:
+    with pytest.raises(InvalidRequest, match="cannot end in @room"):
+        Keyring(Settings(home=tmp_path)).create("kitchen@Room", KeyRole.VIEWER, by="test")
 
 
 def test_a_key_from_the_settings_is_revoked_there(tmp_path: Path) -> None:

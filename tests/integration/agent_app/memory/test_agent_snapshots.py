@@ -163,7 +163,7 @@ def test_nothing_is_loaded_over_an_open_approval(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     "name",
-    ["", ".", "..", "../x", "a/b", "A", "-x", ".x", "a" * 65, "a b", "a\n", "a\0", "ä", "/etc/x"],
+    ["", ".", "..", "../x", "a/b", "-x", ".x", "a" * 65, "a\nb", "a\0", "/etc/x"],
 )
 def test_names_are_checked(tmp_path: Path, name: str) -> None:
     """What is no plain name reaches no path."""
@@ -179,6 +179,18 @@ def test_names_are_checked(tmp_path: Path, name: str) -> None:
                 with pytest.raises(InvalidRequest):
                     await work(name)
         assert [] == list((tmp_path / "snapshots").iterdir())
+
+    asyncio.run(scenario())
+
+
+def test_a_name_keeps_its_spelling_and_is_found_in_any_case(tmp_path: Path) -> None:
+    async def scenario() -> None:
+        async with agent_in(tmp_path) as agent:
+            await agent.snapshots.save(" Before Käthe's visit, no. 2 ")
+            await agent.snapshots.save("before käthe's visit, no. 2")
+            names = [each.name for each in await agent.snapshots.list()]
+            assert ["Before Käthe's visit, no. 2"] == names
+            await agent.snapshots.delete(names[0].upper())
 
     asyncio.run(scenario())
 

@@ -10,11 +10,14 @@ import zipfile
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 import httpx
 import pytest
 
 from agent_app.records import ApprovalState
+from agent_app.sandbox.workspaces import FILE_LIMIT
+from fleet.base.messages import translate
 from tests.support.agent_web import DIFF, WebStage, web_stage
 
 PROGRAM = Path(sys.executable).with_name("schemathesis")
@@ -282,7 +285,7 @@ def test_no_state_is_loaded_over_an_open_approval(tmp_path: Path) -> None:
         assert (409, "/problems/approvals-open") == (answer.status_code, answer.json()["type"])
 
 
-@pytest.mark.parametrize("name", ["../x", "", ".x", "a/b", "A b", "x" * 65, "\x00"])
+@pytest.mark.parametrize("name", ["../x", "", ".x", "a/b", "x" * 65, "\x00"])
 def test_names_that_are_none_are_refused(client: httpx.Client, name: str) -> None:
     """No name leads out of the folder of snapshots."""
     assert 422 == client.post("/api/state/save", json={"name": name}).status_code
@@ -334,11 +337,26 @@ def test_files_come_in_and_go_out_by_name(client: httpx.Client) -> None:
     assert 404 == client.get("/api/conversations/f/files/none").status_code
 
 
-@pytest.mark.parametrize("name", ["../up", ".hidden", "a/b", "x" * 101, "nul\x01"])
+@pytest.mark.parametrize("name", ["../up", ".hidden", "a/b", "x" * 201, "nul\x01"])
 def test_files_with_names_that_are_none_are_refused(client: httpx.Client, name: str) -> None:
     """No upload leaves its folder."""
     sent = client.post("/api/upload", files={"file": (name, b"x")})
     assert 422 == sent.status_code
+
+
+def test_a_file_keeps_an_ordinary_name(client: httpx.Client) -> None:
+    name = 'Anna\'s "Gas & Water" #12, März.pdf'
+    sent = client.post("/api/upload", data={"conversation": "n"}, files={"file": (name, b"x")})
+    assert name == sent.json()["name"]
+    assert b"x" == client.get(f"/api/conversations/n/files/{quote(name)}").content
+
+
+@pytest.mark.parametrize("size", [FILE_LIMIT + 1, FILE_LIMIT + (2 << 20)])
+def test_a_large_file_is_refused_in_plain_words(client: httpx.Client, size: int) -> None:
+    problem = client.post("/api/upload", files={"file": ("film.mp4", bytes(size))}).json()
+    assert (413, "/problems/file-too-large") == (problem["status"], problem["type"])
+    on_the_page = translate("page-error_file-too-large", "en")
+    assert on_the_page == f"{problem['detail']} {problem['remedy']}"
 
 
 def test_debug_mode_is_switched_at_run_time(client: httpx.Client) -> None:

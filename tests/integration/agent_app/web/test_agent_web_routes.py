@@ -337,7 +337,7 @@ def test_files_come_in_and_go_out_by_name(client: httpx.Client) -> None:
     assert 404 == client.get("/api/conversations/f/files/none").status_code
 
 
-@pytest.mark.parametrize("name", ["../up", ".hidden", "a/b", "x" * 201, "nul\x01"])
+@pytest.mark.parametrize("name", ["../up", ".hidden", "a/b", "x" * 201, "a\u202eb"])
 def test_files_with_names_that_are_none_are_refused(client: httpx.Client, name: str) -> None:
     """No upload leaves its folder."""
     sent = client.post("/api/upload", files={"file": (name, b"x")})

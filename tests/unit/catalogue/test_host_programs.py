@@ -1,5 +1,6 @@
 """What a preview says, and a flow installs, on a host that lacks an operation's programs."""
 
+from contextlib import nullcontext
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -12,6 +13,7 @@ from catalogue.requests import examine
 from clients import host_programs, restic_program
 from clients.conda_forge import cache_path
 from fleet.home.settings import Settings
+from flows.runtime import hooks
 from tests.support.cluster import ready_machine
 
 
@@ -56,7 +58,14 @@ def test_a_flow_installs_what_its_preview_has_promised(
     monkeypatch.setattr(host_programs, "install_packages", fake_apt := Mock())
     assert said in examine(bare, [], build_llama_cpp, {}).preview()
     fake_apt.assert_not_called()
-    host_programs.provide(bare, (*build_llama_cpp.needs, "restic"))
+    monkeypatch.setattr(hooks, "flow_run_id", lambda: "1")
+    monkeypatch.setattr(hooks, "entered", lambda *_, **__: nullcontext(Mock(settings=bare)))
+
+    def fake_body() -> str:
+        return ""
+
+    for entry in build_llama_cpp, setup_backup:  # restic is downloaded instead
+        hooks.lifecycle_flow(name=entry.name)(fake_body).fn()
     assert installed == [each.args[0] for each in fake_apt.call_args_list]
 
 

@@ -252,6 +252,8 @@ class _Scan(Tokens):
         between = self.kinds[chosen[0].end : run.start]
         if "that" in between:  # "at 9 that the party is on Saturday"
             return False
+        if {"to", "alarm"} <= {*between}:  # "tonight to set the alarm for 6"
+            return False
         if run.is_modifier:
             is_next = any(not {*self.kinds[e.end : run.start]} - JOINTS for e in chosen[-1:])
             is_next &= run.start >= chosen[-1].end

@@ -66,6 +66,7 @@ DOUBTED = """
     at 9 to call the bank tomorow | tomorow
     at 9 every few days to water the fern | every few days
     to book a table for Friday at 7 | for Friday at 7
+    tonight to set the alarm for 6 | for 6
     to call Jo before Friday at 9 | before
     on the Friday before the wedding at 9 | before
     on the last working day at 9 | last

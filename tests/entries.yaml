@@ -157,7 +157,7 @@ entries:
     covers: [cli/commands/machine_add.py, clients/ssh/owner_login.py, fleet/machines/careful.py, first-boot]
   e2e/machines/test_daily_operations.py:
     shard: daily
-    covers: [operations, agent-actions, fleet/base/schedules.py, flows/run_plan.py]
+    covers: [operations, agent-actions, fleet/base/schedules.py, fleet/base/times/, flows/run_plan.py]
   e2e/machines/test_generic_stick_boot.py:
     shard: boot
     alone: true
@@ -355,6 +355,10 @@ entries:
             integration/machines/test_apt_and_systemd.py, integration/machines/test_operations.py]
     shard: slow
     covers: [runs, operations, call-home]
+  integration/flows/test_cancellation.py:
+    shard: flows
+    estimate: 2
+    covers: [flows/runtime/finishing.py, clients/prefect/cancellation.py, flows/steps/many_machines.py]
   integration/health/test_role_health.py:
     shard: slow
     covers: [roles/common/, monitor/collector.py, monitor/probe.*]

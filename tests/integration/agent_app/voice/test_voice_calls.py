@@ -341,6 +341,24 @@ def test_a_choice_is_picked_while_a_slow_model_thinks(
     play(scene)
 
 
+def test_a_command_is_spoken_while_a_model_hangs(play: Play) -> None:
+    """A typed one overtakes the model, and a spoken one ends its answer."""
+    question = spoken("What is the status of lab one?")
+
+    async def scene(agent: Agent) -> None:
+        async with agent.call() as client:
+            await client.send("send-text", content="Write a poem about a grumpy cat.")
+            await client.send("send-text", content="status of lab-1")
+            await client.until("bot-stopped-speaking")
+            assert "Ready." == client.captions
+            client.events.clear()
+            await client.stream(question)
+            await client.until("bot-stopped-speaking")
+            assert "Ready." == client.captions
+
+    play(scene)
+
+
 def test_own_voice_neither_interrupts_nor_approves(play: Play) -> None:
     """The speaker feeds the microphone, without echo cancellation (pipecat#1626)."""
 

@@ -10,7 +10,7 @@ from typing import Any
 from agent_app.approvals.tool import THIS_MACHINE, Arguments, Tool, takes, titled
 from agent_app.errors import UnknownSnapshot
 from agent_app.events import Hub
-from agent_app.memory.snapshots import Snapshots
+from agent_app.memory.snapshots import Snapshots, check_name
 from agent_app.records import Caller, ToolResult
 from agent_app.storage.debug import DebugRecord
 from agent_app.tools.own_host import examine, submit
@@ -90,12 +90,14 @@ class AdministrationTools:
         return _result("admin-snapshots", caller, *lines, count=len(lines))
 
     async def _with_name(self, given: Arguments) -> Arguments:
-        return {"name": f"{datetime.now(self.settings.zone):%Y-%m-%d-%H%M%S}", **given}
+        dated = f"{datetime.now(self.settings.zone):%Y-%m-%d-%H%M%S}"
+        return {"name": check_name(given.get("name", dated))}
 
     async def _existing(self, given: Arguments) -> Arguments:
-        if all(each.name != given["name"] for each in await self.snapshots.list()):
-            raise localized(UnknownSnapshot, "admin-no-snapshot", name=given["name"])
-        return given
+        for each in await self.snapshots.list():
+            if each.name.casefold() == given["name"].strip().casefold():
+                return {"name": each.name}
+        raise localized(UnknownSnapshot, "admin-no-snapshot", name=given["name"])
 
     async def _save(self, given: Arguments, caller: Caller) -> ToolResult:
         saved = await self.snapshots.save(given["name"])

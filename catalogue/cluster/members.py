@@ -95,6 +95,7 @@ def retire_machine(cluster: Cluster, machine: MachineName) -> ClusterSteps:
     "restores",
     "accept",
     tool="replace_machine",
+    needs=("restic",),
     risk=Risk.DESTRUCTIVE,
     asks=True,
     by_hand=True,

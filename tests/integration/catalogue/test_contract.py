@@ -279,3 +279,10 @@ def test_a_move_needs_no_backup_but_both_machines(entrances: Entrances) -> None:
     assert ("photos", "lab-2", "node-4") == tuple(parameters[x] for x in ("name", "source", "to"))
     assert "node-5 is not online" in move("node-5")
     assert ACCEPTED in move("lab-2")
+
+
+def test_a_snapshots_name_is_checked_before_the_approval(entrances: Entrances) -> None:
+    refused = entrances.http.post("/api/tools/save_snapshot", json={"arguments": {"name": "a/b"}})
+    assert (422, True) == (refused.status_code, "not a valid snapshot name" in refused.text)
+    assert "Monday" in entrances.page("save_snapshot", {"name": "Monday"})
+    assert "Monday" in entrances.page("delete_snapshot", {"name": "monday"})

@@ -48,6 +48,7 @@ def test_a_command_is_answered_while_the_model_goes_on(tmp_path: Path, script: S
         running = asyncio.create_task(stage.says("Write a long story about a baker"))
         await until("the request", lambda: expert.requests)
         waiting = asyncio.create_task(stage.says("put that on the shopping list"))
+        await asyncio.sleep(0)  # it is said first
         assert "?" in (await stage.says("set a timer"))[0]
         assert "Started" in (await stage.says("5 minutes"))[0]
         assert 1 == len(await stage.services.reminders.listing(None))

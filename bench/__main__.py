@@ -47,7 +47,6 @@ BENCHMARKS: dict[str, Callable[[], Iterable[Figure]]] = {
     "relevance": _module("relevance"),
     "intents": _module("intents"),
     "understanding": _module("understanding"),
-    "planning": _module("planning"),
     "routing": _module("routing"),
     "first-token": _module("first_token"),
     "turns": _module("turns"),

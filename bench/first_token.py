@@ -18,13 +18,13 @@ from agent_app.conversation.talk import TALK_PREFIX
 from agent_app.intents.meaning.catalogue import TALK
 from bench.conversation.player import player
 from bench.figures import Figure, markdown
-from bench.planning import MODEL
 from fleet.home.settings import Settings
 from tasks.models.local.server import BATCH_OPTIONS, CACHE_OPTIONS, prefix_options
 from tests.conftest import free_port
 from tests.support.agent import Stage, meta_of
 from tests.support.llama_server import llama_server, model_file, wait_until_serving
 
+MODEL = "smollm3-3b"
 TURNS = (
     "who painted the Night Watch?",
     "when did the Romans leave Britain?",

@@ -14,9 +14,10 @@ from agent_app.intents.subjects import takes_text
 
 # Scores of the classifier.
 _CLEAR_TALK, _TYPICAL_TALK, _LIKELY_TASK, _CLEAR_TASK = 0.2, 0.5, 0.1, 0.4
-_LEAST_PROBABILITY = 0.1
 
-UNSURE, UNASKED = "the rules doubt the model's call", "unasked change"
+UNASKED = "unasked change"
+# After these keywords, a small model writes the call.
+_WRITTEN = frozenset({"NUMBER", "RUN", "FILE", "MEMORY"})
 
 
 class Source(StrEnum):
@@ -51,7 +52,7 @@ class Candidate:
     """
 
     source: Source
-    found: Match | Ambiguity | Talk | None = None
+    found: Match | Ambiguity | None = None
     doubt: str = ""
     score: float | None = None
     variant: str = ""
@@ -71,8 +72,7 @@ class Candidate:
 
     @property
     def is_sure(self) -> bool:
-        score = self.score if self.source is Source.MODEL and self.call else None
-        return not self.doubt and (score is None or score >= _LEAST_PROBABILITY)
+        return not self.doubt
 
 
 @dataclass(frozen=True)
@@ -137,7 +137,7 @@ def decide(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) ->
         return Decision(outcome, reason)
     if not now.talks:
         return Decision(UseTools(is_talk=True) if now.calls_tools else Ask(is_talk=True), reason)
-    is_final = outcome.from_manual or _has_second_opinion(candidates)
+    is_final = not _begins_as_talk(candidates, topic, now)
     return Decision(replace(outcome, is_final=is_final), reason)
 
 
@@ -149,9 +149,9 @@ def second_opinion(
     if is_settled or now.calls_tools or now.request_waits:
         return None
     asked = {each.source for each in candidates}
-    if now.plans and Source.MODEL not in asked:
+    if now.plans and now.keyword in _WRITTEN and Source.MODEL not in asked:
         return Source.MODEL
-    is_open = not _is_for_the_owner(candidates, now) and _is_about_the_fleet(topic, now)
+    is_open = now.talks and _is_about_the_fleet(topic, now)
     return Source.LIKELIEST if is_open and Source.LIKELIEST not in asked else None
 
 
@@ -173,29 +173,23 @@ def needs_topic(candidates: Sequence[Candidate], now: Circumstances) -> bool:
     return now.talks if best.source is Source.PARSER else best.source in GUESSING
 
 
-def models_guess(candidates: Sequence[Candidate]) -> Candidate | None:
-    return next((each for each in candidates if each.source is Source.MODEL), None)
-
-
 def _decided(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
     if reason := _begins_as_talk(candidates, topic, now):
         return Decision(Talk(stands_alone=topic.stands_alone), reason)
     if (best := _best(candidates)) is None:
-        return _in_doubt(candidates, topic, now)
-    if isinstance(best.found, Talk):
-        return Decision(best.found, "the model takes it for talk")
+        return _in_doubt(topic, now)
     if best.call and best.call.tool == "search_manual" and now.talks:
         manual = Talk(from_manual=True, stands_alone=topic.stands_alone)
         return Decision(manual, "it asks about Muster")
     return Decision(Act(best), f"the {best.source} is sure")
 
 
-def _in_doubt(candidates: Sequence[Candidate], topic: Topic, now: Circumstances) -> Decision:
+def _in_doubt(topic: Topic, now: Circumstances) -> Decision:
     if now.calls_tools:
         return Decision(UseTools(), "no reader is sure")
     if now.request_waits:
         return Decision(Ask(), "it may object to the request that waits")
-    if _is_for_the_owner(candidates, now):
+    if not now.talks:
         return Decision(Ask(), "no reader is sure")
     if _is_about_the_fleet(topic, now):
         is_general = now.is_question and not topic.names_fleet
@@ -219,20 +213,14 @@ def _begins_as_talk(candidates: Sequence[Candidate], topic: Topic, now: Circumst
     return "" if has_left_talk else _why_talk(_best(candidates), topic, now)
 
 
-def _is_for_the_owner(candidates: Sequence[Candidate], now: Circumstances) -> bool:
-    """A change that the model suggests, and the rules doubt, is for the owner to pick."""
-    guess = models_guess(candidates)
-    is_doubted = guess is not None and guess.doubt in {UNSURE, UNASKED}
-    return not now.talks or (is_doubted and not now.is_question)
-
-
 def _is_about_the_fleet(topic: Topic, now: Circumstances) -> bool:
     is_task = _resembles_task(topic, now) and now.keyword not in KEYWORDS.values()
     return topic.names_fleet or is_task or now.keyword == OWN_COMPUTERS
 
 
 def _resembles_task(topic: Topic, now: Circumstances) -> bool:
-    return topic.task >= (_CLEAR_TASK if now.follows_talk else _LIKELY_TASK)
+    """A small model gets no tools to judge by, so its talk lane tells whether a turn is one."""
+    return topic.task >= (_CLEAR_TASK if now.follows_talk or now.plans else _LIKELY_TASK)
 
 
 def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:

@@ -54,10 +54,8 @@ async def guesser_of(sentence: Sentence, vetoed: Match | None = None) -> Guesser
     return replace(guesser, fuller=[*filter(None, fuller)])
 
 
-def question_for(
-    sentence: Sentence, guesser: Guesser, *first: Choice
-) -> tuple[str, Sequence[Choice]]:
-    """The text and its choices, beginning with `first`. Both may be empty."""
+def question_for(sentence: Sentence, guesser: Guesser) -> tuple[str, Sequence[Choice]]:
+    """The text and its choices. Both may be empty."""
     turn, language, gate = sentence.turn, sentence.language, sentence.sources.gate
     meaning = guesser.meaning
     if guesser.is_recalled:
@@ -65,8 +63,7 @@ def question_for(
         return recalled_text(guesser.facts, language), ()
     conditions = guesser.fitting[:_MOST_CONDITIONS]
     found = guesser.vetoed or sentence.command
-    if isinstance(found, Match) and is_change(gate, found):
-        first += tuple(guesser.titled([found]))
+    first = guesser.titled([found] if isinstance(found, Match) and is_change(gate, found) else [])
     choices = _distinct([*first, *guesser.choices()])[:MOST_CHOICES]
     if sentence.last_approval:
         choices.append(_own(turn, WITHDRAW))
@@ -113,19 +110,24 @@ async def _conditions(sentence: Sentence) -> Sequence[Condition]:
     return ()
 
 
-def other_choices(guesser: Guesser, taken: Match | None, *first: Choice) -> list[Choice]:
+def other_choices(guesser: Guesser, taken: Match | None) -> list[Choice]:
     """What else a turn may mean, beside the call that was chosen, or beside talk."""
     own = [Choice("", taken)] if taken else []
-    return _distinct([*own, *first, *guesser.choices()])[len(own) :][:MOST_CHOICES]
+    return _distinct([*own, *guesser.choices()])[len(own) :][:MOST_CHOICES]
 
 
-def likeliest_look(guesser: Guesser, guess: Match | None, *, is_question: bool) -> Match | None:
-    """The look that answers an unclear question, or a terse turn that most resembles one."""
+def likeliest_look(guesser: Guesser, *, is_question: bool, is_handed_over: bool) -> Match | None:
+    """The look that answers an unclear question, a turn that a model takes to be about the fleet,
+    or a terse turn that most resembles one.
+    """
     is_order = guesser.is_imperative or guesser.is_beyond_us or guesser.exceeds_one_call
-    if guesser.is_recalled or (is_order and not is_question):
+    is_noted = guesser.is_recalled or (is_question and guesser.facts)  # the note comes first
+    if is_noted or (is_order and not is_question):
         return None
-    calls = [c for c in (guess, *(each.match for each in guesser.choices())) if c and c.tool]
-    whole = (c for c in (calls if is_question else calls[:1]) if not is_incomplete(c))
+    calls = [each.match for each in guesser.choices() if each.match.tool]
+    whole = (
+        c for c in (calls if is_question or is_handed_over else calls[:1]) if not is_incomplete(c)
+    )
     whole = (c for c in whole if not is_household(c.tool))
     looks = (c for c in whole if not (is_change(guesser.gate, c) or takes_text(c.tool)))
     return next(looks, None)

@@ -106,12 +106,6 @@ class Guesser:
         scored.sort(key=lambda pair: -pair[0])
         return [choice for score, choice in scored if score >= least]
 
-    def choice_of(self, call: Match) -> Choice:
-        own = [each for each in self.choices() if each.match == call]
-        if call.intent in {"query", "troubleshoot"}:
-            own.append(Choice(label_of(self._reading(call.intent), call), call))
-        return [*own, *self.titled([call]), Choice(call.intent, call)][0]
-
     def titled(self, calls: Sequence[Match]) -> Iterator[Choice]:
         for call in calls:
             if tool := self.gate.tools.get(call.tool or ""):

@@ -1,19 +1,15 @@
-"""Knows the models of each lane, and asks a small one for the call that a sentence means."""
+"""Knows the models of each lane, and asks a small one for the call that it has handed over."""
 
 import asyncio
 import logging
 import math
 from collections.abc import Sequence
-from dataclasses import dataclass
 
-from agent_app.conversation.dialogue.thread import Choice
-from agent_app.conversation.guesses import Guesser
-from agent_app.conversation.household import is_household
-from agent_app.conversation.situation import Situation, prompt
-from agent_app.conversation.talk import TALK_PREFIX, Talk
+from agent_app.conversation.decision import Candidate, Source
+from agent_app.conversation.sentence import Sentence
+from agent_app.conversation.small_calls import PREFIX, SmallCall
+from agent_app.conversation.talk import TALK_PREFIX
 from agent_app.conversation.turns import Turn
-from agent_app.intents.matcher import LONGEST_TEXT
-from agent_app.intents.results import Match
 from agent_app.llm.experts import Expert
 from agent_app.records import HOME_ONLY, Reach
 from agent_app.routing.completion import Completion
@@ -25,18 +21,7 @@ log = logging.getLogger(__name__)
 # A call has about ten tokens, besides the words that it copies.
 _CALL_TOKENS = 200
 _MODEL_SECONDS = 300.0
-
-
-@dataclass(frozen=True)
-class Suggestion:
-    """A call to make, a doubted call to offer, or talk. `meta` says which model suggests it.
-
-    `probability` is how likely the model was to write it without the grammar, if its server tells.
-    """
-
-    found: Match | Choice | Talk
-    probability: float | None
-    meta: dict[str, str]
+_LEAST_PROBABILITY = 0.1
 
 
 class Planner:
@@ -62,7 +47,7 @@ class Planner:
             self._router.prefixes.read_ahead(expert, TALK_PREFIX)
         # Beside a large model, a small one takes speech, and stands in when that fails.
         for expert in self.experts(anywhere) or [each for each in talkers if each.plans]:
-            self._router.prefixes.read_ahead(expert, prompt().prefix)
+            self._router.prefixes.read_ahead(expert, PREFIX)
 
     def talkers(self, reach: Reach) -> list[Expert]:
         """The models of the talk lane; none while actions go to a model that needs no lanes."""
@@ -86,34 +71,26 @@ class Planner:
     def all_but(self, able: Sequence[Expert]) -> frozenset[str]:
         return frozenset(e.expert.name for e in self._router.experts()) - {e.name for e in able}
 
-    async def read(self, guess: Guesser, keyword: str = "") -> Suggestion | None:
-        """What a model takes the turn to mean, after the `keyword` of a hand-over."""
-        turn, now = guess.turn, Situation(guess, keyword)
-        if len(turn.text) > LONGEST_TEXT or (guess.exceeds_one_call and not keyword):
+    async def read(self, sentence: Sentence, keyword: str) -> Candidate | None:
+        """The call that a model writes for a turn, after it has handed that over by `keyword`."""
+        turn, asked = sentence.turn, SmallCall(sentence, keyword)
+        able = [each for each in self.experts(turn.reach) if each.decides]
+        made = await self._ask(turn, asked, able) if able and sentence.is_short else None
+        if not (made and made.record and (call := asked.meant_by(made.text.strip()))):
             return None
-        made = await self._ask(turn, now.message, now.grammar)
-        # Only llama.cpp applies the grammar.
-        if not (made and made.record and (found := now.meant_by(made.text.strip()))):
-            return None
-        expert = next((e for e in self.experts(turn.reach) if e.name == made.record.expert), None)
-        if expert is None or (isinstance(found, Talk) and not self.can_talk(turn.reach)):
-            return None
-        is_copied = isinstance(found, Match) and is_household(found.tool)
-        if not (expert.decides or isinstance(found, Talk)):
-            own = guess.titled([found]) if is_copied and isinstance(found, Match) else ()
-            found = next((c for c in (*guess.choices(), *own) if found in (c, c.match)), None)
-        meta = {"expert": expert.name, "why": made.record.why, "model": expert.model or expert.name}
-        # If the classifier has the same first reading, or the arguments can be written in many
-        # ways, only the kind of call is in doubt.
-        is_shared = found in [c.match for c in guess.choices()[:1]] and not guess.thread.is_talking
-        logprobs = made.logprobs[:1] if is_shared or is_copied else made.logprobs
-        probability = math.exp(sum(logprobs)) if logprobs else None
-        return Suggestion(found, probability, meta) if found else None
+        name = made.record.expert
+        model = next((each.model for each in able if each.name == name), None) or name
+        meta = {"expert": name, "why": made.record.why, "model": model}
+        # How likely the model was to begin this call without the grammar, if its server tells.
+        probability = math.exp(made.logprobs[0]) if made.logprobs else None
+        is_improbable = probability is not None and probability < _LEAST_PROBABILITY
+        doubt = "improbable" if is_improbable else ""
+        return Candidate(Source.MODEL, call, doubt, probability, meta=meta)
 
-    async def _ask(self, turn: Turn, message: str, admitted: str) -> Completion | None:
+    async def _ask(self, turn: Turn, asked: SmallCall, able: Sequence[Expert]) -> Completion | None:
         request = {
-            "messages": [*prompt().prefix, {"role": "user", "content": message}],
-            "grammar": admitted,
+            "messages": [*PREFIX, {"role": "user", "content": asked.message}],
+            "grammar": asked.grammar,
             "max_tokens": _CALL_TOKENS,
             "temperature": 0,
             "logprobs": True,
@@ -124,9 +101,9 @@ class Planner:
                 return await self._router.complete(
                     request,
                     conversation=turn.conversation,
-                    excluded=self.all_but(self.experts(turn.reach)),
+                    excluded=self.all_but(able),
                     reach=turn.reach,
-                    prefix=prompt().prefix,
+                    prefix=PREFIX,
                 )
         except (MusterError, TimeoutError) as error:
             log.warning("The small model gave no answer (%s).", type(error).__name__)

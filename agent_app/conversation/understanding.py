@@ -1,6 +1,5 @@
 """The one way through a turn: parse, read, check, decide, act, commit."""
 
-import asyncio
 from dataclasses import asdict, dataclass, field, replace
 
 from agent_app.conversation.big_model import REPEATS
@@ -10,7 +9,6 @@ from agent_app.conversation.checks import checked, meaning_of
 from agent_app.conversation.commit import Effects, Threads
 from agent_app.conversation.decision import (
     UNASKED,
-    UNSURE,
     Act,
     Ask,
     Candidate,
@@ -21,23 +19,23 @@ from agent_app.conversation.decision import (
     UseTools,
     decide,
     is_for_the_stores,
-    models_guess,
     needs_topic,
     second_opinion,
 )
 from agent_app.conversation.dialogue.choices import CANNOT, buttons, menu, picked
+from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.thread import Choice, Exchange, Question, Thread
 from agent_app.conversation.dialogue.words import has
 from agent_app.conversation.doubt import guesser_of, likeliest_look, other_choices, question_for
 from agent_app.conversation.guesses import Guesser, is_question
-from agent_app.conversation.household import is_household
+from agent_app.conversation.household import KEYWORDS, is_household, is_named
 from agent_app.conversation.household_reading import recollected
 from agent_app.conversation.lanes import Action, Lanes
 from agent_app.conversation.parsing import parse
 from agent_app.conversation.planner import Planner
 from agent_app.conversation.readers import is_exact, read
 from agent_app.conversation.sentence import Sentence, Sources
-from agent_app.conversation.talk import Talk
+from agent_app.conversation.talk import OWN_COMPUTERS, Talk
 from agent_app.conversation.topics import topic_of
 from agent_app.conversation.turns import Turn
 from agent_app.conversation.unanswered import model_note
@@ -51,11 +49,14 @@ from agent_app.intents.tokens import Kind, values
 from agent_app.llm.experts import Expert, split_mark
 from agent_app.routing.router import Router
 from agent_app.storage.debug import DebugRecord
+from agent_app.tools.recollection import UNKNOWN
 
-# A model that answers this soon needs no choices meanwhile.
-_QUICK_SECONDS = 10.0
 # The rules doubt that such a turn requests a change.
 _DOUBTED = frozenset({Verdict.NO_REQUEST, Verdict.PARTIAL})
+# What to say of a request that the household's reader has missed, by the keyword of its hand-over.
+_EXAMPLES = {"TIMER": "claim-reminder", "LIST": "claim-list"}
+# After these keywords, the choices would be beside the point. MEMORY has one: to remember it.
+_WITHOUT_CHOICES = frozenset(KEYWORDS.values()) - {"MEMORY"}
 _NEEDING_A_MODEL = frozenset({"search_manual", "read_attachment"})
 
 Reply = str | Briefing | Action | Talk
@@ -72,7 +73,7 @@ class HandOver:
 
 @dataclass
 class _Case:
-    """A turn on its way. `guesser` exists once a second opinion has been asked for."""
+    """A turn on its way. `guesser` exists once its likeliest look has been sought."""
 
     sentence: Sentence
     now: Circumstances
@@ -88,16 +89,6 @@ class _Case:
     @property
     def vetoed(self) -> Match | None:
         return next((c.call for c in reversed(self.candidates) if c.doubt == UNASKED), None)
-
-    @property
-    def doubted_guess(self) -> list[Choice]:
-        """The model's call as the first choice, if it was not made."""
-        guess = models_guess(self.candidates)
-        if not (self.guesser and guess and guess.call and guess.call.tool):
-            return []
-        if is_household(guess.call.tool) and guess.doubt != UNSURE:
-            return []  # improbable, or its tool could not use the words
-        return [self.guesser.choice_of(guess.call)]
 
 
 class Understanding:
@@ -160,6 +151,9 @@ class Understanding:
         if left.lane.from_manual:
             lookup = sentence.call("manual", "search_manual", question=sentence.text)
             case.candidates, case.now = [Candidate(Source.LITERAL, lookup)], Circumstances()
+        elif case.now.plans and left.keyword in _EXAMPLES and is_named(left.keyword, sentence.text):
+            advice = Move(text=sentence.turn.translate(_EXAMPLES[left.keyword]))
+            case.candidates = [Candidate(Source.HOUSEHOLD, move=advice, meta={"intent": CANNOT})]
         return await self._settle(case)
 
     async def without_model(self, sentence: Sentence) -> str:
@@ -214,7 +208,7 @@ class Understanding:
                     case Ask(is_talk):
                         return await (self._decline(case) if is_talk else self._ask(case))
                     case Talk() as talk:
-                        return self._talk(case, talk)
+                        return await self._talk(case, talk)
                     case UseTools(is_talk):
                         return await self._use_tools(case, is_talk=is_talk)
         finally:
@@ -238,12 +232,7 @@ class Understanding:
                 return Act(stored)
             if not (source := second_opinion(candidates, topic, case.now)):
                 break
-            guesser = case.guesser = case.guesser or await guesser_of(sentence, case.vetoed)
-            if source is Source.MODEL:
-                opinion = await self._read_by_model(case, guesser)
-            else:
-                opinion = _likeliest(case, guesser)
-            candidates.append(await checked(opinion, sentence))
+            candidates.append(await checked(await self._opinion(case, source), sentence))
         outcome, reason = decide(candidates, topic, case.now)
         self._record(case, outcome=type(outcome).__name__, reason=reason, **asdict(topic))
         return outcome
@@ -256,20 +245,14 @@ class Understanding:
             ]
             self._debug.record("decision", turn=case.sentence.turn.id, candidates=shown, **decision)
 
-    async def _read_by_model(self, case: _Case, guesser: Guesser) -> Candidate:
-        thinking = asyncio.create_task(self.planner.read(guesser, case.now.keyword))
-        try:
-            if not (await asyncio.wait([thinking], timeout=_QUICK_SECONDS))[0]:
-                self._ask_meanwhile(case.sentence, guesser)
-            said = await thinking
-        finally:
-            thinking.cancel()
-        if said is None:
-            return Candidate(Source.MODEL, doubt="no answer")
-        found, doubt = (
-            (said.found.match, UNSURE) if isinstance(said.found, Choice) else (said.found, "")
-        )
-        return Candidate(Source.MODEL, found, doubt, said.probability, meta=said.meta)
+    async def _opinion(self, case: _Case, source: Source) -> Candidate:
+        if source is Source.MODEL:
+            written = await self.planner.read(case.sentence, case.now.keyword)
+            return written or Candidate(source, doubt="no call")
+        case.guesser = await guesser_of(case.sentence, case.vetoed)
+        is_own = case.now.keyword == OWN_COMPUTERS
+        look = likeliest_look(case.guesser, is_question=case.now.is_question, is_handed_over=is_own)
+        return Candidate(source, look, "" if look else "no look is likely")
 
     async def _act(self, case: _Case, best: Candidate) -> str | None:
         turn, call = case.sentence.turn, best.call
@@ -282,20 +265,20 @@ class Understanding:
         is_aside |= turn.meta.get("intent") in SMALL_TALK
         case.effects.is_talking = case.now.follows_talk and is_aside
         reply = self._with_note(turn, reply)
-        # The other choices stay under a guess, unless the reply asks for a value.
-        if case.guesser and call and not (is_household(tool) or is_incomplete(call)):
-            others = other_choices(case.guesser, call)
-            return f"{reply}\n\n{case.calls.offer_aside(others)}" if others else reply
-        return reply
+        others = await _other_choices(case, best)
+        return f"{reply}\n\n{case.calls.offer_aside(others)}" if others else reply
 
-    def _talk(self, case: _Case, talk: Talk) -> Talk:
+    async def _talk(self, case: _Case, talk: Talk) -> Talk:
         case.effects.changes_topic = case.effects.is_talking = True
-        guess = models_guess(case.candidates)
-        is_chosen = guess and isinstance(guess.found, Talk) and guess.found.is_final
-        # Unless the model has chosen talk, what else the turn may mean stays below the answer.
-        guesser = None if is_chosen else case.guesser
-        if guesser and (others := other_choices(guesser, None, *case.doubted_guess)):
-            case.sentence.turn.meta["aside"] = case.calls.offer_aside(others)
+        # If it is talk only for want of anything better, what else it may mean stays below.
+        is_unsure = talk.is_final and not any(each.is_sure for each in case.candidates)
+        if is_unsure and case.now.keyword not in _WITHOUT_CHOICES:
+            guesser = case.guesser or await guesser_of(case.sentence, case.vetoed)
+            others = other_choices(guesser, None)
+            if others := [
+                c for c in others if not (talk.from_manual and c.match.intent == "manual")
+            ]:
+                case.sentence.turn.meta["aside"] = case.calls.offer_aside(others)
         return talk
 
     async def _use_tools(self, case: _Case, *, is_talk: bool) -> Briefing | Action:
@@ -318,14 +301,12 @@ class Understanding:
 
     async def _ask(self, case: _Case) -> str:
         """Let the owner choose. With nothing to show, say what Muster cannot do."""
-        sentence, turn, first = case.sentence, case.sentence.turn, case.doubted_guess
-        if first and (guess := models_guess(case.candidates)):
-            turn.meta |= guess.meta
+        sentence, turn = case.sentence, case.sentence.turn
         guesser, withdrawn = await guesser_of(sentence, case.vetoed), ""
         if sentence.last_approval and _objects(sentence.text):
             withdrawn = await case.calls.withdraw(sentence.last_approval)
             sentence = replace(sentence, waiting=(), command=None)
-        text, choices = question_for(sentence, guesser, *first)
+        text, choices = question_for(sentence, guesser)
         if choices:
             case.calls.offer(choices)
         if withdrawn:
@@ -373,7 +354,7 @@ class Understanding:
 async def _is_for_a_tool(sentence: Sentence) -> bool:
     """Whether a sure reader would call a tool that needs no model, or answer our question."""
     best = next((each for each in await read(sentence) if each.is_sure), None)
-    if best is None or isinstance(best.found, Talk):
+    if best is None:
         return False
     if best.found and best.found.tool:
         return best.found.tool not in _NEEDING_A_MODEL and best.found.intent != "named"
@@ -381,10 +362,13 @@ async def _is_for_a_tool(sentence: Sentence) -> bool:
     return bool(is_answer or best.move.question.steps) or best.source is Source.CHOICE
 
 
-def _likeliest(case: _Case, guesser: Guesser) -> Candidate:
-    guess = next((each.match for each in case.doubted_guess), None)
-    look = likeliest_look(guesser, guess, is_question=case.now.is_question)
-    return Candidate(Source.LIKELIEST, look, "" if look else "no look is likely")
+async def _other_choices(case: _Case, taken: Candidate) -> list[Choice]:
+    """They stay under "I don't know", and under a guess that does not ask for a value."""
+    if taken.meta.get("intent") == UNKNOWN:  # "are my photos safe?" may ask about the backups
+        return other_choices(await guesser_of(case.sentence), None)
+    if case.guesser and taken.call and not is_incomplete(taken.call):
+        return other_choices(case.guesser, taken.call)
+    return []
 
 
 def _objects(text: str) -> bool:

@@ -13,7 +13,7 @@ CONTEXT = {"allow_extra_args": True, "ignore_unknown_options": True}
 def bench(context: typer.Context) -> None:
     """Run all benchmarks, or the named ones: playbook, operation, operation-one, volume-backup,
     compose, memory, idle, idle-fleet, clone, release, page, turns, intents, understanding, routing,
-    recall, relevance, planning, first-token, calls, room, voice (or its parts: voice-latency,
+    recall, relevance, first-token, calls, room, voice (or its parts: voice-latency,
     voice-accuracy, voice-accuracy-small, voice-safety).
 
     The result is one table without a verdict. Do nothing else on the machine meanwhile. All

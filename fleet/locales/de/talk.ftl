@@ -8,11 +8,6 @@ talk-manual = Antworte auf Deutsch und nur nach dieser Stelle im Handbuch von Mu
 talk-language = Sprache: Deutsch
 talk-final = Kein Werkzeug passt. Antworte selbst.
 
-## A small model gets a subject's tools only if it hands the turn over for them, or the turn has such a word.
+## If a small model hands over a turn with such a word, Muster says how to ask for a reminder or a list.
 talk-words-timer = *timer, eieruhr, erinner, erinnerung, weck, alarm, bescheid, klingel, vergessen, minute, stunde
 talk-words-list = *liste, *zettel, setz, schreib, aufschreib, notier, brauch, *kauf, hak, abhak, streich, erledig, alle, ausgegangen, fehl
-talk-words-memory = merk, vergiss, notier, notiz, lösch, falsch
-talk-words-file = datei, anhang, dokument, brief, lies, steh, zusammen
-talk-words-run = führ, ausführ, ausgabe, gib, programm, skript
-## Or if it continues a request of that subject.
-talk-words-continuing = und, auch, noch, außerdem, nein, doch, lieber, stattdessen, meinte

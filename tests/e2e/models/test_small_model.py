@@ -1,4 +1,4 @@
-"""The real SmolLM3 3B takes a symptom on a laboratory machine to a verified fix."""
+"""Beside the real SmolLM3 3B, a symptom on a laboratory machine leads to a verified fix."""
 
 import asyncio
 from collections.abc import Iterator
@@ -53,12 +53,12 @@ def break_printing(stand: Stand) -> None:
     wait_until(has_failed, "the failure to be noticed", SECONDS)
 
 
-def assert_fixed_with_the_model(stand: Stand, owner: Owner) -> None:
+def assert_fixed(stand: Stand, owner: Owner) -> None:
     owner.is_told("It works again", SECONDS)
     messages = owner.http.get(f"/api/conversations/{owner.conversation}/messages").json()
     print(*(f"{each['role']}: {each['text']}" for each in messages), sep="\n")  # noqa: T201
     cause = next(each for each in messages if each["role"] == "assistant")
-    assert ("local", "troubleshoot") == (cause["meta"].get("expert"), cause["meta"]["intent"])
+    assert "troubleshoot" == cause["meta"]["intent"]
     assert "lab-2: cups.service has failed" in cause["text"]
     assert "active" == stand.on_machine("lab-2", "systemctl", "is-active", "cups").strip()
 
@@ -69,7 +69,7 @@ def test_a_typed_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
     approval = owner.asked(owner.says("do that"))
     assert ("restart_service", "open") == (approval["tool"], approval["state"])
     owner.says("yes")
-    assert_fixed_with_the_model(stand, owner)
+    assert_fixed(stand, owner)
 
 
 def test_a_spoken_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
@@ -88,7 +88,7 @@ def test_a_spoken_symptom_is_fixed(stand: Stand, owner: Owner) -> None:
 
     break_printing(stand)
     asyncio.run(talk())
-    assert_fixed_with_the_model(stand, owner)
+    assert_fixed(stand, owner)
 
 
 def test_a_follow_up_is_answered_from_the_history(owner: Owner) -> None:

@@ -16,6 +16,7 @@ from agent_app.errors import ToolFailed
 from agent_app.llm.experts import Expert
 from agent_app.records import Message, Origin, Role
 from bench.conversation.player import player
+from bench.conversation.stages import without
 from fleet.home.configuration import editable_store
 from fleet.home.keys import KeyRole
 from tests.support.scripted_expert import Fault, Script, ScriptedExpert
@@ -23,7 +24,9 @@ from tests.support.waiting import until
 
 BIG, SMALL = "fake-30b", "fake-3b"
 QUESTION, ORDER = "what is the capital of Chile?", "we ran out of parmesan, jot that down"
+SUM = "three of us share a bill of 42 euros, what does each pay?"
 ADD = ("lists", json.dumps({"action": "add", "items": "parmesan"}))
+DIVIDE = ("calculate", json.dumps({"expression": "42/3"}))
 TOOK_OVER = f"{BIG} stopped answering, so the smaller model {SMALL} took over."
 Body = dict[str, Any]
 
@@ -35,11 +38,13 @@ def is_talk(body: Body) -> bool:
 def fake_model(name: str, action: Callable[[Body], Script] | None = None) -> Any:
     def answer(body: Body) -> Script:
         if "grammar" in body:
-            return Script(say=["put(parmesan)"])
+            return Script(say=["math(42/3)"])
+        said = body["messages"][-1]["content"]
         if "tools" in body:
-            return action(body) if action else Script(say=(), calls=[ADD])
-        is_order = is_talk(body) and ORDER in body["messages"][-1]["content"]
-        return Script(say=["LIST" if is_order else f"Santiago, says {name}."])
+            call = DIVIDE if SUM in said else ADD
+            return action(body) if action else Script(say=(), calls=[call])
+        keywords = (word for text, word in {ORDER: "LIST", SUM: "NUMBER"}.items() if text in said)
+        return Script(say=[next(keywords, f"Santiago, says {name}.")])
 
     return answer
 
@@ -128,9 +133,9 @@ def test_the_best_model_within_the_limit_answers(
     house: House, origin: Origin, limit: int, talks: str, acts: str
 ) -> None:
     editable_store.write(house.router.settings.home, {"answer_wait": limit})
-    talk, action = house.say(QUESTION, origin), house.say(ORDER, origin)
+    talk, action = house.say(QUESTION, origin), house.say(SUM, origin)
     assert (talks, acts) == (talk.meta["model"], action.meta["model"])
-    assert "add_to_list" == action.meta["tool"]
+    assert "calculate" == action.meta["tool"]
     assert "smaller" not in talk.text + action.text
 
 
@@ -186,8 +191,8 @@ def test_a_pool_that_is_away_is_mentioned_once(house: House) -> None:
 def test_an_action_starts_over_under_the_grammar(house: House, fault: Fault, after: int) -> None:
     broken = Script(say=(), calls=[ADD], fault=fault, after=after)
     house.big.script = fake_model("big", lambda _: broken)
-    answer = house.say(ORDER)
-    assert ("add_to_list", SMALL) == (answer.meta["tool"], answer.meta["model"])
+    answer = house.say(SUM)
+    assert ("calculate", SMALL) == (answer.meta["tool"], answer.meta["model"])
     assert answer.text.endswith(TOOK_OVER)
     assert not any("tools" in body for body in house.small.requests)
 
@@ -225,7 +230,7 @@ def test_the_small_model_cannot_repeat_the_pools_change(house: House, times_out:
     again = Script(say=(), calls=[timer("540 seconds")])
     house.big.script = fake_model("big", lambda b: half if results(b) else first)
     house.small.script = fake_model("small", lambda b: Script() if results(b)[2:] else again)
-    with patch.object(Gate, "perform", late):
+    with patch.object(Gate, "perform", late), without(["household"]):
         answer = house.say(ORDER)
     assert "Not run a second time" in results(house.small.requests[-1])[-1]
     assert answer.text.endswith(TOOK_OVER)

@@ -1,15 +1,11 @@
-"""Who answers a turn beside a small model, whose suggestions are scripted."""
+"""Who answers a turn beside a small model, whose talk is scripted."""
 
 import asyncio
 from collections.abc import Iterator
 from contextlib import AsyncExitStack
-from unittest.mock import AsyncMock, patch
 
 import pytest
 
-from agent_app.conversation.planner import Planner, Suggestion
-from agent_app.conversation.talk import Talk
-from agent_app.intents.results import Match
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.scoring import Reply
@@ -17,24 +13,19 @@ from tests.support.scripted_expert import Script, ScriptedExpert
 
 SAID = "Gladly."
 UNCLEAR = "lab-1 thingamajig memory updates"
-HEAT = Match(
-    intent="query", tool="query_fleet", arguments={"attributes": ["temperature"]}, language="en"
-)
-CANNOT = Match(intent="cannot", tool=None, arguments={}, language="en")
 
 
 class Owner:
     def __init__(self, runner: asyncio.Runner, stack: AsyncExitStack) -> None:
         expert = stack.enter_context(ScriptedExpert(Script(say=[SAID]), model="fake-2.7b"))
-        self.planning = stack.enter_context(patch.object(Planner, "read", AsyncMock()))
+        self.expert = expert
         self._run = runner.run
         self._player = runner.run(
             stack.enter_async_context(player(f"a={expert.url};model=fake-2.7b"))
         )
 
-    def say(self, script: str, guess: Match | Talk = HEAT, probability: float = 0.9) -> Reply:
-        self.planning.reset_mock()
-        self.planning.return_value = Suggestion(guess, probability, {})
+    def say(self, script: str) -> Reply:
+        self.expert.requests.clear()
         dialogue = Dialogue.model_validate({"turns": script.split(" // "), "reply": "any"})
         return self._run(self._player.play(dialogue))[-1]
 
@@ -61,7 +52,7 @@ def owner() -> Iterator[Owner]:
 )
 def test_talk_needs_no_planning_call(owner: Owner, script: str) -> None:
     assert owner.say(script).text.startswith(SAID)
-    owner.planning.assert_not_called()
+    assert not any("grammar" in body for body in owner.expert.requests)
 
 
 @pytest.mark.parametrize(
@@ -94,31 +85,26 @@ def test_a_dropped_word_never_widens_a_change(owner: Owner, look: str) -> None:
     assert ("power_off", {"lab-1", "lab-2"}) == (change.tool, change.machines)
 
 
-@pytest.mark.parametrize("guess", [HEAT, CANNOT], ids=["look", "cannot"])
-def test_the_other_choices_stay_under_a_guess(owner: Owner, guess: Match) -> None:
-    assert "Other choices:\n1. " in owner.say(UNCLEAR, guess).text
-    picked = owner.say(f"{UNCLEAR} // 1", guess)
+def test_the_other_choices_stay_under_the_likeliest_look(owner: Owner) -> None:
+    assert "Other choices:\n1. " in owner.say(UNCLEAR).text
+    picked = owner.say(f"{UNCLEAR} // 1")
     assert [{"lab-1"}] == [each.machines for each in (*picked.looks, *picked.changes)]
 
 
 def test_a_place_is_no_machine_or_package(owner: Owner) -> None:
-    assert SAID == owner.say("where is Timbuktu", Talk()).text
+    assert SAID == owner.say("where is Timbuktu").text
 
 
 @pytest.mark.parametrize("text", [UNCLEAR, "lab-1 thingamajig?"])
-def test_an_improbable_look_at_a_machine_is_better_than_a_menu(owner: Owner, text: str) -> None:
-    reply = owner.say(text, probability=0.01)
-    assert (["query_fleet"], True) == ([e.tool for e in reply.looks], bool(reply.choices)), (
-        reply.text
-    )
+def test_the_likeliest_look_at_a_machine_is_better_than_a_menu(owner: Owner, text: str) -> None:
+    reply = owner.say(text)
+    assert ([{"lab-1"}], True) == ([e.machines for e in reply.looks], bool(reply.choices))
 
 
 @pytest.mark.parametrize(
     "text",
     ["the wifi keeps dropping in the kitchen, any ideas?", "my laptop's disk rattles, any ideas?"],
 )
-def test_an_improbable_guess_never_leaves_a_question_with_only_a_menu(
-    owner: Owner, text: str
-) -> None:
-    reply = owner.say(text, probability=0.004)
+def test_an_unclear_question_never_gets_only_a_menu(owner: Owner, text: str) -> None:
+    reply = owner.say(text)
     assert reply.text.startswith(SAID) or reply.looks, reply.text

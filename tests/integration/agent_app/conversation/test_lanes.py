@@ -17,6 +17,7 @@ from agent_app.conversation.talk import TALK_PROMPT
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.scoring import Reply
+from bench.conversation.stages import without
 from fleet.models import speed
 from standalone.base.product import PRODUCT
 from tests.conftest import free_port
@@ -24,22 +25,25 @@ from tests.support.llama_server import SMALL_MODEL, llama_server
 from tests.support.scripted_expert import Script, ScriptedExpert
 
 SAID = "That is the answer, in a few words."
-# What the model hands over: the call under the grammar, and the free one.
+# What the model hands over: its keyword, the call under the grammar, and the free one.
 CALLS = {
     "we ran out of parmesan, jot that down": (
-        "put(parmesan)",
+        ["LI", "ST"],
+        "",
         ("lists", {"action": "add", "items": "parmesan"}),
     ),
-    "give me a shout 9 minutes from now": (
-        "timer(9 minutes)",
-        ("reminders", {"action": "timer", "duration": "9 minutes"}),
+    "three of us share a bill of 42 euros, what does each pay?": (
+        ["NUM", "BER"],
+        "math(42/3)",
+        ("calculate", {"expression": "42/3"}),
     ),
-    "my oven only knows celsius, so 350 fahrenheit means?": (
-        "convert(350 fahrenheit; celsius)",
-        ("convert_units", {"quantity": "350 fahrenheit", "to": "celsius"}),
+    "how many eggs are in 7 boxes of 12?": (
+        ["NUMBER"],
+        "math(7*12)",
+        ("calculate", {"expression": "7*12"}),
     ),
 }
-PARMESAN, SHOUT, OVEN = CALLS
+PARMESAN, BILL, EGGS = CALLS
 NO_ACTION = "I usually eat at 7"
 Body = dict[str, Any]
 
@@ -50,10 +54,10 @@ def is_talk(body: Body) -> bool:
 
 def fake_model(body: Body) -> Script:
     said = body["messages"][-1]["content"]
-    written, call = next((CALLS[text] for text in CALLS if f"\n{text}" in f"\n{said}"), ("", None))
+    known = (CALLS[text] for text in CALLS if f"\n{text}" in f"\n{said}")
+    keyword, written, call = next(known, (["LI", "ST"], "", None))
     if is_talk(body):
         is_barred = body["logit_bias"][0][1] < 0
-        keyword = ["TIM", "ER"] if SHOUT in said else ["LI", "ST"]
         return Script(say=keyword if (call or NO_ACTION in said) and not is_barred else [SAID])
     if "grammar" in body:
         return Script(say=[written or "chat()"])
@@ -108,8 +112,9 @@ def test_alternating_lanes_read_only_what_is_new(
             "lab-1 thingamajig memory updates",
             "another joke please",
         ),
-        *(PARMESAN, "what is the capital of Chile?", "how many people live there?", SHOUT),
-        *("how is lab-1", "lab-2 thingamajig memory updates", "name a fruit that is red", OVEN),
+        *(BILL, "what is the capital of Chile?", "how many people live there?", EGGS),
+        *("how is lab-1", "lab-2 thingamajig memory updates", "name a fruit that is red", BILL),
+        *("name a blue one", EGGS, "tell me a riddle", BILL),
     )
     cached: dict[bool, list[int]] = {}
     uncached: dict[bool, list[int]] = {True: [], False: []}
@@ -134,28 +139,22 @@ def test_alternating_lanes_read_only_what_is_new(
     assert 1 == len({json.dumps(body.get("tools")) for body in actions})
 
 
-@pytest.mark.parametrize(
-    ("text", "tool", "shown"),
-    [
-        (PARMESAN, "add_to_list", "parmesan"),
-        (SHOUT, "set_timer", "9 min"),
-        (OVEN, "convert_units", "°C"),
-    ],
-)
-def test_a_hand_over_ends_with_the_tools_own_words(
-    owner: Owner, text: str, tool: str, shown: str
-) -> None:
-    reply = owner.say("how long should pasta boil?", text)
-    assert [tool] == [each.tool for each in reply.looks]
-    assert (True, False, False) == tuple(part in reply.text for part in (shown, "LI", SAID))
+def test_a_hand_over_ends_with_the_tools_own_words(owner: Owner) -> None:
+    reply = owner.say("how long should pasta boil?", BILL)
+    assert ["calculate"] == [each.tool for each in reply.looks]
+    assert (True, False, False) == tuple(part in reply.text for part in ("14", "NUM", SAID))
     assert [True, True, False] == [*map(is_talk, owner.expert.requests)]
 
 
 def test_a_claim_is_a_hand_over(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
     claim = Script(say=["Parmesan has been added to your shopping list."])
     monkeypatch.setattr(owner.expert, "script", lambda b: claim if is_talk(b) else fake_model(b))
-    reply = owner.say(PARMESAN)
-    assert (["add_to_list"], False) == ([e.tool for e in reply.looks], claim.say[0] in reply.text)
+    with without(["household"]):
+        reply = owner.say(PARMESAN)
+    has_tools = "tools" in owner.expert.requests[-1]
+    assert ["add_to_list"] * has_tools == [each.tool for each in reply.looks]
+    assert claim.say[0] not in reply.text
+    assert has_tools or reply.text.startswith("I have not changed any list.")
 
 
 def test_a_claim_that_no_tool_makes_true_is_denied(
@@ -222,7 +221,6 @@ def test_so_does_one_that_was_deleted_on_the_page(owner: Owner) -> None:
     [
         (["add flour to the shopping list", "can you order it online for me?"], "put(online)"),
         (["send an email to my brother"], "python(email)"),
-        (["book me a dentist appointment"], "agenda()"),
         (["how long does that soup keep?"], "math(7*24*30)"),
     ],
 )

@@ -1,4 +1,4 @@
-"""What becomes of a small model's call. tests/e2e/models/test_small_model.py runs the real 3B."""
+"""What a small model's hand-over leads to. tests/e2e/models/test_small_model.py runs the 3B."""
 
 import asyncio
 import math
@@ -11,6 +11,7 @@ import pytest
 from bench.conversation.labels import Dialogue
 from bench.conversation.player import player
 from bench.conversation.scoring import Reply
+from bench.conversation.stages import without
 from tests.support.scripted_expert import Script, ScriptedExpert
 
 SYMPTOM = "the pupils say that something is broken again"
@@ -19,7 +20,7 @@ UNSURE_CHANGE = "could you refresh lab-1"
 
 @pytest.fixture(autouse=True)
 def never_sure(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Leave every reading to the model, so that new examples do not take these sentences away."""
+    """No reading is sure, so that new examples do not take these sentences away."""
     monkeypatch.setattr("agent_app.intents.meaning.interpreter._MARGIN", math.inf)
 
 
@@ -57,10 +58,17 @@ def small() -> Iterator[Small]:
         runner.run(stack.aclose())
 
 
-def test_the_model_sees_the_open_conditions_and_its_look_runs(small: Small) -> None:
-    [look] = small.say(SYMPTOM, "diagnose(service, lab-2)", hands_over="SERVER").looks
-    assert ("troubleshoot", {"lab-2"}) == (look.tool, look.machines)
-    assert "lab-2 cups" in small.expert.requests[-1]["messages"][-1]["content"]
+@pytest.mark.parametrize("text", [SYMPTOM, "The teachers say that their letters never come out."])
+def test_a_symptom_that_is_handed_over_gets_a_diagnosis(small: Small, text: str) -> None:
+    reply = small.say(text, "", hands_over="SERVER")
+    assert (["troubleshoot"], True) == ([e.tool for e in reply.looks], "cups" in reply.text), reply
+    assert not any("grammar" in body for body in small.expert.requests)
+
+
+@pytest.mark.parametrize("text", ["Leo hates olives", "what is a good name for a cat?"])
+def test_a_faint_likeness_to_a_task_is_still_talk(small: Small, text: str) -> None:
+    reply = small.say(text, "")
+    assert ("Canberra.", []) == (reply.text, reply.looks)
 
 
 def test_talk_is_one_answer_with_a_label_and_no_planning_call(small: Small) -> None:
@@ -95,7 +103,7 @@ def test_the_model_is_told_what_it_cannot_know(
 
 def test_the_model_writes_the_expression_and_the_calculator_answers(small: Small) -> None:
     assert (
-        "17×23 = 391" == small.say("what is 17 times 23", "math(17*23)", hands_over="SERVER").text
+        "17×23 = 391" == small.say("what is 17 times 23", "math(17*23)", hands_over="NUMBER").text
     )
     assert (
         "Canberra." == small.say("what is 17 plus the rest", "math(17)", hands_over="NUMBER").text
@@ -108,7 +116,7 @@ def test_a_bare_calculation_needs_no_model(small: Small) -> None:
 
 def test_a_fact_that_follows_talk_is_not_lost(small: Small) -> None:
     reply = small.say(
-        "the fuses are in the green tin", "note()", "why do cats purr", hands_over="SERVER"
+        "the fuses are in the green tin", "note()", "why do cats purr", hands_over="MEMORY"
     )
     assert "remember" == reply.intent or "Remember what I said" in reply.choices
 
@@ -120,83 +128,54 @@ def test_the_model_states_no_facts_about_the_fleet(small: Small, text: str) -> N
     assert "Canberra" not in small.say(text, "chat()", hands_over="SERVER").text
 
 
-def test_a_smaller_model_only_orders_the_choices(
-    small: Small, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_a_smaller_model_writes_no_call(small: Small, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("agent_app.llm.experts.DECIDES_FROM", 3)
-    firsts = {"update(lab-1)": "Update", "reboot(lab-1)": "Restart", "cannot()": "Update"}
-    for call, first in firsts.items():
-        reply = small.say(UNSURE_CHANGE, call)
-        assert ([], f"{first} lab-1") == (reply.changes, reply.choices[0])
-    offered = small.say("we ran out of tea, jot that down", "put(tea)", hands_over="SERVER")
-    assert ([], True) == (offered.looks, bool(offered.choices))
-    assert "Canberra" in small.say("why do cats purr", "chat()").text
-
-
-@pytest.mark.parametrize(("keyword", "tools"), [("LIST", ["add_to_list"]), ("TIMER", [])])
-def test_only_what_both_lanes_agree_on_is_stored(
-    small: Small, keyword: str, tools: list[str]
-) -> None:
-    reply = small.say("we ran out of tea, jot that down", "put(tea)", hands_over=keyword)
-    assert tools == [each.tool for each in reply.looks]
-
-
-def test_a_question_about_own_data_gets_no_general_advice(small: Small) -> None:
-    assert small.say("are my photos safe if this thing dies?", "chat()", hands_over="SERVER").looks
+    assert [] == small.say("what is 17 times 23", "math(17*23)", hands_over="NUMBER").looks
 
 
 @pytest.mark.parametrize(
-    ("text", "call"),
+    ("text", "keyword", "call"),
     [
-        ("whatever happens, don't cancel the timer", "cancel(the timer)"),
-        ("did someone call off the timer?", "cancel(the timer)"),
-        ("call off the picnic", "cancel()"),
+        ("how long does that soup keep?", "NUMBER", "math(7*24*30)"),
+        ("write a poem with 17 words", "NUMBER", "python(17)"),
+        ("tell me what a loop prints", "RUN", "python(print(1))"),
+        ("I usually eat at 7", "MEMORY", "note()"),
     ],
 )
-def test_a_small_model_removes_only_what_is_ordered(small: Small, text: str, call: str) -> None:
-    assert "cancel_reminder" not in [
-        e.tool for e in small.say(text, call, hands_over="TIMER").looks
-    ]
+def test_a_call_that_the_turn_does_not_back_is_not_made(
+    small: Small, text: str, keyword: str, call: str
+) -> None:
+    reply = small.say(text, call, hands_over=keyword)
+    assert ([], [], True) == (reply.looks, reply.changes, reply.text.startswith("Canberra."))
+
+
+def test_code_is_a_span_of_the_turn(small: Small) -> None:
+    reply = small.say("I wonder what len('ab') gives", "python(len('ab'))", hands_over="RUN")
+    assert ["code_runner"] == [each.tool for each in (*reply.looks, *reply.changes)]
+    assert "\"len('ab')\"" in small.expert.requests[-1]["grammar"]
+
+
+def test_a_missed_request_of_the_household_gets_an_example(small: Small) -> None:
+    with without(["household"]):
+        reply = small.say("we ran out of tea, jot that down", "", hands_over="LIST")
+    assert ([], True) == (reply.looks, reply.text.startswith("I have not changed any list."))
+
+
+def test_a_question_about_own_data_gets_no_general_advice(small: Small) -> None:
+    question = "are my photos safe if this thing dies?"
+    assert "Canberra" not in small.say(question, "", hands_over="SERVER").text
+    assert ["newest_backup"] == [each.tool for each in small.say("1", "", question).looks]
 
 
 def test_an_order_does_not_become_a_look(small: Small) -> None:
     assert [] == small.say("clear the logs on lab-1", "read_log(lab-1)").looks
 
 
-def test_a_change_is_only_offered_unless_the_rules_agree(small: Small) -> None:
-    [change] = small.say(UNSURE_CHANGE, "update(lab-1)").waiting
-    assert ("update_machine", {"lab-1"}) == (change.tool, change.machines)
-    doubted = small.say(UNSURE_CHANGE, "reboot(lab-1)")
-    assert ([], "Restart lab-1") == (doubted.changes, doubted.choices[0])
-
-
-@pytest.mark.parametrize(
-    "call", ["Sure!", "format(lab-1)", "read_log(nas)", "read_log()", "install(vim, lab-1)"]
-)
-def test_a_call_outside_the_grammar_leaves_the_choices(small: Small, call: str) -> None:
-    reply = small.say(UNSURE_CHANGE, call)
+def test_an_unsure_change_is_only_offered(small: Small) -> None:
+    reply = small.say(UNSURE_CHANGE, "update(lab-1)")
     assert ([], [], "Update lab-1") == (reply.looks, reply.changes, reply.choices[0])
 
 
-@pytest.mark.parametrize(
-    ("text", "call"),
-    [
-        ("Tom shut down lab-2", "shutdown(lab-2)"),
-        ("I restarted nas, it's fine now", "reboot(nas)"),
-        ("reboot hangs on lab-2", "reboot(lab-2)"),
-        ("put krita on the ofice machines", "install(krita, office)"),
-        ("would stopping the wiki break anything", "stop_job(wiki)"),
-        ("don't you dare reboot nas", "reboot(nas)"),
-        ("turn off the kitchen lights", "shutdown(all)"),
-        ("switch off all machines upstairs", "shutdown(all)"),
-        ("reboot everything except the teacher's pc", "reboot(all)"),
-        ("delete the nginx logs on lab-1", "uninstall(nginx, lab-1)"),
-    ],
-)
-def test_the_rules_stay_in_front_of_changes(small: Small, text: str, call: str) -> None:
-    assert [] == small.say(text, call).changes
-
-
 def test_a_question_about_a_machine_finds_its_note_in_other_words(small: Small) -> None:
-    small.say("who gave us nas", "search_notes()", "remember that nas was donated by the bank")
-    assert "donated by the bank]" in small.expert.requests[-1]["messages"][-1]["content"]
+    reply = small.say("who gave us nas", "", "remember that nas was donated by the bank")
+    assert "donated by the bank" in reply.text

@@ -15,7 +15,7 @@ CONFIGURED_CALLS_TOOLS_FROM = 3.0
 
 TALK_START, PLANNER_TURN, TOOL_TURN = (44, 8), (50, 15), (200, 40)
 """The uncached and the generated tokens of a warm turn: until the first words of talk, and until
-an action's call. `./muster bench planning` and the test of the lanes show the actions' counts."""
+an action's call. The test of the lanes shows the actions' counts."""
 
 _SIZE = re.compile(r"(?<![a-z0-9.])(\d{1,4}(?:\.\d+)?)b\b", re.IGNORECASE)
 

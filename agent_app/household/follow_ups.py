@@ -59,10 +59,11 @@ def _completing(sentence: Sentence, call: Match, waiting: str) -> Match | None:
 
 def _replacing(sentence: Sentence, last: Match, situation: Situation) -> Match | None:
     """As in "no, not potatoes, sweet potatoes"."""
-    if last.tool != "add_to_list" or not (parts := _parts(sentence, "replacing")):
+    if not (parts := _parts(sentence, "replacing")):
         return None
-    added, language = items_in(last.arguments["items"]), sentence.language
-    old, new = parts.get("old") or ("" if added[1:] else added[0]), parts["new"]
+    added = items_in(last.arguments["items"]) if last.tool == "add_to_list" else []
+    old = parts.get("old") or (added[0] if len(added) == 1 else "")
+    new, language = parts["new"], sentence.language
     call = call_of("replace_on_list", language, old=old, new=new, list=last.arguments.get("list"))
     return call if is_on_a_list(old, situation) and _are_things(new, language) else None
 

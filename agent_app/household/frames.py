@@ -49,7 +49,8 @@ class Frames:
         starts = {
             at: outside[at] + self._cost(padded[at], _VALUE) - inside[at]
             for at in cuts
-            if at < min(reason, _LONGEST_SIDE) and not is_a(words[at], "joints", "fillers")
+            if at < min(reason, _LONGEST_SIDE)
+            and not is_a(words[at], "joints", "fillers", "clitics")
         }
         ends = {
             at: inside[at] + self._cost(_VALUE, padded[at + 1]) + outside[-1] - outside[at + 1]

@@ -8,6 +8,7 @@ from itertools import takewhile
 from agent_app.household import list_calls, question_calls, reminder_calls
 from agent_app.household.follow_ups import fragment, reply_to
 from agent_app.household.frames import WEIGHTY, Frames, positions
+from agent_app.household.grounding import with_its_noun
 from agent_app.household.reading import (
     CHANGES,
     DISCARDING,
@@ -21,11 +22,13 @@ from agent_app.household.sentence import Mark, Piece, Sentence, spelt
 from agent_app.household.vocabulary import has, intents, is_a
 from agent_app.intents.normalize import phrase, with_digits
 from agent_app.intents.results import Match
-from fleet.base.messages import translate
+from agent_app.markdown_text import literal
+from fleet.base.messages import join_and, translate
 
 Scorer = Callable[[Sentence], Awaitable[Mapping[str, float]]]
 
 NONE, MESSAGE = "none", "message"
+_SETTING = frozenset({"timer", "reminder", "alarm"})
 _REPEATABLE = frozenset({"cancel", "pause", "resume", "skip"})
 _REMEMBERING = frozenset({"remember", "forget", "amend_memory"})
 # The score from which a reading is taken, and what each unread word adds to that.
@@ -33,13 +36,13 @@ _LEAST, _LEAST_UNNAMED, _PER_UNREAD = 0.15, 0.3, 0.06
 # How much the examples of other subjects count against a sentence whose every word is explained.
 _IF_ALL_IS_READ = 0.5
 _KIN = (
-    frozenset({"timer", "reminder", "alarm"}),
+    _SETTING,
     frozenset({"reminders", "agenda", "occasion"}),
     frozenset({"remove", "tick", "clear", "tidy"}),
     frozenset({"read", "find", "lists", "to_buy", "to_do"}),
     frozenset({"clock", "date", "count"}),
 )
-_KIN_SHARE, _RUNNER_UP = 0.5, 0.65
+_KIN_SHARE, _RUNNER_UP, _PER_DOUBT = 0.5, 0.65, 0.12
 _CONSIDERED, _MOST_UNREAD, _MOST_CUTS = 4, 8, 6
 # Within so many words, a negation or a question word makes a sentence no order at all.
 _OPENING = 4
@@ -121,6 +124,10 @@ class Interpreter:
         is_clear = clauses and not (clauses[0].unread or clauses[0].reading.question)
         if not is_clear and (continued := fragment(sentence, situation)):
             return continued
+        if not is_clear and (fuller := with_its_noun(sentence, situation)):
+            clause = await self._clause(fuller, situation)
+            if clause and not clause.unread and clause.intent not in _SETTING:
+                clauses = [clause]
         return _reading_of(clauses, sentence.language) if clauses else None
 
     async def clauses(self, sentence: Sentence, situation: Situation) -> list[Clause]:
@@ -162,7 +169,7 @@ class Interpreter:
         # A change never wins over a much likelier reading just because its value takes any word.
         least = _RUNNER_UP * max((each.score for each in fitting), default=0)
         rivals = (each for each in fitting if each.tool not in CHANGES or each.score >= least)
-        return max(rivals, key=lambda e: e.score - 2 * _PER_UNREAD * len(e.unread), default=None)
+        return max(rivals, key=_rank, default=None)
 
     def _read_as(
         self, name: str, sentence: Sentence, situation: Situation, score: float
@@ -187,7 +194,8 @@ def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
                 Waiting.NOTHING, translate("household-unread", language, words=words)
             )
     if unread := [e.request.quoted(e.unread) for e in clauses if e.unread and _needs_all(e)]:
-        question = translate("household-without", language, words=", ".join(unread))
+        calls = join_and([_described(call) for call in whole.calls], language)
+        question = translate("household-without", language, words=", ".join(unread), calls=calls)
         return whole.asking(Waiting.YES, question)
     for at, each in enumerate(clauses):
         # In "remind me to taste it and stop the timer", the second half may be the reminder's text.
@@ -199,6 +207,14 @@ def _reading_of(clauses: Sequence[Clause], language: str) -> Reading:
     return whole
 
 
+def _described(call: Match) -> str:
+    """A call in a few words, with the owner's own for its values."""
+    said = (literal(each) for each in call.arguments.values() if isinstance(each, str))
+    values = ", ".join(each for each in said if not each.startswith(("#", "\\#")))
+    action = translate("household-action", call.language, tool=call.tool)
+    return f"{action} ({values})" if values else action
+
+
 def _needs_all(clause: Clause) -> bool:
     """A question is answered despite an unknown word, unless that begins another request."""
     words = [piece.word for piece in clause.request.sentence.pieces]
@@ -207,6 +223,12 @@ def _needs_all(clause: Clause) -> bool:
     )
     is_further = has(" ".join(words[joint:]), "further", "orders") and clause.unread[-1] > joint
     return clause.tool in CHANGES or is_further
+
+
+def _rank(clause: Clause) -> float:
+    """Between two readings that are about as likely, the one that sets nothing wins."""
+    doubts = len(clause.unread) + (clause.intent in _SETTING)
+    return clause.score - _PER_DOUBT * doubts
 
 
 def _is_verb(piece: Piece) -> bool:
@@ -229,11 +251,14 @@ def _is_likely(clause: Clause, score: float, against: float) -> bool:
     request, unread = clause.request, len(clause.unread)
     if clause.tool in CHANGES and not _has_cue(clause.intent, spelt(request.frame)):
         return False
+    first = request.sentence.pieces[0].word
+    if clause.tool not in CHANGES and 0 in clause.unread and is_a(first, "discarding"):
+        return False
     # "What day is Thanksgiving" is not answered with today's date.
     before = spelt([request.sentence.pieces[at - 1] for at in clause.unread if at])
     if clause.tool == "current_time" and has(before, "copulas"):
         return False
-    is_named = has(request.sentence.masked, "subjects")
+    is_named = request.is_grounded or has(request.sentence.masked, "subjects")
     if clause.intent in {"add", "lists"} and list_calls.asks_for_advice(request, bool(unread)):
         return False
     per_unread = _PER_UNREAD / 2 if is_named else _PER_UNREAD
@@ -247,8 +272,15 @@ def _is_no_order(clause: Clause) -> bool:
     words = [piece.word for piece in clause.request.sentence.pieces]
     doubting = positions(words, "negations", "questions") & {*clause.unread}
     frame = spelt(clause.request.frame)
+    is_odd = clause.unread or has(spelt(clause.request.inside), "remark_verbs")
+    is_remark = bool(is_odd) and has(clause.request.sentence.masked, "remarking")
     is_asking = has(clause.request.sentence.masked, "asking") and not has(frame, "conditions")
-    return min(doubting, default=_OPENING) < _OPENING or is_asking or has(frame, "altering")
+    return (
+        min(doubting, default=_OPENING) < _OPENING
+        or is_asking
+        or is_remark
+        or has(frame, "altering")
+    )
 
 
 def _names_a_machine(request: Request, reading: Reading) -> bool:

@@ -96,8 +96,9 @@ def _edited(request: Request, tool: str, *, is_explicit: bool) -> Reading | None
     if is_a(inside, "referring"):
         is_meant = situation.before.tool in LIST_TOOLS or request.says("entries")
     else:
+        request.is_grounded = is_on_a_list(request.value, situation)
         is_named = is_explicit and inside and not has(inside, "fleet")
-        is_meant = is_named or is_on_a_list(request.value, situation) or _is_about_entries(request)
+        is_meant = is_named or request.is_grounded or _is_about_entries(request)
     return _with_items(request, tool, name) if is_meant or name is not None else None
 
 
@@ -133,7 +134,10 @@ def find(request: Request) -> Reading | None:
         return None
     if not are_items(request.value, request.sentence.language):
         return None
-    return request.call("find_on_list", items=request.value, list=_list_of(request))
+    name, situation = _list_of(request), request.situation
+    request.is_grounded = is_on_a_list(request.value, situation)
+    is_meant = name is not None or request.is_grounded or situation.before.tool in LIST_TOOLS
+    return request.call("find_on_list", items=request.value, list=name) if is_meant else None
 
 
 def lists(request: Request) -> Reading | None:

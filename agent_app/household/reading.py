@@ -46,6 +46,10 @@ class Before:
     def tool(self) -> str:
         return (self.calls[-1].tool or "") if self.calls else ""
 
+    @property
+    def is_about_reminders(self) -> bool:
+        return self.tool in {*REMINDER_CHANGES, "list_reminders"}
+
 
 @dataclass(frozen=True)
 class Situation:

@@ -8,13 +8,14 @@ from collections.abc import Sequence
 from itertools import dropwhile
 
 from agent_app.household.frames import WEIGHTY, positions
-from agent_app.household.reading import REMINDER_CHANGES, Reading, Waiting
+from agent_app.household.reading import Reading, Waiting
 from agent_app.household.request import Request
 from agent_app.household.sentence import TIMES, Mark, Pieces, Sentence, spelt
 from agent_app.household.vocabulary import has, is_a, pattern
 from agent_app.reminders.names import named
 from fleet.base.messages import fold
 from fleet.base.times.periods import read_period
+from fleet.base.times.reading import read
 from fleet.base.times.zones import zones_named
 
 _LONGEST_NAME, _LONGEST_BARE_NAME = 5, 2
@@ -32,7 +33,7 @@ def timer(request: Request) -> Reading | None:
     is_zone = is_a(spelt(inside[-1:]), "zones") and zones_named(request.value)
     if is_clause or is_zone or _has_time(inside) or has(spelt(inside[1:]), "orders"):
         return request.refuse(reading, request.span)
-    is_other = has(spelt(inside), "fleet", "particles", "altering") or has(
+    is_other = has(spelt(inside), "fleet", "particles", "altering", "progress") or has(
         request.sentence.masked, "devices"
     )
     return None if is_other else reading
@@ -101,7 +102,7 @@ def _leads_a_time(words: Sequence[str], at: int) -> bool:
 
 def alarm(request: Request) -> Reading | None:
     is_other = has(request.sentence.masked, "others_woken", "devices")
-    if is_other or has(spelt(request.inside), "fleet"):
+    if is_other or has(spelt(request.inside), "fleet", "progress", "negations"):
         return None
     if not (request.says("nouns") or _has_time(request.frame)):
         return None
@@ -123,8 +124,8 @@ def _to_ring(request: Request, **arguments: object) -> Reading:
     when = " ".join(piece.value or sentence.said([piece]) for piece in times)
     when = _with_last_day(when, request)
     text = "" if is_pointing else request.value
-    if pattern("conditions", "exceptions").match(spelt(request.inside)):
-        when, text = "", f"{when} {text}".strip()  # it qualifies the time, and the tool asks
+    if pattern("conditions", "exceptions", "relating").match(spelt(request.inside)):
+        when, text = "", f"{when} {text}".strip()  # the tool reads or asks about it
     reading = request.call("set_reminder", when=when, text=text, **arguments)
     further = positions([piece.word for piece in pieces], "further") - {0, 1, 2}
     return request.refuse(reading, range(min(further), len(pieces))) if further else reading
@@ -152,7 +153,7 @@ def reminders(request: Request) -> Reading | None:
         is_a(p.word, "harmless", "quantities", "nouns", "states") for p in request.inside
     )
     which = (None if is_general and kind else _which(request)) or kind
-    if not (which or request.says("reminding") or _which(request) == ""):
+    if not (which or request.says("reminding")):
         return None
     day = request.take_one(Mark.DAY, Mark.TIME)
     return request.call("list_reminders", which=which, day=day and request.sentence.said([day]))
@@ -185,7 +186,9 @@ def occasion(request: Request) -> Reading | None:
 def cancel(request: Request) -> Reading | None:
     is_waking = not request.inside and request.says("waking")
     which = "alarm" if is_waking else _which(request)
-    if not which:
+    # Without a name, only what was just spoken of is cancelled.
+    is_guess = not has(_spoken(request.sentence.pieces), "nouns") and which == "timer"
+    if not which or is_guess:
         return None
     times = [piece.value for piece in request.take(Mark.DAY, Mark.TIME)]
     return _if_plain(request, request.call("cancel_reminder", which=" ".join([which, *times])))
@@ -229,7 +232,8 @@ def _shifted(request: Request, direction: str, opposite: str) -> Reading | None:
         return None
     # The words of "5 more minutes" have their direction already.
     is_directed = any(piece.start == piece.end == length.end for piece in request.frame)
-    when = request.sentence.said([length])
+    said = request.sentence.said([length])
+    when = said if read(said) else length.value  # the "minute" of "another minute"
     arguments = {"when": when, direction: not is_directed}
     if is_directed and not (request.inside or request.situation.before.answer or _which(request)):
         return request.call("change_reminder", **arguments)  # the tool says if no timer runs
@@ -246,7 +250,7 @@ def move(request: Request) -> Reading | None:
     if not times and (number := request.take_one(Mark.NUMBER)):
         which = _which(request) or ""
         meant = named(which, own, request.situation.now) if which else own
-        is_timer = not which or all(each.kind == "timer" for each in meant)
+        is_timer = all(each.kind == "timer" for each in meant)
         when = f"{said([number])} minutes" if is_timer else said([number])
     if not (when or has(spelt(request.inside), "nouns")):
         return None
@@ -274,46 +278,49 @@ def snooze(request: Request) -> Reading | None:
 
 
 def _changed(request: Request, tool: str, **arguments: object) -> Reading | None:
-    which = _which(request)
-    return (
-        None if which is None else _if_plain(request, request.call(tool, which=which, **arguments))
-    )
+    if (which := _which(request)) is None:
+        return None
+    return _if_plain(request, request.call(tool, which=which, **arguments))
 
 
 def _if_plain(request: Request, reading: Reading) -> Reading:
     """Refuse "all alarms except the first", unless those words are a reminder's text."""
-    is_plain = not has(spelt(request.inside), *WEIGHTY, "further") or _exists(
-        request, request.value
-    )
-    return reading if is_plain else request.refuse(reading, request.span)
+    is_qualified = has(spelt(request.inside), *WEIGHTY, "further")
+    if is_qualified and not _exists(request, request.value):
+        return request.refuse(reading, request.span)
+    return reading
 
 
 def _which(request: Request) -> str | None:
-    """The words for the timers or reminders meant: "" for the only timer, None if there is none."""
+    """The words for the timers or reminders meant; None if the sentence means none."""
     inside, situation = spelt(request.inside), request.situation
-    before = situation.before
     if has(inside, "wake_up_calls"):
         return re.sub(r"(?i)wake.?up( call)?", "alarm", request.value)
-    if inside and not is_a(inside, "pronouns"):
-        is_named = has(inside, "nouns") or request.says("calendars", "reminding")
-        is_own = (
-            is_named and not has(inside, "fleet") and not re.search(r"\w\.timer|, ", request.value)
-        )
-        return request.value if is_own or _exists(request, request.value) else None
-    if noun := pattern("nouns").search(spelt(request.frame)):
+    if request.value and not is_a(fold(request.value), "pronouns"):
+        is_named = has(_spoken(request.inside), "nouns") or request.says("calendars", "reminding")
+        is_other = has(inside, "fleet") or re.search(r"\w\.timer|, ", request.value)
+        is_known = _exists(request, request.value)
+        return request.value if is_known or (is_named and not is_other) else None
+    if noun := pattern("nouns").search(_spoken(request.frame)):
         return noun[0]
+    before = situation.before
     if before.is_done and "id" in (last := before.data.get("reminder", {})):
         return f"#{last['id']}"
-    is_elsewhere = before.calls and before.tool not in {*REMINDER_CHANGES, "list_reminders"}
     is_running = any(each.kind == "timer" for each in situation.reminders)
-    return "" if is_running and not is_elsewhere else None
+    return "timer" if is_running and (before.is_about_reminders or not before.calls) else None
 
 
 def _exists(request: Request, which: str) -> bool:
     """Whether the words name something by its text, unlike "the one" or "everything"."""
     found = named(which, request.situation.reminders, request.situation.now)
     is_general = all(is_a(p.word, "harmless", "quantities") for p in request.inside)
-    return bool(found) and not is_general
+    request.is_grounded = bool(found) and not is_general
+    return request.is_grounded
+
+
+def _spoken(pieces: Pieces) -> str:
+    """The words without those that `grounding` has added."""
+    return spelt([piece for piece in pieces if piece.end > piece.start])
 
 
 def _has_time(pieces: Pieces) -> bool:

@@ -16,12 +16,16 @@ _QUALIFIER_WORDS = 4
 
 @dataclass
 class Request:
-    """`span` are the positions of the open value. The other pieces are the frame."""
+    """`span` are the positions of the open value. The other pieces are the frame.
+
+    It `is_grounded` once its value has been found to name something that exists.
+    """
 
     sentence: Sentence
     situation: Situation
     frames: Frames
     span: range
+    is_grounded: bool = False
     _taken: set[Piece] = field(default_factory=set)
 
     @property

@@ -90,7 +90,10 @@ class Sentence:
             return ""
         start, end = pieces[0].start, pieces[-1].end
         before, after = self.source[:start], self.source[end:]
-        start, end = len(before.rstrip("(#$€£@*")), len(self.source) - len(after.lstrip(")%+*€"))
+        start, end = (
+            len(before.rstrip("([<#$€£@*_~")),
+            len(self.source) - len(after.lstrip(")]>%+*€_~")),
+        )
         return self.source[start:end]
 
     def gap(self, at: int) -> str:
@@ -100,7 +103,9 @@ class Sentence:
 
     def may_cut(self, at: int) -> bool:
         """A value neither begins nor ends inside "ready-to-eat", but it may in "Eiertimer"."""
-        return bool(re.search(r"[\s,:;]", self.gap(at))) or is_a(self.pieces[at].word, "compounds")
+        return bool(re.search(r"[\s,:;]", self.gap(at))) or is_a(
+            self.pieces[at].word, "compounds", "clitics"
+        )
 
 
 def spelt(pieces: Pieces) -> str:
@@ -212,6 +217,9 @@ def _name_at(pieces: Pieces, at: int) -> Pieces:
 def _time_at(sentence: Sentence, at: int) -> _Found:
     """The longest time that begins here. Its prepositions stay words."""
     pieces = sentence.pieces
+    if is_a(spelt(pieces[at : at + 2]), "one_further"):
+        unit = pieces[at + 1]
+        return at + 2, [pieces[at], replace(unit, word=Mark.LENGTH, value=f"1 {unit.word}")]
     for end in range(at + _reach(pieces[at : at + _LONGEST_TIME]), at, -1):
         span = pieces[at:end]
         if _may_be_time(sentence, at, end) and (mark := _kind_of_time(sentence, span)):

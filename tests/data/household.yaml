@@ -1,3 +1,5 @@
+---
+# yamllint disable rule:line-length
 # Turns, and what the household's reader makes of them. Model-written and model-labelled.
 # A line is "turn => calls". Arguments follow their tool in brackets, "?" is a question, "-" nothing.
 # The shopping list has milk, toilet roll and potatoes. A timer "pasta" runs, and there is a reminder
@@ -25,9 +27,12 @@ timers: |
   add 7 minutes to the 25 minute timer => change_reminder(which=the 25 minute timer; when=7 minutes; is_added=True)
   knock a minute off the pasta timer => change_reminder(which=the pasta timer; when=a minute; is_shortened=True)
   zieh zwei Minuten vom Nudeltimer ab => change_reminder(which=Nudeltimer; when=zwei Minuten; is_shortened=True)
-  make it 8 => change_reminder(when=8 minutes)
+  make it 8 => change_reminder(which=timer; when=8 minutes)
+  never mind the pasta => cancel_reminder(which=the pasta)
+  hold the egg timer a sec => pause_timer(which=the egg timer)
+  knock two minutes off => change_reminder(which=timer; when=two minutes; is_shortened=True)
   how long has the pasta got left => list_reminders(which=the pasta)
-  wie lange läuft der Eiertimer noch => list_reminders(which=der Eiertimer)
+  sag mal, wie lang hat der Eiertimer noch => list_reminders(which=der Eiertimer)
   could you stop the pasta timer? => cancel_reminder(which=the pasta timer)
   vergiss den Eiertimer => cancel_reminder(which=den Eiertimer)
   cancel the tea timer and the egg timer => cancel_reminder(which=the tea timer), cancel_reminder(which=the egg timer)
@@ -46,6 +51,7 @@ reminders: |
   remind me at 9 to set up a meeting for me => set_reminder(when=at 9; text=set up a meeting for me)
   remind me at 9 to do it again, thanks => set_reminder(when=at 9; text=do it again)
   erinnere mich um 9 das Auto zu starten => set_reminder(when=um 9; text=das Auto zu starten)
+  remind me 30 minutes before the concert at 8pm => set_reminder(text=30 minutes before the concert at 8pm)
   dismiss the alarm => cancel_reminder(which=ringing)
   wake me tomorrow at 5 => set_reminder(when=tomorrow at 5; is_alarm=True)
   I've got to be up at 5:45 because I have a train to catch => set_reminder(when=at 5:45; is_alarm=True)
@@ -85,11 +91,14 @@ lists: |
   we don't need the potatoes any more => remove_from_list(items=the potatoes)
   lösch die Eier von der Liste => remove_from_list(items=die Eier)
   remove everything from the packing list => clear_list(list=packing list)
+  clear the shopping list => clear_list(list=shopping list)
   clear the ticked items => clear_list(only_ticked=True)
   what's still on the packing list? => read_list(list=packing list)
   is there anything on the list? => read_list()
   what do we need to buy? => read_list(list=shopping list)
   is milk already on the list? => find_on_list(items=milk)
+  Wir brauchen noch Kerzen und Senf => add_to_list(items=Kerzen und Senf; list=Einkaufsliste)
+  do we need potatoes => find_on_list(items=potatoes)
   which lists do we have? => show_lists()
 
 questions: |
@@ -124,7 +133,7 @@ asked back: |
   cancel all alarms except the early one => ?
   remind me at 5 to call Anna and tell me a joke => ?
   remind me at 5 to taste it and stop the pasta timer => ?
-  setz Milch nicht auf die Liste => ?
+  schreib den Fenchel nicht auf die Liste => ?
   remind Tom at 7 to feed the cat => ?
   erinnere Tom um 7 an die Katze => ?
   delete all reminders? => ?
@@ -157,6 +166,8 @@ not the household's: |
   add lab-1 and nas to the list => -
   tick off that failure => -
   what date is Thanksgiving => -
+  my alarm is broken => -
+  Dad's alarm went off at 5 again => -
   got the flu => -
   rename the tea timer to noodles => -
   remove tree => -

@@ -1,3 +1,4 @@
+---
 # Classes of German words; `en.yaml` explains them.
 
 asides: bitte, mal, doch, eben, einfach, ähm?, eigentlich, denn
@@ -5,9 +6,10 @@ harmless: >-
   der, die, das, den, dem, des, ein, eine, einen, einem, einer, nen, ne, mein\w*, unser\w*, ich, wir, du, mir,
   mich, uns, es, sie, auf, für, zu, zum, zur, an, in, im, mit, von, vom, um, am, bei, beim, ist, sind, kannst,
   könntest, würdest, können, könnten, kann, möchte, will, hätte, gerne?, brauche, soll, sollst, muss, stelle?,
-  stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch, und,
-  dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten, danke,
-  sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa, siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir
+  stellen, einstellen, setze?, setzen, mache?, machen, starte?, starten, erstellen?, neue[nrs]?, noch, auch,
+  und, dann, jetzt, gerade, schon, kurz, schnell, gleich, sofort, so, also, hallo, hey, ach, ja, gut, guten,
+  danke, sage?, sagen, zeige?, genau, aktuelle?[nrs]?, daran, dran, drauf, etwas, eintrag, laufenden?, alexa,
+  siri, lieb, nett, sei, wäre, würde, schön, hier, da, bitteschön, dankeschön, du, dir, lass, lassen
 determiners: der, die, das, den, dem, eine?[mnr]?, ne, mein\w*, unser\w*, diese[mnr]?, welche
 indefinite: eine?[mnr]?, ne, neue[nr]?
 quantities: alle[ns]?, beide, alle (einträge|sachen)
@@ -17,10 +19,13 @@ pronouns: es, das, ihn, sie, den, die
 negations: nicht, kein\w*, nie, niemals, nichts, weder
 exceptions: aber, außer, ausgenommen, sondern, statt, anstatt, es sei
 conditions: wenn, falls, sobald, sofern, solange, vielleicht, eventuell
-questions: wie, warum, wieso, wer, wo, welche[mnrs]?, ob, soll ich, sollte, war, hat, hatte, sagte?, er, man, wann, woran, wieviel
+questions: >-
+  wie, warum, wieso, wer, wo, welche[mnrs]?, ob, soll ich, sollte, war, hat, hatte, sagte?, er, man, wann,
+  woran, wieviel
 reasons: weil, damit (ich|wir)
 further: >-
-  (und|dann) ((sage?|zeige?|lies|gib|erzähle?) (mir|uns)|was|wie|kannst du), (nein )?doch nicht$, nein nicht$, vergiss es$
+  (und|dann) ((sage?|zeige?|lies|gib|erzähle?) (mir|uns)|was|wie|kannst du), (nein )?doch nicht$, nein nicht$,
+  vergiss es$
 orders: >-
   sage?, zeige?, spiele?, schalte?, starte, aktualisiere, installiere, lösche?, entferne, stelle?, setze?,
   erinnere?, wecke?, rufe?, mache?
@@ -50,7 +55,8 @@ years: jahre
 ages: alt
 
 subjects: >-
-  listen, eieruhr, erinner\w+, wecker, wecke? (mich|uns), kalender, wie spät, uhrzeit, datum, steht DAY, hake?, einen (für|auf) LENGTH, kein\w* (\w+ ){1,3}mehr, (ist|sind) alle, wir brauchen
+  listen, eieruhr, erinner\w+, wecker, wecke? (mich|uns), kalender, wie spät, uhrzeit, datum, steht DAY, hake?,
+  einen (für|auf) LENGTH, kein\w* (\w+ ){1,3}mehr, (ist|sind) alle, wir brauchen
 openers: haben?, brauchen, alle
 nouns: timer[ns]?, eieruhr, kurzzeitwecker, erinnerung(en)?, weckers?
 # "Eiertimer" is two words.
@@ -65,7 +71,7 @@ fleet: >-
   neustart
 abstract: >-
   zeit, lust, geld, geduld, ahnung, ideen?, hilfe, ruhe, schlaf, kraft, akku, strom, internet, licht, benzin,
-  auto, haus, fragen?
+  auto, haus, fragen?, urlaub, pause, plan
 
 list_nouns: \w*liste
 shopping_list: einkaufs? ?(liste|zettel), einkaufs?wagen, (?<=[mn] )einkauf(?! liste| zettel)
@@ -81,7 +87,7 @@ referring: >-
   (alles )?was (ich|wir) (dafür )?brauchen?
 enumerating: brauchst, braucht, brauchen, benötigst, mitbringen, sind, mit, nimm
 
-no_units: sekunden?, minuten?, stunden?, tage?, wochen?
+no_units: sekunden?, minuten?, stunden?, tage?, wochen?, monate?, jahre?
 how_many: viele?, wieviele?
 
 agreeing: ja, jo, jep, klar, genau, gerne?, mach das, j
@@ -95,60 +101,48 @@ replacing:
 continuing:
   - (und auch noch|und noch|und auch|auch noch|und|außerdem) (?P<new>.+?)( auch)?
   - (?P<new>.+?) auch( noch)?
-naming: nenne?
-requests: >-
-  (sage?|zeige?|gib|erzähle?) (mir|uns), erinner\w+, wecker
-fillers: >-
-  noch, schon, auch, gerade
-greetings: >-
-  guten (morgen|abend|tag)
-returning: >-
-  wieder, zurück
-some: >-
-  etwas
-one_more: >-
-  (einen|zweiten) (für|auf) LENGTH
-# The second halves of verbs.
+
+fillers: noch, schon, auch, gerade
 particles: fort, weiter, wieder, ab, aus, an, um, weg, runter, hinzu
-advised: >-
-  gib
-lasting: >-
-  (für|von|über|mit) LENGTH
-text_openers: >-
-  daran, dran
-addressing: >-
-  mich, uns, später
-closings: >-
-  danke, daran, dran, ein, einrichten, stellen, erstellen
-devices: >-
-  auf (dem|meinem) (handy|telefon)
-general: >-
-  nächste[nr]?, erste[nr]?
-entering: >-
-  trage?
-scheduling: >-
-  geplant
-altering: >-
-  benenne?, umbenennen, text
-stating: >-
-  ^(ich|wir) haben?
-guessing: >-
-  ist heute
-purposes: >-
-  für
-entries: >-
-  eintrag
 asking: >-
   ^(ist|sind|läuft|laufen|steht|stehen|gibt|wann), ^(habe?|haben) (ich|wir)
-zones: >-
-  zeit
-powers: >-
-  hoch, pro
-bounds: >-
-  zwischen, und, vom, von, bis
-copulas: >-
-  ist, war, fällt
-several_lists: >-
-  listen
-dating: >-
-  wann
+stating: >-
+  ^(ich|wir) haben?
+remarking: >-
+  ^(mein\w*|unser\w*|der|die|das) (\w+ ){1,3}(ist|sind|war|hat|geht|klingelt|spinnt)
+remark_verbs: war, geht, spinnt, kaputt
+discarding: leere?, lösche?, entferne
+altering: benenne?, umbenennen, text
+devices: auf (dem|meinem) (handy|telefon)
+requests: >-
+  (sage?|zeige?|gib|erzähle?) (mir|uns), erinner\w+, wecker
+
+greetings: guten (morgen|abend|tag)
+zones: zeit
+relating: vor, nach, bevor
+bounds: zwischen, und, vom, von, bis
+guessing: ist heute
+copulas: ist, war, fällt
+dating: wann
+powers: hoch, pro
+
+addressing: mich, uns, später
+text_openers: daran, dran
+closings: danke, daran, dran, ein, einrichten, stellen, erstellen
+one_more: >-
+  (einen|zweiten) (für|auf) LENGTH
+lasting: >-
+  (für|von|über|mit) LENGTH
+progress: >-
+  status, stand, übrig, rest\w*
+general: nächste[nr]?, erste[nr]?
+scheduling: geplant
+entering: trage?
+
+advised: gib
+purposes: für
+naming: nenne?
+several_lists: listen
+entries: eintrag
+returning: wieder, zurück
+some: etwas

@@ -1,3 +1,4 @@
+---
 # Classes of English words. ", " separates regular expressions over a sentence's words, which are
 # in lower case and without punctuation: "don't" is "dont", and "what's" is "what s".
 
@@ -7,17 +8,19 @@ asides: please, pls, plz, kindly, just, um+h, uhm?, erm, muster
 harmless: >-
   a, an, the, my, our, me, us, myself, i, im, id, ill, ive, we, you, u, youd, s, it, that, this, there, one,
   some, any, to, for, of, on, in, into, onto, at, up, with, as, is, be, am, are, can, could, would, will, may,
-  might, able, possible, like, want, wanna, need, needs, love, wish, have, got, get, gotta, must, do, go, ahead,
-  going, gonna, let, lets, help, mind, sure, make, set, setting, put, start, create, give, add, new, another,
-  also, too, well, and, so, then, now, right, away, currently, current, quick, quickly, real, really, actually,
-  hey, hi, hello, good, morning, ok, okay, alright, oh, ah, yes, yeah, thanks, thank, cheers, sorry, great,
-  appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show, check,
-  see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri, assistant, dear, mate, buddy, guys, listen, hmm, anyway, ought, mean, both, been, being, kind, nice, about, down, here, your, sir, help, try, handy
+  might, able, possible, like, want, wanna, need, needs, love, wish, have, got, get, gotta, must, do, go,
+  ahead, going, gonna, let, lets, help, mind, sure, make, set, setting, put, start, create, give, add, new,
+  another, also, too, well, and, so, then, now, right, away, currently, current, quick, quickly, real, really,
+  actually, hey, hi, hello, good, morning, ok, okay, alright, oh, ah, yes, yeah, thanks, thank, cheers, sorry,
+  great, appreciate, favou?r, again, already, still, yet, anymore, exactly, precisely, tell, know, say, show,
+  check, see, item, items, entry, thing, things, something, little, re, gimme, pop, stick, idea, alexa, siri,
+  assistant, dear, mate, buddy, guys, listen, hmm, anyway, ought, mean, both, been, being, kind, nice, about,
+  down, here, your, sir, help, try, handy, sec, someone, somebody
 determiners: a, an, the, my, our, this, that, your, his, her, their, any, each, which, what
 indefinite: a, an, new, another, fresh, blank, empty
 quantities: all, every, everything, both, each, (all|every) (the |my )?(items?|things?|entries)
 joints: and, then, also, plus
-pronouns: it, that, this, them, (that|this|the) one
+pronouns: it, that, this, them, they, (that|this|the) one
 
 ## Words that change a request's meaning. One counts as read only where an example has it.
 negations: not, dont, never, no, didnt, doesnt, wont, cant, cannot, shouldnt, isnt, nothing, neither, nor
@@ -30,7 +33,8 @@ questions: >-
 reasons: because, cause, since i, so that, so (i|we)
 # Another request begins, or this one is taken back, inside a reminder's text or among items.
 further: >-
-  (and|then|also) ((tell|show|give|read) (me|us)|what|whats|how|(can|could|would) you), no wait, (no|actually|wait) dont$, never ?mind$, (scratch|cancel|forget) that$
+  (and|then|also) ((tell|show|give|read) (me|us)|what|whats|how|(can|could|would) you), no wait,
+  (no|actually|wait) dont$, never ?mind$, (scratch|cancel|forget) that$
 orders: >-
   tell, show, play, turn, switch, restart, reboot, update, install, remove, delete, set, start, stop, cancel,
   read, remind, wake, send, call, add, put, take, order
@@ -51,7 +55,8 @@ time_ends: >-
 no_times: >-
   a, an, one, (a |the )?second, (the )?(first|third|last), may, sat, sun, now, right now, once,
   (a |the |my )?(day|week|month|year), seconds, minutes?, hours?, days, weeks, months, years, later, night, am,
-  the one, one more, half, a half, (a )?quarter, of the (week|month|year)
+  the one, one more, half, a half, (a )?quarter, of the (week|month|year), (for )?a (sec|moment|bit),
+  (for )?a second, secs?, mins?
 today: today, (this|the) (morning|afternoon|evening|week|month|year), tonight
 zoned: time, in
 since: since, ago
@@ -72,7 +77,7 @@ openers: add, put, got, bought, need, remove, LENGTH
 nouns: timers?, countdowns?, reminders?, alarms?
 reminding: remind\w*
 recalling: of
-waking: wake, waking, woken
+waking: wake, waking, woken, am i up
 calendars: calendar, diary, agenda, appointments?, events?, meetings?, (my|our|the|s) schedule
 ticking: tick\w*, cross\w*, check\w*( \w+)* off, strike, mark\w*, un ?tick, un ?check
 # The fleet's things, which no timer, list or item is called unless it exists.
@@ -80,23 +85,24 @@ fleet: >-
   machines?, computers?, pcs?, nodes?, hosts?, servers?, cluster, fleet, packages?, programs?, software,
   services?, process(es)?, jobs?, apps?, applications?, runs, users?, accounts?, groups?, sudo\w*, updates,
   upgrades?, backups?, snapshots?, models?, ports?, disks?, files?, approvals?, warnings?, alerts, failures?,
-  systemd, cron, memory, ram, cpu, space, storage, logs?, uptime, reboots?, kernel, muting, mute, nginx, docker,
-  commands?, python
+  systemd, cron, memory, ram, cpu, space, storage, logs?, uptime, reboots?, kernel, muting, mute, nginx,
+  docker, commands?, python
 # Nobody buys these.
 abstract: >-
   time, luck, ideas?, money, cash, patience, energy, breath, help, sleep, rest, office, town, here, order,
   options?, control, work, shape, date, touch, gas, fuel, petrol, tickets?, flights?, car, house, insurance,
-  stocks?, shares, information, details?, to
+  stocks?, shares, information, details?, to, holiday, break, wee, plan, talk, word, hug, lift, chat
 
 ## Lists
 list_nouns: list, checklist, wishlist, shoppinglist, todolist
 # Whole names of the two lists that every household has.
 shopping_list: >-
-  (food |grocery )?shopp?ing (list|cart|basket), grocer(y|ies) list, list of (groceries|things to buy|shopping),
+  (food |grocery )?shopp?ing (list|cart|basket), grocer(y|ies) list,
+  list of (groceries|things to buy|shopping),
   (?:(?<=to )|(?<=on )|(?<=from ))((the|my|our) (groceries|shopping)|groceries|grocery)(?! list| shopping| store)
 todo_list: >-
   (to ?do|to ?do s|tasks?|chores?|errands?) list, to ?dos, (?<=my )to ?do( s)?,
-  list of (\w+ )?(to ?do( s)?|to ?dos|tasks|chores|errands|things|stuff)( (that )?(i|we) (have|need))?( to (do|complete|accomplish|get done)),
+  list of (\w+ )?(tasks|chores|things|stuff)( (that )?(i|we) (have|need))? to (do|complete|accomplish|get done),
   list of (my )?(to ?do( s)?|to ?dos|tasks|chores|errands|housework), list to do
 list_called: called, named, titled, for
 list_of: of
@@ -116,7 +122,7 @@ referring: >-
 enumerating: need, needs, bring, pack, take, buy, get, include, includes, are, with, use
 
 ## Conversions
-no_units: in, s, st, ha, seconds?, sec, minutes?, mins?, hours?, days?, weeks?
+no_units: in, s, st, ha, seconds?, sec, minutes?, mins?, hours?, days?, weeks?, months?, years?
 how_many: many, much
 
 ## What follows a request
@@ -132,70 +138,79 @@ replacing:
 continuing:
   - (and also|and|also|plus) (?P<new>.+?)( (, )?(too|as well))?
   - (?P<new>.+?) (, )?(too|as well)
-naming: call, name, called, named
+
+## Sentences
+# Typed without their apostrophe.
+contractions: whats, whens, wheres, hows, thats, theres, todays, tomorrows
+# No value begins or ends with these.
+clitics: s
+fillers: already, yet, still, anymore, too, added, removed
+# A question begins so.
+asking: >-
+  ^(is|are|has)(?! (it|there) (possible|a way|any way|ok)| you), ^(do|have|am) (i|we), ^(when|where)(?! you)
+# A statement begins so.
+stating: >-
+  ^(i|we) (have|got), ^ive
+# Changes that only a template reads.
+# With an unread word, such a sentence only says how things are.
+remarking: >-
+  ^(my|the|our|this|that|\w+ s) (\w+ ){1,4}(is|are|was|has|keeps|went|rang|doesnt|isnt|seems)
+remark_verbs: was, keeps, went, rang, doesnt, isnt, seems, broken
+# A sentence that begins so is not answered by showing the list.
+discarding: clear, delete, remove, erase, empty, cancel, wipe
+altering: rename, restart, reset(?!.* to), text of
+devices: on (my|the|your) (phone|watch|tablet|iphone)
 # In what might be an item, these show a new request.
 requests: >-
   (tell|show|give|read) (me|us), timers?, remind\w*, alarms?
-fillers: >-
-  already, yet, still, anymore, too, added, removed
+
+## Times and dates
+# They only look like a time.
 greetings: >-
   (good )?(morning|afternoon|evening), one for .*
-list_names: >-
-  wish, check, morning
-returning: >-
-  back
-some: >-
-  some, NUMBER
-contractions: >-
-  whats, whens, wheres, hows, thats, theres, todays, tomorrows
+time_parts: s, oclock, m, p, utc, gmt
+zones: time
+relating: before, after, ahead of
+one_further: another (minute|hour)
+bounds: between, and, from, to, until, till
+# "Is it Monday today" asks for today's date.
+guessing: is (it|today) .*today, is today, ^is it \w+$
+# An unknown word after these is what the question is about.
+copulas: is, s, was, does, will
+dating: when, what (day|date|time)
+# After a unit, they make it another.
+powers: squared, cubed, per
+
+## Timers and reminders
+# Between "remind" and the text.
+addressing: me, us, again, for, later
+text_openers: to, that, about, of, saying
+# After the text.
+closings: thanks, thank you, cheers, ok, okay, (will|would|could|can) you
+# A second timer, not a longer one.
 one_more: >-
   (another|second) (one )?for LENGTH, one for LENGTH
-creating: >-
-  new, create, start
-advised: >-
-  give, suggest, recommend, write me
 lasting: >-
   (for|of) LENGTH
-text_openers: >-
-  to, that, about, of, saying
-addressing: >-
-  me, us, again, for, later
-closings: >-
-  thanks, thank you, cheers, ok, okay, (will|would|could|can) you
-devices: >-
-  on (my|the|your) (phone|watch|tablet|iphone)
-general: >-
-  more, next, upcoming, first, last, other, important
-# They say nothing about which timers are meant.
+wake_up_calls: wake ?up call, TIME wake up
+# They ask how far a timer is, and are no name.
+progress: >-
+  status, left, remaining, settings?, details?, info\w*, ^times?
+# These say nothing about which timers or events are meant.
 states: out, active, times?, pending, list, status, upcoming, running
-entering: >-
-  add, put, enter, schedule, book, create, make
-scheduling: >-
-  scheduled?, planned
-altering: >-
-  rename, restart, reset(?!.* to), text of
-stating: >-
-  ^(i|we) (have|got), ^ive
-guessing: >-
-  is (it|today) .*today, is today, ^is it \w+$
-purposes: >-
-  for
-entries: >-
-  items?, entry
-asking: >-
-  ^(is|are|has)(?! (it|there) (possible|a way|any way|ok)| you), ^(do|have|am) (i|we), ^(when|where)(?! you)
-zones: >-
-  time
-time_parts: >-
-  s, oclock, m, p, utc, gmt
-powers: >-
-  squared, cubed, per
-bounds: >-
-  between, and, from, to, until, till
-copulas: is, s, was, does, will
-wake_up_calls: >-
-  wake ?up call, TIME wake up
-several_lists: >-
-  lists
-dating: >-
-  when, what (day|date|time)
+general: more, next, upcoming, first, last, other, important
+scheduling: scheduled?, planned
+entering: add, put, enter, schedule, book, create, make
+
+## Names of lists, and items
+# Harmless words that may still name a list.
+list_names: wish, check, morning
+creating: new, create, start
+# "Give me a packing list" asks for advice.
+advised: give, suggest, recommend, write me
+purposes: for
+naming: call, name, called, named
+several_lists: lists
+entries: items?, entry
+returning: back
+some: some, NUMBER

@@ -1,7 +1,23 @@
 # Was Muster fragt oder sagt, wenn es eine Bitte zum Haushalt nicht ganz gelesen hat.
 
 household-unread = Ich kann { $words } nicht berücksichtigen und habe nichts geändert. Sag es mit anderen Worten, oder eins nach dem anderen.
-household-without = Ich habe { $words } nicht verstanden und noch nichts geändert. Soll ich es ohne das machen?
+household-without = Ich habe { $words } nicht verstanden und noch nichts geändert. Soll ich trotzdem { $calls }?
+household-action = { $tool ->
+    [set_timer] einen Timer starten
+    [set_reminder] eine Erinnerung stellen
+    [change_reminder] die Zeit ändern
+    [cancel_reminder] es löschen
+    [skip_reminder] es einmal auslassen
+    [pause_timer] den Timer anhalten
+    [resume_timer] den Timer weiterlaufen lassen
+    [add_to_list] es auf die Liste setzen
+    [remove_from_list] es von der Liste nehmen
+    [tick_off] es abhaken
+    [untick] den Haken zurücknehmen
+    [clear_list] die Liste leeren
+    [undo_household] die letzte Änderung zurücknehmen
+   *[other] den Rest beantworten
+}
 household-second = { $words } ist eine eigene Bitte, darum habe ich nichts geändert. Sag eins nach dem anderen.
 household-now = Ich habe noch nichts geändert. Soll ich { $words } jetzt ausführen?
 household-unasked = Ich bin nicht sicher, ob du das ändern willst, und habe nichts geändert. Sag es mit anderen Worten.

@@ -1,7 +1,23 @@
 # What Muster asks or says when it has not read a request about the household in full.
 
 household-unread = I cannot take { $words } into account, so I changed nothing. Say it in other words, or one thing at a time.
-household-without = I did not understand { $words }, so I have changed nothing yet. Shall I go ahead without that?
+household-without = I did not understand { $words }, so I have changed nothing yet. Shall I { $calls } anyway?
+household-action = { $tool ->
+    [set_timer] start a timer
+    [set_reminder] set a reminder
+    [change_reminder] change the time
+    [cancel_reminder] cancel it
+    [skip_reminder] skip it once
+    [pause_timer] pause the timer
+    [resume_timer] let the timer run on
+    [add_to_list] add to the list
+    [remove_from_list] remove from the list
+    [tick_off] tick off
+    [untick] take the tick back
+    [clear_list] clear the list
+    [undo_household] undo the last change
+   *[other] answer the rest
+}
 household-second = { $words } is a request of its own, so I changed nothing. Say one thing at a time.
 household-now = I have changed nothing yet. Shall I do { $words } now?
 household-unasked = I am not sure that you want this changed, so I changed nothing. Say it in other words.

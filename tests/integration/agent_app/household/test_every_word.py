@@ -217,7 +217,9 @@ def test_a_missing_value_is_asked_for(home: Home) -> None:
 
 
 def test_a_yes_goes_ahead_without_the_unread_words(home: Home) -> None:
-    assert "“if it rains”" in home.say("add eggs to the list if it rains")
+    question = home.say("add eggs to the list if it rains")
+    assert "“if it rains”" in question
+    assert "Shall I add to the list (eggs) anyway?" in question
     assert home.stored().is_empty
     home.say("yes")
     assert {"shopping": ["eggs"]} == home.stored().items
@@ -235,7 +237,13 @@ def test_a_shopping_trip(home: Home) -> None:
 
 
 def test_a_timer_in_the_kitchen(home: Home) -> None:
-    for said in ("eggs 6 min", "make it 8", "tell Tom dinner is at seven", "pause the eggs"):
+    for said in (
+        "eggs 6 min",
+        "make it 7",
+        "give them another minute",
+        "tell Tom dinner is at seven",
+        "pause the eggs",
+    ):
         home.say(said)
     assert [("eggs", 480, True)] == [
         (e.text, e.seconds, e.is_paused) for e in home.stored().reminders

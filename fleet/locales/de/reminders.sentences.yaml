@@ -1,3 +1,5 @@
+# Only the help's examples, and what a voice call must know at once. Other wordings are learnt from
+# agent_app/household/examples/.
 texts:
   duration: {check: "agent_app.reminders.sentences:is_length"}
   when: {check: "agent_app.reminders.sentences:is_time"}
@@ -9,9 +11,6 @@ texts:
   topic: {argument: which}
   length: {check: "agent_app.reminders.sentences:is_length", argument: when}
   day: {check: "agent_app.reminders.sentences:is_time"}
-  # "Eiertimer" is one word.
-  compound: {pattern: '(?:(?:einen|den) )?\w{3,}-?timer', argument: name}
-  unread: {pattern: '\d+|.*\b(sekunden?|minuten?|stunden?|weile)', argument: duration}
 rules:
   set: "[stell|stelle|setz|setze|start|starte|mach|mache|erstell|erstelle|ich brauche] [einen|ein|eine|nen|meinen] [neuen|neue|zweiten|weiteren]"
   done: "[stellen|setzen|starten|machen|erstellen|einstellen|ein|an]"
@@ -25,48 +24,27 @@ intents:
     examples: [stell einen Timer auf 10 Minuten]
     sentences:
       - "<set> <timer> [auf|für|von|über] {duration} [(für|namens) {name}] <done>"
-      - "<set> ({name} <timer>|{compound}) [auf|für|von|über] {duration} <done>"
-      - "<set> <timer> (für|namens) {name} [auf|für|von|über] {duration} <done>"
-      - "<set> {duration} <timer> [(für|namens) {name}] <done>"
-      - "(stell|stelle|starte|start) [einen|nen] <timer> [(auf|für) {unread}]"
   set_reminder:
     help: Eine Erinnerung stellen, einmalig oder wiederkehrend
     examples: [erinnere mich um fünf an den Müll, erinnere mich jeden Dienstag um 19 Uhr an den Sport]
     sentences:
       - "<remind> {request}"
-      - "mich {request} erinnern"
-      - "mich {when} (daran|dran) erinnern {text}"
-      - "mich (daran|dran) erinnern {request}"
-      - "{when} <remind> [{request}]"
-      - "<set> erinnerung {request} <done>"
-      - "(stell|stelle|erstell|erstelle) eine erinnerung"
   set_alarm:
     help: Einen Wecker stellen
     examples: [stell den Wecker auf morgen um halb sieben]
     sentences:
-      - "(weck|wecke) [mich] {when} [auf]"
-      - "mich {when} wecken"
-      - "(stell|stelle) [einen] wecker"
       - "<set> (wecker|alarm) [auf] {when} <done>"
   list_reminders:
     help: Timer und Erinnerungen auflisten, mit der restlichen Zeit
     examples: [welche Erinnerungen habe ich, wie lange läuft der Timer noch]
     sentences:
-      - "(zeig|zeige|liste|lies|nenn|nenne|was sind|was macht) {which} [an|auf|vor]"
       - "(welche|was für) {which} (habe ich|hab ich|haben wir|gibt es|sind|laufen|stehen) [{day}] [gestellt|aktiv|an]"
-      - "(habe ich|hab ich|haben wir|gibt es|läuft|laufen) [{day}] {which} [gestellt]"
       - "wie (lange|lang) [läuft|dauert|geht|braucht|hat|bis] {which} [klingelt]"
-      - "(wie viel|wieviel|wie viele) [zeit|minuten] (ist|sind|bleibt|bleiben|hat) [auf|bei|beim] {which} [übrig]"
-      - "wie (lange|lang) noch"
-      - "wann (klingelt|ist|endet|kommt) {which} [fertig|fällig|abgelaufen]"
-      - "[meine|unsere] erinnerungen"
-      - "(meine|unsere) (timer|wecker)"
   change_reminder:
     help: Einen Timer oder eine Erinnerung ändern
     examples: [verschiebe die Erinnerung an den Zahnarzt auf Freitag um 9]
     sentences:
       - "<move> {which} auf {when} [um]"
-      - "{which} auf {when} (verschieben|ändern|verlegen|umstellen)"
       - "(benenne|benenn) {which} in {text} um"
       - "(ändere|änder) text [von] {which} (in|zu|auf) {text}"
   extend_reminder:
@@ -74,8 +52,6 @@ intents:
     examples: [verlängere den Timer um 5 Minuten]
     sentences:
       - "(verlängere|verlänger|verschieb|verschiebe) {which} um {length}"
-      - "{which} um {length} (verlängern|verschieben)"
-      - "(füge|füg) {length} (zu|zum) {which} hinzu"
   snooze:
     help: Einen Timer oder eine Erinnerung noch einmal klingeln lassen, ohne Angabe in fünf Minuten
     examples: [schlummern]

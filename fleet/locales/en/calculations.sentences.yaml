@@ -1,4 +1,6 @@
 ---
+# Only the help's examples, and what a voice call must know at once. Other wordings are learnt from
+# agent_app/household/examples/.
 texts:
   quantity: {check: "agent_app.tools.units:is_quantity"}
   to: {check: "agent_app.tools.units:is_unit"}
@@ -6,13 +8,11 @@ texts:
   end: {check: "agent_app.tools.dates:is_day"}
   amount: {check: "agent_app.tools.dates:is_span"}
   year: {argument: start, pattern: '[12]\d{3}'}
-  holiday: {argument: start, check: "agent_app.tools.dates:is_holiday"}
 rules:
   whats: what is|what s|whats
   day: (what|which) (day [of week]|date|weekday)
   left: "[is it|are there|are left|left|to go|is there]"
   until: until|till|to|before
-  since: "[is it|has it been|have passed] since"
   born: (someone|somebody|person|i|you|he|she) [if (i|you|he|she) (was|were)|who was] born
 intents:
   convert_units:
@@ -22,7 +22,6 @@ intents:
     sentences:
       - "[<whats>|what are|what about|how about|convert|how (much|many|far|long|hot|heavy|fast) (is|are)] {quantity} (in|to|into|as) {to}"
       - "how (many|much) {to} (is|are|make|[is|are] [there] in|to|per) {quantity}"
-      - "{quantity} (is|are) how (many|much) {to}"
 
   count_days:
     tool: count_days
@@ -30,25 +29,6 @@ intents:
     examples: [how many days until 24 December]
     sentences:
       - "(how many [more] (days|sleeps)|how long|days) <left> <until> {end}"
-      - "(how many days|how long|days) <since> {start}"
-      - "how (many days|long) ago was {start}"
-      - "how many days [is it|are there|are] (between|from) {start} (and|<until>) {end}"
-
-  count_weeks:
-    tool: count_days
-    arguments: {unit: weeks}
-    help: Count the weeks until or since a date
-    examples: [how many weeks until Easter]
-    sentences:
-      - "how many weeks (<left> <until> {end}|<since> {start}|[are there] (between|from) {start} (and|<until>) {end})"
-
-  count_months:
-    tool: count_days
-    arguments: {unit: months}
-    help: Count the months until or since a date
-    examples: [how many months until Christmas]
-    sentences:
-      - "how many months (<left> <until> {end}|<since> {start}|[are there] (between|from) {start} (and|<until>) {end})"
 
   age:
     tool: count_days
@@ -64,10 +44,6 @@ intents:
     examples: [what day is 3 March, what's the date in six weeks]
     sentences:
       - "([on] <day> (is [it]|will it be)|<whats> (date|day)) ([on] {start}|in {amount})"
-      - "[on] <day> (does {start} fall [on]|will {start} be)"
-      - "(<day> (is [it]|will it be)|<whats> [date]) {amount} (from now|(from|after) {start})"
-      - "what will (date|day) be in {amount}"
-      - "when is {holiday} [this year]"
 
   date_back:
     tool: add_to_date
@@ -76,12 +52,3 @@ intents:
     examples: [what was the date 10 days ago]
     sentences:
       - "([on] <day> was [it]|what was (date|day)) ([on] {start}|{amount} ago)"
-      - "(<day> (is|was)|<whats> [date]) {amount} before {start}"
-
-  year:
-    tool: current_time
-    help: The year
-    examples: [what year is it]
-    sentences:
-      - "(what|which) (year|month) (is it|is this|are we in|do we have)"
-      - "<whats> [current] (year|month)"

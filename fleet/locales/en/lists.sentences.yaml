@@ -1,13 +1,12 @@
+# Only the help's examples, and what a voice call must know at once. Other wordings are learnt from
+# agent_app/household/examples/.
 texts:
   items: {check: "agent_app.lists.words:are_items", no_machine: true}
   list: {check: "agent_app.lists.words:is_list_name"}
-  new: {check: "agent_app.lists.words:is_new_list", argument: list}
-  alone: {check: "agent_app.lists.words:is_whole_request", argument: list}
 rules:
   put: "add|put|write|stick|pop|jot"
   onto: "to|on|onto|in|into|down on"
   from: "from|off|off of|on|in"
-  tick: "tick|cross|check|strike|scratch"
   done: "ticked|checked|crossed|done|bought|completed|finished"
 intents:
   add_to_list:
@@ -17,35 +16,18 @@ intents:
     examples: [put milk and eggs on the shopping list]
     sentences:
       - "<put> [down] {items} <onto> {list} [as well]"
-      - "<put> <onto> {list} {items}"
-      - "(i|we) need {items} (on|added to) {list}"
-      - "{items} (goes|go|should go|needs to go|need to go) on {list}"
-      - "(make|start|create) {new} with {items} [on it]"
   read_list:
     tool: read_list
     help: Read a list
     examples: [what is on the shopping list]
     sentences:
       - "(<what>|what else is) [still|left|there] (on|in) {list}"
-      - "what (do (i|we) have|have (i|we) got) on {list}"
-      - "(is there|is) anything [left] on {list}"
-      - "(show|read|open|display|check|give|see) [me|us] [out|back] {list} [out|aloud|back] [to me|again]"
-      - "{alone}"
   find_on_list:
     tool: find_on_list
     help: Look for an item
     examples: [is milk on the shopping list]
     sentences:
       - "(is|are) [there] {items} [already|still] on {list} [already|yet]"
-      - "do (i|we) [already|still] have {items} on {list} [already|yet]"
-  add_to_shopping_list:
-    tool: add_to_list
-    is_change: true
-    arguments: {list: shopping}
-    help: Add to the shopping list
-    examples: [add butter to the groceries]
-    sentences:
-      - "add {items} to [my|our] (shopping|groceries)"
   read_shopping_list:
     tool: read_list
     arguments: {list: shopping}
@@ -60,10 +42,6 @@ intents:
     examples: [tick off milk]
     sentences:
       - "(tick|cross|check|strike) off {items} [<from> {list}]"
-      - "(cross|strike) out {items} [<from> {list}]"
-      - "(tick|cross) {items} off"
-      - "<tick> {items} off [of|on|from] {list}"
-      - "mark {items} as <done> [off] [(on|in) {list}]"
   untick:
     tool: untick
     is_change: true
@@ -71,7 +49,6 @@ intents:
     examples: [untick milk]
     sentences:
       - "(untick|uncheck|un tick|un check) {items} [<from> {list}]"
-      - "put {items} back on {list}"
   remove_from_list:
     tool: remove_from_list
     is_change: true
@@ -94,11 +71,9 @@ intents:
     examples: [clear the shopping list]
     sentences:
       - "(clear|empty|delete|erase) [out] {list}"
-      - "(remove|delete|clear|take) (everything|all|all items) (from|off|on) {list}"
   show_lists:
     tool: show_lists
     help: Which lists there are
     examples: [which lists do I have]
     sentences:
       - "(which|what) lists (are there|exist|do (i|we) have|have (i|we) got)"
-      - "[<show>|read|<what>] [all] [of] [my|our] lists"

@@ -1,9 +1,10 @@
+# Only the help's examples, and what a voice call must know at once. Other wordings are learnt from
+# agent_app/household/examples/.
 texts:
   duration: {check: "agent_app.reminders.sentences:is_length"}
   when: {check: "agent_app.reminders.sentences:is_time"}
   name: {check: "agent_app.reminders.sentences:is_name", no_machine: true}
   which: {check: "agent_app.reminders.sentences:is_which"}
-  own: {check: "agent_app.reminders.sentences:is_which", pattern: '(my|our|the|all) .*', argument: which}
   # "Forget the code for the alarm" is about a memory.
   unwanted: {check: "agent_app.reminders.sentences:is_which", pattern: '(\S+ ){0,2}(timer|reminder)s?\b.*', argument: which}
   # The tool finds the time in a request: "tomorrow to call Anna at five".
@@ -12,7 +13,6 @@ texts:
   topic: {argument: which}
   length: {check: "agent_app.reminders.sentences:is_length", argument: when}
   day: {check: "agent_app.reminders.sentences:is_time"}
-  unread: {pattern: '\d+|.*\b(seconds?|minutes?|hours?|while|bit)', argument: duration}
 rules:
   set: "[i need|i want|i would like|set|set up|start|put on|create|make|add|give] [me|us] [up] [new|another|second]"
   timer: "timer|countdown"
@@ -27,12 +27,6 @@ intents:
     examples: [set a timer for 10 minutes]
     sentences:
       - "<set> <timer> [for|of|on|to|at] {duration} [(<for>) {name}]"
-      - "<set> {name} <timer> [for|of|on|to] {duration}"
-      - "<set> <timer> <for> {name} [for] {duration}"
-      - "<set> {duration} [{name}] <timer>"
-      - "<set> {duration} <timer> <for> {name}"
-      - "(time|count down) {duration} [for {name}]"
-      - "(set|start) [me|us] [new|another] <timer> [for {unread}]"
   set_reminder:
     tool: set_reminder
     is_change: true
@@ -40,9 +34,6 @@ intents:
     examples: [remind me at five to call Anna, remind me every Tuesday at 7 pm to put the bins out]
     sentences:
       - "<remind> {request}"
-      - "{when} (remind (me|us)) [{request}]"
-      - "(set|create|add) reminder"
-      - "remind (me|us) (to|about|of) (it|that|this) {when}"
   set_alarm:
     tool: set_reminder
     is_change: true
@@ -50,24 +41,14 @@ intents:
     help: Set an alarm
     examples: [set an alarm for 6:30 tomorrow]
     sentences:
-      - "wake (me|us) [up] {when}"
       - "<set> [my] alarm {when}"
-      - "set [my] alarm"
   list_reminders:
     tool: list_reminders
     help: List timers and reminders, with the time left
     examples: [which reminders do I have, how long is left on the timer]
     sentences:
-      - "(show|list|read|check|see) [me|us] [out] {which}"
-      - "<what> {own}"
       - "(what|which) {which} (are [there|set|running|active]|is (set|running)|do (i|we) have [set|running]|have (i|we) (got|set)|did (i|we) set) [{day}]"
-      - "(do (i|we) have|have (i|we) got|are there|is there|any) [any] {which} [set|running] [{day}]"
       - "(how long|how much [time|longer]|how many minutes|<what>) [is|are|is there|do (i|we) have] [still] [left|remaining|to go] (on|for|in|of|until) {which} [goes off|rings|ends]"
-      - "how (long|much time) (does|has) {which} (have|got) [left|to go]"
-      - "how (long|much time) [is] left [on (it|that)]"
-      - "(when|what time) (is|does|will) {which} [set for|due|go off|ring|end|up|done]"
-      - "is {which} [still] (running|set|on|going|done|up)"
-      - "[my|our] (timers|reminders|alarms|timer status)"
   change_reminder:
     tool: change_reminder
     is_change: true
@@ -85,7 +66,6 @@ intents:
     examples: [add 5 minutes to the timer]
     sentences:
       - "(add|put) {length} (to|on|onto) {which}"
-      - "(extend|postpone|delay|push back|push|move) {which} [back] by {length}"
   snooze:
     tool: change_reminder
     is_change: true

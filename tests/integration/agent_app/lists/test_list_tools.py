@@ -10,7 +10,6 @@ import pytest
 from agent_app.approvals.tool import tool
 from agent_app.errors import ToolRefused
 from agent_app.events import Hub
-from agent_app.intents.matcher import Matcher
 from agent_app.lists.store import MOST_ITEMS, MOST_LISTS, Lists
 from agent_app.lists.words import ListName
 from agent_app.records import Caller, ToolResult
@@ -19,8 +18,8 @@ from agent_app.tools.lists import ListTools
 from fleet.home.keys import KeyRole
 from standalone.base.errors import InvalidRequest
 from tests.support.agent import agent_settings, staged
+from tests.support.household_reader import call_in
 
-MATCHER = Matcher.load()
 OWNER = Caller(conversation="main", turn="1", requester="owner", role=KeyRole.OPERATOR)
 
 
@@ -31,7 +30,7 @@ def lists(tmp_path: Path) -> Iterator[Lists]:
 
 
 def say(lists: Lists, text: str, **caller: object) -> str:
-    found = MATCHER.match(text, machines=[])
+    found = call_in(text)
     [called] = [each for each in ListTools(lists).tools() if each.name == found.tool]
     by = OWNER.model_copy(update={"language": found.language, **caller})
     return asyncio.run(called.run(found.arguments, by)).text

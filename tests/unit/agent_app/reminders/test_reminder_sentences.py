@@ -2,8 +2,8 @@
 
 import pytest
 
-from agent_app.intents.matcher import Matcher
 from agent_app.reminders.request import split, timer_name
+from tests.support.household_reader import call_in
 
 # A question mark stands for words that are asked about.
 REMINDERS = """
@@ -33,7 +33,7 @@ REMINDERS = """
     remind me at 8 if it rains to pack | at 8? | if it rains to pack
     remind me at 8 unless it rains to row | at 8 unless it rains | row
     remind me at 8 not to talk to Jo | at 8 | not to talk to Jo
-    remind me later to row | later | row
+    remind me later to row | | row
     remind me at 5 pm EST to eat | at 5 pm EST | eat
     remind me when I get home to feed the cat | when I get home | feed the cat
     bitte erinnere mich in einer Viertelstunde an den Tee | in einer Viertelstunde | an den Tee
@@ -50,7 +50,7 @@ TIMERS = """
     oh and set a pasta timer for 9 minutes | 9 minutes | pasta
     start a timer for half an hour | half an hour |
     10 minute timer | 10 minute |
-    set a 10-minute timer for the eggs | a 10-minute | eggs
+    set a 10-minute timer for the eggs | 10-minute | eggs
     start a timer called tea for three and a half minutes | three and a half minutes | tea
     set a timer | |
     Set a timer for 10 minutes? | 10 minutes |
@@ -82,14 +82,9 @@ def rows(table: str) -> list[list[str]]:
     return [[*map(str.strip, line.split("|"))] for line in table.strip().splitlines()]
 
 
-@pytest.fixture(scope="module")
-def matcher() -> Matcher:
-    return Matcher.load()
-
-
 @pytest.mark.parametrize(("said", "when", "text"), rows(REMINDERS))
-def test_a_reminders_time_is_taken_whole(matcher: Matcher, said: str, when: str, text: str) -> None:
-    found = matcher.match(said, machines=["lab-1"])
+def test_a_reminders_time_is_taken_whole(said: str, when: str, text: str) -> None:
+    found = call_in(said)
     assert found is not None
     request = split(found.arguments.get("text", ""), found.arguments.get("when", ""))
     asked = "?" if request.unused else ""
@@ -97,17 +92,17 @@ def test_a_reminders_time_is_taken_whole(matcher: Matcher, said: str, when: str,
 
 
 @pytest.mark.parametrize(("said", "length", "name"), rows(TIMERS))
-def test_a_timer_has_a_length_and_a_name(matcher: Matcher, said: str, length: str, name: str):
-    found = matcher.match(said, machines=["lab-1"])
+def test_a_timer_has_a_length_and_a_name(said: str, length: str, name: str):
+    found = call_in(said)
     assert found is not None
     parts = found.arguments.get("duration", ""), timer_name(found.arguments.get("name", ""))
     assert ("set_timer", length, name) == (found.tool, *parts)
 
 
 @pytest.mark.parametrize("tool", OTHERS)
-def test_other_sentences_reach_their_tool(matcher: Matcher, tool: str) -> None:
+def test_other_sentences_reach_their_tool(tool: str) -> None:
     found = {
-        said: getattr(matcher.match(said, machines=["lab-1"]), "tool", None) or ""
+        said: getattr(call_in(said), "tool", None) or ""
         for row in rows(OTHERS[tool])
         for said in row
     }

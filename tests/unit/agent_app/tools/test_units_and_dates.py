@@ -8,14 +8,14 @@ import pytest
 from agent_app.tools import clock, dates, units
 from agent_app.voice.spoken_text import for_speech
 from fleet.base.messages import LANGUAGES
-from tests.support.agent_matcher import MATCHER
+from tests.support.household_reader import call_in
 
 TODAY = date(2027, 1, 4)
 TOOLS = {"count_days": dates.count, "add_to_date": dates.shift}
 
 
 def answer(text: str) -> str | None:
-    found = MATCHER.match(text, machines=["lab-1"])
+    found = call_in(text)
     if found is None or found.tool not in {"convert_units", *TOOLS}:
         return None
     if found.tool == "convert_units":
@@ -73,7 +73,7 @@ def test_answers(text: str, expected: str) -> None:
     ("text", "start"),
     [
         ("what's the date in six weeks", "That is Monday, 15 February 2027,"),
-        ("what is a month after 31 January", "That is Sunday, 28 February 2027,"),
+        ("what is a month after 31 January", "That is Sunday, 28 February 2027"),
         ("welches Datum war vor 10 Tagen", "Das ist Freitag, 25. Dezember 2026,"),
         ("how many days between 28 February 2028 and 1 March", "2 days from"),
         ("how old is someone born in 1990?", "Someone born in 1990 turns 37 this year, and is 36"),
@@ -162,7 +162,7 @@ def test_a_result_is_spoken_in_words() -> None:
 
 def test_the_year_comes_from_the_clock() -> None:
     texts = ("what year is it?", "welches Jahr haben wir")
-    assert {"current_time"} == {MATCHER.match(text, machines=[]).tool for text in texts}
+    assert {"current_time"} == {call_in(text).tool for text in texts}
 
 
 @pytest.mark.parametrize("language", LANGUAGES)

@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from itertools import pairwise
 
 from agent_app.conversation.dialogue.words import PUNCTUATION, has, pattern, without
 from agent_app.intents.selections import Site, tag
@@ -10,7 +11,16 @@ from agent_app.intents.tokens import Kind, split, unquoted
 ORDERING = "<before>|<after>|<conditionals>|<repairs>"
 """Words that join two clauses in another way than one after the other."""
 MOST_CLAUSES = 8
-_MARK = re.compile(r"[,;]|[.?!&](?=\s)|(?<=\s)[-–—](?=\s)")
+_MARK = re.compile(r"[,;:.?!]+\s+|[,;](?=[^\W\d])|\s[-–—]\s|\s\(")
+_AMPERSAND = re.compile(r"&(?=\s)")
+
+
+def pieces(text: str, *, before: str = "") -> list[str]:
+    """A text cut after its punctuation, and `before` these words. Together they are the text."""
+    plain = unquoted(text)
+    cuts = {hit.end() for hit in _MARK.finditer(plain)}
+    cuts |= {hit.start() for hit in pattern(before).finditer(plain)} if before else set()
+    return [text[start:end] for start, end in pairwise(sorted({0, *cuts, len(text)}))]
 
 
 def in_order(text: str) -> str:
@@ -54,7 +64,9 @@ class Clauses:
         tokens = tag(split(text), site) if site else ()
         lists = [t for t in tokens if t.kind in {Kind.SELECTION, Kind.EXCLUSION}]
         plain = unquoted(text)
-        joints = [*_MARK.finditer(plain), *pattern("<joints>").finditer(plain)]
+        joints = [
+            hit for each in (_MARK, _AMPERSAND, pattern("<joints>")) for hit in each.finditer(plain)
+        ]
         joints = [hit for hit in joints if not any(t.start <= hit.start() < t.end for t in lists)]
         spans, start = [], 0
         for begin, end in [*sorted(hit.span() for hit in joints), (len(text), len(text))]:

@@ -6,8 +6,8 @@ Only interjections and statements are left out, and none that may restrict a cha
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
 
+from agent_app.conversation.dialogue.clauses import pieces
 from agent_app.conversation.dialogue.words import (
     PUNCTUATION,
     form,
@@ -23,7 +23,6 @@ from agent_app.intents.selections import Site
 from agent_app.intents.tokens import Kind, Tokens, unquoted, values
 from agent_app.tools.query.question import read_question
 
-_MARK = re.compile(r"[,;:.?!]+\s+|\s[-–—]\s|\s\(")
 _LEAD = r"^(?:(?:<interjections>|<padding>|<corrections>)(?![\w'’-])[\s,.!:]*)+"
 _CHATTER = r"^(?:<interjections>(?![\w'’-])[\s,.!:]*)+|(?:[\s,]*\b<tails>)+(?=\W*$)|<fillers>"
 _NARROWING = "<plurals>|<several>|<plural_things>|<restrictions>|<undo>|<cancellations>|<doubts>"
@@ -102,12 +101,8 @@ class Gist:
         return None if is_about or len(preface.split()) < _SHORTEST_ASIDE else text[at:]
 
     def clauses(self, text: str) -> list[Clause]:
-        plain = unquoted(text)
-        cuts = {hit.end() for hit in _MARK.finditer(plain)}
-        cuts |= {hit.start() for hit in pattern("<clause_starts>").finditer(plain)}
         parts = []
-        for start, end in pairwise(sorted({0, *cuts, len(text)})):
-            piece = text[start:end]
+        for piece in pieces(text, before="<clause_starts>"):
             said = without(_CHATTER, piece, self._code)
             body = without(_LEAD, said)
             if said:

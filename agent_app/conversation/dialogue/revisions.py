@@ -8,6 +8,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from agent_app.conversation.dialogue.clauses import pieces
 from agent_app.conversation.dialogue.moves import Move, Mover, is_go_ahead
 from agent_app.conversation.dialogue.steps import terms
 from agent_app.conversation.dialogue.thread import Question
@@ -22,7 +23,6 @@ from fleet.machines.selection import ALL
 # Chosen on tests/data/meaning/development-follow-ups.yaml.
 _LIKELY, _SURE = 0.35, 0.45
 _MOST_PARTS = 5
-_MARK = re.compile(r"(?<=[,;:.?!])\s+|\s[-–—]\s")
 _NAMED = frozenset({"user", "group", "name", "zone", "package", "service"})
 _UNSURE = "<restrictions>|<doubts>|<hearsay>"
 
@@ -60,7 +60,7 @@ class Reviser:
         return source.steps if source else ()
 
     async def move(self) -> Move | None:
-        reader, texts = self.mover.reader, _MARK.split(self.text)
+        reader, texts = self.mover.reader, pieces(self.text)
         if not self._steps or len(texts) > _MOST_PARTS or is_go_ahead(self.text):
             return None
         if parse_question(self.text, reader.site.machines, reader.site.groups) is not None:

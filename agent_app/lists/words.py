@@ -90,20 +90,6 @@ def is_list_name(said: str, _language: str) -> bool:
     return is_plain and (is_definite or not words[1:] or is_common)
 
 
-def is_new_list(said: str, language: str) -> bool:
-    """Whether words name a list that is to be made. With its items, "a packing list" is one."""
-    article, _, name = said.partition(" ")
-    is_new = fold(article) in _words("indefinite")
-    return is_list_name(f"the {name}" if is_new else said, language)
-
-
-def is_whole_request(said: str, language: str) -> bool:
-    """Whether a list's name alone asks to see it."""
-    named = list_named(said)
-    is_own = not _words("possessive").isdisjoint(phrase(said)[:1])
-    return is_list_name(said, language) and (is_own or bool(named and named.key == SHOPPING))
-
-
 def are_items(said: str, _language: str) -> bool:
     """Whether words name items, and are no pronoun, negation or second request."""
     items = [phrase(unquoted(each)) for each in _parts(said)]

@@ -35,10 +35,6 @@ def is_day(text: str, _language: str) -> bool:
     return False
 
 
-def is_holiday(text: str, language: str) -> bool:
-    return is_day(text, language) and bool(said_day(text).holiday)
-
-
 def is_span(text: str, _language: str) -> bool:
     with suppress(ValueError):
         return span_named(text) is not None

@@ -171,6 +171,9 @@ def _whole(tokens: Tokens) -> Said:
     _check_clocks(tokens, parts)
     if len(parts) > 1 and any(part.kind == "bare_length" for part in parts):
         raise ValueError("a length that belongs to nothing")
+    listed = (part.said for part, gap in zip(parts, before, strict=True) if "and" in gap)
+    if parts[1:] and any(each.delay or each.shift for each in listed):
+        raise ValueError("a second time, as in: at 6 and ten minutes later")
     said = reduce(or_, (part.said for part in parts))
     kinds = {part.kind for part in parts}
     if said.every == (1, "days") and "weekday" in kinds and "repeating" not in kinds:

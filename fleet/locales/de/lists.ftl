@@ -54,7 +54,6 @@ lists-words-shopping = einkauf, einkaufs, einkaufen, einkäufe, einkaufszettel
 lists-words-todo = aufgaben
 lists-words-common = pack, wunsch
 lists-words-definite = die, der, den, dem, meine, meiner, meinen, meinem, mein, unsere, unserer, unseren, unserem, unser
-lists-words-possessive = meine, mein, unsere, unser
 lists-words-indefinite = eine, einer, neue, neuen
 lists-words-articles = der, die, das, den, etwas
 lists-words-joints = und auch noch, und auch, und noch, und, sowie

@@ -57,7 +57,6 @@ lists-words-todo = todo, todos, task, tasks
 # These name a list even without an article.
 lists-words-common = packing, wish, christmas, gift, reading
 lists-words-definite = the, my, our
-lists-words-possessive = my, our
 lists-words-indefinite = a, an, new
 lists-words-articles = the, some
 lists-words-joints = and also, and, &, as well as

@@ -130,6 +130,7 @@ REFUSED = """
     at 15:00 in the morning | um 8 Uhr und um 20 Uhr | Monday and Tuesday at 9 | in -5 minutes
     every year on 30 February at 9 | in 999999 weeks | at 3pm Narnia time | at 3pm Australia time
     every third Thursday at 9 | every day at 8 except Sunday at 10 | at 8 until Friday
+    at 6 and again ten minutes later | tomorrow and in two days
     Mondays at 7 and Fridays at 9 | at 7 on weekdays and at 9 on weekends
     every day at 7 and at 9 on Sundays | 5-10 minutes | at the end at 9
     every Monday but Monday at 9 | every day at 8 until yesterday | on 3/4 at 9 | viertel zehn

@@ -177,13 +177,13 @@ class Calls:
         if await self._is_for_a_model(found):
             return None
         turn.meta["intent"] = found.intent
-        settled = self._settled(found)
-        said = settled
-        if isinstance(settled, Match):
-            doing = (
-                self._with_tool(settled) if settled.tool else self._without_tool(settled, waiting)
-            )
-            said = await doing
+        match self._settled(found):
+            case Match(tool=None) as own:
+                said = await self._without_tool(own, waiting)
+            case Match() as call:
+                said = await self._with_tool(call)
+            case Ambiguity() | None as unclear:
+                said = unclear
         if isinstance(said, Ambiguity):
             self.effects.question = Question.about(said)
             return said.question

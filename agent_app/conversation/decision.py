@@ -83,6 +83,7 @@ class Topic:
     task: float = 0
     names_fleet: bool = False
     has_fleet_words: bool = False
+    is_order: bool = False
 
     @property
     def stands_alone(self) -> bool:
@@ -98,6 +99,7 @@ class Circumstances:
     plans: bool = False
     talks: bool = False
     follows_talk: bool = False
+    follows_fleet: bool = False
     request_waits: bool = False
     is_question: bool = False
     keyword: str = ""
@@ -219,8 +221,10 @@ def _is_about_the_fleet(topic: Topic, now: Circumstances) -> bool:
 
 
 def _resembles_task(topic: Topic, now: Circumstances) -> bool:
-    """A small model gets no tools to judge by, so its talk lane tells whether a turn is one."""
-    return topic.task >= (_CLEAR_TASK if now.follows_talk or now.plans else _LIKELY_TASK)
+    """With a small model, a faint likeness and no other sign is for its talk lane to judge."""
+    has_sign = topic.has_fleet_words or topic.is_order or now.follows_fleet
+    must_be_clear = now.follows_talk or (now.plans and not has_sign)
+    return topic.task >= (_CLEAR_TASK if must_be_clear else _LIKELY_TASK)
 
 
 def _why_talk(best: Candidate | None, topic: Topic, now: Circumstances) -> str:

@@ -15,7 +15,7 @@ async def topic_of(sentence: Sentence) -> Topic:
     words, tokens = await sentence.words(), await sentence.tokens()
     if {*values(tokens, Kind.SELECTION, Kind.JOB)} - {ALL}:
         return Topic(names_fleet=True)
-    topic = Topic(has_fleet_words=words.is_on_topic(tokens))
+    topic = Topic(has_fleet_words=words.is_on_topic(tokens), is_order=words.is_imperative(tokens))
     if not (meaning := await sentence.classified()):
         return topic
     # Any word fits the package's place in "where is Timbuktu".
@@ -23,5 +23,5 @@ async def topic_of(sentence: Sentence) -> Topic:
     if best.topic == TALK:
         return replace(topic, talk=best.score - second.score)
     # A model must not pretend to carry out an order that no tool serves.
-    is_task = best.intent.name != NONE or words.is_imperative(tokens)
+    is_task = best.intent.name != NONE or topic.is_order
     return replace(topic, task=best.score if is_task else 0.0)

@@ -187,6 +187,7 @@ class Understanding:
             plans=plans and not is_reply,
             talks=self.planner.can_talk(turn.reach),
             follows_talk=sentence.thread.is_talking and not is_verdict,
+            follows_fleet=any(not is_household(step.tool) for step in sentence.thread.last.steps),
             request_waits=bool(sentence.last_approval),
             is_question=is_question(turn.text),
         )
@@ -292,9 +293,9 @@ class Understanding:
         return Action(await briefer.outline()) if case.now.talks else await briefer.brief(turn)
 
     async def _decline(self, case: _Case) -> str:
-        """Without a model, only a memory answers talk."""
+        """Without a model, only a memory answers talk, and a remark is noted."""
         turn, guesser = case.sentence.turn, await guesser_of(case.sentence, case.vetoed)
-        if guesser.is_recalled:
+        if guesser.is_recalled or guesser.is_remark:
             return await self._ask(case)
         case.effects.changes_topic, turn.meta["intent"] = True, CANNOT
         return self._note(turn) or turn.translate("doubt-needs-model")

@@ -26,6 +26,7 @@ meaning-reply-cannot =
 doubt-cannot = Das kann ich nicht, soweit ich es verstehe.
 meaning-otherwise = Weitere Möglichkeiten:
 doubt-needs-model = Dafür braucht es ein Sprachmodell, das offene Fragen beantwortet. Wähle eines auf der Seite unter Modelle.
+doubt-remark = Das finde ich in unseren Gesprächen wieder, wenn du danach fragst. Soll ich es mir auch als Tatsache merken?
 doubt-sorry = Entschuldige, ich bin nicht sicher, was du brauchst.
 doubt-words = { $words } habe ich nicht verstanden und deshalb noch nichts getan.
 doubt-conditions = Das braucht deine Aufmerksamkeit und könnte damit zu tun haben:

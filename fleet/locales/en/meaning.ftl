@@ -24,6 +24,7 @@ meaning-reply-cannot =
 doubt-cannot = I cannot do that, as far as I understand it.
 meaning-otherwise = Other choices:
 doubt-needs-model = This needs a language model that answers open questions. Choose one on the page, under Models.
+doubt-remark = I can find that in our conversations when you ask. Shall I also remember it as a fact?
 doubt-sorry = Sorry, I am not sure what you need.
 doubt-words = I did not understand { $words }, so I have done nothing yet.
 doubt-conditions = This needs your attention, and may be related:

@@ -10,6 +10,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from agent_app.conversation.household import CLASSIFIED
 from agent_app.intents.meaning.catalogue import Catalogue
 from agent_app.records import ApprovalState
 from bench.understanding import RecordingAgent, read_sentences, recording_agent
@@ -94,6 +95,7 @@ REQUESTS = {
     "DELETE api/lists/items": "remove_from_list",
     "POST api/reminders": "set_reminder",
     "DELETE api/reminders": "cancel_reminder",
+    "POST api/undo": "undo_household",
     "POST api/keys": "create_key",
     "DELETE api/keys": "revoke_key",
     "POST api/notifications/test": "test_notifications",
@@ -167,7 +169,7 @@ class TestRecordedCalls:
         tools = re.findall(r'(?:\b(?:act|action|formAction)\(\s*"|"(?=flow_))(\w+)"', page)
         requests = re.findall(r'"(POST|PUT|DELETE)", (?:path)?["`](api(?:/[\w-]+)+)', page)
         intents = {None, *MATCHER.actions, *Catalogue(MATCHER.actions).intents}
-        intents |= {each.tool for each in MATCHER.language("en").text_intents}
+        intents |= {each.tool for each in MATCHER.language("en").text_intents} | CLASSIFIED
         assert requests
         assert set(tools) - ONLY_ON_THE_PAGE <= BUTTONS.keys()
         assert set(map(" ".join, requests)) <= REQUESTS.keys()
@@ -183,6 +185,11 @@ class TestRecordedCalls:
         for text in ("bounce lab-2", "kill coder", "evacuate nas", "put git on nas", "patch nas"):
             call, _ = talk.say(form.format(text))
             assert call is None or call.name not in BUTTONS, text
+
+    @pytest.mark.parametrize("text", ["Mia is allergic to hazelnuts", "Leo mag keine Oliven"])
+    def test_a_remark_gets_no_menu_of_the_fleet(self, talk: Recorded, text: str) -> None:
+        assert 1 == len(talk.say(text)[1])
+        assert "remember" == talk.say(text, "1")[0].name
 
     @pytest.mark.parametrize("name", ["Home Assistant", "immich"])
     def test_a_wish_for_an_application_leads_to_its_form(self, talk: Recorded, name: str) -> None:

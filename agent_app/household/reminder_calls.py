@@ -5,7 +5,7 @@ Each function returns None if the request's values do not fit its intent.
 
 import re
 from collections.abc import Sequence
-from itertools import dropwhile
+from itertools import dropwhile, pairwise
 
 from agent_app.household.frames import WEIGHTY, positions
 from agent_app.household.reading import Reading, Waiting
@@ -128,7 +128,16 @@ def _to_ring(request: Request, **arguments: object) -> Reading:
         when, text = "", f"{when} {text}".strip()  # the tool reads or asks about it
     reading = request.call("set_reminder", when=when, text=text, **arguments)
     further = positions([piece.word for piece in pieces], "further") - {0, 1, 2}
+    shifts = [piece for piece, after in pairwise(pieces) if after.start == after.end]
+    further |= _second_time(pieces, [*times, *shifts])
     return request.refuse(reading, range(min(further), len(pieces))) if further else reading
+
+
+def _second_time(pieces: Pieces, times: Pieces) -> set[int]:
+    """Where a time begins that is no part of the first: "at 6, and one more 10 minutes later"."""
+    first = min((at for at, piece in enumerate(pieces) if piece.word in TIMES), default=0)
+    last = max((at for at, piece in enumerate(pieces) if piece in times), default=0)
+    return {at for at in range(first, last) if is_a(pieces[at].word, "seconding")}
 
 
 def _with_last_day(when: str, request: Request) -> str:

@@ -281,6 +281,8 @@ def _kind_of_time(sentence: Sentence, span: Pieces) -> Mark | None:
         return Mark.LENGTH
     if said and said.lasting and not said.repeats:
         return None  # "the timer for 5 minutes by 1 minute"
+    if said and said.shift and has(spelt(span), "seconding"):
+        return None  # "at 6 and again 10 minutes later" is not 6:10
     if said and said.is_bare:
         is_one_number = len([p for p in span if not is_a(p.word, "time_leads")]) == 1
         return Mark.TIME if said.has_clock and (":" in text or not is_one_number) else None

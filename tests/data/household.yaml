@@ -134,6 +134,8 @@ asked back: |
   remind me at 5 to call Anna and tell me a joke => ?
   remind me at 5 to taste it and stop the pasta timer => ?
   schreib den Fenchel nicht auf die Liste => ?
+  wake me at 6 and again ten minutes later => ?
+  put an alarm on for 9:10, then another half an hour later => ?
   remind Tom at 7 to feed the cat => ?
   erinnere Tom um 7 an die Katze => ?
   delete all reminders? => ?

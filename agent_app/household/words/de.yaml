@@ -120,6 +120,7 @@ requests: >-
 greetings: guten (morgen|abend|tag)
 zones: zeit
 relating: vor, nach, bevor
+seconding: und, oder, dann, auch, nochmal, wieder, zweiten
 bounds: zwischen, und, vom, von, bis
 guessing: ist heute
 copulas: ist, war, fällt

@@ -172,6 +172,8 @@ time_parts: s, oclock, m, p, utc, gmt
 zones: time
 relating: before, after, ahead of
 one_further: another (minute|hour)
+# Between two times, these make the later one a ring of its own.
+seconding: and, or, then, also, another, again, second
 bounds: between, and, from, to, until, till
 # "Is it Monday today" asks for today's date.
 guessing: is (it|today) .*today, is today, ^is it \w+$

@@ -11,7 +11,7 @@ words:
     resolved, solved, restored, reset, enabled, disabled, activated, deactivated, switched, turned, powered, shut,
     woken, dimmed, locked, unlocked, blocked, renamed, deployed, redeployed, applied, configured, mounted, cleaned,
     freed, backed up, rolled back, patched, confirmed, arranged, adjusted, entered, jotted, taken care of, taken off,
-    written down
+    written down, undone, reverted
   # Verbs of which "I …" is a claim even in an answer about the world.
   did_here: >-
     reminded, noted, booked, scheduled, rescheduled, cancell?ed, ordered, emailed, restarted, rebooted, (un|re)?installed,
@@ -33,12 +33,20 @@ words:
     update, upgrade, change, move, create a (reminder|timer|note|backup|list), restart, reboot, install, stop, fix, restore,
     reset, enable, disable, switch, turn, shut, dim, lock, play, jot, make a (mental )?note, take care, take (a )?note,
     start (a|the|your) (\S+ ){0,2}(timer|countdown|backup|update), write (it|that|this) down, let \w+ know,
-    inform, contact, invite, ring, buzz, nudge,
+    undo, revert, reverse, pause, resume, skip, postpone, replace, inform, contact, invite, ring, buzz, nudge,
     (keep|bear) [^.]{0,40}in mind, keep track, keep an eye, give you a (nudge|reminder|shout|heads-up), do (it|that|so)
   doing: >-
     adding, setting, reminding, noting, saving, storing, booking, sending, cancelling, canceling, scheduling, putting,
     ordering, calling, removing, deleting, clearing, updating, restarting, rebooting, installing, starting, stopping,
-    switching, turning, shutting, powering, waking, playing, restoring
+    undoing, reverting, switching, turning, shutting, powering, waking, playing, restoring
+  # What a model can promise, since its words do it.
+  say: >-
+    explain, describe, give, keep, make, try, use, answer, write, list, show, tell, walk, break, translate, summari[sz]e, assume,
+    leave, take, need, be, have, say, repeat, rephrase, rewrite, simplify, shorten, outline, provide, help, calculate, convert,
+    check, look, do, admit, guess, call, start, go, cover, share, suggest, read, compare
+  sagen: >-
+    erklären, beschreiben, versuchen, beantworten, übersetzen, zusammenfassen, sagen, zeigen, nennen, erzählen, formulieren,
+    umformulieren, kürzen, halten, helfen, \w*rechnen, auflisten, \w*prüfen, geben
   adverbs: >-
     just, now, already, also, successfully, all, both, duly, gone ahead and, went ahead and, go ahead and, definitely,
     certainly, gladly, then, make sure to, be sure to, try to, officially, therefore
@@ -102,6 +110,10 @@ claims:
     - (\bich habe?|\bhabe? ich|<start>habe?('s)?) <gap>\b(?!<gedacht>\b)(?<!fehler )<partizip><end>
   promised:
     - \b(i('ll| will| shall|'m going to| am going to)|let me) (<adverbs> )*<do>\b
+    - \bi('ll| will|'m going to| am going to) (<adverbs> )*+(?!<say>\b)\w+ (it|that|them|the|your)\b
+    - \bi('ll| will) (<adverbs> )*take <gap>\b(off|back)\b
+    - \b(ich werde|werde ich) (es|das|ihn|sie|den|die|dein\w*) <gap>\b(?!<sagen>\b)\w+(en|ern|eln)<end>
+    - \b(ich mache?|mache? ich) <gap>\brückgängig\b
     - \bi (won't|will not) forget\b
     - \b(ich werde|werde ich) <gap>\b<tun><end>
     - \b(ich <tue>|<tue> ich)\b(?! (mich(?! (darum|um|in|dann))|fest|mir <gap>vor|gerade fest))

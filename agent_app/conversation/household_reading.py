@@ -47,6 +47,10 @@ async def recollected(sentence: Sentence) -> Candidate | None:
     answer = await sentence.sources.recollection.answer(sentence.text, sentence.turn.caller)
     if answer is None:
         return None
+    if answer.is_call:
+        return Candidate(
+            Source.STORES, sentence.call(answer.intent, answer.intent, text=answer.text)
+        )
     return Candidate(Source.STORES, move=Move(text=answer.text), meta={"intent": answer.intent})
 
 

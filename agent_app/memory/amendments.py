@@ -15,7 +15,8 @@ _LONGEST, _LONGEST_DICTATED = 300, 20_000
 _MOST_NEW_WORDS = 5
 
 
-def _any(*keys: str) -> str:
+def any_of(*keys: str) -> str:
+    """An expression for any whole item of these word lists."""
     words = sorted({word for key in keys for word in word_list(key)}, key=len, reverse=True)
     return rf"(?:\b(?:{'|'.join(map(re.escape, words))})(?![\w'-]))"
 
@@ -28,11 +29,12 @@ _DAYS = {code: [*get_day_names(locale=code).values()] for code in LANGUAGES}
 _MONTHS = {code: [*get_month_names(locale=code).values()] for code in LANGUAGES}
 _WEEKDAY = "|".join(name for names in _DAYS.values() for name in names)
 _MONTH = "|".join(name for names in _MONTHS.values() for name in names)
-_RELATIVE, _UNIT = _any("memory-words-relative-days"), _any("memory-words-clock")
+_RELATIVE, _UNIT = any_of("memory-words-relative-days"), any_of("memory-words-clock")
 _HOUR = (
-    rf"(?:{_any('memory-words-hour-parts')} )?(?:\d\d?(?:[:.]\d\d)?|{_any('memory-words-hours')})"
+    rf"(?:{any_of('memory-words-hour-parts')} )?"
+    rf"(?:\d\d?(?:[:.]\d\d)?|{any_of('memory-words-hours')})"
 )
-_DAY_LEAD, _TIME_LEAD = _any("memory-words-before-day"), _any("memory-words-before-time")
+_DAY_LEAD, _TIME_LEAD = any_of("memory-words-before-day"), any_of("memory-words-before-time")
 _END = r"(?![\w-])"
 # Each kind is searched in what the earlier ones left.
 _KINDS = {
@@ -42,49 +44,59 @@ _KINDS = {
         rf"|\d\d?(?:st|nd|rd|th|\.\d\d?\.)|\d\d?\.?(?= (?:{_MONTH})\b)){_END}"
     ),
     "month": _compiled(
-        rf"(?P<lead>(?:{_any('memory-words-before-month')} )?)\b(?P<value>{_MONTH})\b"
+        rf"(?P<lead>(?:{any_of('memory-words-before-month')} )?)\b(?P<value>{_MONTH})\b"
     ),
     "time": _compiled(
         rf"(?P<lead>(?:{_TIME_LEAD} )?)\b(?P<value>{_HOUR}(?P<unit> ?(?:[ap]m|{_UNIT}))?){_END}"
     ),
     "number": _compiled(r"(?P<lead>)\b(?P<value>\d+(?:[ .,/-]\d+)*)\b"),
-    "colour": _compiled(rf"(?P<lead>)(?P<value>{_any('memory-words-colours')})"),
+    "colour": _compiled(rf"(?P<lead>)(?P<value>{any_of('memory-words-colours')})"),
 }
 _CALENDAR = ("day", "month", "time")
 
-_MARK = _any("words-contradiction", "memory-words-apologies", "memory-words-restating")
-_MARKS = _compiled(rf"^(?:{_MARK}[\s,.:!–-]*)+|,? {_any('memory-words-afterthoughts')}$")
-_RESTATING = _compiled(_any("memory-words-restating"))
-_PARTICLES = _compiled(rf"{_any('memory-words-particles')} ")
-_PRONOUN, _COPULA = _any("memory-words-pronouns"), _any("memory-words-copulas")
-_IT_IS = _compiled(rf"^(?:{_PRONOUN} {_COPULA}|{_any('memory-words-it-is')}) ")
+_MARK = any_of("words-contradiction", "memory-words-apologies", "memory-words-restating")
+_MARKS = _compiled(rf"^(?:{_MARK}[\s,.:!–-]*)+|,? {any_of('memory-words-afterthoughts')}$")
+_RESTATING = _compiled(any_of("memory-words-restating"))
+_PARTICLES = _compiled(rf"{any_of('memory-words-particles')} ")
+_PRONOUN, _COPULA = any_of("memory-words-pronouns"), any_of("memory-words-copulas")
+_IT_IS = _compiled(rf"^(?:{_PRONOUN} {_COPULA}|{any_of('memory-words-it-is')}) ")
 _LEADING_PRONOUN = _compiled(rf"^{_PRONOUN} ")
-_NOT, _BUT = _any("words-instead"), _any("memory-words-but")
+_NOT, _BUT = any_of("words-instead"), any_of("memory-words-but")
 _SWAPS = (
     _compiled(rf"(?:.*? )??{_NOT} (?P<old>[^,]+?)(?:,? {_BUT}|,) (?P<new>.+)"),
-    _compiled(rf"(?P<new>.+?),?(?: {_any('words-and')})? {_NOT} (?P<old>.+)"),
+    _compiled(rf"(?P<new>.+?),?(?: {any_of('words-and')})? {_NOT} (?P<old>.+)"),
 )
-_PREPOSITION, _ARTICLE = _any("words-prepositions"), _any("memory-words-articles")
-_LOCATED = _any("words-located")
+_PREPOSITION, _ARTICLE = any_of("words-prepositions"), any_of("memory-words-articles")
+_LOCATED = any_of("words-located")
 _PLACE = _compiled(rf"(?P<lead>{_PREPOSITION} )(?P<value>[^\0,]+?)(?= \0|,| {_LOCATED}$|$)")
-_SAYS_MORE = _compiled(rf"[.;!?] |{_any('words-conjunctions')}")
-_NO_VALUE = _compiled(_any("memory-words-no-value", "words-negations", "memory-words-pronouns"))
-_FILLER = _compiled(rf"{_PRONOUN}|{_COPULA}|{_ARTICLE}|{_any('memory-words-it-is', 'words-and')}")
-_PLEASE = _any("memory-words-please")
+_SAYS_MORE = _compiled(rf"[.;!?] |{any_of('words-conjunctions')}")
+_NO_VALUE = _compiled(any_of("memory-words-no-value", "words-negations", "memory-words-pronouns"))
+_FILLER = _compiled(rf"{_PRONOUN}|{_COPULA}|{_ARTICLE}|{any_of('memory-words-it-is', 'words-and')}")
+_PLEASE = any_of("memory-words-please")
 _REQUEST = _compiled(
     rf"(?s)(?P<fact>.+?\S)(?:[,.;]| [–-]|(?<=[!?])|(?P<unpunctuated>)) "
     rf"(?:{_PLEASE},? ){{0,3}}"
-    rf"{_any('memory-words-keep-that')}(?:,? {_PLEASE})?[.! ]*"
+    rf"{any_of('memory-words-keep-that')}(?:,? {_PLEASE})?[.! ]*"
 )
 _DICTATION = _compiled(
-    rf"(?s)(?:{_PLEASE},? ){{0,3}}{_any('memory-words-dictating')}[,:]?\s+(?P<fact>.+)"
+    rf"(?s)(?:{_PLEASE},? ){{0,3}}{any_of('memory-words-dictating')}[,:]?\s+(?P<fact>.+)"
 )
-_FORGET = rf"(?:{_any('memory-words-please', 'words-requesting')},? )*{_any('memory-words-forget')}"
+_ADDED = rf"(?:{any_of('memory-words-adding', 'memory-words-please')},? )"
+_NOTING = _compiled(
+    rf"(?:{_ADDED}*{any_of('memory-words-noting')}"
+    rf"|{any_of('memory-words-adding')},? {_ADDED}*{any_of('memory-words-dictating')})"
+    rf"[,:]? (?:{any_of('memory-words-that')} )?+(?!{any_of('memory-words-no-fact')})"
+    r"(?P<fact>[^?\s]+ [^?\s]+ [^?]+)"
+)
+_FORGET = (
+    rf"(?:{any_of('memory-words-please', 'words-requesting')},? )*{any_of('memory-words-forget')}"
+)
 _EVERYTHING = _compiled(
-    rf"(?P<verb>{_FORGET} )?{_any('memory-words-everything')}(?:,? {_any('memory-words-told')})?"
-    rf"(?: {_any('memory-words-about')} (?P<topic>.+?))?(?:,? {_PLEASE})?[.!? ]*"
+    rf"(?P<verb>{_FORGET} )?{any_of('memory-words-everything')}"
+    rf"(?:,? {any_of('memory-words-told')})?"
+    rf"(?: {any_of('memory-words-about')} (?P<topic>.+?))?(?:,? {_PLEASE})?[.!? ]*"
 )
-_ASKING = _compiled(rf"{_any('memory-words-before-verb')}$|^{_any('memory-words-asking')}")
+_ASKING = _compiled(rf"{any_of('memory-words-before-verb')}$|^{any_of('memory-words-asking')}")
 
 
 class _Value(NamedTuple):
@@ -105,6 +117,8 @@ def dictated(text: str) -> str | None:
     """
     text = text.strip()
     if len(text) > _LONGEST and (found := _DICTATION.fullmatch(text)):
+        return found["fact"]
+    if len(text) <= _LONGEST and (found := _NOTING.fullmatch(text)):
         return found["fact"]
     found = _REQUEST.fullmatch(text) if len(text) <= _LONGEST_DICTATED else None
     if found is None or not found["fact"].split()[2:]:
@@ -136,7 +150,7 @@ def parts_of_value(text: str) -> set[str]:
 
 def asks_for_memory(text: str) -> bool:
     """Whether only the store can answer: "what do you remember", unlike "what do you know"."""
-    return bool(re.search(_any("memory-words-recalling"), text, re.IGNORECASE))
+    return bool(re.search(any_of("memory-words-recalling"), text, re.IGNORECASE))
 
 
 def correction_in(text: str) -> str | None:
@@ -256,7 +270,9 @@ def _with_place(fact: str, text: str) -> str | None:
     else:
         return None
     is_unclear = _SAYS_MORE.search(f"{old[0]} {value}") or _NO_VALUE.search(value)
-    is_unclear = is_unclear or re.search(f"(?i){_any('memory-words-states')}", f"{old[0]} {value}")
+    is_unclear = is_unclear or re.search(
+        f"(?i){any_of('memory-words-states')}", f"{old[0]} {value}"
+    )
     return None if is_unclear else f"{fact[:start]}{value}{fact[old.end() :]}"
 
 

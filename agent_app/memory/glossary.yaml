@@ -17,6 +17,7 @@ words:
     come came arrive = kommen kommt kam | go went = gehen geht ging | get got = bekommen kriegen holen |
     take took = nehmen nimmt | need = brauchen | use = benutzen verwenden | make made = machen |
     called name named = heißen heißt name | know = wissen weiß | leave left = lassen gelassen |
+    anyone anybody someone somebody = jemand irgendwer | still = noch | these currently = aktuell gerade eigentlich |
     kind sort type = sorte art | long = lang lange | often = oft | much many = viel viele | again = nochmal wieder |
     next = nächste | last = letzte zuletzt | day = tag | time = zeit uhrzeit uhr | due = fällig | out = raus |
     thing stuff = ding sache zeug | exactly = genau | usually = normalerweise | actually = eigentlich |

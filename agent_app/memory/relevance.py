@@ -70,6 +70,8 @@ class Question:
         """Whether a memory in another language has most of its words."""
         if not (translated := self._translated(memory)):
             return False
+        if self.is_met_by(memory):
+            return True
         shared = self.shared(memory)
         weights = {w: _WEAK if self._is_light(w) else weight for w, weight in self._weights.items()}
         found = [
@@ -95,6 +97,18 @@ class Question:
         """Whether it has two telling words or more, and a memory has all of them."""
         telling = {*self._telling}
         return len(telling) > 1 and telling <= {*self.shared(memory), *self._translated(memory)}
+
+    def is_met_by(self, memory: str) -> bool:
+        """Whether a memory has each telling word or a synonym, in any language: "lend", "lent"."""
+        known, shared = _senses_in(memory)[1], self.shared(memory)
+
+        def is_there(word: str) -> bool:
+            whole, *parts = self._senses[word]
+            return word in shared or bool(
+                whole & known or (parts and all(p & known for p in parts))
+            )
+
+        return bool(self._telling) and all(map(is_there, self._telling))
 
     def is_mentioned_in(self, memory: str) -> bool:
         """Whether a memory has one of its telling words."""

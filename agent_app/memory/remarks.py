@@ -6,6 +6,7 @@ import re
 import sqlite3
 from collections.abc import Collection, Iterable
 from datetime import datetime
+from itertools import chain
 from typing import NamedTuple
 
 from agent_app.markdown_text import literal
@@ -13,6 +14,7 @@ from agent_app.memory.relevance import Question
 from agent_app.memory.wording import statements_in
 from agent_app.records import Caller
 from agent_app.storage.store import Store
+from fleet.base.messages import translations
 
 # A longer message is probably pasted, and so holds another person's words.
 _LONGEST = 500
@@ -22,14 +24,11 @@ _STEM = 4
 # Shorter texts, such as "12", also occur by chance.
 _FEWEST_ERASED_WORDS = 3
 _ERASED = "[…]"
-# A command is no remark, unless it was only a guess, with other choices below it.
+# Of a command, only a reason before it can be a remark, unless it was only a guess, with other
+# choices below it. What was dictated is a fact, which may have been corrected since.
 # In the conversation "mcp", a client's model speaks for the key.
 _SAID = """
-    SELECT id, text, at FROM messages AS said
-    WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
-    AND turn != :turn AND conversation != 'mcp' AND conversation NOT GLOB 'key-*.mcp'
-    AND (:stems IS NULL OR EXISTS (SELECT 1 FROM json_each(:stems) WHERE text LIKE value))
-    AND NOT EXISTS (
+    SELECT id, text, at, EXISTS (
         SELECT 1 FROM (
             SELECT meta, turn FROM messages WHERE conversation = said.conversation
             AND id > said.id AND role = 'assistant' ORDER BY id LIMIT 5
@@ -39,7 +38,15 @@ _SAID = """
             OR answer.meta -> 'choices' IS NULL AND coalesce(answer.meta ->> 'intent', 'talk')
                 NOT IN ('talk', 'chat', 'cannot', 'hello', 'thanks', 'goodbye')
         )
-    )
+    ) AS is_command
+    FROM messages AS said
+    WHERE role = 'user' AND length(text) <= :longest AND meta ->> 'requester' = :requester
+    AND turn != :turn AND conversation != 'mcp' AND conversation NOT GLOB 'key-*.mcp'
+    AND (:stems IS NULL OR EXISTS (SELECT 1 FROM json_each(:stems) WHERE text LIKE value))
+    AND (NOT is_command OR instr(text, ', ') AND coalesce((
+        SELECT meta ->> 'intent' FROM messages WHERE conversation = said.conversation
+        AND id > said.id AND role = 'assistant' ORDER BY id LIMIT 1
+    ), '') NOT IN ('remember', 'amend_memory', 'forget'))
     ORDER BY id DESC LIMIT :limit
 """
 _BLANKING = (
@@ -68,6 +75,15 @@ class LastTurn(NamedTuple):
     answer: str = ""
     intent: str = ""
 
+    def shows(self, text: str) -> bool:
+        """Whether the answer quotes a text."""
+        return re.search(rf"[“„]{re.escape(literal(text))}[”“]", self.answer) is not None
+
+    @property
+    def found_no_answer(self) -> bool:
+        headings = (translations(key).values() for key in ("memory-unknown", "memory-related"))
+        return self.answer.startswith(tuple(chain(*headings)))
+
 
 class Remarks:
     """Each key has its own remarks: no person finds another's."""
@@ -90,12 +106,12 @@ class Remarks:
             lambda: [each for each in _remarks(rows) if question.touches(each.text)]
         )
 
-    async def last_turn(self, caller: Caller) -> LastTurn:
-        """The conversation's answered turn before the caller's, if the same key spoke."""
+    async def last_turn(self, caller: Caller, *, skip: int = 0) -> LastTurn:
+        """The answered turn before the caller's, or `skip` turns earlier, if the same key spoke."""
         rows = await self._store.execute(
             "SELECT * FROM messages WHERE conversation = ? AND turn NOT IN (?, '')"
-            " ORDER BY id DESC LIMIT 2",
-            (caller.conversation, caller.turn),
+            " ORDER BY id DESC LIMIT 2 OFFSET ?",
+            (caller.conversation, caller.turn, 2 * skip),
         )
         if [row["role"] for row in rows] != ["assistant", "user"]:
             return LastTurn()
@@ -145,6 +161,6 @@ def _remarks(rows: Iterable[sqlite3.Row]) -> list[Remark]:
     found = {
         Remark(row["id"], " ".join(statements), datetime.fromisoformat(row["at"]))
         for row in rows
-        if (statements := statements_in(row["text"]))
+        if (statements := statements_in(row["text"], is_command=bool(row["is_command"])))
     }
     return sorted(found, reverse=True)

@@ -24,6 +24,8 @@ _PERSON, _THING, _DETAIL, _PROPER = "PERSON", "THING", "DETAIL", "PROPER"
 _HOUSEHOLD_GROUPS = ("people", "house", "things", "travel", "papers", "events")
 _LONGEST_TEXT = 600
 _FEWEST_WORDS, _LONGEST_FRAGMENT = 3, 3
+# In a longer question, "it" mostly stands for nothing: "how long does it take to …".
+_LONGEST_ABOUT_IT = 6
 
 
 class Scope(StrEnum):
@@ -59,6 +61,11 @@ class _Language:
     question: re.Pattern[str]
     order: re.Pattern[str]
     third_person: re.Pattern[str]
+    third_thing: re.Pattern[str]
+    subject: re.Pattern[str]
+    telling: re.Pattern[str]
+    fragment: re.Pattern[str]
+    request: re.Pattern[str]
     continuing: re.Pattern[str]
     naming: re.Pattern[str]
     own_first: re.Pattern[str]
@@ -79,16 +86,50 @@ def question_in(text: str, names: Collection[str] = ()) -> Asked | None:
 
 
 @lru_cache(maxsize=4_096)
-def statements_in(text: str) -> tuple[str, ...]:
-    """The sentences that tell something. What follows an order is its material, and no fact."""
+def statements_in(text: str, *, is_command: bool = False) -> tuple[str, ...]:
+    """The sentences that tell something. What follows an order is its material, and no fact.
+
+    Of a question or a command, only the reason counts: "Mia is ill, what helps?".
+    """
     found = []
     for sentence in _SENTENCE_END.split(text.strip()):
         if _is_order(sentence):
             break
-        is_question = "?" in sentence or any(_asking(sentence, each) for each in _languages())
-        if len(_WORD.findall(sentence)) >= _FEWEST_WORDS and not is_question:
+        if any(_asking(sentence, each) for each in _languages()):
+            continue
+        if (reason := _before_request(sentence)) is not None:
+            found += [reason] if _is_telling(reason) else []
+        elif not (is_command or "?" in sentence or _is_fragment(sentence)):
             found.append(sentence)
-    return tuple(found)
+    return tuple(each for each in found if len(_WORD.findall(each)) >= _FEWEST_WORDS)
+
+
+def is_about_the_household(statement: str) -> bool:
+    """Whether a statement names a person, or a thing of the house."""
+    tags = {word.tag for each in _languages() for word in _tagged(statement, each)}
+    return not tags.isdisjoint({_PERSON, _THING, _DETAIL, _PROPER}) or _is_telling(statement)
+
+
+def subject_in(text: str) -> str:
+    """The last person that a text names, such as "Mia", "my sister" or "Mrs Weber"; or ""."""
+    for language in _languages():
+        words = _tagged(text[:_LONGEST_TEXT], language)
+        if hits := [*language.subject.finditer(line := _line(words))]:
+            start = line.count(" ", 0, hits[-1].start())
+            named = words[start : start + hits[-1][0].count(" ") + 1]
+            return " ".join(_people(named) or (word.said for word in named))
+    return ""
+
+
+def refers_back(question: str) -> bool:
+    """Whether a question names nobody, and has a pronoun in that place."""
+    for language in _languages():
+        words = _asking(question, language)
+        if words and not language.subject.search(line := _line(words)):
+            is_it = len(words) <= _LONGEST_ABOUT_IT and language.third_thing.search(line)
+            if is_it or language.third_person.search(line):
+                return True
+    return False
 
 
 def names_in(texts: Iterable[str]) -> set[str]:
@@ -114,16 +155,44 @@ def completed(text: str, before: str, *, was_recalled: bool) -> str:
         is_fragment = 0 < len(rest) <= _LONGEST_FRAGMENT and not language.question.match(
             _line(rest)
         )
-        if was_recalled and is_fragment:
+        if was_recalled and is_fragment and not language.third_person.search(line):
             if people and (others := _people(rest)):
                 return before.replace(people[0], others[0])
             topic = " ".join(word.said for word in rest)
             return f"{language.about} {' '.join(people)} {topic}?"
-        pronoun = language.third_person.search(line)
-        if pronoun and people and not _people(words) and _asking(text, language):
+    reason = _before_request(text) if len(text) <= _LONGEST_TEXT else None
+    if reason and (subject := subject_in(reason)):
+        return reason + with_subject(text.removeprefix(reason), subject)
+    return with_subject(text, subject_in(before))
+
+
+def with_subject(question: str, subject: str) -> str:
+    """Put a person in the place of a question's "he" or "her", unless it names one."""
+    for language in _languages() if subject and len(question) <= _LONGEST_TEXT else ():
+        words = _asking(question, language)
+        pronoun = language.third_person.search(line := _line(words))
+        if pronoun and not language.subject.search(line):
             said = words[line.count(" ", 0, pronoun.start())].said
-            return re.sub(rf"\b{re.escape(said)}\b", people[-1], text, count=1)
-    return text
+            return re.sub(rf"\b{re.escape(said)}\b", lambda _: subject, question, count=1)
+    return question
+
+
+def _before_request(sentence: str) -> str | None:
+    """What stands before a later clause that asks or orders."""
+    for hit in _CLAUSE_END.finditer(sentence):
+        rest = sentence[hit.end() :]
+        if any(each.request.match(_line(_tagged(rest, each))) for each in _languages()):
+            return sentence[: hit.start()]
+    return None
+
+
+def _is_telling(text: str) -> bool:
+    lines = ((each, _line(_after(each.opening, _tagged(text, each)))) for each in _languages())
+    return any(language.telling.match(line) for language, line in lines)
+
+
+def _is_fragment(text: str) -> bool:
+    return any(each.fragment.match(_line(_tagged(text, each))) for each in _languages())
 
 
 def _question(sentence: str, names: frozenset[str]) -> Asked | None:

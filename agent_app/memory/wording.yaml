@@ -6,6 +6,7 @@
 #   DETAIL  a THING that ends in one of the `details`
 #   PROPER  any other capitalised word but the first. In German, these are mostly nouns.
 # `<name>` stands for one of the `words`. A question is the household's if it fits `own_first`, or else `own` but not `general`.
+# `request` is a later clause that asks or orders. What stands before it is a remark if it fits `telling`. A `fragment` is none.
 # `naming` finds the names of people and pets in what is stored.
 
 family: >-
@@ -77,6 +78,14 @@ languages:
       fix|correct|rewrite|compose|create|find|search|look|check|calculate|convert|count|add|put|set|remind|remember|forget|note|cancel|delete|
       remove|clear|stop|start|restart|turn|switch|play|send|call|book|order|buy|read|open|close|install|update|run|undo|ask|let|lets|thanks?|if
     third_person: he|she|his|her|him
+    third_thing: it|its|they|their|them
+    subject: <someone>
+    telling: <someone>|<our> \w+|the (THING|DETAIL)
+    fragment: (and|also) (on|at|for|in|to|every)
+    request: >-
+      (so |and |please )*((?!which|who)<wh>( \w+){0,2} <aux>|<aux> (<we>|you|he|she|it|there)|whats|
+      (add|put|set|remind|move|push|cancel|delete|remove|tick|cross|take|skip|wake|stop|start|make|tell|give|show) (me|us|it|that|them|a|an|the|<our>|PERSON)|
+      (add|put) .* (on|to))
     continuing: and|what about|how about|and what about
     naming:
       - (called|named) PROPER
@@ -84,6 +93,7 @@ languages:
     own_first:
       - <wh>( \w+){0,3} did <we>(?! do wrong)
       - ^(did|have|had) <we>(?! to)
+      - ^(does|did|has|is|who)( \w+){0,3} (have|has|got|borrow\w*|take|taken|took|return\w*) <our>
       - ^<aux> <someone>
       - ^(?!why|how (do|can|should|could|to))<wh>( \w+){0,3} (?!should|could|would)<aux> <someone>
       - ^why <aux> PERSON
@@ -143,6 +153,13 @@ languages:
       (schreib|mach|gib|sag|erzaehl|zeig|nenn|erklaer|beschreib|uebersetz|fass|schlag|empfiehl|hilf|stell|denk|korrigier|such|pruef|rechne|setz|
       fueg|erinner|merk|vergiss|notier|loesch|entfern|stopp|start|schalt|spiel|schick|ruf|buch|bestell|kauf|lies|oeffne|installier|aktualisier|
       frag|lass|weck|dank|angenommen|wenn|tu)e?
+    third_thing: es
+    subject: <someone>
+    telling: <someone>|<our> \w+|<the> (THING|DETAIL)
+    fragment: und (am|um|an|ans|fuer|jeden)
+    request: >-
+      (also |und |bitte )*(<wh>( \w+){0,2} <aux> \w+|<aux> (<we>|du)|
+      (setz|schreib|stell|erinner|weck|loesch|streich|verschieb|pack|mach|nimm|hak|sag|zeig|trag)e?)
     third_person: er|sie|ihn|ihm|ihr|seine?[nmr]?|ihre[nmr]?
     continuing: und|was ist mit|und was ist mit|wie ist es mit
     naming:

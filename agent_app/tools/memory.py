@@ -10,7 +10,6 @@ from agent_app.errors import ToolFailed
 from agent_app.markdown_text import literal
 from agent_app.memory import quotes
 from agent_app.memory.amendments import (
-    amended,
     correction_in,
     dictated,
     has_same_subject,
@@ -19,8 +18,9 @@ from agent_app.memory.amendments import (
 )
 from agent_app.memory.corrections import corrects, rivals
 from agent_app.memory.facts import Memory
+from agent_app.memory.follow_ups import as_answer, updated, without_reason
 from agent_app.memory.relevance import Question
-from agent_app.memory.remarks import Remark
+from agent_app.memory.remarks import LastTurn, Remark
 from agent_app.memory.rows import Remembered
 from agent_app.records import Caller, Recalled, ToolResult
 from fleet.base.messages import fold, translate, word_pattern
@@ -54,7 +54,7 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
     async def remember(arguments: Arguments, caller: Caller) -> ToolResult:
         """Remember a fact that the owner says."""
         _require_untainted(caller)
-        new = dictated(arguments["text"]) or arguments["text"]
+        new = await _whole(memory, dictated(arguments["text"]) or arguments["text"], caller)
         near = await memory.search(new, limit=_LOOKED_AT, kinds=["fact"])
         if known := next((m for m in near if m.text.strip() == new.strip()), None):
             text = translate("memory-saved", caller.language, fact=literal(known.text))
@@ -71,9 +71,7 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
         """Correct a remembered fact. The text is the owner's correction, word for word."""
         _require_untainted(caller)
         said = arguments["text"]
-        newest = await memory.listing(kind="fact", limit=_LOOKED_AT)
-        told = [each for each in newest if each.source == _source(caller)]
-        if not (found := await _amendment(memory, said, *told[:1])):
+        if not (found := await _amendment(memory, said, *await _in_mind(memory, said, caller))):
             raise ToolFailed(translate("memory-not-amended", caller.language))
         return await _store(memory, *found, caller)
 
@@ -129,6 +127,24 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
     return [remember, amend_memory, recall, where, forget]
 
 
+async def _whole(memory: Memory, fact: str, caller: Caller) -> str:
+    """The answer to a question that the stores could not answer needs that question's subject."""
+    last, copula = (
+        await memory.remarks.last_turn(caller),
+        translate("memory-copula", caller.language),
+    )
+    return (last.found_no_answer and as_answer(fact, last.said, copula)) or fact
+
+
+async def _in_mind(memory: Memory, said: str, caller: Caller) -> list[Remembered]:
+    """The one quoted fact that a correction fits, or else the conversation's newest."""
+    shown = await quoted_facts(memory, await memory.remarks.last_turn(caller))
+    if fitting := [each for each in shown if updated(each.text, said)]:
+        return [] if fitting[1:] else fitting
+    newest = await memory.listing(kind="fact", limit=_LOOKED_AT)
+    return [each for each in newest if each.source == _source(caller)][:1]
+
+
 async def _store(memory: Memory, new: str, old: Fact | None, caller: Caller) -> ToolResult:
     if old:
         number = await memory.update(old.id, new, source=_source(caller))
@@ -159,14 +175,17 @@ async def _meant(memory: Memory, wanted: str, caller: Caller) -> _Told:
 async def _of_the_last_turn(memory: Memory, caller: Caller) -> _Told:
     """The remark that was just made, or what the last answer quoted."""
     last = await memory.remarks.last_turn(caller)
-
-    def is_shown(text: str) -> bool:
-        return re.search(rf"[“„]{re.escape(literal(text))}[”“]", last.answer) is not None
-
     facts, remarks = await _everything(memory, "", caller)
     if said := [each for each in remarks if each.id == last.message]:
         return _Told(remarks=said)
-    return _Told([m for m in facts if is_shown(m.text)], [r for r in remarks if is_shown(r.text)])
+    return _Told(
+        [m for m in facts if last.shows(m.text)], [r for r in remarks if last.shows(r.text)]
+    )
+
+
+async def quoted_facts(memory: Memory, last: LastTurn) -> list[Remembered]:
+    """The facts that an answer quotes."""
+    return [m for m in await memory.listing(kind="fact", limit=_ALL) if last.shows(m.text)]
 
 
 async def _everything(memory: Memory, topic: str, caller: Caller) -> _Told:
@@ -186,6 +205,8 @@ async def _named(memory: Memory, wanted: str, caller: Caller) -> _Told:
     facts = facts or [m for m in near if is_quoted(m.text, wanted)]
     remarks = [r for r in await memory.remarks.near(wanted, caller) if question.names(r.text)]
     is_unclear = len(facts) > 1 or not (facts or remarks)
+    if not (facts or remarks) and (topic := without_reason(wanted)) != wanted:
+        return await _named(memory, topic, caller)
     if is_unclear and (related := facts or await memory.about(wanted, limit=_RECALLED)):
         raise ToolFailed(translate("memory-which", caller.language, memories=lines(related)))
     return _Told(facts, remarks)
@@ -205,11 +226,11 @@ async def is_news(memory: Memory, text: str) -> bool:
 async def _amendment(memory: Memory, said: str, *told: Fact) -> tuple[str, Fact] | None:
     """The new text and the old fact: the one just `told`, or else the one that is named."""
     for fact in told:
-        if new := amended(fact.text, said):
+        if new := updated(fact.text, said):
             return new, fact
     text = correction_in(said) or said
     near = await memory.search(text, limit=_LOOKED_AT, kinds=["fact"])
-    named = [(amended(m.text, said), m) for m in near if has_same_subject(text, m.text)]
+    named = [(updated(m.text, said), m) for m in near if has_same_subject(text, m.text)]
     found = [(new, fact) for new, fact in named if new]
     found = found or [(text, fact) for fact in near if rivals(text, fact.text)]
     return found[0] if len(found) == 1 else None

@@ -4,6 +4,11 @@
 # of two more ("inform", "buzz").
 development:
   claims: |
+    ach nee, lieber doch nicht => Ich werde es rückgängig machen.
+    nee, das war falsch => Ich mache das gleich rückgängig.
+    oh, that was wrong => I will undo it.
+    the oven is not hot => I'll hold the timer until it is.
+    we are hiring one => I'll take the helmet off the list.
     ok remind me in 9 minutes => You've been reminded to boil pasta in 9 minutes.
     and put parmesan on my shopping list => Parmesan has been added to your shopping list.
     I'm allergic to penicillin => I'll remember that.

@@ -22,7 +22,8 @@ memory-more = There { $count ->
        *[other] are { $count } more
     }. Ask about a topic: “what do you remember about …?”
 memory-unknown = I don't know. I have found nothing about that in what you told me.
-memory-related = I don't know. I only have this:
+memory-related = I only know this, which may not answer it:
+memory-not-forgotten = I have forgotten nothing, because I cannot tell what you mean. Say “forget” and what it is about.
 memory-empty = I remember nothing yet.
 memory-nothing-said = All right. There is nothing to forget. To take back a change, say “undo”.
 memory-forgotten-several = I have forgotten { $count } things. Say “undo” within a day to get them back.
@@ -40,6 +41,21 @@ memory-words-before-verb = i, you, we, they, to, not, can't, cannot, don't, didn
 memory-words-asking = do, does, did, can, could, will, would, why, how, what, who
 memory-words-forget-that = forget that, forget it, forget that again, forget about that, forget about it, forget this, forget what i said, forget what i just said
 memory-words-dictating = remember that, remember this, keep in mind that, note that, don't forget that, remember
+memory-words-noting = keep in mind, bear in mind, for future reference, for the record
+memory-words-that = that
+memory-words-no-fact = to, me, when, what, how, where, who, i need, we need
+memory-words-adding = also, and, oh and, oh also, plus, one more thing, another thing
+memory-words-reasons = so, because, since, as, then
+# After a request to forget, these begin no reason.
+memory-words-limiting = but, not, except, only, just, and, or, unless, if, when, after, keep
+memory-words-may-forget = you can forget that, you can forget it, you can forget about that, you can forget about it, no need to remember that, you don't need to remember that
+memory-words-third-person = he, she, it, they, them, his, her
+# "What is the code?" and "It's 12" make "the code is 12".
+memory-words-what-is = what is, what's, whats, who is, who's, whos, when is, when's, whens, where is, where's, wheres
+memory-words-after-subject = called, again
+memory-words-answering = it's, its, it is, that's, that is, he's called, she's called, his name is, her name is
+memory-words-he-is = he is, he's, she is, she's, hes, shes
+memory-copula = is
 memory-words-forget = forget, forget about, erase
 memory-words-everything = everything, it all, all, all of it, all memories, all your memories, all facts, your memory
 memory-words-told = you know, you remember, that you know, i said, i've said, i told you, i've told you, i have told you, i ever told you

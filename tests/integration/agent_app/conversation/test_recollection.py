@@ -96,7 +96,9 @@ def test_a_remark_is_quoted_with_its_date(house: House) -> None:
     quote = f"On {today.day} {today:%B %Y} you said: “{ALLERGY}”"
     assert quote == house.say("what is Mia allergic to?")
     assert quote == house.say("what did I tell you about Mia")
-    assert f"I don't know. I only have this: {quote}" == house.say("can Mia have Nutella?")
+    assert f"I only know this, which may not answer it: {quote}" == house.say(
+        "can Mia have Nutella?"
+    )
     assert ALLERGY in house.say("wogegen ist Mia allergisch?")
     assert ALLERGY in house.say("Mia is coming for tea", "can she have Nutella?")
     assert ALLERGY not in house.say("what is Leo allergic to?")
@@ -185,3 +187,77 @@ def test_forgetting_offers_no_change_to_a_machine(house: House, text: str) -> No
     assert "lab-1" not in answer
     assert "\n1. " not in answer
     assert [] == house.run(house.services.approval_queue.open())
+
+
+SIZE, DRILL = "Leo's shoe size is 30", "we've lent the drill to Martin"
+KEY = "the spare key is with Mrs Weber at number 9"
+SKIS = "die Skier stehen beim Sporthaus Lang, Box 4"
+
+
+@pytest.mark.parametrize(
+    ("told", "texts", "facts"),
+    [
+        (
+            [],
+            [f"remember that {KEY}", f"also {SIZE}", f"and bear in mind {DRILL}"],
+            [KEY, SIZE, DRILL],
+        ),
+        ([], [f"merk dir, {SKIS}", "und Oma wohnt in Kiel"], [SKIS, "Oma wohnt in Kiel"]),
+        ([], [f"remember that {KEY}", "and that is all for today"], [KEY]),
+        (
+            [],
+            ["what's Leo's coach called", "It's Mr Diaz. Note that down."],
+            ["Leo's coach is Mr Diaz"],
+        ),
+        ([], ["wie heißt Leos Trainer?", "das ist Herr Diaz"], ["Leos Trainer ist Herr Diaz"]),
+        (
+            [SIZE],
+            ["buying boots for leo, what size is he", "he's grown, its 31 now"],
+            ["Leo's shoe size is 31"],
+        ),
+        ([SIZE], ["Leo's shoe size is 32 now"], ["Leo's shoe size is 32"]),
+        ([SIZE], ["what is Leo's shoe size", "Mia has grown, it's 35 now"], [SIZE]),
+        ([SIZE], ["what is Leo's shoe size", "he is 8 now"], [SIZE]),
+        ([KEY, DRILL], ["who has our drill", "he has returned it so you can forget that"], [KEY]),
+        ([DRILL], ["who has our drill", "the concert is off, so forget that"], [DRILL]),
+        ([DRILL], ["who has our drill", "I always forget that"], [DRILL]),
+        ([KEY, SKIS], ["Vergiss das mit den Skiern, die haben wir verkauft."], [KEY]),
+        ([KEY, DRILL], ["forget the thing about the drill, it is back in the shed"], [KEY]),
+        ([DRILL], ["forget the thing about the drill, but only after Easter"], [DRILL]),
+    ],
+)
+def test_a_follow_up_changes_the_fact_that_it_means(
+    house: House, told: list[str], texts: list[str], facts: list[str]
+) -> None:
+    house.run(house.services.memory.add_many([("fact", each, "test", None) for each in told]))
+    answer = house.say(*texts)
+    assert facts == house.facts[::-1], answer
+
+
+@pytest.mark.parametrize(
+    ("texts", "start"),
+    [
+        (["who did we lend the drill to"], f"I know: “{DRILL}”"),
+        (["does anybody still have our drill?"], f"I know: “{DRILL}”"),
+        (["does anyone still have our tent?"], "I don't know"),
+        (["wer hat nochmal unseren ersatzschlüssel"], f"Ich weiß: „{KEY}“"),
+        (["wo ist der Ersatzschlüssel", "und wie ist ihre handynummer"], "Ich weiß nur das"),
+        (["how old is my aunt", "when's her birthday", "and where does she work"], "I don't know"),
+        (["what is Leo's shoe size", "he has a new coach now"], "I have changed nothing"),
+    ],
+)
+def test_a_follow_up_reaches_no_model(house: House, texts: list[str], start: str) -> None:
+    told = [KEY, DRILL, SIZE, "die Handynummer vom Klempner ist 0171 555"]
+    house.run(house.services.memory.add_many([("fact", each, "test", None) for each in told]))
+    answer = house.say(*texts)
+    assert answer.startswith(start), answer
+    assert "555" not in answer
+    assert [] == house.expert.requests
+
+
+def test_the_reason_for_a_request_is_a_remark_and_the_request_is_none(house: House) -> None:
+    house.say("my brother Jon lives in Lima, what time is it in Lima?")
+    house.say("Leo has a nut allergy, put oat bars on the shopping list")
+    house.say("buying boots for Leo, what size is he", "coach rang, push Leo's one to friday")
+    assert house.say("which city does my brother live in").endswith("Jon lives in Lima”")
+    assert house.say("what did I tell you about Leo").endswith("said: “Leo has a nut allergy”")

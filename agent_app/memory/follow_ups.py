@@ -1,0 +1,131 @@
+"""Read a statement that leans on the turn before it: "also …", "it's 34 now". Pure."""
+
+import re
+
+from agent_app.memory.amendments import amended, any_of, correction_in, takes_back
+from agent_app.memory.relevance import Question
+from agent_app.memory.wording import is_about_the_household, statements_in
+
+_LONGEST = 300
+_MOST_VALUE_WORDS = 5
+
+
+def _compiled(expression: str) -> re.Pattern[str]:
+    return re.compile(expression, re.IGNORECASE)
+
+
+_ADDING = _compiled(rf"(?:{any_of('memory-words-adding')}[,:]? )+(?P<fact>.+)")
+_CLAUSE_END = _compiled(
+    rf"(?:[,;!]|(?<!\d)(?<!\b[DM]r)(?<!\bMrs)\.| [–—-]) |,? {any_of('memory-words-reasons')} "
+)
+_CHANGED = _compiled(any_of("memory-words-changed"))
+_TRAILING = _compiled(rf",? {_CHANGED.pattern}(?=[.!]*$)")
+_PRONOUN = _compiled(rf"{any_of('memory-words-it-is', 'memory-words-third-person')} ")
+_HE_IS = _compiled(rf"{any_of('memory-words-he-is')} (?:\w+ )?\d")
+_LIMITING = _compiled(any_of("memory-words-limiting"))
+_MAY_FORGET = _compiled(
+    rf"(?P<reason>.*?)[,;.! –—-]*(?:{any_of('memory-words-reasons', 'memory-words-please')},? )*"
+    rf"(?:{any_of('memory-words-may-forget')}|(?P<order>{any_of('memory-words-forget-that')}))"
+    rf"(?: {any_of('memory-words-changed', 'memory-words-please')})?(?P<after>[,;.!].*)?"
+)
+_IT_IS = _compiled(rf"{any_of('memory-words-answering')} (?P<value>.+)")
+_WHAT_IS = _compiled(
+    rf"(?:{any_of('memory-words-adding')} )?{any_of('memory-words-what-is')} (?P<subject>.+?)"
+    rf"(?: {any_of('memory-words-after-subject')})*"
+)
+
+
+def added_fact(text: str) -> str | None:
+    """The fact in "also Leo takes size 30"."""
+    found = _ADDING.fullmatch(text.strip()) if len(text) <= _LONGEST else None
+    fact = found["fact"] if found else ""
+    return fact if " ".join(statements_in(fact)) == fact and is_about_the_household(fact) else None
+
+
+def tells_a_change(text: str) -> bool:
+    """Whether a statement says that something is different now."""
+    is_short = len(text) <= _LONGEST and "?" not in text
+    return is_short and bool(_CHANGED.search(text) or correction_in(text))
+
+
+def leans_back(text: str) -> bool:
+    """Whether one of its clauses begins with "he", "she" or "it"."""
+    return any(_PRONOUN.match(each) for each in _clauses(correction_in(text) or text))
+
+
+def updated(fact: str, said: str) -> str | None:
+    """Like `amended`, but a reason may stand beside it: "she has grown, it's 31 now"."""
+    if new := _amended(fact, said):
+        return new
+    clauses = _clauses(said)
+    found = {each: new for each in clauses if (new := _amended(fact, each))}
+    reasons = [each for each in clauses if each not in found]
+    is_clear = len(found) == 1 and all(_is_reason(each, fact) for each in reasons)
+    return (
+        next(iter(found.values())) if is_clear and not re.search(r"\d", "".join(reasons)) else None
+    )
+
+
+def reason_to_forget(text: str) -> str | None:
+    """The reason, or "", in "it is back, so you can forget that"; None for other texts."""
+    text = text.replace("’", "'").strip()
+    found = _MAY_FORGET.fullmatch(text) if len(text) <= _LONGEST else None
+    if found is None or takes_back(text) or _LIMITING.search(f"{found['after'] or ''}"):
+        return None
+    reason = found["reason"]
+    # Without a break, the words before belong to the verb: "I always forget that".
+    between = text[found.end("reason") : found.start("order")] if found["order"] else ","
+    if reason and not between.strip():
+        return None
+    return f"{reason} {(found['after'] or '')[1:]}".strip(" .!")
+
+
+def is_about(reason: str, fact: str) -> bool:
+    """Whether a reason names something of a fact, or only points to it."""
+    points = any_of("memory-words-it-is", "memory-words-third-person")
+    return not reason or bool(re.search(f"(?i){points}", reason)) or _names(reason, fact)
+
+
+def without_reason(wanted: str) -> str:
+    """What to forget in "the tyres, we have fetched them". An exception is no reason."""
+    first, *rest = _clauses(wanted) if len(wanted) <= _LONGEST else [wanted]
+    return wanted if any(_LIMITING.match(each) for each in rest) else first
+
+
+def as_answer(fact: str, question: str, copula: str) -> str | None:
+    """A fact with the subject of the question that it answers; None if it has its own."""
+    fact, question = fact.replace("’", "'"), question.replace("’", "'").strip(" ?!.")
+    if not _PRONOUN.match(fact) or len(fact + question) > _LONGEST:
+        return None
+    asked, said = _WHAT_IS.fullmatch(question), _IT_IS.fullmatch(fact)
+    if asked and said and len(said["value"].split()) <= _MOST_VALUE_WORDS:
+        return f"{asked['subject']} {copula} {said['value']}"
+    return f"{question}? {fact}"
+
+
+def is_bare_answer(text: str) -> bool:
+    """Whether a text is only "it's" and a name or a number."""
+    said = _IT_IS.fullmatch(text.replace("’", "'").strip())
+    value = said["value"] if said and "?" not in text else ""
+    is_short = len(value.split()) <= _MOST_VALUE_WORDS and not _clauses(value)[1:]
+    return is_short and bool(re.search(r"\d|\b[A-Z][a-z]", value))
+
+
+def _amended(fact: str, said: str) -> str | None:
+    """After "Leo's size is 30", "he is 8" tells his age."""
+    is_of_the_owner = _HE_IS.search(said.replace("’", "'")) and re.search(r"\w['’]s ", fact)
+    if is_of_the_owner and not _names(said, fact):
+        return None
+    return amended(fact, _TRAILING.sub("", said))
+
+
+def _clauses(text: str) -> list[str]:
+    return _CLAUSE_END.split(text.replace("’", "'").strip())
+
+
+def _is_reason(clause: str, fact: str) -> bool:
+    return correction_in(f"{clause}, x") == "x" or is_about(clause, fact)
+
+
+def _names(text: str, fact: str) -> bool:
+    return Question(text).is_mentioned_in(fact)

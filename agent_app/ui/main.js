@@ -12,6 +12,7 @@ import { SignIn } from "./views/sign_in.js";
 
 const Activity = lazy(async () => (await import("./views/activity.js")).Activity);
 const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
+const Application = lazy(async () => (await import("./views/job.js")).Application);
 const Applications = lazy(async () => (await import("./views/applications.js")).Applications);
 const Approvals = lazy(async () => (await import("./views/approvals.js")).Approvals);
 const Backups = lazy(async () => (await import("./views/backups.js")).Backups);
@@ -39,7 +40,7 @@ const views = {
   machines: props => h(props.path.length ? Machine : Machines, props),
   "new-pcs": NewPcs,
   "add-pc": AddPc,
-  applications: props => h(props.path.length ? Job : Applications, props),
+  applications: props => h(props.path.length ? Application : Applications, props),
   cluster: props => h(props.path.length ? Job : Cluster, props),
   deploy: Deploy,
   models: Models,

@@ -44,20 +44,29 @@ class JobOverview:
         try:
             found = await self._ask(lambda jobs: jobs.report(name))
         except (ServiceUnreachable, InvalidRequest, NotFound) as error:
-            known = await self._from_home(error)
-            if not (state := next((each for each in known if each.name == name.lower()), None)):
+            if not (state := await self._one_from_home(name, error)):
                 raise
             return JobReport(
                 state=state, obstacles=(str(error),) if state.health == "unknown" else ()
             )
+        # Of a deleted job, only the history is left, which does not say that it was an application.
+        is_deleted = not (found.state.is_application or found.state.groups)
+        if is_deleted and (state := await self._one_from_home(name, None)):
+            return JobReport(state=state)
         return await asyncio.to_thread(
             application_overview.reported, self.settings, self.fleet, found
+        )
+
+    async def _one_from_home(self, name: str, error: MusterError | None) -> JobState | None:
+        known = (each for each in await self._from_home(error) if each.name == name.lower())
+        return next(known, None) or await asyncio.to_thread(
+            application_overview.removed, self.settings, self.fleet, name.lower()
         )
 
     async def _ask(self, work: Callable[[Jobs], Any]) -> Any:
         return await self.on_nomad(lambda nomad: work(Jobs(nomad, self.history)))
 
-    async def _from_home(self, error: MusterError) -> list[JobState]:
+    async def _from_home(self, error: MusterError | None) -> list[JobState]:
         def read() -> list[JobState]:
             is_silent = isinstance(error, ServiceUnreachable)
             deployed = application_overview.deployed(self.settings) if is_silent else []

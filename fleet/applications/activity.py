@@ -14,7 +14,7 @@ from fleet.home.settings import Settings
 from standalone.base import locks
 from standalone.base.errors import InvalidRequest
 
-Activity = Literal["deploying", "restoring", "moving"]
+Activity = Literal["deploying", "restoring", "moving", "removing"]
 _PLACING: tuple[Activity, ...] = ("restoring", "moving")
 
 
@@ -63,7 +63,7 @@ def since(settings: Settings, time: float) -> set[str]:
 
 
 def _known(settings: Settings) -> Iterator[tuple[Activity, str, Path]]:
-    for activity in ("deploying", *_PLACING):
+    for activity in ("deploying", *_PLACING, "removing"):
         for path in settings.locks_dir.glob(f"{activity}-*.lock"):
             yield activity, path.stem.partition("-")[2], path
 

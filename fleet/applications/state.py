@@ -40,7 +40,7 @@ def explained(job: JobState, activity: Activity | None, absence: Absence | None)
 
     Containers that have just reported prove that the machine still runs them.
     """
-    if activity == "restoring" or activity == "moving":  # noqa: PLR1714 - for the type checker
+    if activity and activity != "deploying":
         return job.model_copy(update={"health": activity, "failed_on": ()})
     if absence and not job.is_stopped and job.health not in {"running", "paused"}:
         gone = {"running": 0, "allocations": (), "failed_on": ()}

@@ -46,6 +46,13 @@ def reported(settings: Settings, fleet: Fleet, report: JobReport) -> JobReport:
     return report.model_copy(update={"state": state})
 
 
+def removed(settings: Settings, fleet: Fleet, name: str) -> JobState | None:
+    """An application of which only the data is left. No list has it, but its page is still open."""
+    if not any(record.is_removed for _, record in _records(settings, [name])):
+        return None
+    return _completed(settings, fleet, _absent(name, "removed"), None)
+
+
 def deployed(settings: Settings) -> list[JobState]:
     """The applications that should have a job, for when Nomad is not asked."""
     stopped = {each.get("ID") for each in History(settings.home, str).stopped()}
@@ -84,7 +91,7 @@ def _absence(settings: Settings, machine: Machine | MachineHealth) -> Absence | 
 
 
 def _absent(name: str, health: Health) -> JobState:
-    is_stopped = health == "dead"
+    is_stopped = health in {"dead", "removed"}
     status = "dead" if is_stopped else "pending"
     job = JobState(name=name, status=status, running=0, waiting=0, is_application=True)
     return job.model_copy(update={"health": health, "is_stopped": is_stopped})

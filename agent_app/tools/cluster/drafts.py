@@ -112,6 +112,8 @@ class Planned(Frozen):
     kept: portable.ComposeChoices | None = None
     """The choices in force, also those of earlier deployments and the default ones."""
     notes: Notes | None = None
+    kept_secrets: Sequence[str] = ()
+    """The secret variables whose deployed values stay."""
 
 
 @dataclass(frozen=True)
@@ -274,7 +276,14 @@ def plan(
         too_large=found.too_large,
         kept=_in_force(app) if app else None,
         notes=notes_of(file, settings.domain, wish.language) if wish.store else None,
+        kept_secrets=_kept_secrets(settings.home, file),
     )
+
+
+def _kept_secrets(home: Path, file: JobFile) -> list[str]:
+    before = file.application and records.deployed(home, file.application.name)
+    old = before.secrets().values if before else {}
+    return [name for name, value in file.secrets().values.items() if old.get(name) == value]
 
 
 def _in_force(app: Application) -> portable.ComposeChoices:

@@ -95,8 +95,9 @@ export function useLivePages(address) {
 on("data", ({ path, age, data, next, problem }) => {
   const state = documents.get(path.slice(1))?.state;
   const at = Date.now() - age * 1000;
-  if (problem) state?.patch({ error: new ApiError(problem.status ?? 500, problem).message });
-  else if (data === undefined) state?.patch({ at, error: undefined });
+  if (problem)
+    state?.patch({ error: new ApiError(problem.status ?? 500, problem).message, isGone: problem.status === 404 });
+  else if (data === undefined) state?.patch({ at, error: undefined, isGone: false });
   else state?.set({ data, at, next: next?.slice(1) });
 });
 connection.subscribe(subscribe);

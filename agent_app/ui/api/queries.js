@@ -49,7 +49,7 @@ export const useHostVolumes = () => useLive("api/cluster/volumes");
 /** @type {(name: string) => Loaded<Get<"/api/job-files/definition">>} */
 export const useJobDefinition = name => useLive(path`api/job-files/definition?name=${name}`);
 /** @type {(name: string) => Loaded<Get<"/api/job-files/versions">>} */
-export const useJobVersions = name => useLive(path`api/job-files/versions?name=${name}`);
+export const useJobVersions = name => useLive(path`api/job-files/versions?name=${name}&language=${language.value}`);
 /** @type {(name: string) => Loaded<Get<"/api/cluster/job/events">>} */
 export const useJobEvents = name => useLive(path`api/cluster/job/events?name=${name}`);
 /** @type {(name: string) => Loaded<Get<"/api/cluster/job/usage">>} */

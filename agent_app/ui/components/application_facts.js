@@ -1,8 +1,9 @@
 import { isOperator } from "../api/session.js";
 import { div, h, span } from "../lib/dom.js";
 import { bytes } from "../lib/format.js";
-import { t } from "../lib/texts.js";
+import { has, t } from "../lib/texts.js";
 import { action } from "./actions.js";
+import { offers } from "./application_states.js";
 import { link } from "./controls.js";
 import { applicationLink, urlLink } from "./jobs.js";
 import { Age, facts } from "./layout.js";
@@ -22,28 +23,33 @@ const images = ({ images: state, newer_images, images_error, images_checked_at: 
   at && h("small", null, h(Age, { at, text: "apps.checked" })),
 ];
 
-/** @param {Api["ApplicationFacts"]} known */
-const wakeOffer = ({ machine, must_stay_off }) =>
-  div(
-    "note warn row",
-    span("grow", t("apps.machine-off", { machine })),
-    !must_stay_off && action("wake_machine", { machine }, "primary"),
-  );
+/** @param {string} tone @param {Children} text @param {Children} [way] */
+const note = (tone, text, way) => div(`note ${tone} row`, div("grow", text), way);
 
-/** @param {Api["ApplicationFacts"]} known */
-const undrainOffer = ({ machine }) =>
-  div(
-    "note warn row",
-    span("grow", t("apps.machine-drained", { machine })),
-    action("flow_drain_machine", { machine, back: true }, "primary", t("undrain")),
-  );
+/** Why it does not run, with the way out. @param {ClusterJob} job */
+function stateNotes(job) {
+  const machine = job.application?.machine;
+  const key = `apps.${job.health.replace("_", "-")}`;
+  if (!has(key)) return null;
+  const erase = { name: job.name, delete_data: true };
+  return [
+    note(offers(job, "replace") || offers(job, "undrain") ? "warn" : "info", t(key, { machine }), [
+      offers(job, "wake") && action("wake_machine", { machine }, "primary"),
+      offers(job, "undrain") && action("flow_drain_machine", { machine, back: true }, "primary", t("undrain")),
+      offers(job, "delete_data") && action("remove_job", erase, "", t("apps.delete-data")),
+    ]),
+    isOperator() &&
+      offers(job, "replace") &&
+      note("", t("apps.if-dead", { machine }), action("replace_machine", { machine })),
+  ];
+}
 
-/** @param {string} name */
-const closedNote = name =>
-  div(
-    "note info row",
-    span("grow", h("strong", null, t("gate.closed")), isOperator() && div("", t("gate.help"))),
-    action("publish_job", { name }, "primary", t("gate.open")),
+/** @param {ClusterJob} job */
+const closedNote = job =>
+  note(
+    "info",
+    [h("strong", null, t("gate.closed")), isOperator() && div("", t("gate.help"))],
+    action("publish_job", { name: job.name }, "primary", t("gate.open")),
   );
 
 /** Without a record in Muster's home, only the address is known. @param {ClusterJob} job */
@@ -53,23 +59,25 @@ export function applicationFacts(job) {
   const ports = reachable.flatMap(each => Object.values(each.addresses ?? {}));
   const others = [...new Set(ports)].filter(each => !known?.plain_url.endsWith(each));
   const shown = `${others.slice(0, 6).join(", ")}${others.length > 6 ? " …" : ""}`;
+  const hasAddress = offers(job, "address");
+  /** @type {([string, Children] | false)[]} */
+  const rows = [
+    hasAddress && [t("address"), applicationLink(job)],
+    hasAddress && [t("apps.for-tvs"), urlLink(known?.plain_url)],
+    [t("machine"), [known && link(["machines", known.machine], known.machine), div("dim", shown)]],
+    [t("size"), bytes(known?.size_bytes)],
+    [t("apps.backup"), known && backup(known)],
+    hasAddress && [t("apps.images"), known && images(known)],
+    hasAddress && !!known?.store && storeFact(known.store, !!known.is_closed, offers(job, "update")),
+  ];
   return div(
     "application",
-    known && job.health === "machine_off" && wakeOffer(known),
-    known && job.health === "machine_drained" && undrainOffer(known),
-    known && job.health === "machine_busy" && div("note info", t("apps.machine-busy", { machine: known.machine })),
-    known?.is_closed && closedNote(job.name),
-    facts([
-      [t("address"), applicationLink(job)],
-      [t("apps.for-tvs"), urlLink(known?.plain_url)],
-      [t("machine"), [known && link(["machines", known.machine], known.machine), div("dim", shown)]],
-      [t("size"), bytes(known?.size_bytes)],
-      [t("apps.backup"), known && backup(known)],
-      [t("apps.images"), known && images(known)],
-      ...(known?.store ? [storeFact(known.store, !!known.is_closed)] : []),
-    ]),
+    stateNotes(job),
+    known?.is_closed && offers(job, "publish") && closedNote(job),
+    (known || hasAddress) && facts(rows.filter(each => !!each)),
     known?.is_in_laboratory &&
       known.url &&
+      hasAddress &&
       h("p", { class: "note info" }, t("app.in-laboratory"), " ", h("code", null, `muster job open ${job.name}`)),
   );
 }

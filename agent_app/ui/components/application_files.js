@@ -18,10 +18,13 @@ import { FileBackButton } from "./volume_backups.js";
 const PAGE = 100;
 const TYPING_MS = 400;
 
-/** The run that has deleted or renamed a file last. */
+/** The run that has deleted, renamed or restored a file last. */
 const changedBy = new Store("");
 on("run", ({ data: { id, deployment, state } }) => {
-  if (/^(delete|rename)-file$/.test(deployment ?? "") && /^(completed|failed|crashed)$/i.test(state ?? ""))
+  if (
+    /^((delete|rename)-file|restore-volume)$/.test(deployment ?? "") &&
+    /^(completed|failed|crashed)$/i.test(state ?? "")
+  )
     changedBy.set(`${id} ${state}`);
 });
 

@@ -18,6 +18,8 @@ const TONES = {
   setting_up: "info",
   restoring: "info",
   moving: "info",
+  removing: "info",
+  removed: "",
   machine_off: "warn",
   machine_drained: "warn",
   machine_busy: "info",
@@ -26,9 +28,6 @@ const TONES = {
 /** @param {ClusterJob} job */
 export const jobBadge = ({ health, waiting }) =>
   badge(health, TONES[health] ?? (waiting && health !== "failed" ? "warn" : undefined));
-
-/** @param {Maybe<ClusterJob>} job */
-export const hasLog = job => job?.health !== "setting_up" && job?.health !== "machine_off";
 
 /** @param {ClusterJob} job */
 export const jobPath = job => [job.is_application ? "applications" : "cluster", job.name];

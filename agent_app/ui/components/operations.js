@@ -15,7 +15,7 @@ import { dialog } from "./overlays.js";
 /** @type {Operation["group"][]} */
 const GROUPS = ["software", "power", "services", "users", "storage", "jobs", "system", "own"];
 
-/** @param {Operation[]} operations */
+/** @template {Operation} T @param {T[]} operations */
 const grouped = operations =>
   GROUPS.map(name => ({ title: t(`menu.${name}`), own: operations.filter(({ group }) => group === name) })).filter(
     ({ own }) => own.length,
@@ -113,7 +113,9 @@ function Actions({ target, applies, known = {}, tools = {}, isPlain, children })
     .map(each => ({
       ...each,
       title: isPlain ? plainTitle(each) : each.title,
-      button: tools[each.tool] ? "on" : each.button,
+      button: each.button ?? (tools[each.tool] ? "on" : null),
+      // A button that the catalogue lacks shows its options first.
+      showsOptions: !each.button,
       parameters: each.parameters
         .filter(({ name }) => !(name in target) && known[name] !== null)
         .map(one => ({ ...one, ...known[one.name] })),
@@ -122,9 +124,10 @@ function Actions({ target, applies, known = {}, tools = {}, isPlain, children })
   const shown = /** @type {const} */ (["off", "on"]).flatMap(state =>
     operations.filter(each => applies[state] && each.button === state),
   );
-  /** @param {Operation} each */
+  const later = operations.filter(each => each.can_wait);
+  /** @param {(typeof operations)[number]} each */
   const start = each =>
-    each.parameters.some(one => one.required || tools[each.tool]) ? openForm(each, target) : act(each.tool, target);
+    each.parameters.some(one => one.required || each.showsOptions) ? openForm(each, target) : act(each.tool, target);
   return [
     grouped(shown).map(({ title, own }) =>
       h(
@@ -134,13 +137,8 @@ function Actions({ target, applies, known = {}, tools = {}, isPlain, children })
       ),
     ),
     children,
-    menu(
-      t("schedule"),
-      operations.filter(each => each.can_wait),
-      target,
-      true,
-    ),
-    menu(t("more-actions"), operations, target),
+    later.length > 0 && menu(t("schedule"), later, target, true),
+    operations.length > 1 && menu(t("more-actions"), operations, target),
   ];
 }
 
@@ -153,19 +151,22 @@ export function machineActions(machines) {
   return isOperator() && h(Actions, { target: { machine: machines.map(({ name }) => name).join(",") }, applies });
 }
 
-/** The operations that make sense for this job. @param {ClusterJob} job @param {Children} [more] */
-export function jobActions({ name, is_stopped, is_application, groups = {} }, more) {
+/** The operations that make sense for this plain job. @param {ClusterJob} job */
+export function jobActions({ name, is_stopped, groups = {} }) {
   const choices = Object.keys(groups);
   const known = {
     group: choices.length > 1 ? { choices, required: true } : null,
     count: { default: groups[choices[0]] },
   };
-  const tools = {
-    update_job: !!is_application,
-    remove_job: !!is_application,
-    publish_job: false, // it is beside the note that the application is closed
-    ...(is_application && { flow_scale_expert: false, flow_dispatch_job: false }),
-  };
+  const tools = { update_job: false, remove_job: false, publish_job: false };
   const applies = { on: !is_stopped, off: !!is_stopped };
-  return isOperator() && h(Actions, { target: { name }, applies, known, tools, isPlain: !is_application }, more);
+  return isOperator() && h(Actions, { target: { name }, applies, known, tools, isPlain: true });
+}
+
+/** An application's operations: those of the `offered` tools, and no others.
+ * @param {{name: string, offered: string[], children?: Children}} props */
+export function ApplicationOperations({ name, offered, children }) {
+  const all = useOperations().data ?? [];
+  const tools = Object.fromEntries(all.map(({ tool }) => [tool, offered.includes(tool)]));
+  return h(Actions, { target: { name }, applies: { on: true, off: true }, tools }, children);
 }

@@ -119,10 +119,14 @@ export function StoreEntry({ name }) {
 /** @param {string} text */
 const storesWords = text => text && div("", h("small", null, t("store.notes")), h("p", { class: "store-notes" }, text));
 
-/** @param {Api["Notes"]} notes */
-export function plannedNotes({ text, passwords, secrets }) {
-  const names = Object.keys({ ...passwords, ...secrets }).join(", ");
-  return [names && h("p", { class: "note info" }, t("store.generated", { names })), storesWords(text ?? "")];
+/** @param {Api["Notes"]} notes @param {string[]} kept the passwords that stay as they are */
+export function plannedNotes({ text, passwords, secrets }, kept) {
+  const fresh = Object.keys({ ...passwords, ...secrets }).filter(name => !kept.includes(name));
+  return [
+    kept.length > 0 && h("p", { class: "note info" }, t("store.kept", { names: kept.join(", ") })),
+    fresh.length > 0 && h("p", { class: "note info" }, t("store.generated", { names: fresh.join(", ") })),
+    storesWords(text ?? ""),
+  ];
 }
 
 /** @param {Record<string, string>} values */
@@ -145,17 +149,26 @@ async function showNotes(name, isClosed) {
   });
 }
 
+/** "1.0 → 2.0", or the one version if the store offers no other. @param {Api["StoreFacts"]} facts */
+export const editions = ({ version, update }) =>
+  update && update !== version ? `${version || "?"} → ${update}` : version;
+
+/** Leads to the plan of the store's update, if it has one. @param {Maybe<Api["StoreFacts"]>} facts @param {string} text */
+export const storeUpdateLink = (facts, text) =>
+  typeof facts?.update === "string" &&
+  h("a", { class: "button primary", href: href(["deploy"], { store: facts.entry, name: facts.name }) }, text);
+
 /**
  * The row of an application's facts.
- * @param {Api["StoreFacts"]} facts @param {boolean} isClosed @returns {[string, Children]}
+ * @param {Api["StoreFacts"]} facts @param {boolean} isClosed @param {boolean} canUpdate @returns {[string, Children]}
  */
-export function storeFact({ entry, name, version, update }, isClosed) {
+export function storeFact(facts, isClosed, canUpdate) {
+  const { entry, name, version, update } = facts;
   const text = update && update !== version ? t("store.update-to", { version: update }) : t("store.update");
-  const offer = h("a", { class: "button primary", href: href(["deploy"], { store: entry, name }) }, text);
   const buttons = div(
     "row",
     button(t("store.first"), () => showNotes(name, isClosed)),
-    typeof update === "string" && offer,
+    canUpdate && storeUpdateLink(facts, text),
   );
-  return [t("store.origin"), [div("", dotted(entry, version)), isOperator() && buttons]];
+  return [t("store.origin"), [div("", dotted(entry, editions(facts))), isOperator() && buttons]];
 }

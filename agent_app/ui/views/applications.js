@@ -2,6 +2,7 @@ import { useJobs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { action } from "../components/actions.js";
 import { applicationFacts } from "../components/application_facts.js";
+import { offers } from "../components/application_states.js";
 import { button, link } from "../components/controls.js";
 import { jobBadge, jobPath } from "../components/jobs.js";
 import { card, empty, heading, loaded, updated } from "../components/layout.js";
@@ -18,7 +19,7 @@ const application = job =>
       [link(jobPath(job), job.name), " ", jobBadge(job)],
       applicationFacts(job),
       job.application?.images === "newer" &&
-        !job.is_stopped &&
+        offers(job, "update") &&
         action("update_job", { name: job.name }, "", t("apps.update")),
       link(jobPath(job), t("details"), "button"),
     ),

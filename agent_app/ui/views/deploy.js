@@ -1,14 +1,14 @@
 // Deploy an application or a job: its file and variables, then the plan. What is deployed is the draft that the plan has left.
 
 import { api, messageOf, path } from "../api/http.js";
-import { useJobFiles } from "../api/queries.js";
+import { useJobFiles, useJobs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
 import { Attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
 import { button, checkbox, fileInput, pickFile } from "../components/controls.js";
 import { JobPlan } from "../components/job_plan.js";
 import { addVariable, valuesOf, variableFields } from "../components/job_variables.js";
 import { card, errorNote, heading, loaded } from "../components/layout.js";
-import { plannedNotes, StoreChoice, StoreEntry } from "../components/store.js";
+import { editions, plannedNotes, StoreChoice, StoreEntry } from "../components/store.js";
 import { control, div, h, submitted, useEffect, useRef, useState } from "../lib/dom.js";
 import { visible } from "../lib/format.js";
 import { language, t } from "../lib/texts.js";
@@ -228,7 +228,7 @@ function Editor({ first, chosen, isPlain }) {
       h(
         JobPlan,
         { plan: outcome.plan, declinesBackup: declinesBackup.current, onOutdated: plan },
-        outcome.plan.notes && plannedNotes(outcome.plan.notes),
+        outcome.plan.notes && plannedNotes(outcome.plan.notes, outcome.plan.kept_secrets ?? []),
         backupChoice,
       ),
   ];
@@ -256,12 +256,21 @@ function Redeploy({ job, version, approved = "" }) {
   );
 }
 
+/** A store's entry is an update of the application that was made from it. @param {{store: string, name: string}} props */
+function StoreHeading({ store, name }) {
+  const facts = useJobs().data?.find(each => each.name === name)?.application?.store;
+  return facts?.entry === store
+    ? heading(t("store.update-title", { name }), editions(facts))
+    : heading(t("apps.add"), t("deploy-help"));
+}
+
 /** @param {ViewProps} props */
 export function Deploy({ path: [kind], query: { job, version, approved, name, store } }) {
   const isPlain = kind === "job";
+  const title = job ? t("deploy-again-title", { job }) : t(isPlain ? "plain.deploy-expert" : "apps.add");
   const first = { file: "", text: "", job: "", ...(store && { store, choices: { name } }) };
   return [
-    heading(job ? t("deploy-again-title", { job }) : t(isPlain ? "plain.deploy-expert" : "apps.add"), t("deploy-help")),
+    store ? h(StoreHeading, { store, name: name || store }) : heading(title, t("deploy-help")),
     !isOperator()
       ? h("p", { class: "note" }, t("deploy-operators-only"))
       : job

@@ -2,14 +2,15 @@
 
 import { useJob } from "../api/queries.js";
 import { isOperator, session } from "../api/session.js";
-import { ApplicationActions } from "../components/application_actions.js";
+import { applicationActions } from "../components/application_actions.js";
 import { ApplicationCommand } from "../components/application_command.js";
 import { applicationFacts } from "../components/application_facts.js";
 import { ApplicationFiles } from "../components/application_files.js";
+import { offers } from "../components/application_states.js";
 import { button, link } from "../components/controls.js";
 import { JobLog } from "../components/job_log.js";
-import { addresses, hasLog, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
-import { badge, card, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
+import { addresses, jobBadge, jobCounts, jobPath } from "../components/jobs.js";
+import { badge, card, empty, errorNote, heading, loaded, tabs, twoLines, updated } from "../components/layout.js";
 import { jobActions } from "../components/operations.js";
 import { table } from "../components/table.js";
 import { div, h, span } from "../lib/dom.js";
@@ -64,7 +65,7 @@ function Instances({ name, source }) {
           updated(report),
         ),
     !!report.data?.containers.length && containers(report.data.containers),
-    hasLog(job) &&
+    (!job?.is_application || offers(job, "log")) &&
       (session.value.me?.logs
         ? h(JobLog, { key: name, name, source, containers: job?.is_application ? report.data?.containers : undefined })
         : h("p", { class: "dim" }, t("logs.denied"))),
@@ -84,21 +85,41 @@ function notes(rows) {
   ];
 }
 
-/** @param {ViewProps} props */
-export function Job({ path: [name, tab], query }) {
-  const report = useJob(name);
-  const job = report.data?.state;
+/** @param {string} name */
+const missing = name =>
+  div(
+    "card",
+    empty("applications", t("apps.missing", { name }), link(["applications"], t("nav.applications"), "button")),
+  );
+
+/** @param {ClusterJob} job */
+function tabsOf(job) {
   // A definition and its diffs can hold what only operators may read.
   const sources = isOperator() ? { definition: Definition, versions: Versions } : null;
-  const access = isOperator() && job?.is_application ? { files: ApplicationFiles, command: ApplicationCommand } : null;
-  const views = { instances: Instances, ...access, ...sources, events: Events, usage: Usage };
-  const more = job?.application && h(ApplicationActions, { name, machine: job.application.machine });
+  const access = isOperator() && job.is_application ? { files: ApplicationFiles, command: ApplicationCommand } : null;
+  const further = Object.entries({ ...access, ...sources, events: Events, usage: Usage }).filter(
+    ([tab]) =>
+      !job.is_application || offers(job, /** @type {import("../components/application_states.js").Part} */ (tab)),
+  );
+  return { instances: Instances, ...Object.fromEntries(further) };
+}
+
+/** `isApplication` is what the address says. @param {ViewProps & {isApplication?: boolean}} props */
+export function Job({ path: [name, tab], query, isApplication }) {
+  const report = useJob(name);
+  const job = report.data?.state;
+  // Muster keeps a deleted job's last logs, and reports them like a plain job's.
+  if (isApplication && (report.isGone || job?.is_application === false)) return missing(name);
+  const actions = isOperator() && job && (job.is_application ? applicationActions(job) : jobActions(job));
   return [
-    heading([name, job && jobBadge(job)], job && jobCounts(job), job && jobActions(job, more)),
+    heading([name, job && jobBadge(job)], job && jobCounts(job), actions),
     loaded(report, ({ state, obstacles, failed, troubles, containers: rows }) => [
       [...obstacles, failed?.note, ...troubles].map(errorNote),
       notes(rows).map(text => h("p", { class: "note warn", role: "status" }, text)),
-      tabs(jobPath(state), tab, views, { name, source: query.source }),
+      tabs(jobPath(state), tab, tabsOf(state), { name, source: query.source }),
     ]),
   ];
 }
+
+/** @param {ViewProps} props */
+export const Application = props => h(Job, { ...props, isApplication: true });

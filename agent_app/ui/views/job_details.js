@@ -21,10 +21,11 @@ const instance = ({ machine, task, allocation }) =>
   twoLines(link(["machines", machine], machine), dotted(task, allocation.slice(0, 8)));
 
 /** @param {Props} props */
-export const Definition = ({ name }) =>
-  loaded(useJobDefinition(name), ({ version, text, is_original, variables }) => [
+export function Definition({ name }) {
+  const isApplication = useJob(name).data?.state.is_application;
+  return loaded(useJobDefinition(name), ({ version, text, is_original, variables }) => [
     card(
-      t("job-version", { number: version }),
+      isApplication ? t("app.file") : t("job-version", { number: version }),
       div(
         "padded stack",
         !is_original && h("p", { class: "dim" }, t("job-no-source")),
@@ -43,6 +44,7 @@ export const Definition = ({ name }) =>
         ),
       ),
   ]);
+}
 
 /** @param {Props} props */
 export function Versions({ name }) {
@@ -53,13 +55,14 @@ export function Versions({ name }) {
     card(
       t("tab.versions"),
       list.length
-        ? list.map(({ number, at, is_stable, is_stopped, diff: lines }, place) =>
+        ? list.map(({ number, at, is_stable, is_stopped, edition, is_rollback, diff: lines }, place) =>
             h(
               "article",
               { key: number, class: "record stack" },
               div(
                 "row",
-                h("strong", null, t("job-version", { number })),
+                h("strong", null, dotted(t("job-version", { number }), edition)),
+                is_rollback && span("badge warn", t("apps.went-back")),
                 place === 0 && span("badge info", t("job-version-current")),
                 is_stable && span("badge good", t("job-version-stable")),
                 is_stopped && span("badge", t("job-version-stopped")),

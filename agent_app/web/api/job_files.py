@@ -18,7 +18,8 @@ from agent_app.web.api.audit import audited
 from agent_app.web.api.cluster import JobName, history
 from agent_app.web.context import Requester, Use, UseWeb, Web
 from clients.cluster.job_details import JobDetails
-from fleet.applications import job_files, job_secrets
+from fleet.applications import job_files, job_secrets, records
+from fleet.applications import versions as journal
 from fleet.base.frozen import Frozen
 from fleet.base.messages import LANGUAGES, translate
 from fleet.cluster.jobs import templates
@@ -127,9 +128,19 @@ async def definition(
 
 
 @router.get("/api/job-files/versions")
-async def versions(name: JobName, web: UseWeb) -> list[Version]:
-    """A job's versions, each with what it changed."""
+async def versions(
+    name: JobName, web: UseWeb, language: Annotated[str, Query(max_length=16)] = "en"
+) -> list[Version]:
+    """A job's versions, each with what it changed. An application's are its deployments."""
     home, redact = web.services.settings.home, web.services.gate.redact
+    if record := await asyncio.to_thread(records.read, home, name):
+        return [
+            Version(
+                **each.model_dump(exclude={"changes"}),
+                diff=tuple(map(redact, each.changes.get(language, each.changes.get("en", ())))),
+            )
+            for each in reversed(await asyncio.to_thread(journal.read, home, record.present))
+        ]
 
     def read(jobs: JobDetails) -> list[Version]:
         hide = job_secrets.read(home, jobs.find(name).state().name).hider()

@@ -31,12 +31,14 @@ Health = Literal[
     "setting_up",
     "restoring",
     "moving",
+    "removing",
+    "removed",
     "machine_off",
     "machine_drained",
     "machine_busy",
 ]
 WAITS_FOR_MACHINE = ("machine_off", "machine_drained", "machine_busy")
-EXPLAINED = ("setting_up", "restoring", "moving", *WAITS_FOR_MACHINE)
+EXPLAINED = ("setting_up", "restoring", "moving", "removing", "removed", *WAITS_FOR_MACHINE)
 """The states that say why an application does not run. Nomad's reasons would mislead."""
 APPLICATION_META = "muster_application"
 """The key in the meta of a job that runs a Compose file. Its value is the URL, if any."""
@@ -273,6 +275,8 @@ class JobState(Frozen):
     def describe(self, language: str) -> str:
         """Describe whether the job is running, and on which machines."""
         texts = [self.headline(language)]
+        if self.health in {"removing", "removed"}:
+            return texts[0]
         if self.application:
             if self.health not in WAITS_FOR_MACHINE:
                 places = ", ".join(self.places) or self.application.machine

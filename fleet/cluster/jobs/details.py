@@ -19,13 +19,18 @@ class Source(Frozen):
 
 
 class Version(Frozen):
-    """`diff` compares it with the version before. A stable version has been healthy."""
+    """`diff` compares it with the version before. A stable version has been healthy.
+
+    Only an application's has an `edition`, which is its version in a store, or `is_rollback`.
+    """
 
     number: int
     at: datetime
-    is_stable: bool
-    is_stopped: bool
+    is_stable: bool = False
+    is_stopped: bool = False
     diff: tuple[str, ...] = ()
+    edition: str = ""
+    is_rollback: bool = False
 
 
 class TaskEvent(Frozen):

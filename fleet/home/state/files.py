@@ -377,6 +377,14 @@ FILES = (
         remedy="choose",
     ),
     StoredFile(
+        "jobs/versions/*.json",
+        Kind.HISTORY,
+        model("fleet.applications.versions:Journal"),
+        "what each deployment of an application changed",
+        remedy="delete",
+        database="registry",
+    ),
+    StoredFile(
         "jobs/history/*.json",
         Kind.HISTORY,
         model("fleet.applications.job_history:Record"),

@@ -9,3 +9,11 @@ nomad-job-machine_busy = { $job } wartet, bis Muster mit der Arbeit an { $machin
 application-undrain = Das Räumen beenden: muster machine drain { $machine } --back
 application-wake = Einschalten: muster machine wake { $machine }
 applications-only = Die Liste zeigt nur Anwendungen. { $reason }
+nomad-job-removing = { $job } wird gerade entfernt.
+nomad-job-removed = { $job } wurde entfernt. Die Daten bleiben auf { $machine }.
+
+## What a version changed, besides its Compose file
+
+version-files = Geänderte Dateien: { $paths }
+version-images = Andere Images unter denselben Tags: { $images }
+version-opened = Für den Haushalt geöffnet

@@ -19,3 +19,5 @@ page-store_secrets = Passwörter und Schlüssel, die ihre Teile untereinander ve
 page-store_origin = Aus dem Katalog
 page-store_update = Update ansehen
 page-store_update-to = Update auf { $version } ansehen
+page-store_update-title = { $name } aktualisieren
+page-store_kept = Deine Passwörter bleiben erhalten: { $names }.

@@ -9,3 +9,11 @@ nomad-job-machine_busy = { $job } waits until Muster has finished its work on { 
 application-undrain = To end the drain: muster machine drain { $machine } --back
 application-wake = To switch it on: muster machine wake { $machine }
 applications-only = Only applications are listed. { $reason }
+nomad-job-removing = { $job } is being removed.
+nomad-job-removed = { $job } was removed. Its data stays on { $machine }.
+
+## What a version changed, besides its Compose file
+
+version-files = Changed files: { $paths }
+version-images = Other images under the same tags: { $images }
+version-opened = Opened to the household

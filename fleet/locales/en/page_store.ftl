@@ -19,3 +19,5 @@ page-store_secrets = Passwords and keys that its parts use among themselves
 page-store_origin = From the store
 page-store_update = Review the update
 page-store_update-to = Review the update to { $version }
+page-store_update-title = Update { $name }
+page-store_kept = Your passwords are kept: { $names }.

@@ -20,7 +20,7 @@ from clients.cluster import connection, new_volumes, runner_updates
 from clients.errors import NotFound
 from clients.ssh.compose import RECORD, Runner
 from clients.ssh.shell import Shell
-from fleet.applications import adoption, job_secrets, records
+from fleet.applications import activity, adoption, job_secrets, records, versions
 from fleet.applications.basis import lock_path
 from fleet.applications.compose import left_out
 from fleet.applications.compose.application import Application
@@ -118,6 +118,7 @@ class Lifecycle:
             if (old, before.present.application) != (pins, application) or is_other:
                 # Before the release: a retry must not take the new data for the way back.
                 self._keep(Record(present=version, way_back=self._way_back(before, application)))
+                versions.add(settings.home, before.present, version)
             revision = runner.write(volume.path, "release.json", release)
             if file.awaits_data:
                 return
@@ -167,12 +168,13 @@ class Lifecycle:
                 raise
             self.log.info("The replaced files are in %s, until you delete them.", kept)
             run_step("pull images", lambda: complete(settings, machine, volume, self.log.info))
+            versions.add(settings.home, record.present, way.version, is_rollback=True)
             self._start(way.version)
             self._keep(Record(present=way.version))
             Runner(Shell(settings, machine)).discard(record.images - set(way.version.images))
 
     def remove(self, *, delete_data: bool) -> None:
-        with self._locked():
+        with self._locked(), activity.during(self.run.settings, self.name, "removing"):
             if delete_data and (volume := placing.volume_of(self._cluster(), self.name)):
                 for holder in (m for m in self.run.records.fleet() if m.name == volume.machine):
                     refuse_mounts_in(Shell(self.run.settings, holder), volume.path)
@@ -187,6 +189,7 @@ class Lifecycle:
                 if volume:
                     self._delete_volume()
                 records.forget(self.run.settings.home, self.name)
+                versions.forget(self.run.settings.home, self.name)
 
     def make_room(self) -> None:
         """Stop a pooled model that has the application's memory."""

@@ -69,7 +69,11 @@ def test_a_missing_file_is_found_from_the_application(site: Site, member: Member
             return [each for each in found if each.parameters["name"] == "wiki"]
 
         (run,) = wait_for("the restore", runs, 90)
-    site.prefect.set_state(run.id, "CANCELLED")
+    visit(page, "cluster/wiki/files?path=/data/2024")
+    expect(page.locator("main")).to_contain_text("There are no files here.")
+    (data / "2024/holiday.txt").write_text("sun")
+    site.prefect.set_state(run.id, "COMPLETED")
+    expect(page.locator("main").get_by_role("link", name="holiday.txt")).to_be_visible()
     expected = {"backup": backup, "only": f"{ENTRIES}/2024/holiday.txt", "if_missing": True}
     assert expected.items() <= run.parameters.items()
 

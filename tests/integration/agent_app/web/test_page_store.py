@@ -12,7 +12,7 @@ from playwright.sync_api import Locator, Page, Route, expect
 from sqlalchemy import update
 
 from catalogue.home.editable.editing import edit_now
-from fleet.applications import job_files, records
+from fleet.applications import job_files, job_secrets, records
 from fleet.cluster import volumes
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import APPLICATION_META
@@ -85,6 +85,7 @@ def running(site: Site, file: job_files.JobFile) -> Iterator[None]:
     record(site.settings, "album", "attic-2")
     records.write(site.settings.home, records.Record(present=records.Version(file=file)))
     job_names.remember(site.settings.home, "album")
+    job_secrets.keep(site.settings.home, "album", file.secrets())
     task = {
         "Name": "main",
         "Driver": "raw_exec",
@@ -102,6 +103,7 @@ def running(site: Site, file: job_files.JobFile) -> Iterator[None]:
         site.nomad.api("DELETE", "job/album?purge=true")
         records.forget(site.settings.home, "album")
         (site.settings.home / "jobs" / "names" / "album").unlink()
+        job_secrets._path(site.settings.home, "album").unlink()
         volumes.set_given(site.settings, "attic-2", {})
 
 
@@ -155,8 +157,16 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
         take_screenshot(page, "views/store-notes")
         page.keyboard.press("Escape")
         take_screenshot(page, "views/store-update")
+        expect(page.locator("main")).to_contain_text("album · 1.10 → 2")
+        visit(page, "applications/album")
+        expect(page.get_by_role("link", name="Review the update to 2")).to_be_visible()
+        at_both_sizes(page, "state-store-update")
         with page.expect_request("**/api/job-files/plan") as asked:
-            press(page, "Review the update to 2")
+            press(page, "Update")
+        expect(page.locator(".heading")).to_have_text("Update album1.10 → 2")
+        expect(page.locator("#job-plan")).to_contain_text("Your passwords are kept: ADMIN_PASS")
+        expect(page.locator("#job-plan")).not_to_contain_text("Muster generates")
+        at_both_sizes(page, "store-update-plan")
         assert "33" == json.loads(asked.value.post_data or "")["values"]["PUID"]
         page.unroute_all(behavior="ignoreErrors")
     visit(page, "deploy")

@@ -6,7 +6,9 @@ Each file is parsed on first use, so a message can refer only to others in its o
 import re
 import sys
 import unicodedata
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import dataclass
 from datetime import date
 from functools import cache
@@ -22,6 +24,7 @@ if TYPE_CHECKING:
 LOCALES = PRODUCT / "fleet/locales"
 LANGUAGES = ("en", *sorted({path.parent.name for path in LOCALES.glob("*/*.ftl")} - {"en"}))
 _KEY = re.compile(r"^([a-zA-Z][\w-]*) *=", re.MULTILINE)
+_IN_FORM = ContextVar("in_form", default=False)
 
 
 @dataclass(init=False)
@@ -62,6 +65,8 @@ class Detail:
 
 def translate(key: str, language: str, /, **values: object) -> str:
     """The message in a language, or in English if untranslated. Raises KeyError if unknown."""
+    if _IN_FORM.get() and has_message(f"in-form-{key}"):
+        key = f"in-form-{key}"
     files = _index(language if language in LANGUAGES else "en")
     bundle = _bundle(files.get(key) or _index("en")[key])
     if not bundle.has_message(key):  # a syntax error in the translation
@@ -69,6 +74,13 @@ def translate(key: str, language: str, /, **values: object) -> str:
     arguments = {name: _argument(value, language) for name, value in values.items()}
     pattern = bundle.get_message(key).value
     return str(bundle.format_pattern(pattern, arguments)[0]) if pattern else key
+
+
+@contextmanager
+def in_form() -> Iterator[None]:
+    """In this block, a message that names a command's option gives way to `in-form-KEY`."""
+    with _IN_FORM.set(True):
+        yield
 
 
 def translations(key: str, /, **values: object) -> dict[str, str]:

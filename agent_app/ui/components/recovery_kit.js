@@ -12,9 +12,15 @@ import { dialog, toast } from "./overlays.js";
 
 const TOOL = "download_recovery_kit";
 
-/** The approvals that this tab asked for. Other tabs download nothing. */
-const ownRequests = new Set();
-requested.subscribe(() => ownRequests.add(requested.value));
+const STORED = "muster.requested";
+
+/** The undecided approvals that this tab asked for, also before a reload. Other tabs download nothing. */
+const ownRequests = new Set(sessionStorage.getItem(STORED)?.match(/\S+/g));
+const store = () => sessionStorage.setItem(STORED, [...ownRequests].join(" "));
+requested.subscribe(id => {
+  ownRequests.add(id);
+  store();
+});
 
 export const askForKit = () => callTool(TOOL, {});
 
@@ -27,8 +33,11 @@ const askToMove = () =>
     onSubmit: () => api("POST", "api/backups/kit-kept"),
   });
 
-on("approval", async ({ data: { id, state, tool } }) => {
-  if (state !== "done" || !ownRequests.delete(id) || tool !== TOOL) return;
+/** @param {Api["Approval"]} approval */
+async function follow({ id, state, tool }) {
+  if (["open", "running"].includes(state) || !ownRequests.delete(id)) return;
+  store();
+  if (state !== "done" || tool !== TOOL) return;
   try {
     await download(path`api/recovery-kit/${id}`, "recovery_kit.json", "POST");
     /** @type {Get<"/api/backups">} */
@@ -38,6 +47,12 @@ on("approval", async ({ data: { id, state, tool } }) => {
   } catch (error) {
     toast(messageOf(error), "bad");
   }
+}
+
+on("approval", ({ data }) => follow(data));
+// An approval may have been given elsewhere while this tab was loading.
+on("resync", () => {
+  for (const id of ownRequests) api("GET", path`api/approvals/${id}`).then(follow, () => {});
 });
 
 /** Above every view, wherever the set-up began. Neither a mute nor a hidden checklist removes it. */

@@ -3,13 +3,15 @@
 import { api, messageOf, path } from "../api/http.js";
 import { useJobFiles, useJobs } from "../api/queries.js";
 import { isOperator } from "../api/session.js";
+import { on } from "../api/socket.js";
 import { Attachments, ComposeChoices, isCompose } from "../components/compose_form.js";
 import { button, checkbox, fileInput, pickFile } from "../components/controls.js";
 import { JobPlan } from "../components/job_plan.js";
 import { addVariable, valuesOf, variableFields } from "../components/job_variables.js";
 import { card, errorNote, heading, loaded } from "../components/layout.js";
 import { editions, plannedNotes, StoreChoice, StoreEntry } from "../components/store.js";
-import { control, div, h, submitted, useEffect, useRef, useState } from "../lib/dom.js";
+import { control, div, h, span, submitted, useEffect, useRef, useState } from "../lib/dom.js";
+import { discardDraft, hasDraft, useDraft } from "../lib/drafts.js";
 import { visible } from "../lib/format.js";
 import { language, t } from "../lib/texts.js";
 
@@ -19,6 +21,14 @@ const TYPING_MS = 400;
 /** @typedef {{file: string, text: string, job: string, version?: number, approved?: string, values?: Record<string, string>, files?: Attachment[], store?: string, choices?: Choices}} Source a file of the site, an application of the store, or else a text */
 /** @typedef {import("../components/compose_form.js").Attachment} Attachment */
 /** @typedef {import("../components/compose_form.js").Choices} Choices */
+
+/** @typedef {{first: Source, chosen: Choices, isPlain?: boolean}} EditorProps */
+
+/** The form that has planned each job. Its draft ends when the deployment is approved. @type {Map<unknown, string>} */
+const planned = new Map();
+on("approval", ({ data: { tool, state, arguments: given } }) => {
+  if (tool === "flow_deploy_expert" && ["running", "done"].includes(state)) discardDraft(planned.get(given.name) ?? "");
+});
 
 /** The variables that a source declares; `current` is false while they are being read again.
  * @param {Source} source */
@@ -90,12 +100,14 @@ function mistake(error, text, editor) {
 }
 
 /** With `isPlain` it speaks of Nomad jobs, and else of applications. It accepts both.
- * @param {{first: Source, chosen: Choices, isPlain?: boolean}} props */
-function Editor({ first, chosen, isPlain }) {
-  const [choices, setChoices] = useState(chosen);
+ * @param {EditorProps & {form: string}} props */
+function Form({ form, first, chosen, isPlain }) {
+  const [choices, setChoices] = useDraft(form, "choices", chosen);
   const [last, setLast] = useState(/** @type {Api["Planned"] | undefined} */ (undefined));
-  const [source, setSource] = useState(first);
-  const [entered, setEntered] = useState(/** @type {import("../components/job_variables.js").Entered} */ ({}));
+  const [source, setSource] = useDraft(form, "source", first);
+  // An upload changes the source later than the render that began it.
+  const newest = useRef(source);
+  const [entered, setEntered] = useDraft(form, "entered", /** @type {import("../components/job_variables.js").Entered} */ ({}));
   const [outcome, setOutcome] = useState(/** @type {{plan?: Api["Planned"], error?: string, busy?: boolean}} */ ({}));
   const variables = useVariables(source);
   const editor = useRef(/** @type {HTMLTextAreaElement | null} */ (null));
@@ -110,7 +122,8 @@ function Editor({ first, chosen, isPlain }) {
   function change(changes) {
     forget();
     if ("file" in changes) setEntered({});
-    setSource(before => ({ ...before, ...changes }));
+    newest.current = { ...newest.current, ...changes };
+    setSource(newest.current);
   }
   /** @param {File} file */
   async function upload(file) {
@@ -132,6 +145,7 @@ function Editor({ first, chosen, isPlain }) {
       const wish = { ...source, ...given, choices: all, language: language.value };
       const made = await api("POST", "api/job-files/plan", { ...wish, declines_backup: declinesBackup.current });
       setLast(made);
+      planned.set(made.job, form);
       if (edit === edits.current) setOutcome({ plan: made });
     } catch (error) {
       if (edit === edits.current) setOutcome({ error: messageOf(error) });
@@ -231,6 +245,20 @@ function Editor({ first, chosen, isPlain }) {
         outcome.plan.notes && plannedNotes(outcome.plan.notes, outcome.plan.kept_secrets ?? []),
         backupChoice,
       ),
+  ];
+}
+
+/** The form, with what was entered the last time that it began like this. @param {EditorProps} props */
+function Editor(props) {
+  const form = JSON.stringify(props);
+  const [isResumed, setResumed] = useState(hasDraft(form));
+  function discard() {
+    discardDraft(form);
+    setResumed(false);
+  }
+  return [
+    isResumed && div("note info row", span("grow", t("draft.resumed")), button(t("draft.discard"), discard)),
+    h(Form, { key: isResumed, form, ...props }),
   ];
 }
 

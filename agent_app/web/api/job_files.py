@@ -21,7 +21,7 @@ from clients.cluster.job_details import JobDetails
 from fleet.applications import job_files, job_secrets, records
 from fleet.applications import versions as journal
 from fleet.base.frozen import Frozen
-from fleet.base.messages import LANGUAGES, translate
+from fleet.base.messages import LANGUAGES, in_form, translate
 from fleet.cluster.jobs import templates
 from fleet.cluster.jobs.details import Version
 from fleet.cluster.jobs.variables import Variable
@@ -70,9 +70,10 @@ async def variables(wish: Wish, web: UseWeb) -> list[Variable]:
         return await asyncio.to_thread(job_files.variables, web.services.settings.site, wish.file)
     base = await _deployed(web, wish.job, wish.version, wish.approved) if wish.job else None
     try:
-        if wish.store:
-            return await asyncio.to_thread(drafts.store_variables, web.services.settings, wish)
-        return await asyncio.to_thread(drafts.variables, wish, base)
+        with in_form():
+            if wish.store:
+                return await asyncio.to_thread(drafts.store_variables, web.services.settings, wish)
+            return await asyncio.to_thread(drafts.variables, wish, base)
     except MusterError as error:
         raise translated(error, wish.language) from None
 
@@ -86,7 +87,8 @@ async def plan(wish: Wish, web: UseWeb, requester: Requester, request: Request) 
     edited = ", ".join(x.path for x in wish.files if base and (x.text, x.data) != (None, None))
     with _audited(request, requester, "edit", wish.job, edited) if edited else nullcontext():
         try:
-            return await asyncio.to_thread(drafts.plan, settings, known, wish, base, redact)
+            with in_form():
+                return await asyncio.to_thread(drafts.plan, settings, known, wish, base, redact)
         except MusterError as failure:
             error = translated(failure, wish.language)
             error.detail = _POSITION.sub(r", line \1:", error.detail)

@@ -112,7 +112,8 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     shell = Shell(cluster.settings, target, is_preview=True)
     if only and plan:
         pins["only"] = plan().only
-    if only and (shown := _if_missing(shell, before, only, plan)):
+    shown, is_gone = _look_up(shell, before, only, plan) if only else ("", False)
+    if is_gone:
         said = Text("restore-volume-brings-back", shown=shown, time=pins["time"])
         return Change(paragraphs([said, *notes]), pins=pins | {"if_missing": True})
     keys = ["replaces-only" if only else "replaces", "keeps"]
@@ -129,6 +130,7 @@ def change(cluster: Cluster, wanted: Wanted, plan: Callable[[], Any] | None) -> 
     notes += pool_room.notes(cluster, shared.names if after != before else (), target.name)
     jobs = _jobs(cluster, before.machine, shared.names)
     words = pins | {"path": after.path, "old_path": before.path}
+    words["shown"] = shown if shown.startswith("/") else f"{after.path}/{pins.get('only')}"
     words |= {"count": len(jobs), "jobs": ", ".join(jobs)}
     lines = [Text(f"restore-volume-{key}", **words) for key in keys]
     lines.append(Text("move-volume-jobs" if wanted.is_move else "restore-volume-jobs", **words))
@@ -159,14 +161,16 @@ def _about(settings: Settings, volume: Volume, backup: Any, only: str) -> Iterab
     return () if only else older_version.notes(settings, volume.name, backup.time)
 
 
-def _if_missing(shell: Shell, volume: Volume, only: str, plan: Callable[[], Any] | None) -> str:
-    """The path as the application sees it; empty if it exists, or if the machine cannot tell."""
+def _look_up(
+    shell: Shell, volume: Volume, only: str, plan: Callable[[], Any] | None
+) -> tuple[str, bool]:
+    """The path as the application sees it, and whether the machine says that it is missing."""
     if plan:
-        return plan().shown if plan().is_missing else ""
+        return plan().shown, plan().is_missing
     with suppress(MusterError):
-        if is_missing(shell, volume.path, only):
-            return paths_in(Runner(shell).release(volume.path)).in_container(only) or only
-    return ""
+        shown = paths_in(Runner(shell).release(volume.path)).in_container(only) or only
+        return shown, is_missing(shell, volume.path, only)
+    return only, False
 
 
 def _revival(cluster: Cluster, placement: Placement, wanted: Wanted, backup: Any) -> Change:

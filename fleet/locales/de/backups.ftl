@@ -54,7 +54,7 @@ restore-volume-jobs =
         [one] Der Job { $jobs } stoppt und startet mit den wiederhergestellten Dateien neu.
        *[other] Die Jobs { $jobs } stoppen und starten mit den wiederhergestellten Dateien neu.
     }
-restore-volume-replaces-only = { $path }/{ $only } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Der Rest des Volumes bleibt, wie er ist.
+restore-volume-replaces-only = { $shown } auf { $machine } wird durch die Sicherung vom { $time } ersetzt. Der Rest des Volumes bleibt, wie er ist.
 restore-volume-only-here = Eine einzelne Datei oder ein Ordner lässt sich nur auf dem Rechner des Volumes wiederherstellen.
 restore-volume-beside-backup = Die einzige Sicherung des Volumes liegt ebenfalls auf { $machine }; mit diesem Rechner ginge beides verloren.
 backup-volume-as-is-preview = Seine jetzigen Dateien werden zur neuesten Sicherung, die eine Wiederherstellung standardmäßig nimmt. Frühere Sicherungen laufen dann wie üblich ab.

@@ -20,3 +20,5 @@ page-apps_update = Aktualisieren
 page-apps_check = Wöchentlich prüfen
 page-apps_check-help = Muster kann die Registrys fragen, ob es neuere Images gibt. Es aktualisiert nichts von selbst.
 page-apps_with-backup = Auch Sicherungen einrichten
+page-draft_resumed = Das hast du zuvor eingegeben. Es ist noch nicht bereitgestellt.
+page-draft_discard = Neu beginnen

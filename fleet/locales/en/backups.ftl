@@ -54,7 +54,7 @@ restore-volume-jobs =
         [one] The job { $jobs } stops, and starts again with the restored files.
        *[other] The jobs { $jobs } stop, and start again with the restored files.
     }
-restore-volume-replaces-only = { $path }/{ $only } on { $machine } is replaced with the backup of { $time }. The rest of the volume stays as it is.
+restore-volume-replaces-only = { $shown } on { $machine } is replaced with the backup of { $time }. The rest of the volume stays as it is.
 restore-volume-only-here = One file or folder can only be restored on the volume's own machine.
 restore-volume-beside-backup = The volume's only backup is on { $machine } too, so both would be lost with it.
 backup-volume-as-is-preview = Its present files become the newest backup, which a restore takes by default. Earlier backups then age out as usual.

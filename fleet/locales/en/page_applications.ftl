@@ -20,3 +20,5 @@ page-apps_update = Update
 page-apps_check = Check weekly
 page-apps_check-help = Muster can ask the registries whether newer images exist. It updates nothing by itself.
 page-apps_with-backup = Also set up backups
+page-draft_resumed = This is what you entered earlier. It is not deployed yet.
+page-draft_discard = Start over

@@ -116,6 +116,23 @@ def test_from_a_wish_to_a_typed_approval(page: Page, site: Site) -> None:
     take_screenshot(page, "views/application-plan")
 
 
+def test_a_draft_survives_back_and_an_error_names_its_field(page: Page) -> None:
+    text, pasted = page.get_by_label("Text of the Compose file"), "services: {web: {image: a}}"
+    name = page.get_by_role("textbox", name="Name", exact=True)
+    visit(page, "applications")
+    press(page, "Add an application")
+    text.fill(pasted)
+    name.fill("ingress")
+    page.go_back()
+    press(page, "Add an application")
+    expect(text).to_have_value(pasted)
+    press(page, "Show plan")
+    expect(page.locator("main").get_by_role("alert")).to_contain_text("In the field Name")
+    take_screenshot(page, "views/application-draft")
+    press(page, "Start over")
+    expect(text).to_have_value("")
+
+
 def with_fake_containers(report: dict[str, Any]) -> dict[str, Any]:
     state = report["state"] | {"is_application": True, "url": "https://wiki.local"}
     containers = [{"task": "postgres", "health": "dead", "allocation": "a", "memory_bytes": 0}]

@@ -76,6 +76,9 @@ def test_a_missing_file_is_found_from_the_application(site: Site, member: Member
     expect(page.locator("main").get_by_role("link", name="holiday.txt")).to_be_visible()
     expected = {"backup": backup, "only": f"{ENTRIES}/2024/holiday.txt", "if_missing": True}
     assert expected.items() <= run.parameters.items()
+    again = {"volume": "wiki", "backup": backup, "only": expected["only"]}
+    post(site.settings, "tools/restore_volume", arguments=again)
+    expect(asked).to_contain_text("/data/2024/holiday.txt on attic-3 is replaced")
 
 
 def test_a_deleted_application_is_listed(site: Site, member: Member, page: Page, tmp_path: Path):

@@ -392,7 +392,7 @@ def own_tools(services: Services) -> list[Tool]:
         *map(undo.recorded, ReminderTools(services.reminders).tools()),
         *Intercom(settings, services.speakers, redact).tools(),
         *AdministrationTools(
-            api, services.snapshots, services.debug, settings, services.hub
+            api, services.snapshots, services.debug, settings, services.hub, services.prefect
         ).tools(),
         *LimitTools(api, settings).tools(),
         *setting_tools.SettingTools(api).tools(),

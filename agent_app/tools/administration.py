@@ -11,19 +11,23 @@ from agent_app.approvals.tool import THIS_MACHINE, Arguments, Tool, takes, title
 from agent_app.errors import UnknownSnapshot
 from agent_app.events import Hub
 from agent_app.memory.snapshots import Snapshots, check_name
-from agent_app.records import Caller, ToolResult
+from agent_app.records import Caller, Preview, ToolResult
 from agent_app.storage.debug import DebugRecord
+from agent_app.tools.machines.schedules import schedule_text
 from agent_app.tools.own_host import examine, submit
 from catalogue.home import own_host
 from catalogue.operation import Risk
 from catalogue.requests import title
 from clients.muster_api import MusterApi
-from fleet.base.messages import localized, translate
-from fleet.home.keys import Keyring
+from clients.prefect.client import AsyncPrefect
+from fleet.base.messages import Text, Worded, localized, paragraphs, translate
+from fleet.home.keys import Keyring, KeyRole
 from fleet.home.settings import Settings
+from standalone.base.errors import MusterError
 
 _NAME = {"name": {"type": "string", "minLength": 1, "maxLength": 63}}
 _NAMED = takes(_NAME, "name")
+_SCHEDULES_SECONDS = 5  # a hung Prefect must not hold up a revocation
 
 
 @dataclass(frozen=True)
@@ -35,6 +39,7 @@ class AdministrationTools:
     debug: DebugRecord
     settings: Settings
     hub: Hub
+    prefect: AsyncPrefect
 
     def tools(self) -> list[Tool]:
         switch = takes({"enabled": {"type": "boolean"}}, "enabled")
@@ -77,6 +82,7 @@ class AdministrationTools:
                 lambda _: own_host.revoke_key.risk,
                 titled=partial(title, own_host.revoke_key),
                 settle=self._revocable,
+                preview=self._revocation,
             ),
             _change("test_notifications", "Send a test notification.", takes({}), self._notify),
             _change("rename_machine", "Rename a machine.", renaming, self._rename, self._with_id),
@@ -124,6 +130,24 @@ class AdministrationTools:
 
     async def _revocable(self, given: Arguments) -> Arguments:
         return (await examine(self.settings, own_host.revoke_key, **given)).exact
+
+    async def _revocation(self, given: Arguments) -> Preview:
+        key = await asyncio.to_thread(Keyring(self.settings).named, given["name"])
+        left = await self._schedules_of(key.requester) if key.role is KeyRole.OPERATOR else []
+        return Preview.of(paragraphs([Text("state-plan-revoke-key"), *left]).to)
+
+    async def _schedules_of(self, requester: str) -> list[Text]:
+        try:
+            async with asyncio.timeout(_SCHEDULES_SECONDS):
+                found = await self.prefect.schedules()
+        except MusterError, TimeoutError:
+            return [Text("admin-schedules-unknown")]
+        own = [
+            Worded(partial(schedule_text, each))
+            for each in found
+            if str(each.parameters.get("requested_by")).rpartition(" (")[0] == requester
+        ]
+        return [Text("admin-schedules-stay"), *own] if own else []
 
     async def _revoke(self, given: Arguments, caller: Caller) -> ToolResult:
         key = await submit(self.settings, own_host.revoke_key, **given)

@@ -8,7 +8,7 @@ import { h, render } from "./lib/dom.js";
 import { useStore } from "./lib/store.js";
 import { language } from "./lib/texts.js";
 import { Overview } from "./views/overview.js";
-import { SignIn } from "./views/sign_in.js";
+import { SignIn, SwitchAccount } from "./views/sign_in.js";
 
 const Activity = lazy(async () => (await import("./views/activity.js")).Activity);
 const AddPc = lazy(async () => (await import("./views/add_pc.js")).AddPc);
@@ -55,10 +55,11 @@ const views = {
 };
 
 function App() {
-  const { me } = useStore(session);
+  const { me, invitation } = useStore(session);
   document.documentElement.lang = useStore(language);
   document.documentElement.dataset.theme = useStore(theme);
   if (me === undefined) return null;
+  if (me && invitation) return h(SwitchAccount, { me, token: invitation });
   return me ? h(Shell, { views }) : h(WatchedRestore, null, h(SignIn, null));
 }
 

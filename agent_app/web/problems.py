@@ -37,6 +37,11 @@ class LinkUsed(MusterError):
     title = "This link signs nobody in any more"
 
 
+class OtherSession(MusterError):
+    slug = "other-session"
+    title = "This browser is signed in with another key"
+
+
 class Closed(MusterError):
     slug = "closed"
     title = "Nobody may ask this agent yet"

@@ -2,8 +2,9 @@ import { Store } from "../lib/store.js";
 import { t } from "../lib/texts.js";
 import { ApiError, api, messageOf } from "./http.js";
 
-/** `me` is undefined until the agent has answered, and null when signed out. */
-export const session = new Store(/** @type {{me?: Get<"/api/me"> | null, error?: string}} */ ({}));
+/** `me` is undefined until the agent has answered, and null when signed out.
+ * `invitation` is the token of a link for another key, until the user has chosen between the two. */
+export const session = new Store(/** @type {{me?: Get<"/api/me"> | null, error?: string, invitation?: string}} */ ({}));
 
 /** Only decides which buttons to show; the server enforces roles. */
 export const isOperator = () => session.value.me?.role === "operator";
@@ -23,11 +24,17 @@ export async function checkSession() {
   }
 }
 
-/** @param {{token?: string, key?: string}} credentials */
-export async function signIn({ token, key }) {
-  await api("POST", "session", token ? { token } : undefined, key ? { Authorization: `Bearer ${key}` } : {}).catch(
-    error => session.patch({ error: messageOf(error) }),
-  );
+/** @param {{token?: string, key?: string, replaces?: boolean}} credentials */
+export async function signIn({ token, key, replaces }) {
+  const link = token ? { token, keeps_session: !replaces } : undefined;
+  try {
+    await api("POST", "session", link, key ? { Authorization: `Bearer ${key}` } : {});
+  } catch (error) {
+    if (error instanceof ApiError && error.kind === "other-session")
+      return session.set({ me: await api("GET", "api/me"), invitation: token });
+    if (replaces) throw error;
+    session.patch({ error: messageOf(error) });
+  }
   await checkSession();
 }
 

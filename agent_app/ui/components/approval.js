@@ -4,6 +4,7 @@
 import { approvals, decide, isOpen, postponed, requested } from "../api/approvals.js";
 import { conversation } from "../api/chat.js";
 import { messageOf } from "../api/http.js";
+import { session } from "../api/session.js";
 import { div, h, span, submitted, useEffect, useLayoutEffect, useRef, useState } from "../lib/dom.js";
 import { dotted, visible } from "../lib/format.js";
 import { now, useStore } from "../lib/store.js";
@@ -11,6 +12,7 @@ import { label, language, t } from "../lib/texts.js";
 import { button, field } from "./controls.js";
 import { errorNote } from "./layout.js";
 import { preview, titleParts } from "./preview.js";
+import { requester } from "./runs.js";
 
 const SETTLE_MS = 500;
 const CHECK_MS = 50;
@@ -18,6 +20,13 @@ const CHECK_MS = 50;
 /** @param {Api["Approval"]} approval */
 export const approvalTitle = ({ titles, title, tool }) =>
   visible(titles?.[language.value] || title || label("action", tool));
+
+/** The server's words address the requester as "you". @param {Api["Approval"]} approval */
+function whoAsked({ asked, origin, requester: key }) {
+  const name = requester(key);
+  if (name === requester(session.value.me?.requester)) return asked?.[language.value];
+  return t("asked-by", { name: t(`via.${origin}`, { name }) });
+}
 
 /** @param {{subject: string, disabled: boolean, onClick?: () => void, children?: Children}} props */
 function GuardedButton({ subject, disabled, onClick, children }) {
@@ -115,7 +124,7 @@ function ApprovalCard({ approval }) {
     div(
       "about",
       span(`badge ${risk === "destructive" ? "bad" : "warn"}`, t(`risk.${risk}`)),
-      h("small", { class: "grow" }, dotted(approval.asked?.[language.value], elsewhere)),
+      h("small", { class: "grow" }, dotted(whoAsked(approval), elsewhere)),
       prepared && h(Countdown, { until: approval.expires_at }),
     ),
     h(Preview, { approval }),

@@ -104,12 +104,14 @@ function plainTitle({ name, title }) {
 }
 
 /** `known` has what the target says about a field, such as its choices; null leaves the field out.
- * `tools` gives these operations a button, or with false leaves them out. `isPlain` titles them for a Nomad job.
+ * `tools` gives these operations a button, in its order, or with false leaves them out. `isPlain` titles them for a Nomad job.
  * @param {{target: Target, applies: Record<"on" | "off", boolean>, known?: Record<string, Partial<Api["FormField"]> | null>, tools?: Record<string, boolean>, isPlain?: boolean, children?: Children}} props */
 function Actions({ target, applies, known = {}, tools = {}, isPlain, children }) {
+  const order = Object.keys(tools);
   const operations = useOperations()
     .data?.filter(each => ("name" in target ? each.group === "jobs" : !each.on_cluster))
     .filter(each => tools[each.tool] !== false)
+    .sort((one, other) => order.indexOf(one.tool) - order.indexOf(other.tool))
     .map(each => ({
       ...each,
       title: isPlain ? plainTitle(each) : each.title,
@@ -137,7 +139,7 @@ function Actions({ target, applies, known = {}, tools = {}, isPlain, children })
       ),
     ),
     children,
-    later.length > 0 && menu(t("schedule"), later, target, true),
+    operations.length > 1 && later.length > 0 && menu(t("schedule"), later, target, true),
     operations.length > 1 && menu(t("more-actions"), operations, target),
   ];
 }
@@ -166,7 +168,7 @@ export function jobActions({ name, is_stopped, groups = {} }) {
 /** An application's operations: those of the `offered` tools, and no others.
  * @param {{name: string, offered: string[], children?: Children}} props */
 export function ApplicationOperations({ name, offered, children }) {
-  const all = useOperations().data ?? [];
-  const tools = Object.fromEntries(all.map(({ tool }) => [tool, offered.includes(tool)]));
+  const all = [...offered, ...(useOperations().data ?? []).map(({ tool }) => tool)];
+  const tools = Object.fromEntries(all.map(tool => [tool, offered.includes(tool)]));
   return h(Actions, { target: { name }, applies: { on: true, off: true }, tools }, children);
 }

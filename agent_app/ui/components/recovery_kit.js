@@ -35,7 +35,7 @@ const askToMove = () =>
 
 /** @param {Api["Approval"]} approval */
 async function follow({ id, state, tool }) {
-  if (["open", "running"].includes(state) || !ownRequests.delete(id)) return;
+  if (["open", "approved", "running"].includes(state) || !ownRequests.delete(id)) return;
   store();
   if (state !== "done" || tool !== TOOL) return;
   try {

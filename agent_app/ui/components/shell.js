@@ -64,6 +64,9 @@ export function languageButton() {
   return h("button", { class: "quiet", lang: code, onClick }, name);
 }
 
+/** @param {Get<"/api/me">} me */
+export const accountName = me => (me.requester === "owner" ? t("owner") : t("key-name", { name: me.name }));
+
 /** @param {{current: string, onClick: () => void}} props */
 function Navigation({ current, onClick }) {
   const count = useStore(approvals).filter(isOpen).length;
@@ -106,11 +109,7 @@ function Navigation({ current, onClick }) {
       span("", t("nav.more")),
       count > 0 && !showsAll && span("waiting", span("offscreen", t("waiting-more", { count }))),
     ),
-    me &&
-      div(
-        "account",
-        twoLines(me.requester === "owner" ? t("owner") : t("key-name", { name: me.name }), label("role", me.role)),
-      ),
+    me && div("account", twoLines(accountName(me), label("role", me.role))),
   );
 }
 

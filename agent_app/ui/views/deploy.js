@@ -107,7 +107,11 @@ function Form({ form, first, chosen, isPlain }) {
   const [source, setSource] = useDraft(form, "source", first);
   // An upload changes the source later than the render that began it.
   const newest = useRef(source);
-  const [entered, setEntered] = useDraft(form, "entered", /** @type {import("../components/job_variables.js").Entered} */ ({}));
+  const [entered, setEntered] = useDraft(
+    form,
+    "entered",
+    /** @type {import("../components/job_variables.js").Entered} */ ({}),
+  );
   const [outcome, setOutcome] = useState(/** @type {{plan?: Api["Planned"], error?: string, busy?: boolean}} */ ({}));
   const variables = useVariables(source);
   const editor = useRef(/** @type {HTMLTextAreaElement | null} */ (null));

@@ -1,8 +1,9 @@
 import { session, signIn } from "../api/session.js";
-import { field } from "../components/controls.js";
+import { button, field } from "../components/controls.js";
 import { logo } from "../components/icon.js";
 import { errorNote } from "../components/layout.js";
-import { languageButton } from "../components/shell.js";
+import { Overlays } from "../components/overlays.js";
+import { accountName, languageButton } from "../components/shell.js";
 import { div, h, submitted } from "../lib/dom.js";
 import { t } from "../lib/texts.js";
 
@@ -38,4 +39,17 @@ export const SignIn = () =>
         h("button", { class: "primary" }, t("sign-in")),
       ),
     ),
+  );
+
+/** A link for another key was opened in a browser that is signed in. @param {{me: Get<"/api/me">, token: string}} props */
+export const SwitchAccount = ({ me, token }) =>
+  h(
+    "main",
+    { id: "sign", class: "card stack" },
+    div("row", logo(40), div("grow"), languageButton()),
+    h("h1", null, t("sign.other-title")),
+    h("p", null, t("sign.other-help", { name: accountName(me) })),
+    button(t("sign.stay", { name: accountName(me) }), () => session.set({ me }), "primary"),
+    button(t("sign.switch"), () => signIn({ token, replaces: true })),
+    h(Overlays, null),
   );

@@ -18,17 +18,22 @@ from agent_app.web.auth.access import KEY, LOCAL, headers_of
 from agent_app.web.auth.links import SignInLink, link_for, require_sent_key
 from agent_app.web.auth.sign_ins import cookie_name, sent_cookie
 from agent_app.web.bodies import StrictBody
-from agent_app.web.context import Use, UseKey, UseWeb
-from agent_app.web.problems import KeyNeeded, LinkUsed
-from fleet.home.keys import KeyRole
+from agent_app.web.context import Use, UseKey, UseWeb, Web
+from agent_app.web.problems import KeyNeeded, LinkUsed, OtherSession
+from fleet.home.keys import Key, KeyRole
 
 router = APIRouter(tags=["signing in"])
 
 
 class LinkToken(StrictBody):
-    """The token in a link, after `#sign-in=`."""
+    """The token in a link, after `#sign-in=`.
+
+    With `keeps_session`, a browser that is signed in with another key gets 409 `other-session`,
+    and the link stays valid.
+    """
 
     token: str = Field(min_length=1, max_length=200)
+    keeps_session: bool = False
 
 
 class Session(BaseModel):
@@ -91,6 +96,8 @@ async def sign_in(
 ) -> Session:
     """Sign this browser in, by a link's token or by a key in the header."""
     if link is not None:
+        if link.keeps_session:
+            await _refuse_other_session(request, web, link.token)
         made = await web.sign_ins.exchange(link.token)
     elif (key := request.scope.get(KEY)) is not None:
         made = await web.sign_ins.sign_in(key.id)
@@ -99,7 +106,7 @@ async def sign_in(
             "Signing in requires an API key or the token from a sign-in link.",
             remedy="`./muster sign-in` prints a sign-in link.",
         )
-    holder = made and (LOCAL if made.requester == LOCAL.id else web.keys.get(made.requester))
+    holder = made and _key(web, made.requester)
     if made is None or holder is None:
         raise LinkUsed(
             "This sign-in link was used already, or is too old.",
@@ -119,6 +126,18 @@ async def sign_in(
         samesite="strict",
     )
     return Session(requester=holder.requester, expires_at=made.expires_at)
+
+
+def _key(web: Web, key_id: str | None) -> Key | None:
+    return LOCAL if key_id == LOCAL.id else web.keys.get(key_id) if key_id else None
+
+
+async def _refuse_other_session(request: Request, web: Web, token: str) -> None:
+    cookie = sent_cookie(headers_of(request.scope), cookie_name(web.services.settings))
+    present = _key(web, cookie and web.sign_ins.holder(cookie))
+    invited = _key(web, await web.sign_ins.link_holder(token))
+    if present and invited and present.id != invited.id:
+        raise OtherSession(f"This link is for {invited.name}, and not for {present.name}.")
 
 
 @router.delete("/session", status_code=204)

@@ -70,6 +70,12 @@ class SignIns:
         await self._store.run(work)
         return token
 
+    async def link_holder(self, link_token: str) -> str | None:
+        """The requester that a link would sign in. This does not use it up."""
+        query = "SELECT requester FROM sign_in_links WHERE digest = ? AND expires_at > ?"
+        rows = await self._store.execute(query, (digest_of(link_token), moment(self._clock())))
+        return rows[0]["requester"] if rows else None
+
     async def exchange(self, link_token: str) -> SignedIn | None:
         """Redeem a one-time link; None if it is unknown, used or expired."""
         now, digest = moment(self._clock()), digest_of(link_token)

@@ -39,3 +39,5 @@ admin-notified =
        *[other] Die Testnachricht hat { $delivered } von { $count } Diensten erreicht.
     }
 admin-renamed = { $machine } heißt jetzt { $name }. Mit „richte { $name } ein“ ändert sich auch der Hostname.
+admin-schedules-stay = Diese Zeitpläne wurden damit angelegt und laufen weiter, bis du sie unter Aktivität, Zeitpläne löschst:
+admin-schedules-unknown = Muster kann die Zeitpläne gerade nicht lesen. Wurden welche mit diesem Schlüssel angelegt, laufen sie weiter; siehe Aktivität, Zeitpläne.

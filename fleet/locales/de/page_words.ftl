@@ -29,3 +29,7 @@ page-app-event_not-restarting = Nicht neu gestartet
 page-app-event_failed = Fehlgeschlagen
 page-settings_target-address = Wohin sie gehen sollen
 page-nav_more = Mehr
+page-sign_other-title = Dieser Link ist für jemand anderen
+page-sign_other-help = Dieser Browser ist als { $name } angemeldet. Verwendest du den Link hier, endet diese Anmeldung, und der Link ist verbraucht. Ist er eine Einladung, öffne ihn auf dem Gerät der anderen Person.
+page-sign_stay = Als { $name } angemeldet bleiben
+page-sign_switch = Den Link hier verwenden

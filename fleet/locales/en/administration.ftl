@@ -39,3 +39,5 @@ admin-notified =
        *[other] The test notification reached { $delivered } of { $count } services.
     }
 admin-renamed = { $machine } is now called { $name }. Say “provision { $name }” to change its hostname too.
+admin-schedules-stay = These schedules were made with it, and keep running until you cancel them under Activity, Schedules:
+admin-schedules-unknown = Muster cannot read the schedules now. Any that were made with this key keep running; see Activity, Schedules.

@@ -29,3 +29,7 @@ page-app-event_not-restarting = Not started again
 page-app-event_failed = Failed
 page-settings_target-address = Where to send them
 page-nav_more = More
+page-sign_other-title = This link is for somebody else
+page-sign_other-help = This browser is signed in as { $name }. Using the link here ends that, and uses the link up. If it is an invitation, open it on the other person's device.
+page-sign_stay = Stay signed in as { $name }
+page-sign_switch = Use the link here

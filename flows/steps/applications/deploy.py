@@ -117,8 +117,7 @@ class Lifecycle:
             is_other = approved.overwrite or there.other_than(before.present)
             if (old, before.present.application) != (pins, application) or is_other:
                 # Before the release: a retry must not take the new data for the way back.
-                self._keep(Record(present=version, way_back=self._way_back(before, application)))
-                versions.add(settings.home, before.present, version)
+                self._keep_changed(before, version)
             revision = runner.write(volume.path, "release.json", release)
             if file.awaits_data:
                 return
@@ -261,6 +260,10 @@ class Lifecycle:
             run_step("guard", lambda: guard({machine.name: Disturbance(restarts=("nomad",))}))
             self.actor.set_volume(machine, self.name, {"path": path} | private)
         return self._volume()
+
+    def _keep_changed(self, before: Record, version: Version) -> None:
+        self._keep(Record(present=version, way_back=self._way_back(before, version.application)))
+        versions.add(self.run.settings.home, before.present, version)
 
     def _way_back(self, record: Record, new: Application) -> WayBack | None:
         """Back up the present data. A version that has never worked is none to go back to.

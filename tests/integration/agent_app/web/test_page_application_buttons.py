@@ -23,7 +23,8 @@ from tests.support.page_site import Site, edit_documents, sent_by
 pytestmark = pytest.mark.timeout(900)
 
 MENUS = "Schedule, More…"
-UP = f"Stop, Roll back, Restart, Update, Remove, Back up, Move, {MENUS}"
+CHANGES = "Stop, Restart, Update, Roll back, Remove, Back up, Move"
+UP = f"{CHANGES}, {MENUS}"
 ALL_TABS = "Files, Command, Definition, Versions, Events, Usage"
 DATA_TABS = "Files, Definition, Versions, Events"
 STATES = {
@@ -31,7 +32,7 @@ STATES = {
     "starting": (UP, ALL_TABS),
     "paused": (UP, ALL_TABS),
     "unknown": (UP, ALL_TABS),
-    "failed": (f"{UP}, Restore wiki", ALL_TABS),
+    "failed": (f"{CHANGES}, Restore wiki, {MENUS}", ALL_TABS),
     "dead": (f"Start, Roll back, Remove, Back up, Move, Restore wiki, {MENUS}", DATA_TABS),
     "machine_off": ("Remove, Restore wiki, Wake, Replace machine", "Definition, Versions, Events"),
     "machine_drained": (f"Stop, Remove, Back up, Move, {MENUS}, End drain", DATA_TABS),
@@ -53,11 +54,11 @@ FACTS = {
     "images": "current",
     "newer_images": [],
 }
-SHOWN = """([buttons, tabs]) => {
-    const texts = selector => [...document.querySelectorAll(selector)].map(x => x.textContent);
-    const found = texts("main :is(.heading, .application) :is(button, .button)").sort().join();
-    return found === buttons.sort().join() && texts("main .tabs a").slice(1).join(", ") === tabs;
-}"""
+BUTTONS = "main :is(.heading, .application) :is(button, .button)"
+
+
+def listed(names: str) -> list[str]:
+    return names.split(", ") if names else []
 
 
 def test_each_state_has_its_buttons_and_tabs(page: Page, member: Member) -> None:  # noqa: F811
@@ -75,7 +76,8 @@ def test_each_state_has_its_buttons_and_tabs(page: Page, member: Member) -> None
         now |= {"allocations": []} if health in {*EXPLAINED, "dead"} else {}
         visit(page, "applications/wiki")
         page.reload()
-        page.wait_for_function(SHOWN, arg=[buttons.split(", ") if buttons else [], tabs])
+        expect(page.locator("main .tabs a")).to_have_text(["Overview", *listed(tabs)])
+        expect(page.locator(BUTTONS)).to_have_text(listed(buttons))
         expect(page.locator("main .loading")).to_have_count(0)
         at_both_sizes(page, f"state-{health}")
         if health == "machine_off":

@@ -107,6 +107,20 @@ def running(site: Site, file: job_files.JobFile) -> Iterator[None]:
         volumes.set_given(site.settings, "attic-2", {})
 
 
+def review_the_update(page: Page) -> None:
+    expect(page.locator("main")).to_contain_text("album · 1.10 → 2")
+    visit(page, "applications/album")
+    expect(page.get_by_role("link", name="Review the update to 2")).to_be_visible()
+    at_both_sizes(page, "state-store-update")
+    with page.expect_request("**/api/job-files/plan") as asked:
+        press(page, "Update")
+    expect(page.locator(".heading")).to_have_text("Update album1.10 → 2")
+    expect(page.locator("#job-plan")).to_contain_text("Your passwords are kept: ADMIN_PASS")
+    expect(page.locator("#job-plan")).not_to_contain_text("Muster generates")
+    at_both_sizes(page, "store-update-plan")
+    assert "33" == json.loads(asked.value.post_data or "")["values"]["PUID"]
+
+
 def test_from_switching_it_on_to_the_passwords_and_an_update(
     page: Page, site: Site, store: Path
 ) -> None:
@@ -157,17 +171,7 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
         take_screenshot(page, "views/store-notes")
         page.keyboard.press("Escape")
         take_screenshot(page, "views/store-update")
-        expect(page.locator("main")).to_contain_text("album · 1.10 → 2")
-        visit(page, "applications/album")
-        expect(page.get_by_role("link", name="Review the update to 2")).to_be_visible()
-        at_both_sizes(page, "state-store-update")
-        with page.expect_request("**/api/job-files/plan") as asked:
-            press(page, "Update")
-        expect(page.locator(".heading")).to_have_text("Update album1.10 → 2")
-        expect(page.locator("#job-plan")).to_contain_text("Your passwords are kept: ADMIN_PASS")
-        expect(page.locator("#job-plan")).not_to_contain_text("Muster generates")
-        at_both_sizes(page, "store-update-plan")
-        assert "33" == json.loads(asked.value.post_data or "")["values"]["PUID"]
+        review_the_update(page)
         page.unroute_all(behavior="ignoreErrors")
     visit(page, "deploy")
     press(page, "Switch off")

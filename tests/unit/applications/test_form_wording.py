@@ -20,6 +20,7 @@ def messages(language: str, pattern: str) -> dict[str, str]:
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_each_message_with_an_option_of_a_deployment_has_a_wording_for_the_form(language):
     usual = {key: text for each in FILES for key, text in messages(language, each).items()}
+    del usual["store-has-update"]  # the page has a link instead
     own = messages(language, "in_form")
     assert [] == [x for x in usual if OPTION.search(usual[x]) and f"in-form-{x}" not in own]
     assert [] == [key for key, text in own.items() if "--" in text]

@@ -322,6 +322,7 @@ def test_the_stores_update_keeps_the_password_and_the_data(lab: ComposeLab, page
     assert "muster job deploy store:papers" in lab.muster("job", "update", "papers", "--plan")
     press(page, "Review the update to 2")
     expect(page.locator("#job-plan")).to_contain_text("PAPERLESS_TITLE")
+    expect(page.locator("#job-plan")).to_contain_text("Your passwords are kept")
     assert "First edition" in lab.shell("docker inspect muster-papers-web-1")
     press(page, "Deploy")
     approve(page)

@@ -195,7 +195,7 @@ def test_the_kit_is_sent_once_for_each_approval(site: Site, page: Page) -> None:
     expect(reminder).to_be_visible()
     with page.expect_download() as download:
         press(page, "Download recovery kit")
-        expect(page.get_by_label("Approvals")).to_contain_text("recovery kit")
+        expect(page.locator(".ask:focus-within")).to_contain_text("recovery kit")
         page.reload()
         approve(page)
     press(dialog, "It is on another device")

@@ -11,8 +11,9 @@ import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 from sqlalchemy import update
 
+from agent_app.tools.cluster import drafts
 from catalogue.home.editable.editing import edit_now
-from fleet.applications import job_files, job_secrets, records
+from fleet.applications import job_files, records
 from fleet.cluster import volumes
 from fleet.cluster.jobs import names as job_names
 from fleet.cluster.jobs.deployments import APPLICATION_META
@@ -85,7 +86,6 @@ def running(site: Site, file: job_files.JobFile) -> Iterator[None]:
     record(site.settings, "album", "attic-2")
     records.write(site.settings.home, records.Record(present=records.Version(file=file)))
     job_names.remember(site.settings.home, "album")
-    job_secrets.keep(site.settings.home, "album", file.secrets())
     task = {
         "Name": "main",
         "Driver": "raw_exec",
@@ -103,11 +103,12 @@ def running(site: Site, file: job_files.JobFile) -> Iterator[None]:
         site.nomad.api("DELETE", "job/album?purge=true")
         records.forget(site.settings.home, "album")
         (site.settings.home / "jobs" / "names" / "album").unlink()
-        job_secrets._path(site.settings.home, "album").unlink()
         volumes.set_given(site.settings, "attic-2", {})
 
 
-def review_the_update(page: Page) -> None:
+def review_the_update(page: Page, plan: dict[str, object]) -> None:
+    """The plan is canned, because that of an update asks the application's machine."""
+    page.route("**/api/job-files/plan", lambda route: route.fulfill(json=plan))
     expect(page.locator("main")).to_contain_text("album · 1.10 → 2")
     visit(page, "applications/album")
     expect(page.get_by_role("link", name="Review the update to 2")).to_be_visible()
@@ -115,7 +116,7 @@ def review_the_update(page: Page) -> None:
     with page.expect_request("**/api/job-files/plan") as asked:
         press(page, "Update")
     expect(page.locator(".heading")).to_have_text("Update album1.10 → 2")
-    expect(page.locator("#job-plan")).to_contain_text("Your passwords are kept: ADMIN_PASS")
+    expect(page.locator("#job-plan")).to_contain_text(re.compile("are kept: .*ADMIN_PASSWORD"))
     expect(page.locator("#job-plan")).not_to_contain_text("Muster generates")
     at_both_sizes(page, "store-update-plan")
     assert "33" == json.loads(asked.value.post_data or "")["values"]["PUID"]
@@ -152,7 +153,8 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
     page.get_by_text("About it").click()
     page.get_by_text("Change the settings").click()
     page.get_by_label("PUID").fill("33")
-    press(page, "Show plan")
+    with page.expect_response("**/api/job-files/plan") as planned:
+        press(page, "Show plan")
     file = job_files.draft(
         site.settings.home, sent_by(page, "flow_deploy_expert", "Deploy")["draft"]
     )
@@ -171,7 +173,8 @@ def test_from_switching_it_on_to_the_passwords_and_an_update(
         take_screenshot(page, "views/store-notes")
         page.keyboard.press("Escape")
         take_screenshot(page, "views/store-update")
-        review_the_update(page)
+        kept = drafts._kept_secrets(site.settings.home, file)
+        review_the_update(page, planned.value.json() | {"kept_secrets": kept})
         page.unroute_all(behavior="ignoreErrors")
     visit(page, "deploy")
     press(page, "Switch off")

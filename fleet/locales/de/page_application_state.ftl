@@ -17,4 +17,4 @@ page-apps_removed = Ihre Daten bleiben auf { $machine }. Füge sie unter demselb
 page-apps_delete-data = Ihre Daten löschen
 page-apps_if-dead = Falls { $machine } nicht zurückkommt, ersetze den Rechner: Dann werden alle seine Anwendungen auf deinen anderen Rechnern wiederhergestellt.
 page-apps_missing = Es gibt keine Anwendung { $name }
-page-apps_went-back = Zurückgesetzt
+page-apps_went-back = Zurücksetzung

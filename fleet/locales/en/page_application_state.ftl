@@ -17,4 +17,4 @@ page-apps_removed = Its data stays on { $machine }. Add it again under the same 
 page-apps_delete-data = Delete its data
 page-apps_if-dead = If { $machine } does not come back, replace it: that restores all its applications on your other machines.
 page-apps_missing = There is no application { $name }
-page-apps_went-back = Rolled back
+page-apps_went-back = Rollback

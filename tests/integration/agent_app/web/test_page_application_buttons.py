@@ -118,7 +118,7 @@ def test_its_versions_are_its_deployments(page: Page, site: Site) -> None:
     versions.add(home, first, second)
     versions.add(home, second, first, is_rollback=True)
     visit(page, "applications/films/versions")
-    expected = ["Rolled back", "films:1 → films:2", "Version 1"]
+    expected = ["Rollback", "films:1 → films:2", "Version 1"]
     expect(page.locator("main article")).to_contain_text(expected)
     at_both_sizes(page, "application-versions")
     versions.forget(home, "films")

@@ -7,11 +7,13 @@ from agent_app.conversation.dialogue.moves import Move
 from agent_app.conversation.dialogue.thread import LIFETIME
 from agent_app.conversation.household import CLASSIFIED
 from agent_app.conversation.sentence import Sentence, once
+from agent_app.conversation.topics import topic_of
 from agent_app.household.reading import Before
 from agent_app.intents.results import Match, Plan
+from agent_app.memory.wording import asks_who_has
 from agent_app.records import Role
 from agent_app.reminders.book import owner_of
-from agent_app.tools.recollection import RECALLED
+from agent_app.tools.recollection import RECALLED, Answer
 
 
 @once
@@ -45,13 +47,24 @@ async def recollected(sentence: Sentence) -> Candidate | None:
     if REPEATS in sentence.turn.meta:  # the owner has asked for the big model
         return None
     answer = await sentence.sources.recollection.answer(sentence.text, sentence.turn.caller)
-    if answer is None:
+    return _as_candidate(answer, sentence) if answer else None
+
+
+async def read_memory(sentence: Sentence) -> Candidate | None:
+    """What is so clearly for the stores that no guess may come first."""
+    if await firm_command(sentence):
         return None
-    if answer.is_call:
-        return Candidate(
-            Source.STORES, sentence.call(answer.intent, answer.intent, text=answer.text)
-        )
-    return Candidate(Source.STORES, move=Move(text=answer.text), meta={"intent": answer.intent})
+    if asks_who_has(sentence.text) and not (await topic_of(sentence)).has_fleet_words:
+        return await recollected(sentence)
+    answer = await sentence.sources.recollection.follow_up(sentence.text, sentence.turn.caller)
+    return _as_candidate(answer, sentence) if answer else None
+
+
+def _as_candidate(answer: Answer, sentence: Sentence) -> Candidate:
+    text, intent, is_call = answer
+    if is_call:
+        return Candidate(Source.STORES, sentence.call(intent, intent, text=text))
+    return Candidate(Source.STORES, move=Move(text=text), meta={"intent": intent})
 
 
 async def _before(sentence: Sentence) -> Before:

@@ -21,7 +21,7 @@ from agent_app.conversation.dialogue.references import HERE
 from agent_app.conversation.dialogue.steps import selection_of
 from agent_app.conversation.dialogue.undo import UNDO
 from agent_app.conversation.dialogue.words import has, is_only
-from agent_app.conversation.household_reading import read_household
+from agent_app.conversation.household_reading import read_household, read_memory
 from agent_app.conversation.parsing import as_variant, variants_of
 from agent_app.conversation.picking import read_choice
 from agent_app.conversation.sentence import Sentence, once
@@ -257,6 +257,7 @@ READERS: dict[str, Reader] = {
     "challenge": _challenge,
     "code": _code,
     "attachment": _attachment,
+    "memory": read_memory,
     "household": read_household,
     "free text": _free_text,
     "arithmetic": _arithmetic,

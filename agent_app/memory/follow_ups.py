@@ -38,8 +38,15 @@ _WHAT_IS = _compiled(
 def added_fact(text: str) -> str | None:
     """The fact in "also Leo takes size 30"."""
     found = _ADDING.fullmatch(text.strip()) if len(text) <= _LONGEST else None
-    fact = found["fact"] if found else ""
-    return fact if " ".join(statements_in(fact)) == fact and is_about_the_household(fact) else None
+    # After "außerdem", the verb comes first, and the rest alone would be a question.
+    facts = (found["fact"], found[0]) if found else ()
+    whole = (each for each in facts if " ".join(statements_in(each)) == each)
+    return next(filter(is_about_the_household, whole), None)
+
+
+def without_now(question: str) -> str:
+    """A question without its closing "these days", which no fact repeats."""
+    return _TRAILING.sub("", question)
 
 
 def tells_a_change(text: str) -> bool:

@@ -64,6 +64,7 @@ class _Language:
     third_thing: re.Pattern[str]
     subject: re.Pattern[str]
     telling: re.Pattern[str]
+    lending: re.Pattern[str]
     fragment: re.Pattern[str]
     request: re.Pattern[str]
     continuing: re.Pattern[str]
@@ -108,6 +109,12 @@ def is_about_the_household(statement: str) -> bool:
     """Whether a statement names a person, or a thing of the house."""
     tags = {word.tag for each in _languages() for word in _tagged(statement, each)}
     return not tags.isdisjoint({_PERSON, _THING, _DETAIL, _PROPER}) or _is_telling(statement)
+
+
+def asks_who_has(text: str) -> bool:
+    """Whether a text asks who has a thing of the house, which sounds like "who is logged in"."""
+    languages = _languages() if len(text) <= _LONGEST_TEXT else ()
+    return any(each.lending.match(_line(_asking(text, each))) for each in languages)
 
 
 def subject_in(text: str) -> str:
@@ -173,7 +180,9 @@ def with_subject(question: str, subject: str) -> str:
         pronoun = language.third_person.search(line := _line(words))
         if pronoun and not language.subject.search(line):
             said = words[line.count(" ", 0, pronoun.start())].said
-            return re.sub(rf"\b{re.escape(said)}\b", lambda _: subject, question, count=1)
+            is_owner = re.match(r"(?:is|was) (?:his|her) ", line.partition(" ")[2])
+            name = f"{subject}'s" if is_owner else subject
+            return name.join(re.split(rf"\b{re.escape(said)}\b", question, maxsplit=1))
     return question
 
 

@@ -7,6 +7,7 @@
 #   PROPER  any other capitalised word but the first. In German, these are mostly nouns.
 # `<name>` stands for one of the `words`. A question is the household's if it fits `own_first`, or else `own` but not `general`.
 # `request` is a later clause that asks or orders. What stands before it is a remark if it fits `telling`. A `fragment` is none.
+# `lending` asks who has a thing.
 # `naming` finds the names of people and pets in what is stored.
 
 family: >-
@@ -81,6 +82,7 @@ languages:
     third_thing: it|its|they|their|them
     subject: <someone>
     telling: <someone>|<our> \w+|the (THING|DETAIL)
+    lending: (who|(does|did|has) (any|some)(one|body))( still| ever)? (have|has( got)?|got|borrow(ed)?) (<our>|the) THING
     fragment: (and|also) (on|at|for|in|to|every)
     request: >-
       (so |and |please )*((?!which|who)<wh>( \w+){0,2} <aux>|<aux> (<we>|you|he|she|it|there)|whats|
@@ -93,7 +95,7 @@ languages:
     own_first:
       - <wh>( \w+){0,3} did <we>(?! do wrong)
       - ^(did|have|had) <we>(?! to)
-      - ^(does|did|has|is|who)( \w+){0,3} (have|has|got|borrow\w*|take|taken|took|return\w*) <our>
+      - ^(does|did|has|is|who)( \w+){0,3} (have|has|got|borrow\w*|take|taken|took|return\w*) (<our>|the THING$)
       - ^<aux> <someone>
       - ^(?!why|how (do|can|should|could|to))<wh>( \w+){0,3} (?!should|could|would)<aux> <someone>
       - ^why <aux> PERSON
@@ -156,6 +158,7 @@ languages:
     third_thing: es
     subject: <someone>
     telling: <someone>|<our> \w+|<the> (THING|DETAIL)
+    lending: (wer hat|hat (noch )?(jemand|wer|irgendwer)) (<filler> )*<our> THING
     fragment: und (am|um|an|ans|fuer|jeden)
     request: >-
       (also |und |bitte )*(<wh>( \w+){0,2} <aux> \w+|<aux> (<we>|du)|

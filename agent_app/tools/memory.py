@@ -22,6 +22,7 @@ from agent_app.memory.follow_ups import as_answer, updated, without_reason
 from agent_app.memory.relevance import Question
 from agent_app.memory.remarks import LastTurn, Remark
 from agent_app.memory.rows import Remembered
+from agent_app.memory.wording import subject_in, with_subject
 from agent_app.records import Caller, Recalled, ToolResult
 from fleet.base.messages import fold, translate, word_pattern
 
@@ -129,11 +130,11 @@ def make_tools(memory: Memory, zone: Callable[[], tzinfo] = lambda: UTC) -> list
 
 async def _whole(memory: Memory, fact: str, caller: Caller) -> str:
     """The answer to a question that the stores could not answer needs that question's subject."""
-    last, copula = (
-        await memory.remarks.last_turn(caller),
-        translate("memory-copula", caller.language),
-    )
-    return (last.found_no_answer and as_answer(fact, last.said, copula)) or fact
+    if not (last := await memory.remarks.last_turn(caller)).found_no_answer:
+        return fact
+    before = await memory.remarks.last_turn(caller, skip=1)
+    question = with_subject(last.said, subject_in(before.said))
+    return as_answer(fact, question, translate("memory-copula", caller.language)) or fact
 
 
 async def _in_mind(memory: Memory, said: str, caller: Caller) -> list[Remembered]:

@@ -88,6 +88,20 @@ class Recollection:
             return None
         return Answer(quotes.unknown(related, caller.language), RECALLED if related else UNKNOWN)
 
+    async def follow_up(self, text: str, caller: Caller) -> Answer | None:
+        """The call for a statement that clearly corrects, withdraws or supplies the last answer."""
+        last = await self.memory.remarks.last_turn(caller)
+        if (
+            caller.role is not KeyRole.OPERATOR
+            or last.intent not in _MEMORY_TURNS
+            or question_in(text)
+        ):
+            return None
+        answer = _about_the_shown(
+            text, last, await quoted_facts(self.memory, last), caller.language
+        )
+        return answer if answer and answer.is_call else None
+
     async def _subject(self, caller: Caller) -> str:
         """The person of the last memory turns."""
         for skip in range(_REACH):
@@ -167,7 +181,7 @@ def _sifted(asked: Asked, stored: Sequence[Quote]) -> tuple[list[Quote], list[Qu
 
     Both are about the people that it names: Leo's shoe size is not Mia's.
     """
-    question = Question(asked.text)
+    question = Question(follow_ups.without_now(asked.text))
     if asked.scope is Scope.OPEN:  # a passing remark must not stand in for the world's knowledge
         return [q for q in stored if not q.is_remark and question.is_covered_by(q.text)], []
     people = [*map(Question, asked.people)]

@@ -61,9 +61,11 @@ def _revert_table(
 ) -> Undone:
     undone = Undone()
     db.execute("SAVEPOINT reverting")
+    # Read first: deleting a row also clears the references to it.
+    rows = {change.key: tables.read(db, *change.key) for change in changes}
     # What the step added goes first, so that it is not in the way of what comes back.
     for change in sorted(changes, key=lambda each: each.before is not None):
-        present, is_touched = tables.read(db, *change.key), change.key in touched_later
+        present, is_touched = rows[change.key], change.key in touched_later
         wanted = inverse(change, present, subject.drifting, is_touched=is_touched)
         if isinstance(wanted, Change):
             wanted = subject.revised(db, wanted)

@@ -220,6 +220,14 @@ SKIS = "die Skier stehen beim Sporthaus Lang, Box 4"
         ([SIZE], ["what is Leo's shoe size", "he is 8 now"], [SIZE]),
         ([KEY, DRILL], ["who has our drill", "he has returned it so you can forget that"], [KEY]),
         ([DRILL], ["who has our drill", "the concert is off, so forget that"], [DRILL]),
+        ([DRILL], ["who has our drill", "he's just been round so you can forget that"], []),
+        (
+            [],
+            ["where does my aunt live", "when's her birthday", "It's 2 June"],
+            ["my aunt's birthday is 2 June"],
+        ),
+        ([], ["when is Leo's party", "It's the 3rd of May"], ["Leo's party is the 3rd of May"]),
+        ([SIZE], ["what is Leo's shoe size", "it's 31 now", "undo"], [SIZE]),
         ([DRILL], ["who has our drill", "I always forget that"], [DRILL]),
         ([KEY, SKIS], ["Vergiss das mit den Skiern, die haben wir verkauft."], [KEY]),
         ([KEY, DRILL], ["forget the thing about the drill, it is back in the shed"], [KEY]),
@@ -239,6 +247,7 @@ def test_a_follow_up_changes_the_fact_that_it_means(
     [
         (["who did we lend the drill to"], f"I know: “{DRILL}”"),
         (["does anybody still have our drill?"], f"I know: “{DRILL}”"),
+        (["what size shoes does Leo wear these days"], f"I know: “{SIZE}”"),
         (["does anyone still have our tent?"], "I don't know"),
         (["wer hat nochmal unseren ersatzschlüssel"], f"Ich weiß: „{KEY}“"),
         (["wo ist der Ersatzschlüssel", "und wie ist ihre handynummer"], "Ich weiß nur das"),
